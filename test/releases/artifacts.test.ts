@@ -6,7 +6,15 @@ import { version } from "../../src/support/version.ts";
 import { exceptions } from "./exceptions.ts";
 import { releases, releasesWith, root } from "./releases.ts";
 
-const files = ["schemas.json", "flags.json", "commands.json", "variables.json", "consumer.ts"];
+const files = [
+  "schemas.json",
+  "flags.json",
+  "commands.json",
+  "variables.json",
+  "consumer.ts",
+  "snapshots.json.gz",
+  "strict.json.gz",
+];
 const archives = {
   "outputs.tar.gz": [
     "cluster-tree",

@@ -5,8 +5,10 @@ export type Rule =
   | "cluster files"
   | "command lines"
   | "flags"
+  | "pipelines"
   | "restarts"
   | "schemas"
+  | "strict"
   | "types"
   | "variables";
 
@@ -46,6 +48,47 @@ export const exceptions: readonly Exception[] = [
     versions: ["0.1.0", "0.2.0"],
     findings: [/^option-required: `(csi_plugin_config_dir|image_providers = docker)` requires/],
     reason: "These clusters never worked, because the agent exits.",
+  },
+  {
+    rule: "artifacts",
+    versions: [...before05, "0.5.0"],
+    findings: ["snapshots.json.gz"],
+    reason: "Snapshots came with 0.6.0.",
+  },
+  {
+    rule: "artifacts",
+    versions: ["0.1.0"],
+    findings: ["strict.json.gz"],
+    reason: "The recorder can't run 0.1.0, which has no dist/mesosc.js. clusters.jsonl.gz has its cluster files.",
+  },
+  {
+    rule: "strict",
+    versions: ["0.2.0", "0.3.0", "0.4.0"],
+    findings: [/^java-unsupported::/, /^ip-missing::/, /^setting-risky::/],
+    reason: "These clusters have real problems, which later versions detect.",
+    announcement: "Fix or allow the new warnings",
+  },
+  {
+    rule: "strict",
+    versions: ["0.4.0"],
+    findings: [/^secret-exposed::Mesos-DNS/, /^setting-ineffective::iamConfigFile/],
+    reason: "These clusters have real problems, which later versions detect.",
+    announcement: "Fix or allow the new warnings",
+  },
+  {
+    rule: "pipelines",
+    versions: before05,
+    findings: [/^(plan|compile) .*: exits with 1$/],
+    reason: "0.5.0 added the start guard to each service.",
+    announcement: "`plan --check` and `compile --check` exit with 1 until then",
+  },
+  {
+    rule: "pipelines",
+    versions: ["0.5.0"],
+    findings: [/^compile .*: exits with 1$/, "plan clients.mesos --from clients-ansible: exits with 1"],
+    reason: "0.6.0 moved the code of the scripts into libraries, and changed the firewall's unit.",
+    announcement:
+      "Until then, `compile --check` exits with 1, and so does `plan --check` if the cluster has a firewall",
   },
   {
     rule: "command lines",
@@ -117,5 +160,11 @@ export const exceptions: readonly Exception[] = [
     versions: ["0.2.0"],
     findings: [/^\(it: Written\d+\): api\.CompileResult /],
     reason: "In every other release, the files of this type have `secret`. No declaration can satisfy both.",
+  },
+  {
+    rule: "types",
+    versions: ["0.7.0"],
+    findings: [/^\(it: Written\d+\): (api\.(CompileResult|NodePlan|NodeTree)|browser\.Compiled) => it; \(inexact\)$/],
+    reason: "0.7.0 rejects these lines too: a tree can omit `record` and `bundles`, but they can't be undefined.",
   },
 ];

@@ -1,6 +1,7 @@
 // The releases in fixtures/released, and the comparison of a broken promise with the list of exceptions.
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { gunzipSync } from "node:zlib";
 import { expect } from "vitest";
 import { mesosc, type Outcome } from "../helpers/cli.ts";
 import { temporaryFolder } from "../helpers/folder.ts";
@@ -32,7 +33,8 @@ export class Release {
   }
 
   json(artifact: string): unknown {
-    return JSON.parse(this.text(artifact));
+    const bytes = readFileSync(join(this.folder, artifact));
+    return JSON.parse(String(artifact.endsWith(".gz") ? gunzipSync(bytes) : bytes));
   }
 
   /** The entries at the top of an archive. */

@@ -42,22 +42,21 @@ function rejectedLines(
 
 const strictest = "--noPropertyAccessFromIndexSignature";
 
-test.each([[[strictest]], [["--exactOptionalPropertyTypes", "false"]]])(
-  "the consumer of each release compiles with the settings of tsc --init and %j",
-  (flags) => {
-    const all = releasesWith("consumer.ts");
-    const files = Object.fromEntries(all.map(([version, release]) => [`${version}.ts`, release.text("consumer.ts")]));
-    const rejected = rejectedLines("native-typescript", files, ...flags);
-    for (const [version, release] of all) {
-      const prefix = `${version}.ts: `;
-      const own = rejected.filter((line) => line.startsWith(prefix));
-      release.expectOnlyExceptions(
-        "types",
-        own.map((line) => line.slice(prefix.length)),
-      );
-    }
-  },
-);
+test("the consumer of each release compiles with the settings of tsc --init, with and without exact optional properties", () => {
+  const all = releasesWith("consumer.ts");
+  const files = Object.fromEntries(all.map(([version, release]) => [`${version}.ts`, release.text("consumer.ts")]));
+  const exact = rejectedLines("native-typescript", files, strictest);
+  const inexact = rejectedLines("native-typescript", files, "--exactOptionalPropertyTypes", "false");
+  const rejected = [...exact, ...inexact.filter((line) => !exact.includes(line)).map((line) => `${line} (inexact)`)];
+  for (const [version, release] of all) {
+    const prefix = `${version}.ts: `;
+    const own = rejected.filter((line) => line.startsWith(prefix));
+    release.expectOnlyExceptions(
+      "types",
+      own.map((line) => line.slice(prefix.length)),
+    );
+  }
+});
 
 test.each(["native-typescript", "typescript"])("types derived from NodeTree compile with %s", (compiler) => {
   expect(rejectedLines(compiler, { "derived.ts": derived }, strictest)).toEqual([]);

@@ -1,5 +1,5 @@
 // Applies `# mesosc: allow CODE reason` comments, and reports those that are invalid or unused.
-import { diagnose, type Diagnostic, type Words } from "../diagnostics/code.ts";
+import { diagnose, type Code, type Diagnostic, type Words } from "../diagnostics/code.ts";
 import { nearest } from "../diagnostics/nearest.ts";
 import { didYouMean } from "../diagnostics/wording.ts";
 import { memoize } from "../../support/memoize.ts";
@@ -10,7 +10,10 @@ import type { Source } from "../text/source.ts";
 import { allowMalformed, allowUnused } from "./codes.ts";
 import { groupBy } from "../../support/group-by.ts";
 
-type Codes = ReadonlyMap<string, { readonly allowable?: false }>;
+type Codes = ReadonlyMap<string, Pick<Code, "allowable" | "isExact">>;
+
+/** An upgrade of mesosc that corrects a check must not fail `--strict`. */
+const maybeCorrected: typeof allowUnused = { ...allowUnused, severity: "information" };
 
 /**
  * Splits diagnostics into the allowed ones, each with its reason, and the rest, including those about the comments
@@ -45,7 +48,8 @@ export function applyAllows(
       const covered = targetLines.flatMap((line) => byLine.get(lineKey(code, span.source, line)) ?? []);
       if (covered.length > 0) for (const diagnostic of covered) reasons.set(diagnostic, reason);
       else if (context.isComplete && !context.skipped.has(code)) {
-        ownDiagnostics.push(diagnose(allowUnused, span, { code, why: "no-finding" }));
+        const unused = context.codes.get(code)?.isExact === true ? allowUnused : maybeCorrected;
+        ownDiagnostics.push(diagnose(unused, span, { code, why: "no-finding" }));
       }
     }
   }

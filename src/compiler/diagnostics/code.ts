@@ -25,6 +25,8 @@ export interface Code<Data = never> {
    * comment: `# mesosc: allow CODE reason`.
    */
   readonly allowable?: false;
+  /** Set if the finding is a plain count, which no version of mesosc can judge differently. See `allow-unused`. */
+  readonly isExact?: true;
   /** Set for an error on a whole role whose only effect is that some options have no value. */
   readonly affects?: "options";
   /**

@@ -6,6 +6,7 @@ import { commonRecord, createManifestWriter, headerText, readManifest, writtenFi
 import { KEY, MANIFEST, parentOf, type ClusterOutput, type Output } from "./output.ts";
 import { locateFor } from "./output-folder.ts";
 import { damaged, unwritable } from "./output-codes.ts";
+import { withoutOwnCode } from "./own-code.ts";
 import { outputProblem, type OutputProblem } from "./problem.ts";
 import type { WriteOptions } from "./write.ts";
 import { errnoOf, pathOf } from "./system.ts";
@@ -23,6 +24,8 @@ export interface ChangedFile {
 export interface CompareOptions extends Pick<WriteOptions, "version" | "nodes" | "keyFile"> {
   /** Receives numbers of secret files that can't be compared, because both they and the digest key are missing. */
   readonly onSkip?: (count: number) => void;
+  /** Called if files differ only in mesosc's own code, which that other version of mesosc wrote. They don't count as changes. */
+  readonly onOtherCode?: (version: string) => void;
 }
 
 type Changes = AsyncIterable<ChangedFile | OutputProblem>;
@@ -52,14 +55,16 @@ export async function* compareOutput(output: ClusterOutput, directory: string, o
 async function* compareWith(
   old: OldTree,
   output: ClusterOutput,
-  { version, nodes, onSkip }: CompareOptions,
+  { version, nodes, onSkip, onOtherCode }: CompareOptions,
   hasKey: boolean,
 ): Changes {
   // A fresh clone lacks the files that Git ignores, including the key. The manifest has their digests.
   const isClone = !old.names.has(KEY);
-  const common = nodes === undefined ? commonRecord(output.common ?? [], old.digest) : (old.manifest?.common ?? "");
-  // An upgrade of mesosc that changes no file doesn't fail a golden-file test.
   const [, writtenBy = version] = /"mesosc":"([^"]*)"/.exec(old.manifest?.header ?? "") ?? [];
+  const isUpgrade = writtenBy !== version;
+  const [oldCommon, newCommon] = [old.manifest?.common ?? "", commonRecord(output.common ?? [], old.digest)];
+  const hasOtherPlaybook = isUpgrade && oldCommon !== "" && newCommon !== "";
+  const common = nodes !== undefined || hasOtherPlaybook ? oldCommon : newCommon;
   const header = headerText(writtenBy, output.trees.cluster, common);
   const manifest = createManifestWriter(old.manifest, header, () => {});
   const refusal = validateCluster(old.shown, old.manifest, output.trees.cluster);
@@ -72,7 +77,11 @@ async function* compareWith(
     }
     const { node, entry, files } = each;
     const before = old.manifest?.entries.get(node) ?? "";
-    const isSame = !hasKey && withoutKeyedDigests(before) === withoutKeyedDigests(entry ?? "");
+    const comparable = (text: string): string => {
+      const own = isUpgrade ? withoutOwnCode(node, text) : text;
+      return hasKey ? own : withoutKeyedDigests(own);
+    };
+    const isSame = node === "" ? hasOtherPlaybook : comparable(before) === comparable(entry ?? "");
     if (entry !== undefined) manifest.addNode(isSame ? before : entry);
     if (files === undefined) continue;
     // Edited and foreign files are shown as diffs instead of problems.
@@ -81,6 +90,10 @@ async function* compareWith(
     const omitted = isClone ? each.ignored?.filter((path) => written?.has(path) && !onDisk(old.root, path)) : [];
     const changed = files.changed.filter(({ path }) => omitted?.includes(path) !== true);
     if (!hasKey) onSkip?.(files.changed.length - changed.length);
+    if (isUpgrade && isSame && files.problems.length === 0 && changed.every((file) => isIntact(old, file, written))) {
+      if (changed.length + files.removed.length > 0) onOtherCode?.(writtenBy);
+      continue;
+    }
     for (const file of changed) {
       yield changedFile(old, file.path, sideOf(file), file.secret || written?.get(file.path)?.secret === true);
     }
@@ -92,6 +105,12 @@ async function* compareWith(
     const text = `diff --git a/${MANIFEST} b/${MANIFEST}\nManifests a/${MANIFEST} and b/${MANIFEST} differ\n`;
     yield { path: MANIFEST, change: old.manifest === undefined ? "add" : "change", text };
   }
+}
+
+/** Whether a file was neither deleted nor given a different mode after mesosc wrote it. An edit is reported as a problem. */
+function isIntact(old: OldTree, { path, mode }: Output, written: ReadonlyMap<string, unknown> | undefined): boolean {
+  const found = onDisk(old.root, path);
+  return found === undefined ? written?.has(path) === false : found.mode === mode;
 }
 
 function withoutKeyedDigests(entry: string): string {

@@ -45,8 +45,12 @@ export function octalMode(mode: number): string {
 
 /** The value of `files` in a service's record. The files are sorted by path. */
 export function digestOfService(files: readonly FileSummary[]): string {
+  return withDigestOfLibraries(files, digestOfFiles);
+}
+
+function withDigestOfLibraries(files: readonly FileSummary[], digestOfOwn: typeof digestOfFiles): string {
   const libraries = files.filter(isSourced);
-  const own = digestOfFiles(files.filter((file) => !libraries.includes(file)));
+  const own = digestOfOwn(files.filter((file) => !libraries.includes(file)));
   return libraries.length === 0 ? own : withLibraryDigest(own, digestOfFiles(libraries).slice(0, 8));
 }
 
@@ -74,8 +78,9 @@ export const fileDigests = memoize(
 
 /** Includes the commands, because the host stores them with the files. */
 function digestOfBundle(tree: NodeTree, bundle: Bundle): string {
-  const files = digestOfFiles(bundleFiles(tree, bundle).map(summaryOf));
-  return sha256(files + JSON.stringify(bundle.onChange)).slice(0, 32);
+  return withDigestOfLibraries(bundleFiles(tree, bundle).map(summaryOf), (own) =>
+    sha256(digestOfFiles(own) + JSON.stringify(bundle.onChange)).slice(0, 32),
+  );
 }
 
 /** Lets the nodes of a cluster share their files, so that each is generated and hashed once. */

@@ -164,7 +164,7 @@ export const driftedFiles = "drifted";
 /** Marks collected files that differ from the generated ones. It never equals a digest. */
 export const otherFiles = "other";
 
-/** A service's `files` has a separate digest for its libraries, because a change to those needs no restart. */
+/** The `files` of a service or a bundle has a separate digest for its libraries, because a change to those needs no restart. */
 export function withLibraryDigest(files: string, libraries: string): string {
   return `${withoutLibraryDigest(files)}_${libraries}`;
 }

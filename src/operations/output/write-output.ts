@@ -46,7 +46,9 @@ export async function compareOutput(
   let problems = 0;
   let skipped = 0;
   const onSkip = (count: number): void => void (skipped += count);
-  for await (const each of compare(cluster, directory, { version, onSkip, ...options })) {
+  let writtenBy: string | undefined;
+  const onOtherCode = (other: string): void => void (writtenBy = other);
+  for await (const each of compare(cluster, directory, { version, onSkip, onOtherCode, ...options })) {
     if ("change" in each) {
       differences++;
       shell.results.write(each.text);
@@ -60,7 +62,12 @@ export async function compareOutput(
     shell.messages.write(
       `Not compared, because the digest key is missing: ${pluralize(skipped, "file")} with secrets that Git ignores.\n`,
     );
-  const unchanged = skipped === 0 ? "is up to date" : "has no differences in the other files";
+  if (writtenBy !== undefined)
+    shell.messages.write(
+      `Not compared: mesosc's own scripts, which are from version ${visible(writtenBy)}. The next compile replaces them.\n`,
+    );
+  const unchanged =
+    skipped === 0 && writtenBy === undefined ? "is up to date" : "has no differences in the other files";
   const verdict = differences === 0 ? unchanged : `is out of date: ${pluralize(differences, "file")} would change`;
   shell.messages.write(`${visible(directory)} ${verdict}\n`);
   return differences === 0 ? 0 : 1;

@@ -4,8 +4,10 @@ import { execFileSync, spawnSync } from "node:child_process";
 import * as fs from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join, resolve } from "node:path";
+import { gzipSync } from "node:zlib";
+import { corpus } from "../../helpers/corpus.ts";
 import { consumerOf } from "./consumer.ts";
-import { clusters, commandLines, environment, keysIn, project, withTls } from "./projects.ts";
+import { clusters, commandLines, correctClusters, environment, keysIn, project, withTls } from "./projects.ts";
 
 const [checkout, destination] = process.argv.slice(2).map((path) => resolve(path)) as [string, string?];
 if (destination === undefined) throw new Error("usage: main.ts CHECKOUT fixtures/released/COMMIT");
@@ -27,7 +29,12 @@ function folderWith(files: Readonly<Record<string, string>>): string {
 }
 
 function attempt(cwd: string, line: string) {
-  return spawnSync(process.execPath, [program, ...line.split(" ")], { cwd, env: environment, encoding: "utf8" });
+  return spawnSync(process.execPath, [program, ...line.split(" ")], {
+    cwd,
+    env: environment,
+    encoding: "utf8",
+    maxBuffer: Infinity,
+  });
 }
 
 function mesosc(folder: string, line: string): void {
@@ -114,6 +121,59 @@ function certificates(): Buffer | undefined {
   return archiveOf(folder);
 }
 
+/** The snapshots of `clusters`, by the name of the cluster file. */
+function snapshots(): Buffer | undefined {
+  const folder = folderWith(clusters);
+  const outcomes = Object.keys(clusters).map(
+    (file) => [file, attempt(folder, `compile ${file} --format snapshot`)] as const,
+  );
+  if (outcomes.some(([, { status }]) => status !== 0)) return undefined;
+  return gzipSync(JSON.stringify(Object.fromEntries(outcomes.map(([file, { stdout }]) => [file, stdout]))));
+}
+
+interface Reported {
+  readonly file: string;
+  readonly code: string;
+  readonly severity: string;
+  readonly range: { readonly start: { readonly line: number } };
+}
+
+/** The errors and warnings of each text. `port-shared` only arises from checking them together. */
+function findingsIn(texts: readonly string[]): readonly (readonly Reported[])[] {
+  const folder = folderWith(Object.fromEntries(texts.map((text, index) => [`${index}.mesos`, text])));
+  const { stdout } = attempt(folder, `check --format json ${fs.readdirSync(folder).join(" ")}`);
+  const failing = (JSON.parse(stdout) as { readonly diagnostics: readonly Reported[] }).diagnostics.filter(
+    ({ code, severity }) => severity !== "information" && code !== "port-shared",
+  );
+  return texts.map((_, index) => failing.filter(({ file }) => file === `${index}.mesos`));
+}
+
+function withAllows(text: string, findings: readonly Reported[]): string {
+  const lines = text.split("\n").flatMap((line, index) => {
+    const codes = new Set(findings.filter(({ range }) => range.start.line === index + 1).map(({ code }) => code));
+    return [...[...codes].map((code) => `# mesosc: allow ${code} accepted`), line];
+  });
+  return lines.join("\n");
+}
+
+/** Cluster files that pass `check --strict`, with a comment for each finding that the release can allow. */
+function strictClusters(): Buffer {
+  const single = corpus().filter(({ files }) => Object.keys(files).length === 1);
+  const texts = [
+    ...single.flatMap(({ files }) => Object.values(files)),
+    ...Object.values(clusters),
+    ...correctClusters,
+  ];
+  const allowing = findingsIn(texts).flatMap((findings, index) => {
+    // If the release misses the mistake in a code's example, a later warning is right.
+    const [code, kind] = single[index]?.name.split(" ") ?? [];
+    const isMissed = kind === "bad" && !findings.some((each) => each.code === code);
+    return isMissed ? [] : [withAllows(texts[index] ?? "", findings)];
+  });
+  const remaining = findingsIn(allowing);
+  return gzipSync(JSON.stringify(allowing.filter((_, index) => remaining[index]?.length === 0)));
+}
+
 const recorders = {
   version: () => `${(JSON.parse(read(checkout, "package.json")) as { readonly version: string }).version}\n`,
   "schemas.json": schemas,
@@ -123,6 +183,8 @@ const recorders = {
   "consumer.ts": () => consumerOf(checkout),
   "outputs.tar.gz": outputs,
   "certificates.tar.gz": certificates,
+  "snapshots.json.gz": snapshots,
+  "strict.json.gz": strictClusters,
 };
 
 fs.mkdirSync(destination, { recursive: true });

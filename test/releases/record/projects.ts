@@ -43,6 +43,25 @@ ensemble main on z* { packaging = tarball  version = 3.9.3  tls = true }
 client solr { zk = main/solr }
 `;
 
+const ensemble = (settings: string): string => `let p = secret("env:TOKEN")
+cluster c { os = debian12  install = true }
+node z[1..3] at 10.0.0.[1..3]
+ensemble main on z* { ${settings} }
+`;
+
+/** Unusual files that are correct, although a release has warned about them. */
+export const correctClusters = [
+  `${shop}masters on m[1..3]\nagents on s1 { gc_delay = 10m }\n`,
+  ...[
+    'version = 3.9.3  packaging = debian  software { packages = ["zookeeper=3.9.3-1"] }',
+    "version = 3.9.7  packaging = tarball",
+    'service { ExecStartPre = "/bin/systemctl --no-ask-password start x" }',
+    'service { ExecStartPre = "/usr/bin/docker run -u nobody:nogroup busybox true" }',
+    'service { ExecStartPre = "/usr/bin/fetch --credentials creds.json" }',
+    'jvm { options = ["-Djavax.net.ssl.trustStorePassword=${p}"] }',
+  ].map((settings) => ensemble(settings).replace(/^let .*\n(?![^]*\$\{p\})/, "")),
+];
+
 export const good = `cluster c { os = debian12 }
 node m[1..3] at 10.0.0.[1..3]
 ensemble main on m[1..3]

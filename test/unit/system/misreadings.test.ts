@@ -44,7 +44,6 @@ test.each([
   [zookeeper({ node: "java_home = /opt/java" }), /label-unused.*`jvm \{ home/],
   [zookeeper({ node: "zookeeper_version = 3.9.3" }), /label-unused.*`versions \{ zookeeper/],
   [zookeeper({ cluster: "certificates { validity = 6m }" }), /unit-implausible.*not months.*`180d`/],
-  [mesos("", "gc_delay = 2m"), /unit-implausible.*`60d`/],
   [zookeeper({ at: "10.0.0.1, 10.0.0.l2, 10.0.0.3" }), /value-doubtful: 10.0.0.l2 resembles an IP address/],
   [`${inEnsemble("")}client kafka at 10.1.0.1O`, /value-doubtful/],
   [zookeeper({ at: "10.0.0.1, None, 10.0.0.3" }), /null-literal/],
@@ -65,6 +64,12 @@ test.each([
 ])("a doubtful file compiles with a warning: %#", (text, expected) => {
   expect(reported(text)).toEqual([expect.stringMatching(expected)]);
   expect(reported(text)[0]).toMatch(/^warning/);
+});
+
+test("minutes that may be intended are only information, and the fix keeps their meaning", () => {
+  expect(reported(mesos("", "gc_delay = 10m"))).toEqual([
+    expect.stringMatching(/^information unit-implausible.*did you mean `10min`.*`300d` for months/),
+  ]);
 });
 
 test.each([

@@ -8,6 +8,7 @@ import { selectorSpan } from "../../model/spans.ts";
 export default declareCheck({
   code: "masters-even",
   severity: "error",
+  isExact: true,
   title: "even number of masters",
   why: `The masters keep the list of agents in a replicated log, and a majority of them must confirm each write. With four masters that is three, so one can fail, the same as with three masters. With two masters it is both, so the cluster is down if either fails. Do not lower the quorum to half the masters: if the network splits, both halves would accept writes and lose each other's agents.
 

@@ -5,6 +5,7 @@ import { selectorSpan } from "../../model/spans.ts";
 export default declareCheck({
   code: "masters-single",
   severity: "warning",
+  isExact: true,
   title: "single master",
   why: `While the only master is down or restarting, running tasks continue, but no new ones start: frameworks get no offers, and tasks of failed agents are not restarted elsewhere. The list of agents is on a single disk. This is fine for testing. If you need to maintain the cluster while it runs, use three masters.`,
   bad: `

@@ -15,7 +15,7 @@ export default declareCheck({
   title: "implausible unit",
   why: `A duration or size without a unit is in the unit that the daemon uses for that option, which differs from option to option. \`tickTime = 2\` is two milliseconds, \`preAllocSize = 67108864\` is 64 GB, and \`heap = 4\` is four megabytes. The daemon accepts such values, and then times out or runs out of space.
 
-mesosc warns if a number is far from the option's usual value, and would be closer to it in another unit. It also warns about \`m\` where months are more likely than minutes, and about \`ms\` and \`B\` where a letter seems to be wrong.`,
+mesosc warns if a number is far from the option's usual value, and would be closer to it in another unit. It also warns about \`ms\` and \`B\` where a letter seems to be wrong, and about \`m\` where the usual value is a month or longer. For other long durations, minutes may be intended, so the finding is only information.`,
   bad: `
 ensemble main on m[1..3] { cnxTimeout = 5 }
                                         ^ did you mean \`5s\`?`,
@@ -37,6 +37,7 @@ interface Doubt {
   readonly meant: string;
   readonly message: string;
   readonly help: string;
+  readonly severity?: "information";
 }
 
 function missingUnit(number: number, setting: Setting): Doubt | undefined {
@@ -65,11 +66,13 @@ function wrongUnit(number: number, unit: string | undefined, setting: Setting): 
   const [meant] = (candidates ?? []).sort((left, right) => factor(left) - factor(right));
   if (meant === undefined || !(factor(`${number}${unit}`) > Math.max(1000, 20 * factor(meant)))) return undefined;
   const words = { m: "minutes, not months", ms: "milliseconds", B: "bytes" }[unit] ?? "";
-  return {
-    meant,
-    message: `\`${writtenKey(setting)} = ${number}${unit}\` is in ${words}, and a usual value is ${usual}`,
-    help: `if the value is intended, ${unit === "m" ? `write \`${number}min\`` : "allow this warning"}`,
-  };
+  const message = `\`${writtenKey(setting)} = ${number}${unit}\` is in ${words}, and a usual value is ${usual}`;
+  if (unit !== "m") return { meant, message, help: "if the value is intended, allow this warning" };
+  const minutes = `${number}min`;
+  const isUsuallyMonths = (parse(usual) ?? 0) >= (parse("30d") ?? 0);
+  if (isUsuallyMonths) return { meant, message, help: `if the value is intended, write \`${minutes}\`` };
+  const help = `write \`${minutes}\` to confirm the minutes, or \`${meant}\` for months`;
+  return { meant: minutes, message, help, severity: "information" };
 }
 
 function factorBetween(left: number, right: number): number {

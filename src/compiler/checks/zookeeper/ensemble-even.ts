@@ -8,6 +8,7 @@ import { hasWeights, nameOf, votersOf, evenCountAdvice } from "../../model/voter
 export default declareEnsembleCheck({
   code: "ensemble-even",
   severity: "error",
+  isExact: true,
   title: "even number of ensemble voters",
   why: `ZooKeeper is available as long as more than half of its voters are up. Four voters have a quorum of three, so they tolerate one failure, the same as three voters, with one more host that can fail. Two voters tolerate no failures, which is worse than a single server. If a network partition splits an even ensemble in half, neither half has a quorum: the masters lose their leader, and so do Marathon and Chronos.
 

@@ -6,6 +6,7 @@ import { nameOf, votersOf } from "../../model/voters.ts";
 export default declareEnsembleCheck({
   code: "ensemble-single",
   severity: "warning",
+  isExact: true,
   title: "ensemble with a single server",
   why: `With a single \`server\` line, ZooKeeper logs "only one server specified" and runs in standalone mode. While that host restarts, no master can be elected and no agent can find one. Ten seconds after losing ZooKeeper, the leading master exits, and Marathon and Chronos give up leadership too. All data is on a single disk.
 

@@ -9,6 +9,7 @@ import { isSameValue, type NotCompared } from "../../../compiler/record/compare.
 import { isFirewall, parseRule } from "../../../compiler/record/firewall-rules.ts";
 import {
   driftedFiles,
+  withoutLibraryDigest,
   type BundleRecord,
   type NodeRecord,
   type RecordText,
@@ -31,6 +32,8 @@ export interface BundleChange {
   readonly differences: readonly Difference[];
   /** A reason for the change other than `differences`. `unknown` also applies if the host may not have the bundle yet. */
   readonly files?: "changed" | "drifted" | "unknown" | undefined;
+  /** Whether only mesosc's own code changes, as it does after an upgrade of mesosc. */
+  readonly isOwnCode?: boolean;
   /** Whether the new files are activated with commands. */
   readonly reloads: boolean;
 }
@@ -75,8 +78,9 @@ export function compareBundles(
       }
       const planned = differences.length > 0 ? undefined : digestsOf && bundleRecord(bundle, digestsOf(node));
       const files = compareFiles(previous, planned);
+      const isOwnCode = files === "changed" && differInLibraries(previous.files ?? "", planned?.files ?? "");
       if (differences.length > 0 || files !== undefined)
-        changes.push({ ...change, kind: "changed", differences, files });
+        changes.push({ ...change, kind: "changed", differences, files, isOwnCode });
     }
     const unwanted = host.bundles?.filter(({ name }) => !bundles.some((each) => each.name === name));
     changes.push(...removals(node.name, unwanted));
@@ -121,6 +125,12 @@ function compareFiles({ files }: BundleRecord, planned: BundleRecord | undefined
   if (planned === undefined) return undefined;
   if (files === undefined || planned.files === undefined) return "unknown";
   return files === planned.files ? undefined : "changed";
+}
+
+/** Up to mesosc 0.7, the digest of a bundle has no separate part for its libraries, so equal settings have to suffice. */
+function differInLibraries(before: string, after: string): boolean {
+  const [ownBefore, ownAfter] = [withoutLibraryDigest(before), withoutLibraryDigest(after)];
+  return ownAfter !== after && (ownBefore === ownAfter || ownBefore === before);
 }
 
 /** The rows for the table of a plan. Nodes with the same change share a row. */

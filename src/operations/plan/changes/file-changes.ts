@@ -34,7 +34,14 @@ export function fileComparer(
     const hasSameOwnFiles = withoutLibraryDigest(digest) === withoutLibraryDigest(previous.files);
     if (!hasSameOwnFiles && inlinedDigestsOf(node).get(service.name) !== previous.files) return "changed";
     const update = { node: name, name: `${service.name}-scripts`, service: service.name };
-    scriptUpdates.push({ ...update, kind: "changed", differences: [], files: "changed", reloads: false });
+    scriptUpdates.push({
+      ...update,
+      kind: "changed",
+      differences: [],
+      files: "changed",
+      isOwnCode: true,
+      reloads: false,
+    });
     return undefined;
   };
   return { compareFiles, scriptUpdates };

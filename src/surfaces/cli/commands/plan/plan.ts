@@ -58,6 +58,8 @@ interface Baseline {
   readonly state?: { readonly output: OpenedOutput; readonly lines: readonly StateLine[] };
   /** The files outside the repository that a git revision already reads. */
   readonly outside?: readonly string[];
+  /** Set for an output directory and its state file, which a different version of mesosc may have written. */
+  readonly isRecorded?: true;
 }
 
 export const plan: CliCommand = {
@@ -107,7 +109,12 @@ export const plan: CliCommand = {
     const isComment = since !== undefined && format === "markdown";
     const [exposed] = isComment ? without(outsideFiles(analysis, file, shell.folder), baseline.outside ?? []) : [];
     shell.results.write(exposed === undefined ? printPlan(change, format) : printPlanWithoutValues(change, exposed));
-    return flags["check"] === true && failsCheck(change) ? 1 : 0;
+    if (flags["check"] !== true) return 0;
+    // In collected files, a different library may also be a manual edit.
+    const updates = baseline.isRecorded ? change.bundles.filter(({ isOwnCode }) => isOwnCode).length : 0;
+    if (countChanges(change) > updates || mayReplaceSecret(change)) return 1;
+    if (updates > 0) shell.messages.write("--check passes, because only mesosc's own scripts change\n");
+    return 0;
   },
 };
 
@@ -126,8 +133,8 @@ async function warnAboutStalePlaybook(shell: Shell, output: OpenedOutput, analys
  * A secret that is present but can't be compared may replace the deployed one. A missing secret can't, because `compile` fails
  * without it, and pull requests are commonly checked without secrets.
  */
-function failsCheck(change: Plan): boolean {
-  return countChanges(change) > 0 || change.notCompared.some(({ missing }) => missing.length === 0);
+function mayReplaceSecret(change: Plan): boolean {
+  return change.notCompared.some(({ missing }) => missing.length === 0);
 }
 
 /** If the cluster file has errors, prints them and returns undefined. */
@@ -177,9 +184,9 @@ async function fromOutput(
   }
   if (lines.length > 0) {
     const description = `the deployed state (${name}${STATE_SUFFIX}), as last recorded by mesosc`;
-    return { record: previous, description, state: { output: compiled, lines } };
+    return { record: previous, description, state: { output: compiled, lines }, isRecorded: true };
   }
-  return { record: previous, description: `the last compile (${name}/), which may not be deployed` };
+  return { record: previous, description: `the last compile (${name}/), which may not be deployed`, isRecorded: true };
 }
 
 /** Reads the deployed state from files collected from the hosts. */
