@@ -24,6 +24,11 @@ export const suspectedPasswords: readonly string[] = [
   "/bin/notify -u admin:«hunter2»",
   "curl -H 'X-Vault-Token: «c0ffee»' https://vault",
   '[{"key":"db_password","value":"«hunter2»"}]',
+  "mysqldump -h db -P3306 -uroot -p«hunter2» app",
+  "sshpass -p «hunter2» ssh vault; redis-cli -h db -a «hunter2» ping",
+  "docker login -u ci -p «hunter2» registry",
+  "zkCli.sh addauth digest app:«hunter2»",
+  "DB_PW=«hunter2» ENCRYPTION_KEY=«c0ffee» DB_PASSWORD=«__PASSWORD1__»",
 ];
 
 export const harmlessTexts: readonly string[] = [
@@ -44,6 +49,10 @@ export const harmlessTexts: readonly string[] = [
   "token=(secret env:TOKEN) password=(secret #1a2b) -Xmx1g",
   "zk://(secret env:A)@host:2181/mesos",
   "ssh://git@host:22/path https://host:8443?to=ops@example.com",
+  "curl https://$USER:$PW@vault -u admin:$pw1 docker://zookeeper:3.9@sha256:c0ffee",
+  "openssl enc -pass env:KEY1; openssl enc -pass stdin; rsync -u vault1:/data .",
+  "PWD=/srv HASH_PASSWORD=sha256 ROTATE_PASSWORD=30d SSH_ASKPASS=ssh-askpass VAULT_TOKEN_ROLE=zk",
+  "mysql -p app; sudo -u mysql cp -pr a b; mysql -V && mkdir -pv a; sshpass -f pw ssh -p 2222 vault",
 ];
 
 /** The text without its marks, and the same text with `(secret)` for each password. */
