@@ -3,9 +3,9 @@ import type { Command } from "./shell-script.ts";
 
 /**
  * Determines which characters are special. `piped` is code that `echo` or `printf` prints, `variables` only has `$NAME`, and
- * `perl` is any language that expands variables in double quotes.
+ * `perl` is any language that expands variables in double quotes. In standard `sql`, a backslash is an ordinary character.
  */
-export type Language = "shell" | "piped" | "variables" | "format" | "sed" | "perl" | "other";
+export type Language = "shell" | "piped" | "variables" | "format" | "sed" | "perl" | "sql" | "other";
 
 export interface Code {
   readonly program: string;
@@ -59,8 +59,10 @@ function commandOption(letters: string, long?: string): Interpreter["codeIn"] {
   };
 }
 
-function shellCode(words: readonly string[]): ReturnType<Interpreter["codeIn"]> {
-  const valued = /^-[a-zA-Z]*[oO]$/;
+function shellCode(given: readonly string[]): ReturnType<Interpreter["codeIn"]> {
+  // `+x` and `+o NAME` are options too.
+  const words = given.map((word) => (/^\+[a-zA-Z]+$/.test(word) ? word.replace("+", "-") : word));
+  const valued = /^(?:-[a-zA-Z]*[oO]|--rcfile|--init-file)$/;
   const [options, [first]] = [leadingOptions(words, valued), operands(words, valued)];
   if (first === undefined || options.includes("-s")) return [input];
   return options.some((option) => /^-[a-zA-Z]*c/.test(option)) ? [first] : [];
@@ -94,12 +96,13 @@ const interpreters: readonly Interpreter[] = [
     language: "shell",
     codeIn: (words) => valuesOf(operands(words, /^(?:-[a-z]*[wE]|--timeout|--wait)$/).slice(1, 3), "c"),
   },
+  { names: /^script$/, language: "shell", codeIn: (words) => valuesOf(leadingOptions(words, /^-[a-z]*c$/), "c") },
   { names: /^sg$/, language: "shell", codeIn: (words) => operands(operands(words).slice(1)).slice(0, 1) },
   { names: /^(?:python[\d.]*|t?csh|fish|expect)$/, language: "other", codeIn: scriptOption("c") },
   { names: /^(?:node|nodejs)$/, language: "other", codeIn: scriptOption("ep", "eval|print") },
   { names: /^(?:perl|ruby)$/, language: "perl", codeIn: scriptOption("eE") },
   { names: /^php[\d.]*$/, language: "perl", codeIn: scriptOption("r") },
-  { names: /^psql$/, language: "other", codeIn: commandOption("c") },
+  { names: /^psql$/, language: "sql", codeIn: commandOption("c") },
   { names: /^(?:mysql|mariadb)$/, language: "other", codeIn: commandOption("e", "execute") },
   { names: /^[gm]?awk$/, language: "other", codeIn: (words) => operands(words, /^-[vF]$/).slice(0, 1) },
   {
@@ -127,7 +130,7 @@ const interpreters: readonly Interpreter[] = [
 
 /** Programs and keywords that run the rest of their arguments as a command. */
 const wrapper =
-  /^(?:[!{]|if|then|elif|else|while|until|do|time|exec|command|env|sudo|doas|runuser|setpriv|chroot|nsenter|unshare|ip|timeout|nice|ionice|nohup|setsid|stdbuf|taskset|flock|xargs|find|busybox|sshpass|systemd-run|systemd-cat|docker|podman|kubectl)$/;
+  /^(?:[!{]|if|then|elif|else|while|until|do|time|exec|command|env|sudo|doas|runuser|setpriv|chroot|nsenter|unshare|ip|timeout|nice|ionice|nohup|setsid|stdbuf|taskset|flock|xargs|find|busybox|sshpass|gosu|su-exec|setuidgid|chpst|chrt|prlimit|chronic|cronic|run-one|systemd-run|systemd-cat|docker|podman|kubectl)$/;
 
 function nameOf(word: string): string {
   return word.slice(word.lastIndexOf("/") + 1);
@@ -144,8 +147,8 @@ export function codeOf(command: Command): readonly Code[] {
     const { language, codeIn } = interpreter;
     const rest = command.words.slice(at + 1);
     // After any other program, such a word is more likely an argument, as in `notify --service ssh`.
-    const isProgram =
-      at === start || (isWrapped ? !isName(command.words, at) : codeIn === shellCode && rest[0] === "-c");
+    const hasScript = codeIn === shellCode && shellCode(rest).some((text) => text !== input);
+    const isProgram = at === start || (isWrapped ? !isName(command.words, at) : hasScript);
     const found = (isProgram ? codeIn(rest) : []).flatMap((text) =>
       text === input ? inputOf(command, program, language) : { program, language, text },
     );

@@ -91,6 +91,7 @@ function specialIn({ language, text }: Code, hole: string): Special {
   if (language === "sed") return anyOf(`\\&${[...before.matchAll(/\bs([^\w\s])/g)].at(-1)?.[1] ?? ""}`);
   const quote = openQuoteIn(before);
   if (quote === undefined) return punctuation;
+  if (language === "sql" && !/\\|\bE'/i.test(before)) return anyOf(quote);
   const interpolates = quote === "`" || (quote === '"' && (language === "perl" || language === "piped"));
   return anyOf(`${quote}\\${interpolates ? "$`" : ""}${interpolates && language === "perl" ? "@" : ""}`);
 }

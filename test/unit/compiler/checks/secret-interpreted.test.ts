@@ -46,6 +46,10 @@ test.for([
   "/sbin/runuser -l zk '--command=echo §'",
   "/usr/bin/ssh -i /key host -T echo §",
   "/usr/bin/docker exec app sh -c 'echo §'",
+  "/bin/bash +x --rcfile /etc/rc -c 'echo §'",
+  "/opt/wrapper bash -lc 'echo §'",
+  "/usr/sbin/gosu zk ssh host echo §",
+  "/usr/bin/script -qec 'echo §' /dev/null",
 ])("%s quotes only a password that needs it", (command) => {
   expect(variableFor(command, "Xk7;Qm2")).toBe("'Xk7;Qm2'");
   expect(variableFor(command, "a+b/c=!#%@^,.-")).toBe("a+b/c=!#%@^,.-");
@@ -75,7 +79,8 @@ test.for([
   [unit("/usr/bin/sudo -iu zk login §"), "a;b", "a$b"],
   [unit("/bin/sed -i s|PASSWORD|§| /etc/app"), "a/b", "a|b"],
   [unit("/bin/bash -c \"echo $'§'\""), "ab", "a\\b"],
-  [after(`psql -h db -c "alter user zk password '§'"`), "a;b", "it's"],
+  [after(`psql -h db -c "alter user zk password '§'"`), "a;\\b", "it's"],
+  [after(`psql -c "alter user zk password E'§'"`), "a;b", "a\\b"],
   [after(`echo login § | sh`), "ab", "a;b"],
   [after(`printf "zk:§" >/file`), "a;b", "a%b"],
   [`software { command = "awk 'BEGIN { print \\"§\\" }'" }`, "a b", 'a"b'],
