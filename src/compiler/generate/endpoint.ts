@@ -5,7 +5,7 @@ import { argumentOf } from "./arguments.ts";
 import type { Installation } from "./installation.ts";
 import { settingOf, type Member } from "../model/cluster.ts";
 import { healthOf } from "../model/health.ts";
-import { tlsVariablesOf } from "../model/tls/libprocess-tls.ts";
+import { isEnabling, tlsVariablesOf } from "../model/tls/libprocess-tls.ts";
 import { passedText } from "../model/secret-settings.ts";
 import { joinTexts, type Text } from "../../support/secret.ts";
 import type { TlsFacts } from "../targets/target.ts";
@@ -36,7 +36,7 @@ export function endpointOf(installation: Installation): HealthEndpoint | undefin
   const ports = portsOf(member);
   const port = ports.find(({ key }) => key === health?.port) ?? ports[0];
   if (health === undefined || port === undefined) return undefined;
-  const isOn = (name: string | undefined): boolean => ["true", "1"].includes(String(valueOf(installation, name)));
+  const isOn = (name: string | undefined): boolean => isEnabling(valueOf(installation, name));
   // Some daemons have a separate TLS port, and others have a flag.
   const enabled = tlsVariablesOf(member).filter((facts) =>
     facts.port === undefined ? isOn(facts.if) : ports.some(({ key }) => key === facts.port),

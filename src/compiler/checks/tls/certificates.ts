@@ -4,7 +4,7 @@ import { formatList } from "../../diagnostics/wording.ts";
 import { groupBy } from "../../../support/group-by.ts";
 import { memoize } from "../../../support/memoize.ts";
 import type { EnvironmentVariable, Member, Origin, Role, Setting } from "../../model/cluster.ts";
-import { findEnabled, tlsVariablesOf } from "../../model/tls/libprocess-tls.ts";
+import { findKnownEnabled, tlsVariablesOf } from "../../model/tls/libprocess-tls.ts";
 import { passedText } from "../../model/secret-settings.ts";
 import type { Pem, PemReader } from "../../../support/pem.ts";
 import { ifKnown, isKnown, whileKnown, type Text } from "../../../support/secret.ts";
@@ -100,7 +100,7 @@ export function inspectVariableFiles(
   const problems: LocatedProblem[] = [];
   for (const member of role.members) {
     const { environment, node } = member;
-    const facts = tlsVariablesOf(member).find((each) => findEnabled(environment, [each]) !== undefined);
+    const facts = tlsVariablesOf(member).find((each) => findKnownEnabled(environment, [each]) !== undefined);
     if (facts === undefined) continue;
     const variables = {
       certificate: environment.find(({ name }) => name === facts.certificate),

@@ -1,6 +1,6 @@
 // credentials-plaintext: a framework that sends its password over HTTP to masters that also accept HTTPS.
 import { settingOf } from "../../model/cluster.ts";
-import { findEnabled, tlsVariablesOf } from "../../model/tls/libprocess-tls.ts";
+import { findKnownEnabled, tlsVariablesOf } from "../../model/tls/libprocess-tls.ts";
 import { hasValue } from "../../model/option-values.ts";
 import { roleTitle } from "../../model/role-title.ts";
 import { declareCheck } from "../check.ts";
@@ -32,7 +32,7 @@ framework mesos-compose on m1 {
   *run({ masters, frameworks }) {
     // If the masters accept only TLS, the framework gets `tls-mismatch`.
     const acceptsBoth = masters?.members.some((master) =>
-      (["if", "unless"] as const).every((by) => findEnabled(master.environment, tlsVariablesOf(master), by)),
+      (["if", "unless"] as const).every((by) => findKnownEnabled(master.environment, tlsVariablesOf(master), by)),
     );
     if (acceptsBoth !== true) return;
     for (const role of frameworks) {

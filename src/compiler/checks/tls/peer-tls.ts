@@ -1,7 +1,7 @@
 // peer-tls: servers or masters that can't connect to each other, because only some of them use TLS.
 import { formatList } from "../../diagnostics/wording.ts";
 import { featureOf, settingOf, type Member } from "../../model/cluster.ts";
-import { findEnabled, tlsVariablesOf } from "../../model/tls/libprocess-tls.ts";
+import { findKnownEnabled, tlsVariablesOf } from "../../model/tls/libprocess-tls.ts";
 import { effectiveText } from "../../model/member-settings.ts";
 import { nodeNames, roleTitle } from "../../model/role-title.ts";
 import { settingSpan } from "../../model/spans.ts";
@@ -62,10 +62,10 @@ function serverTls(member: Member): PeerTls {
 
 function masterTls(member: Member): PeerTls {
   const known = tlsVariablesOf(member);
-  const span = findEnabled(member.environment, known)?.keySpan;
+  const span = findKnownEnabled(member.environment, known)?.keySpan;
   return {
     member,
     span,
-    allowsMix: span === undefined || findEnabled(member.environment, known, "unless") !== undefined,
+    allowsMix: span === undefined || findKnownEnabled(member.environment, known, "unless") !== undefined,
   };
 }

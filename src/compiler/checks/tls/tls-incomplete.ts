@@ -1,7 +1,7 @@
 // tls-incomplete: TLS for libprocess is enabled without a key or certificate.
 import { formatList } from "../../diagnostics/wording.ts";
 import type { EnvironmentVariable, Member } from "../../model/cluster.ts";
-import { findEnabled, tlsVariablesOf } from "../../model/tls/libprocess-tls.ts";
+import { findKnownEnabled, tlsVariablesOf } from "../../model/tls/libprocess-tls.ts";
 import { daemonTitle } from "../../model/role-title.ts";
 import { declareRoleCheck } from "../check.ts";
 
@@ -45,7 +45,7 @@ masters on m[1..3] {
 /** The variables that TLS requires but that aren't set under any name that this version reads. */
 function missingVariables(variable: EnvironmentVariable, member: Member): readonly string[] {
   const known = tlsVariablesOf(member);
-  const own = known.find((facts) => findEnabled([variable], [facts]) !== undefined);
+  const own = known.find((facts) => findKnownEnabled([variable], [facts]) !== undefined);
   return (["key", "certificate"] as const).flatMap((file) => {
     const names = known.map((facts) => facts[file]);
     const isSet = member.environment.some(({ name, text }) => names.includes(name) && text !== "");

@@ -2,7 +2,7 @@
 import { formatList } from "../../diagnostics/wording.ts";
 import { libraryOf } from "../../model/libraries.ts";
 import { type Cluster, type Member, type Role, featureOf, settingOf } from "../../model/cluster.ts";
-import { findEnabled, tlsVariablesOf } from "../../model/tls/libprocess-tls.ts";
+import { findKnownEnabled, tlsVariablesOf } from "../../model/tls/libprocess-tls.ts";
 import { nodeNames, roleTitle } from "../../model/role-title.ts";
 import type { Span } from "../../text/source.ts";
 import { declareCheck } from "../check.ts";
@@ -93,11 +93,11 @@ function tlsOf(member: Member, cluster: Cluster): Tls {
     return { name: own, at, optional: undefined, isOptional: false };
   }
   const known = tlsVariablesOf(libraryOf(cluster, member) ?? member);
-  const enabled = findEnabled(member.environment, known);
+  const enabled = findKnownEnabled(member.environment, known);
   return {
     name: enabled?.name ?? known[0]?.if ?? "TLS",
     at: enabled?.keySpan,
     optional: known[0]?.unless,
-    isOptional: findEnabled(member.environment, known, "unless") !== undefined,
+    isOptional: findKnownEnabled(member.environment, known, "unless") !== undefined,
   };
 }

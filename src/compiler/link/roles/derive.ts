@@ -136,6 +136,8 @@ export function tlsVariablesSetting(
   const prefixes = known.map((facts) => facts.if?.replace(/[^_]+$/, "") ?? "");
   const own = variables.filter(({ name }) => prefixes.some((prefix) => name.startsWith(prefix)));
   const json = Object.fromEntries(own.map(({ name, text }) => [name, text]));
+  // The agent publishes this option, so it must not become a secret only because the flag is one.
+  if (typeof enabled.text !== "string") json[enabled.name] = "true";
   const how = "the TLS variables in `environment`, which executors don't inherit";
   return makeSetting(option, { kind: "json", json }, { kind: "derived", how, from: [enabled.keySpan] });
 }

@@ -1,4 +1,5 @@
 // The TLS variables of libprocess, the library that masters, agents and frameworks use to communicate.
+import { isKnown, matches, type Text } from "../../../support/secret.ts";
 import { optionIn } from "../../catalog/option.ts";
 import { inVersionRange, type Version } from "../../catalog/version.ts";
 import type { CipherVariables } from "../../targets/facts/contracts.ts";
@@ -14,6 +15,13 @@ export function tlsVariablesIn({ rollout }: DaemonTarget, version: Version): rea
   return (rollout.health?.tls ?? []).filter((facts) => inVersionRange(facts, version));
 }
 
+const enabling = /^(?:true|1)$/;
+
+/** Whether a value enables a flag. Generated files and ports can't be left undecided, so a missing secret counts as enabled. */
+export function isEnabling(text: Text): boolean {
+  return !isKnown(text) || matches(text, enabling);
+}
+
 /** The variable that enables TLS, that also allows unencrypted connections (`unless`), or that enables verification. */
 export function findEnabled(
   environment: readonly EnvironmentVariable[],
@@ -21,10 +29,15 @@ export function findEnabled(
   by: "if" | "unless" | "verifies" = "if",
 ): EnvironmentVariable | undefined {
   return environment.find(
-    ({ name, text }) =>
-      known.some((facts) => [facts[by]].flat().includes(name)) && ["true", "1"].includes(String(text)),
+    ({ name, text }) => known.some((facts) => [facts[by]].flat().includes(name)) && isEnabling(text),
   );
 }
+
+/** `findEnabled` for checks. It throws `TextUnknown` for a missing secret, which skips the check. */
+export const findKnownEnabled: typeof findEnabled = (environment, known, by) => {
+  const variable = findEnabled(environment, known, by);
+  return variable !== undefined && matches(variable.text, enabling) ? variable : undefined;
+};
 
 /** The cipher list of a member that uses libprocess for TLS. */
 export interface CipherList {
@@ -38,7 +51,7 @@ export interface CipherList {
 
 /** Undefined without TLS, or if the list is a secret. `mesos` provides the member's libmesos. */
 export function cipherListOf(member: Member, mesos: Member, { list }: CipherVariables): CipherList | undefined {
-  const enabled = findEnabled(member.environment, tlsVariablesOf(mesos));
+  const enabled = findKnownEnabled(member.environment, tlsVariablesOf(mesos));
   if (enabled === undefined) return undefined;
   const known = mesos.role.target.variables.flatMap((library) => list.flatMap((name) => library.known.get(name) ?? []));
   const options = known.flatMap((facts) => optionIn(facts, mesos.version) ?? []);

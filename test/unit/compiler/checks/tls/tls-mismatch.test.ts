@@ -45,3 +45,23 @@ masters on m[1..3] { ${masters} }
 framework ${framework}`;
   expect(messages("credentials-plaintext", text)).toHaveLength(count);
 });
+
+test.each([
+  ["true", 1],
+  ["false", 0],
+  [undefined, 0],
+])("the secret %s as the flag is compared by its value, unless it is missing", (value, count) => {
+  const text = `cluster c { versions { mesos = 1.5.0 } }
+masters on m[1..3] { ${on.replace("true", 'secret("env:TLS")')} }
+agents on a[1..2]`;
+  const given = value === undefined ? { withoutSecrets: true } : { environment: { TLS: value } };
+  expect(messages("tls-mismatch", text, given)).toHaveLength(count);
+  expect(messages("tls-mismatch", `${text} { ${on} }`, given)).toHaveLength(value === "false" ? 1 : 0);
+});
+
+test("a secret as the flag doesn't make the executors' variables a secret", () => {
+  const text = `cluster c { versions { mesos = 1.5.0 } }
+masters on m[1..3] { ${on} }
+agents on a[1..2] { ${on.replace("true", 'secret("env:TLS")')} }`;
+  expect(messages("secret-exposed", text, { environment: { TLS: "true" } })).toEqual([]);
+});
