@@ -88,8 +88,9 @@ async function* compareWith(
     yield* files.problems.filter(({ code }) => code === damaged.code);
     const written = writtenFiles(old.manifest, node);
     const omitted = isClone ? each.ignored?.filter((path) => written?.has(path) && !onDisk(old.root, path)) : [];
-    const changed = files.changed.filter(({ path }) => omitted?.includes(path) !== true);
-    if (!hasKey) onSkip?.(files.changed.length - changed.length);
+    const present = files.changed.filter(({ path }) => omitted?.includes(path) !== true);
+    if (!hasKey) onSkip?.(files.changed.length - present.length);
+    const changed = isClone ? present.flatMap((file) => changeInClone(old, file)) : present;
     if (isUpgrade && isSame && files.problems.length === 0 && changed.every((file) => isIntact(old, file, written))) {
       if (changed.length + files.removed.length > 0) onOtherCode?.(writtenBy);
       continue;
@@ -105,6 +106,13 @@ async function* compareWith(
     const text = `diff --git a/${MANIFEST} b/${MANIFEST}\nManifests a/${MANIFEST} and b/${MANIFEST} differ\n`;
     yield { path: MANIFEST, change: old.manifest === undefined ? "add" : "change", text };
   }
+}
+
+/** Git doesn't store that a file is private. Unless the file has secrets, only a change of its text counts. */
+function changeInClone(old: OldTree, file: Output): readonly Output[] {
+  const found = file.mode === 0o600 && !file.secret ? onDisk(old.root, file.path) : undefined;
+  if (found?.kind !== "file" || file.kind !== "file") return [file];
+  return found.text === file.content ? [] : [{ ...file, mode: found.mode }];
 }
 
 /** Whether a file was neither deleted nor given a different mode after mesosc wrote it. An edit is reported as a problem. */

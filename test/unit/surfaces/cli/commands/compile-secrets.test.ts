@@ -136,6 +136,15 @@ ensemble main on z* { users { app = secret("env:PW") } }`;
     expect((await check("hunter3")).exitCode).toBe(1);
   });
 
+  test("--check passes in a clone of a playbook without secrets, until the cluster file changes", async () => {
+    const folder = temporaryFolder({ "c.mesos": cluster("tickTime = 2s") });
+    await mesosc(["compile", "--format", "ansible"], { folder });
+    const copy = clone(folder);
+    expect((await mesosc(["compile", "--check"], { folder: copy })).exitCode).toBe(0);
+    writeFileSync(join(copy, "c.mesos"), cluster("tickTime = 3s"));
+    expect((await mesosc(["compile", "--check"], { folder: copy })).exitCode).toBe(1);
+  });
+
   test("an output without the file is up to date, and any compile adds it", async () => {
     const folder = temporaryFolder({ "c.mesos": source });
     const file = join(folder, "out/.gitignore");
