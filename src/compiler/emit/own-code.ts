@@ -1,5 +1,5 @@
-// mesosc's own code in an output directory: the libraries and the playbook. It changes with mesosc's version, not with the
-// cluster file, so `compile --check` tolerates the code of another version.
+// Separates mesosc's own code in an output directory, which is the libraries and the playbook, from the cluster's files.
+// That code changes with mesosc's version, so `compile --check` tolerates the code of another version.
 import { isObject, itemsOf } from "../../support/json.ts";
 import { isSourced } from "../generate/library.ts";
 import { entryOf } from "./manifest.ts";
