@@ -60,7 +60,7 @@ def run(request: Request) -> object:
         campaign.damage(change, request["damages"])
     for scenario in request.get("scenarios", ()):
         campaign.record(Scenario.parse(scenario), is_written=True)
-    return {"counts": campaign.counts, "failures": campaign.failures}
+    return {"counts": campaign.counts, "failures": campaign.failures, "tolerated": campaign.tolerated}
 
 
 def trace(request: Request) -> object:

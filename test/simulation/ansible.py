@@ -144,6 +144,8 @@ class Invocation:
         self.tasks: list[tuple[str, str, str]] = []
         """The name, the host and the loop item of each task."""
         self.sessions: list[tuple[str, Session]] = []
+        self.replies: list[str] = []
+        """Everything that the run has received from the hosts, in order."""
         self.installed: list[tuple[str, str]] = []
         self.watch = Watch(self)
         self.moments = world.moments.of_next_run(flags.title, lambda node: self.host(node).name)

@@ -145,7 +145,7 @@ class Apply(Invocation):
                 and announces_downtime(step)
                 and all(each["kind"] == "revert" for each in review["consents"])
             ):
-                self.world.violate("no consent", f"{session.label} took away the quorum")
+                self.world.violate("no consent", f"{session.label} took away the quorum", session.first_stop)
 
     def _check_end(self) -> None:
         run, violate = self.new_run(Scope()), self.world.violate

@@ -19,11 +19,14 @@ from .mesos_faults import kinds_at
 from .moments import START
 from .operators import with_playbook
 from .scenario import REACTIONS, STARTS, Change, Fault, Scenario, Simulation, deployed_world
+from .unobservable import judge
 
 MAX_DRAWS = 3
 
 
 class Campaign:
+    simulation = Simulation
+
     def __init__(self, folder: Path, changes: Sequence[Change], seed: str) -> None:
         self.folder, self.seed = folder, seed
         self.changes = {change.name: change for change in changes}
@@ -31,10 +34,20 @@ class Campaign:
         """Whether each scenario runs with both drivers."""
         self.counts: Counter[str] = Counter()
         self.failures: list[dict[str, str]] = []
+        self.tolerated: list[tuple[str, str]] = []
+        """The dead ends and the excused actions, each with its scenario."""
 
     def simulate(self, scenario: Scenario, *, is_traced: bool = False) -> Simulation:
-        simulation = Simulation(self.folder, self.changes[scenario.change], scenario, is_traced=is_traced)
-        simulation.run()
+        def play(omitted: tuple[Fault, ...] = ()) -> Simulation:
+            change = self.changes[scenario.change]
+            simulation = self.simulation(self.folder, change, scenario, is_traced=is_traced and not omitted)
+            simulation.omitted = omitted
+            simulation.run()
+            return simulation
+
+        simulation = play()
+        # An interruption is a signal to the run itself, which can always observe it.
+        judge(simulation, [each for each in simulation.happened if each.kind != INTERRUPTION], play)
         return simulation
 
     def deploy(self, scenario: Scenario) -> None:
@@ -59,17 +72,17 @@ class Campaign:
         return simulation
 
     def record(self, scenario: Scenario, *, is_written: bool = False) -> Simulation:
-        """A written scenario fails if one of its faults doesn't happen. A sampled one is reported without that fault."""
+        """A written scenario fails at any dead end, and if one of its faults doesn't happen. A sampled one omits that fault."""
         is_compared = self.compares and not scenario.is_apply and INTERRUPTION not in str(scenario)
         simulation = self.compare_drivers(scenario) if is_compared else self.simulate(scenario)
         self.counts.update(scenarios=1, runs=len(simulation.runs), faults=simulation.injected)
-        self.counts.update(filter(None, [simulation.world.excused]))
-        problems = list(simulation.world.violations.items())
+        problems = list((simulation.world.problems if is_written else simulation.world.violations).items())
         if is_written:
             problems += [("missed fault", each) for each in simulation.missed_faults()]
         else:
             self.counts["missed faults"] += len(simulation.missed_faults())
             scenario = replace(scenario, faults=tuple(simulation.happened))
+        self.tolerated += [(each, str(scenario)) for each in simulation.world.tolerated()]
         for invariant, message in problems[:1]:
             self.failures.append({"scenario": str(scenario), "invariant": invariant, "message": message})
         return simulation

@@ -32,14 +32,6 @@ def _has_peers(service: Service) -> bool:
     return service in holders and sum(bool(each.pid) for each in holders if each is not service) >= 2
 
 
-def _return_soon(host: Host) -> None:
-    def boot() -> None:
-        host.disturb()
-        host.power_on()
-
-    host.world.clock.after(20, boot)
-
-
 def _destroy_data(host: Host) -> None:
     for service in host.services.values():
         model = host.world.model(service)
@@ -55,7 +47,7 @@ def dies(_: Simulation, host: Host) -> None:
 
 def reboots(_: Simulation, host: Host) -> None:
     host.power_off()
-    _return_soon(host)
+    host.world.clock.after(20, host.power_on)
 
 
 def loses_ssh(_: Simulation, host: Host) -> None:
@@ -69,13 +61,8 @@ def drops_connection(_: Simulation, host: Host) -> None:
 
 def hangs(_: Simulation, host: Host) -> None:
     """The host hangs for 100 s, and then its commands continue."""
-
-    def thaw() -> None:
-        host.disturb()
-        host.thaw()
-
     host.freeze()
-    host.world.clock.after(100, thaw)
+    host.world.clock.after(100, host.thaw)
 
 
 def loses_data(simulation: Simulation, host: Host) -> None:
@@ -165,14 +152,12 @@ def serves_foreign_data(simulation: Simulation, host: Host) -> None:
 
 def all_are_overloaded(simulation: Simulation, _: Host) -> None:
     for host in simulation.world.hosts.values():
-        host.disturb()
         if _service(simulation, host).process:
             is_overloaded(simulation, host)
 
 
 def power_fails(simulation: Simulation, _: Host) -> None:
     for host in simulation.world.hosts.values():
-        host.disturb()
         reboots(simulation, host)
 
 
@@ -180,7 +165,6 @@ def certificates_expire(simulation: Simulation, _: Host) -> None:
     """The files have been renewed, but the running servers keep the certificates that they have loaded."""
     for service in simulation.world.services():
         if service.process and service.process.files.has_peer_tls:
-            service.host.disturb()
             service.process.has_expired_certificate = True
 
 

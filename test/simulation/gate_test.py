@@ -65,19 +65,6 @@ class RestartOfMaster(unittest.TestCase):
         self.assertIsNone(membership_change_reaches_all(restart_beside_a_stopped_leaver("stopped")))
 
 
-def refusal_of_two_resyncs(data: str) -> str:
-    reports = {"s1": Report("stopped", data="lost"), "s2": Report("stopped", data=data), "s3": CURRENT}
-    step, group = Step("restart", resync=("s1", "s2")), Group("main", voters=tuple(reports))
-    return gate.no_empty_majority(turn_with(owner="c", step=step, group=group, hosts=("s1",), reports=reports))
-
-
-class ResyncWithoutSources(unittest.TestCase):
-    def test_advises_a_restore_only_if_the_data_is_known_to_be_lost(self) -> None:
-        self.assertIn("[[restore]]", refusal_of_two_resyncs("lost"))
-        for data in ("unknown", "unmounted"):
-            self.assertIn("on s2 can't be checked", refusal_of_two_resyncs(data))
-
-
 def refusal_of_full_restart(imported: list[str]) -> str | None:
     reports = {"s1": Report("starting", data="present"), "s2": CURRENT, "s3": CURRENT}
     step, group = Step("restart", wait="together"), Group("main", voters=tuple(reports))
@@ -181,14 +168,6 @@ def keeps_earlier_backup(unreachable: str) -> bool:
 class EarlierBackup(unittest.TestCase):
     def test_only_replaces_a_new_one_while_its_host_is_reachable(self) -> None:
         self.assertEqual([keeps_earlier_backup(each) for each in ("", "timed out")], [True, False])
-
-
-class StartBesideOlderData(unittest.TestCase):
-    def test_advises_to_repair_an_unreachable_member_but_not_a_future_one(self) -> None:
-        reports = {"s1": Report("stopped", data="present", data_id="restore-9"), "s2": copy_of("c", "stopped")}
-        group = Group("main", voters=(*reports, "down", "future"))
-        turn = turn_with(owner="c", step=Step("resume"), group=group, reports=reports, joining={"future"})
-        self.assertIn("If you can repair down, do that first", gate.members_share_one_history(turn))
 
 
 def skips_rotation(deployed: dict[str, str]) -> bool:

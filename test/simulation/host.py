@@ -248,7 +248,6 @@ class Service:
     def crash(self, process: Process | None) -> None:
         if process is not None and self.process is process:
             self.host.world.log(f"{self.name} on {self.host.name} exits")
-            self.host.disturb()
             self.kill()
             if not process.is_manual:
                 self._restart_later()
@@ -302,8 +301,6 @@ class Host:
     ignores_reboots: bool = False
     requested_reboots: int = 0
     commands_run: int = 0
-    disturbed_at: float = 0
-    """The time of its latest fault."""
     sessions: list[Session] = field(default_factory=list)
     postponed: list[Callable[[], object]] = field(default_factory=list)
 
@@ -340,9 +337,6 @@ class Host:
                 action()
 
         self.world.clock.after(seconds, act)
-
-    def disturb(self) -> None:
-        self.disturbed_at = self.world.clock.now
 
     def drop_sessions(self) -> None:
         for session in self.sessions:

@@ -15,15 +15,20 @@ from .commands import is_uninstalled
 from .host import HEALTHY, Host, Service
 from .mesos_faults import MesosWatch
 from .quorum import Quorum
+from .unobservable import Action
 
 if TYPE_CHECKING:
     from .ansible import Invocation
     from .session import Session
 
-REACTION_SECONDS = 60
-"""No executor can detect a fault that follows its last probe, so such a fault is excused for this long."""
+STALE_SECONDS = 60
+"""A run that doesn't ask can't observe any fault, so it must not rely on a report of health that is older than this."""
 
-HEALTH_PROBLEMS = ("is not healthy", "isn't registered", "can't lead with its files")
+PROBING = ("probe", "change", "revert")
+"""The commands that end with a health check."""
+
+DEFECTS = ("isn't registered", "can't lead with its files")
+HEALTH_PROBLEMS = ("is not healthy", *DEFECTS)
 """A run doesn't check the health of the services that --tags excludes."""
 
 
@@ -45,9 +50,13 @@ class Watch:
 
     def __init__(self, run: Invocation) -> None:
         self.run, self.world, self.clock = run, run.world, run.world.clock
-        self.began = self.turn_began = self.clock.now
-        self.observed: dict[Host, float] = {}
-        """When each host last reported on a service, or was found to be unreachable."""
+        self.healthy_at: dict[Host, float] = {}
+        """When each host reported a healthy service, unless a later report contradicts that."""
+        self.checks: dict[Host, Action] = {}
+        """The last health check of each host that a step or a checkpoint has probed."""
+        self.gathered: dict[Host, Action] = {}
+        self.last_check = self.action()
+        """The last health check of any host, or of the cluster."""
         self.unreached: set[Host] = set()
         """The hosts whose `gather` or `release` got no response."""
         self.displaced_on: set[Host] = set()
@@ -57,18 +66,21 @@ class Watch:
         self.has_disrupted = False
         self.found_unhealthy = False
         """Whether the gathered facts show a service that needs a repair."""
-        self.is_cut_off = False
-        """Whether a connection has failed after the facts were gathered."""
         self.state = run.project.state
         self.mesos = MesosWatch(run)
         self.acknowledged = self.world.ensemble.acknowledged
-        self.quorums = [model for model in (self.world.ensemble, self.world.masters) if model.has_quorum()]
+        self.responsible: dict[Quorum, Action] = {}
+        """The stop that has ended each quorum, or else the first stop while there was one."""
+
+    def action(self) -> Action:
+        """The action that the run takes now."""
+        return Action(self.run, len(self.run.replies))
 
     def stop(self, session: Session, service: Service) -> None:
         """Stops a service for a disruptive command."""
         model, step, violate = self.world.model(service), session.step, self.world.violate
         subject = f"{service.name} on {service.host.name}"
-        if not session.has_stopped:
+        if not session.first_stop:
             session.was_healthy = service.is_healthy
             self._check_permission(session, service)
             self.world.backups.stopped(session)
@@ -77,15 +89,23 @@ class Watch:
         if model is self.world.ensemble and step and service.host.name in step.resync:
             # It may have acknowledged writes since the last probe.
             model.check_partitions()
-        had_quorum = isinstance(model, Quorum) and model.has_quorum()
+        quorums = [each for each in (self.world.ensemble, self.world.masters) if each.has_quorum()]
         if session.shell.predecessor_pid(service) and service.predecessor.is_disabled:
             service.kill()
         service.stop()
         self.has_disrupted = True
+        for each in quorums:
+            if each not in self.responsible or not each.has_quorum():
+                self.responsible[each] = self.action()
         is_removed = not any(group.service == service.name for group in self.run.compiled.plan.groups)
-        session.has_ended_quorum = had_quorum and not model.has_quorum() and not self._is_surprised()
+        session.has_ended_quorum = model in quorums and not model.has_quorum()
         if session.has_ended_quorum and not (announces_downtime(step) or is_removed):
-            violate("unannounced downtime", f"stopping {subject} took away the quorum, in: {step.text}")
+            message = f"stopping {subject} took away the quorum, in: {step.text}"
+            violate("unannounced downtime", message, None if self._has_stale_facts(step) else self.action())
+
+    def _has_stale_facts(self, step: Step) -> bool:
+        times = [self.healthy_at.get(self.run.host(node), self.clock.now) for node in step.needs_of]
+        return any(self.clock.now - each > STALE_SECONDS for each in times)
 
     def _check_permission(self, session: Session, service: Service) -> None:
         step, violate, compiled = session.step, self.world.violate, self.run.compiled
@@ -101,17 +121,14 @@ class Watch:
         if is_rolling and service.is_healthy and session.command.variables["probed"] == "refused":
             violate("unverifiable change", f"{subject} was restarted, although it was known to reject the health check")
         if service.data and service.data.is_foreign and not step.is_fresh(service.host.name):
-            # A stopped service without an ID offers nothing to compare.
-            if self._is_surprised() or not (service.data.id or service.process):
-                self.world.excuse("foreign data that no probe could detect")
-            violate("foreign data", f"{subject} joins with the data of another cluster")
-        is_foreign = service.process and service.process.is_manual and not session.shell.predecessor_pid(service)
-        if is_foreign and not self._is_surprised():
-            violate("foreign process", f"{subject} got new files, although another process has its port")
+            violate("foreign data", f"{subject} joins with the data of another cluster", self.action())
+        if service.process and service.process.is_manual and not session.shell.predecessor_pid(service):
+            violate("foreign process", f"{subject} got new files, although another process has its port", self.action())
         for text, earlier, pid in self.restarted if step.wait == "each" else ():
             is_watched = text == step.text and isinstance(self.world.model(earlier), Quorum)
-            if is_watched and earlier.pid != pid and not self._is_surprised():
-                violate("spreading failure", f"{subject} was changed, although it had failed on {earlier.host.name}")
+            if is_watched and earlier.pid != pid:
+                message = f"{subject} was changed, although it had failed on {earlier.host.name}"
+                violate("spreading failure", message, self.action())
         known = [
             each for key, each in compiled.records.items() if key[:2] == (service.host.name, service.name) and each
         ]
@@ -131,7 +148,11 @@ class Watch:
             and service.name in service.host.lacks_software
             and not session.step.is_full_restart
         ):
-            violate("unready host", f"{service.name} on {service.host.name} was stopped, and can't start again")
+            violate(
+                "unready host",
+                f"{service.name} on {service.host.name} was stopped, and can't start again",
+                self.action(),
+            )
         if self.run.compiled.plan.install:
             self._check_installed(session)
             return
@@ -140,7 +161,8 @@ class Watch:
         for step in self.run.store.get("survey", "value").steps:
             for host in map(self.world.host, step.hosts if step.kind.starts else ()):
                 if step.service in host.lacks_software:
-                    violate("late refusal", f"{session.label}, although {step.service} can't start on {host.name}")
+                    message = f"{session.label}, although {step.service} can't start on {host.name}"
+                    violate("late refusal", message, self.action())
 
     def _check_installed(self, session: Session) -> None:
         if session.name == "change" and self.world.last_fault <= 0:
@@ -151,8 +173,6 @@ class Watch:
     def finished(self, session: Session, reply: Reply) -> None:
         """Called when a command finishes on the host, even if the reply gets lost."""
         host, files = session.host, session.shell.files
-        if session.name in ("gather", "probe", "change", "revert") and reply.status == 0:
-            self.observed[host] = self.clock.now
         if reply.status == 0:
             self.world.backups.finished(session)
             firewall.check(session)
@@ -167,23 +187,24 @@ class Watch:
             and host.service(files.service).pid
         ):
             self.restarted.append((session.step.text, host.service(files.service), host.service(files.service).pid))
-        is_broken = session.name in ("change", "add_voter") and reply.status == 3 and session.was_healthy
-        has_excuse = self.world.last_fault >= self.turn_began or self._was_disturbed(self.turn_began)
-        if is_broken and not has_excuse and not self.world.defect and not self.world.has_rival:
-            self.world.violate(
-                "broken service",
-                f"{session.step.service} on {host.name} was healthy, and neither its restart nor its rollback worked",
-            )
-        if session.is_disruptive and session.step.wait != "together":
-            self.turn_began = self.clock.now
+        if session.name in ("change", "add_voter") and reply.status == 3 and session.was_healthy:
+            subject = f"{session.step.service} on {host.name}"
+            message = f"{subject} was healthy, and neither its restart nor its rollback worked"
+            self.world.violate("broken service", message, session.first_stop)
 
     def answered(self, session: Session) -> None:
-        if session.reply is None:
-            if session.name in ("gather", "probe"):
-                self.observed[session.host] = self.clock.now
-            self.is_cut_off |= session.name != "gather"
-            if session.name in ("gather", "release"):
-                self.unreached.add(session.host)
+        host, reply = session.host, session.reply
+        if reply is None and session.name in ("gather", "release"):
+            self.unreached.add(host)
+        if session.name in ("gather", "roster", *PROBING):
+            self.last_check = self.action()
+        if session.name == "gather":
+            self.gathered[host] = self.last_check
+        if session.name in PROBING:
+            self.checks[host] = self.last_check
+            self.healthy_at.pop(host, None)
+            if reply and any(" status " in line and line.endswith(HEALTHY) for line in reply.lines):
+                self.healthy_at[host] = self.clock.now
 
     def ended(self) -> None:
         run, violate = self.run, self.world.violate
@@ -197,33 +218,40 @@ class Watch:
         for host in self.world.hosts.values():
             if host.lock == str(run.holder) and host not in self.unreached:
                 violate("lock", f"the run has ended, and kept its lock on {host.name}")
-        is_alone = max(
-            self.world.last_fault, *(host.disturbed_at for host in self.world.hosts.values())
-        ) < self.began and not (self.world.defect or self.world.has_rival or self.is_cut_off)
-        for model in self.quorums if is_alone and self.has_disrupted else ():
+        for model, action in self.responsible.items():
             # A failed run doesn't wait for a daemon that its former supervisor has just started again.
             if run.status != 0 and "has started it again" in run.output and not model.has_quorum():
                 self.clock.sleep(10)
             if not model.has_quorum() and any(group.service == model.name for group in run.compiled.plan.groups):
-                violate("endless downtime", f"the run has left {model.name} without a quorum")
+                violate("endless downtime", f"the run has left {model.name} without a quorum", action)
         if run.status == 0 and not run.flags.check and not run.flags.limit and "Still to do" not in run.output:
             self._check_success()
 
     def _check_success(self) -> None:
         planned = self.run.compiled.final_files()
-        last_look = min(self.observed.values())
-        is_unknowable = self._was_disturbed(last_look) and any(
-            self._is_unseen(host) for host in self.world.hosts.values()
-        )
         for host in self.world.hosts.values():
-            if not host.is_reachable or host in self.unreached or is_unknowable or self.world.has_rival:
+            if not host.is_reachable or host in self.unreached or self.world.has_rival:
                 continue
             for name in sorted({*host.services, *(name for address, name in planned if address == host.address)}):
                 problem = self._problem(host.service(name), planned.get((host.address, name)))
                 is_excluded = name not in (self.run.flags.tags or (name,))
                 if problem and not (is_excluded and problem in HEALTH_PROBLEMS):
-                    self.world.violate("false success", f"exit status 0, but {name} on {host.name} {problem}")
+                    message = f"exit status 0, but {name} on {host.name} {problem}"
+                    self.world.violate("false success", message, self._last_seen(host, name, problem))
             self._check_bundles(host)
+
+    def _last_seen(self, host: Host, service: str, problem: str) -> Action | None:
+        """The check on which the exit status rests. A defect of the new files is no excuse, because the run has to test them."""
+        if problem in DEFECTS and not self.world.has_other_faults:
+            return None
+        if host in self.checks or problem != "is not healthy":
+            return self.checks.get(host, self.last_check)
+        # Without a later probe, a voter's health rests on its own facts, and on those of a majority.
+        groups = [each for each in self.run.compiled.plan.groups if each.service == service]
+        voters = [self.run.host(node) for each in groups for node in each.voters]
+        majority = [each for each in self.gathered if each in voters][: len(voters) // 2 + 1]
+        checks = [self.gathered.get(each, self.last_check) for each in (host, *majority)]
+        return max(checks, key=lambda each: each.replies)
 
     def _check_bundles(self, host: Host) -> None:
         compiled = self.run.compiled
@@ -236,7 +264,8 @@ class Watch:
             name: None if each.is_interrupted or each.temporary_rules else each.files.digests
             for name, each in host.bundles.items()
         } != planned:
-            self.world.violate("false success", f"exit status 0, but {host.name} doesn't have its planned bundles")
+            message = f"exit status 0, but {host.name} doesn't have its planned bundles"
+            self.world.violate("false success", message, self.checks.get(host, self.last_check))
 
     def _problem(self, service: Service, files: object) -> str:
         if service.predecessor and service.predecessor.starts_at_boot:
@@ -264,13 +293,3 @@ class Watch:
             and not self.world.agents.is_listed(agent)
             and self.world.masters.leader is not None
         )
-
-    def _was_disturbed(self, since: float) -> bool:
-        return any(host.disturbed_at >= since for host in self.world.hosts.values())
-
-    def _is_unseen(self, host: Host) -> bool:
-        return host.disturbed_at >= self.observed.get(host, self.began)
-
-    def _is_surprised(self) -> bool:
-        since = max(self.turn_began, self.clock.now - REACTION_SECONDS)
-        return any(host.disturbed_at >= since and self._is_unseen(host) for host in self.world.hosts.values())

@@ -70,8 +70,8 @@ class MaintenanceWatch(Watch):
         if model is world.agents and session.name == "reboot_host" and service.pid and not world.has_other_faults:
             world.violate("undrained", f"{session.label}, while its agent runs")
         service.stop()
-        if had_quorum and not model.has_quorum() and not (self.run.review["consents"] or self._is_surprised()):
-            world.violate("no consent", f"{session.label} took away the quorum of {service.name}")
+        if had_quorum and not model.has_quorum() and not self.run.review["consents"]:
+            world.violate("no consent", f"{session.label} took away the quorum of {service.name}", self.action())
 
     def ended(self) -> None:
         self.mesos.check_tasks()
@@ -121,9 +121,9 @@ class MaintenanceSimulation(Simulation):
         if world.injected.isdisjoint(NEED_ROLLOUT):
             for each in () if is_done else ("start", line):
                 self._require(each)
-            self._check_result(line)
-            world.ensemble.check_recovery()
-            world.masters.check_recovery()
+            if not world.is_over:
+                self._check_result(line)
+            self.check_recovery()
         for host in world.hosts.values():
             if host.requested_reboots > 1 and "is-reinstalled" not in world.injected:
                 world.violate("second reboot", host.name)
@@ -140,7 +140,7 @@ class MaintenanceSimulation(Simulation):
 
     def _require(self, line: str) -> None:
         if not self._maintain(self.operator, line):
-            self.world.violate("no end", f"{line}: {self.operator.runs[-1].output}")
+            self.operator.give_up()
 
     def _check_result(self, line: str) -> None:
         world, request = self.world, request_for(line, self.operator.project.plan)
@@ -165,15 +165,14 @@ class MaintenanceSimulation(Simulation):
             world.violate("false success", "a service wasn't restarted")
         if self.injected or request["command"] == "stop":
             self._require("start")
-        if not all(each.is_healthy and each.identity not in world.agents.drains for each in services):
+        if not world.is_over and not all(
+            each.is_healthy and each.identity not in world.agents.drains for each in services
+        ):
             world.violate("false success", "a service is unhealthy, or accepts no tasks")
 
 
 class MaintenanceCampaign(Campaign):
-    def simulate(self, scenario: Scenario, *, is_traced: bool = False) -> Simulation:
-        simulation = MaintenanceSimulation(self.folder, self.changes[scenario.change], scenario, is_traced=is_traced)
-        simulation.run()
-        return simulation
+    simulation = MaintenanceSimulation
 
     def run(self, change: Change, singles: int | None, pairs: int) -> None:
         chance = random.Random(f"{self.seed} {change.name}")

@@ -4,6 +4,7 @@ import { temporaryFolder } from "../helpers/folder.ts";
 import { seed } from "../helpers/fuzz.ts";
 import { lacks } from "../helpers/needs.ts";
 import { simulate } from "./driver.ts";
+import { printOutcome, type Outcome } from "./samples.ts";
 
 const { SIMULATE: size = "1", SCENARIO: traced } = process.env;
 const scale = size === "all" ? Infinity : Number(size);
@@ -144,8 +145,8 @@ const cases: Readonly<Record<string, readonly Row[]>> = {
 describe.skipIf(lacks("python3"))("a maintenance", scale > 1 ? { timeout: 0 } : {}, () => {
   test("keeps the invariants", async () => {
     const [singles, pairs] = scale === Infinity ? [null, 500] : [scale, scale];
-    const outcome = await simulate<{ counts: object; failures: object[] }>({ do: "run", ...request(), singles, pairs });
-    if (scale > 1) process.stdout.write(`maintenance: ${JSON.stringify(outcome.counts)}\n`);
+    const outcome = await simulate<Outcome>({ do: "run", ...request(), singles, pairs });
+    printOutcome("maintenance", outcome);
     expect(outcome.failures).toEqual([]);
   });
 

@@ -27,7 +27,6 @@ def _agent_hosts(world: World) -> list[Host]:
 def _of_an_agent(action: Callable[[Host], None]) -> Inject:
     def inject(simulation: Simulation, _: Host) -> None:
         for host in _agent_hosts(simulation.world)[-1:]:
-            host.disturb()
             action(host)
 
     return inject

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 import re
-from collections.abc import Callable, Sequence
+from collections.abc import Sequence
 from contextlib import AbstractContextManager
 from dataclasses import replace
 from pathlib import Path
@@ -12,6 +12,7 @@ from unittest.mock import patch
 
 from mesosc_rollout.base.advice import Advice
 from mesosc_rollout.facts.lock import Holder
+from mesosc_rollout.stages.member_table import MANUAL
 
 from . import procedures
 from .ansible import Flags, Invocation
@@ -19,14 +20,14 @@ from .apply import Apply, Deployment
 from .compiler import LoadedProject, compile_cached
 from .host import Service
 from .restore_invariants import RestoreWatch
-from .world import World
+from .world import DEAD_END, World
 
 LOCK_LEASE = 11 * 60
 REPAIRS = ("resync", "restart", "full_restart", "skip_backup", "clients_updated")
 """The variables that an operator sets on advice. The others override a safety check."""
 LASTING = ("mesosc_resync", "mesosc_skip_backup", "mesosc_unsafe", "mesosc_clients_updated")
 """The advice is to add a variable, so these stay in the command."""
-PROCEDURES = ("start", "stop", "former_hosts", "voters", "restore", "restore_log")
+PROCEDURES = ("start", "former_hosts", "voters", "restore", "restore_log")
 
 
 def holder_for(name: str, world: World) -> Holder:
@@ -93,6 +94,13 @@ class Operator:
         run.run()
         return run
 
+    def give_up(self) -> None:
+        """The advice hasn't led to the end. After several faults, a safe stop is enough."""
+        last = next((each for each in reversed(self.runs[-2:]) if each.status), self.runs[-1])
+        self.world.violate(DEAD_END, last.output)
+        if not self.world.violations and not (last.status and MANUAL in last.output):
+            self.world.violate("no safe stop", f"exit status {last.status}, without the general message: {last.output}")
+
     def is_warned_of_backups(self) -> bool:
         """That is only a warning, so an operator who reads no review starts an empty ensemble."""
         return "but there are backups of it" in self.run(Flags(check=True, title="dry run")).output
@@ -107,9 +115,6 @@ class Operator:
         variables = {name: each for name, each in run.flags.variables.items() if name in LASTING}
         for each in [each for each in run.advice if each.argument == "resync"]:
             self.suspects.update(name.partition(":")[0] for name in each.value.split(","))
-        if term == "stop" and "with its init system, and run `mesosc restore`" in text:
-            self._on_each(Service.stop, argument, value)
-            term = "restore"
         if term in ("restore", "restore_log", "voters") or "but in this cluster it applies to" in text:
             variables.pop("mesosc_resync", None)
         if term == "restore" and self.source != history[0] and procedures.misses_the_ensemble(self):
@@ -120,8 +125,9 @@ class Operator:
         elif term == "restore_log":
             procedures.restore_logs(self)
             variables["mesosc_full_restart"] = self.world.masters.name
-        elif term in ("start", "stop"):
-            self._on_each(self._start if term == "start" else Service.stop, argument, value)
+        elif term == "start":
+            for name in value.split(","):
+                self._start(self.world.host(name).service(argument))
         elif term == "former_hosts" and self.source != history[-1]:
             self.postponed = self.postponed or self.source
             self.compile(history[-1])
@@ -164,10 +170,6 @@ class Operator:
         tried.append(choice)
         return choice
 
-    def _on_each(self, act: Callable[[Service], object], service: str, hosts: str) -> None:
-        for name in hosts.split(","):
-            act(self.world.host(name).service(service))
-
     def _start(self, service: Service) -> None:
         if service.placed:
             service.start()
@@ -203,7 +205,7 @@ class Operator:
             if run.advised("gone") == {"mesosc_gone": "unknown"}:
                 variables["mesosc_gone"] = "unknown"
             self._stop_processes(run.output)
-        world.violate("no end", run.output)
+        self.give_up()
         return {}
 
 

@@ -1,4 +1,5 @@
 // Scenarios in which the simulation has found a bug. docs/internals/development.md explains their moments.
+// Each of them has to reach its end. Don't add one whose only problem is a dead end after several faults.
 
 interface Regression {
   /** The name of its fix in reverted_fixes.py, which can't revert a fix in TypeScript or in the simulation itself. */
@@ -98,7 +99,6 @@ export const regressions: readonly Regression[] = [
   },
   // A host with an interrupted change was skipped.
   {
-    fix: "interrupted_host",
     scenarios: [
       "TLS: 3 stay, 0 join, 0 leave / plan / leader 2 / power-fails during the change on s3 (stopped) in the 3rd restart of zookeeper / revert",
     ],
@@ -277,9 +277,6 @@ export const regressions: readonly Regression[] = [
     scenarios: [
       "TLS: 3 stay, 0 join, 0 leave / plan / leader 1 / s1 has-foreign-data before the restart of zookeeper on s2 / check",
     ],
-    variants: [
-      "TLS: 3 stay, 0 join, 0 leave / plan / leader 10 / s3 has-foreign-data before the change on s1 in the 3rd restart of zookeeper / certificates-expire before the 3rd restart of zookeeper on s3 / recompile",
-    ],
   },
   // The advice didn't name the member that blocks a new CA.
   {
@@ -375,12 +372,6 @@ export const regressions: readonly Regression[] = [
       "masters with agents / plan / leader 4 / s1 loses-data before the 8th roster on s2 in the check after the restart of mesos-master / revert",
     ],
   },
-  // Two servers with the new list couldn't join a leader with the old one, and the refusal named no way out.
-  {
-    scenarios: [
-      "tarball, servers: 3 stay, 2 join, 0 leave / plan / leader 5 / s1 is-stopped before the probe on j1 in the restart of zookeeper on s3 / j1 crashes before the release on s1 / recompile",
-    ],
-  },
   // The final check probed only one service of a host, and missed that another one had just exited.
   {
     scenarios: [
@@ -415,12 +406,6 @@ export const regressions: readonly Regression[] = [
   {
     scenarios: [
       "firewall, servers: 2 stay, 1 join, 1 leave / plan / leader 7 / l1 is-started-by-hand before the stop on l1 in the stop of zookeeper / repeat",
-    ],
-  },
-  // The agents waited for a stopped master whose restored log had no ID, without the advice to start it.
-  {
-    scenarios: [
-      "agents: between two restarts of the masters / plan / leader 3 / m1 loses-mount after the 3rd probe of mesos-master on m1 in the check after the restart of mesos-master on m1 / m1 corrupts-data before the 40th roster on m1 in the restart of mesos-slave on a1 in the reaction / repeat",
     ],
   },
   // A service of unknown health counted as down, so its rollback was declared a failure without a check.
@@ -493,13 +478,6 @@ export const regressions: readonly Regression[] = [
       "servers: 3 stay, 0 join, 2 leave / plan / leader 11 / power-fails during the change on s1 (stopped) in the restart of zookeeper / revert",
     ],
   },
-  // A revert of a CA rotation had no phases, so a reinstalled server couldn't join, and nothing named a way out.
-  {
-    fix: "reverted_rotation",
-    scenarios: [
-      "a new CA: 3 servers / plan / leader 11 / controller-is-killed during the change on s1 (files saved) in the 2nd restart of zookeeper in the 2nd run / s1 is-reinstalled before the release on s3 in the reaction / stale-revert",
-    ],
-  },
   // A colleague restored an empty log, although hosts outside that checkout had a copy.
   {
     fix: "former_logs",
@@ -545,7 +523,6 @@ export const regressions: readonly Regression[] = [
   },
   // After a failed run, the state file still counted a destroyed voter that the run had replaced.
   {
-    fix: "skipped_leaver",
     scenarios: [
       "another limit: 0 stay, 2 join, 4 leave / down with apply / leader 2 / l1 is-reinstalled at the start / l1 dies at the start / power-fails after the probe on j1 in the stop of mesos-master on l2 / repeat",
     ],
@@ -568,14 +545,12 @@ export const regressions: readonly Regression[] = [
   },
   // One of two masters was destroyed, and no advice named the restore.
   {
-    fix: "half_of_masters",
     scenarios: [
       "masters: 1 stay, 6 join, 1 leave / down with apply / leader 0 / l1 is-reinstalled at the start / l1 dies at the start / stale-checkout",
     ],
   },
   // An observer couldn't leave an ensemble that had lost one of its two voters.
   {
-    fix: "idle_observer",
     scenarios: [
       "servers of 3.4: s1 j1 l1 p1 r1 / down / leader 0 / l1 is-reinstalled at the start / l1 dies at the start / no-state",
     ],
@@ -598,14 +573,6 @@ export const regressions: readonly Regression[] = [
     fix: "minority_reports",
     scenarios: [
       "firewall, another port: 3 stay, 0 join, 0 leave / plan with apply / leader 3 / s2 reboots after the release on s3 / s3 reboots before the gather on s2 in the review in the reaction / stale-checkout",
-    ],
-  },
-  // Refusals didn't name the expired certificates that kept members from rejoining.
-  {
-    fix: "expiry_without_quorum",
-    scenarios: [
-      "a setting with TLS: s1 s2 j1 d1 r1 / down / leader 6 / r1 is-reinstalled at the start / r1 dies at the start / certificates-expire during the change on d1 (files placed) in the restart of zookeeper / stale-checkout",
-      "a setting with TLS: 3 stay, 0 join, 0 leave / restart / leader 7 / s3 is-stopped before the probe on s3 in the restart of zookeeper on s2 / certificates-expire during the revert on s3 (record reverted) in the rollback of zookeeper / stale-revert",
     ],
   },
   // Certificates weren't checked if only a phase used TLS.
@@ -651,13 +618,6 @@ export const regressions: readonly Regression[] = [
       "a setting: 1 stay, 0 join, 2 leave / down with apply / leader 11 / l2 is-reinstalled at the start / l2 dies at the start / s1 corrupts-data before the gather on s1 in the review / no-state",
     ],
   },
-  // A blocked plan didn't mention the restore, although only observers had data.
-  {
-    fix: "blocked_without_quorum",
-    scenarios: [
-      "servers: s1 s2 p1 d1 / resync / leader 13 / s2 is-reinstalled before the restart of zookeeper on s1 / s1 is-reinstalled before the note_release on s1 / no-state",
-    ],
-  },
   // The old list on a returning host made a removed one count as unreachable, although no run contacted it.
   {
     fix: "removed_in_old_list",
@@ -672,28 +632,14 @@ export const regressions: readonly Regression[] = [
       "another limit: 0 stay, 3 join, 7 leave / down with apply / leader 12 / l6 is-reinstalled at the start / l6 dies at the start / power-fails after the 7th roster on j2 in the check after the stop of mesos-master / revert",
     ],
   },
-  // After the advised step back to one master, the planner's advice leads to the new ones.
-  {
-    scenarios: [
-      "masters: 0 stay, 3 join, 2 leave / down with apply / leader 4 / l1 is-reinstalled at the start / l1 dies at the start / j1 loses-mount after the gather on j3 / check",
-    ],
-  },
   // After an interrupted change of the quorum, a revert added more masters than the lowest quorum allowed.
   {
     scenarios: [
       "masters: 3 stay, 4 join, 2 leave first / restart / leader 10 / all-are-overloaded before the probe on s2 in the restart of mesos-master on j1 / revert",
     ],
   },
-  // A stale plan repeated a step with downtime for a reinstalled server, and no advice asked for a new plan.
-  {
-    fix: "stale_resync",
-    scenarios: [
-      "TLS: s1 j1 j2 l1 d1 n1 / down / leader 3 / l1 is-reinstalled at the start / l1 dies at the start / s1 is-reinstalled during the change on j1 (started) in the restart of zookeeper / stale-checkout",
-    ],
-  },
   // A stopped master was removed, although the others could never form a quorum without it.
   {
-    fix: "stopped_last_vote",
     scenarios: [
       "masters: 2 stay, 5 join, 3 leave / down / leader 11 / l3 is-reinstalled at the start / l3 dies at the start / l1 is-stopped at the start / l2 is-stopped at the start / repeat",
     ],
@@ -703,14 +649,6 @@ export const regressions: readonly Regression[] = [
     fix: "unread_drift",
     scenarios: [
       "a setting with TLS: s1 s2 p1 d1 r1 / plan / leader 10 / s1 serves-foreign-data after the 2nd probe on d1 in the restart of zookeeper / command-is-stuck after the gather on s1 in the reaction / repeat",
-    ],
-  },
-  // Too few servers had the data for a resync, but they still served, so `mesosc restore` recommended nothing.
-  {
-    fix: "serving_minority",
-    scenarios: [
-      "first rollout: three servers / check with apply / leader 11 / s2 reboots during the change on s1 (stopped) in the start of zookeeper in the reaction / s3 loses-data after the release on s3 in the reaction / no-state",
-      "new ID, servers: 2 stay, 1 join, 1 leave / plan / leader 12 / j1 has-foreign-data before the probe of zookeeper on l1 in the check after the start of zookeeper on j1 / l1 serves-foreign-data after the probe on l1 in the yield of zookeeper in the reaction / stale-checkout",
     ],
   },
   // The others waited for the stopped server whose turn it was, and no advice said to start it.
@@ -827,6 +765,7 @@ export const regressions: readonly Regression[] = [
   },
   // A reinstalled server had missed the later phases of a reverted CA rotation.
   {
+    fix: "reverted_rotation",
     scenarios: [
       "a new CA: 5 servers / plan / leader 9 / s4 is-reinstalled before the gather on s3 in the 2nd run / revert",
     ],
@@ -854,13 +793,6 @@ export const regressions: readonly Regression[] = [
     fix: "unrecorded_agent",
     scenarios: [
       "agents: between two restarts of the masters / plan with apply / leader 7 / an-agent-loses-ssh after the 3rd roster on m1 in the check after the restart of mesos-master on m1 / no-state",
-    ],
-  },
-  // A source of a resync could only join in an election, and the refusal didn't say so.
-  {
-    fix: "election_for_resync",
-    scenarios: [
-      "servers: 3 stay, 2 join, 0 leave / plan with apply / leader 2 / j1 hangs after the change on s2 in the restart of zookeeper / s2 has-foreign-data before the preflight on s2 in the 2nd review in the reaction / stale-checkout",
     ],
   },
   // With --limit, only the new server recorded its start, so a colleague's revert left it running.
@@ -903,13 +835,6 @@ export const regressions: readonly Regression[] = [
       "servers: 1 stay, 2 join, 0 leave / plan / leader 2 / j1 is-stopped after the probe on s1 in the start of zookeeper on j2 / stale-checkout",
     ],
   },
-  // If a removal was interrupted after it had ended the quorum, no cluster file could finish it.
-  {
-    fix: "too_few_servers",
-    scenarios: [
-      "servers: 2 stay, 5 join, 3 leave / plan with apply / leader 9 / j4 loses-mount during the change on s2 (files placed) in the restart of zookeeper / controller-is-killed after the stop on j2 in the stop of zookeeper in the reaction / revert",
-    ],
-  },
   // The review listed a start for a master that its resync had to stop first.
   {
     scenarios: [
@@ -946,13 +871,6 @@ export const regressions: readonly Regression[] = [
   {
     scenarios: [
       "firewall, masters: 2 stay, 1 join, 1 leave / tags / leader 7 / departed-master-returns at the start / revert",
-    ],
-  },
-  // A standalone server that awaited its resync counted as a vote, so a stopped one got a list with which it couldn't join.
-  {
-    fix: "too_few_followers",
-    scenarios: [
-      "firewall, servers: 3 stay, 2 join, 0 leave / no-state / leader 0 / j1 serves-foreign-data before the restart of zookeeper on s2 / s2 is-stopped after the probe on j1 in the restart of zookeeper on s2 / stale-checkout",
     ],
   },
   // Two intact copies had different IDs, neither of them the ensemble's own, and the only advice was to start empty.
@@ -1002,11 +920,18 @@ export const regressions: readonly Regression[] = [
       "TLS: 3 stay, 0 join, 0 leave / plan / leader 11 / certificates-expire after the probe on s3 in the 3rd restart of zookeeper on s2 / s2 is-reinstalled before the release on s2 / no-state",
     ],
   },
-  // The backups were forgotten if their host was lost while the run took over its lock.
+  // A stopped server joined with foreign data that had no ID, although its epoch was later than the leader's.
   {
-    fix: "backups_before_takeover",
+    fix: "later_epoch",
     scenarios: [
-      "backup, a data move: 1 stay, 0 join, 0 leave / plan with apply / leader 10 / s1 reboots before the close_backups on s1 / s1 hangs before the 2nd gather on s1 in the review in the reaction / recompile",
+      "a setting: 3 stay, 0 join, 0 leave / plan / leader 0 / s2 serves-foreign-data at the start / s2 is-stopped at the start / repeat",
+    ],
+  },
+  // The leader failed after its probe. A later probe showed the election, but the gate still counted its vote.
+  {
+    fix: "deposed_leader",
+    scenarios: [
+      "servers: 3 stay, 0 join, 2 leave / down with apply / leader 5 / l1 is-reinstalled at the start / l1 dies at the start / s1 loses-mount before the probe on s3 in the stop of zookeeper on l2 / stale-checkout",
     ],
   },
 ];

@@ -12,6 +12,7 @@ import {
   withFindings,
   withMisplacedData,
 } from "./restore-inputs.ts";
+import { printOutcome, type Outcome } from "./samples.ts";
 
 const { SIMULATE: size = "1", SCENARIO: traced } = process.env;
 const scale = size === "all" ? Infinity : Number(size);
@@ -20,13 +21,8 @@ const request = () => ({ folder: temporaryFolder(), changes: restores, restores:
 describe.skipIf(lacks("python3"))("a restore", scale > 1 ? { timeout: 0 } : {}, () => {
   test("keeps the invariants", async () => {
     const [singles, pairs] = scale === Infinity ? [null, 500] : [scale - 1, 2 * scale - 1];
-    const outcome = await simulate<{ counts: Record<string, number>; failures: object[] }>({
-      do: "run",
-      ...request(),
-      singles,
-      pairs,
-    });
-    if (scale > 1) process.stdout.write(`restores: ${JSON.stringify(outcome.counts)}\n`);
+    const outcome = await simulate<Outcome>({ do: "run", ...request(), singles, pairs });
+    printOutcome("restores", outcome);
     expect(outcome.failures).toEqual([]);
     expect(outcome.counts["faults"]).toBeGreaterThan(0);
   });
@@ -34,7 +30,9 @@ describe.skipIf(lacks("python3"))("a restore", scale > 1 ? { timeout: 0 } : {}, 
   test("sends the same commands through the loop and through the playbook", async () => {
     const changes = restores.filter((_, index) => scale > 1 || (index + seed) % 5 === 0);
     const sample = { changes, singles: 0, pairs: Math.min(Math.ceil(scale / 5), 50), compares: true };
-    expect(await simulate({ do: "run", ...request(), ...sample })).toMatchObject({ failures: [] });
+    const outcome = await simulate<Outcome>({ do: "run", ...request(), ...sample });
+    printOutcome("restores with both drivers", outcome);
+    expect(outcome.failures).toEqual([]);
   });
 
   test("fails the simulation without any one of its safety rules", async () => {

@@ -67,20 +67,20 @@ class RestoreWatch(Watch):
         run = self.run
         if run.flags.check or not run.flags.variables.get("mesosc_confirm_restore"):
             self.world.violate("unconfirmed", f"{session.label} without a confirmation")
-        unready = [host.name for host in self.world.hosts.values() if host.lacks_software and host in self.observed]
+        unready = [host.name for host in self.world.hosts.values() if host.lacks_software]
         if session.name == "stop":
             # A former server that returns after the restore is removed without a restart of the others.
             unready = [host for host in unready if not self.world.host(host).service(service.name).is_healthy]
-        if service.pid and set(unready) & set(run.compiled.plan.nodes) and not self._was_disturbed(self.began):
-            self.world.violate("late refusal", f"{session.label}, although the server can't start on {unready[0]}")
+        if service.pid and set(unready) & set(run.compiled.plan.nodes):
+            message = f"{session.label}, although the server can't start on {unready[0]}"
+            self.world.violate("late refusal", message, self.action())
         if session.shell.predecessor_pid(service) and service.predecessor.is_disabled:
             service.kill()
         service.stop()
         self.has_disrupted = True
 
     def finished(self, session: Session, reply: Reply) -> None:
-        if session.name in ("gather", "probe") and reply.status == 0:
-            self.observed[session.host] = self.clock.now
+        """The invariants of a rollout's commands don't apply."""
 
     def ended(self) -> None:
         run, world = self.run, self.world
@@ -89,7 +89,7 @@ class RestoreWatch(Watch):
                 world.violate("lock", f"the run has ended, and kept its lock on {host.name}")
         if world.ensemble.generation in world.undone:
             world.violate("lost write", "the restore was undone, although its data had served")
-        is_undisturbed = not self._was_disturbed(self.began) and not world.has_rival
         is_restored = world.ensemble.has_quorum() and world.ensemble.generation == max(world.ensemble.epochs) > 0
-        if run.status == 0 and run.output.startswith("Restored") and is_undisturbed and not is_restored:
-            world.violate("false success", "exit status 0, but the ensemble doesn't serve the restored data")
+        if run.status == 0 and run.output.startswith("Restored") and not world.has_rival and not is_restored:
+            message = "exit status 0, but the ensemble doesn't serve the restored data"
+            world.violate("false success", message, self.last_check)

@@ -88,7 +88,7 @@ class RestoreSimulation(Simulation):
         if self._repeat(MAX_RUNS):
             self._roll_out()
         else:
-            world.violate("no end", self.operator.runs[-1].output)
+            self.operator.give_up()
 
     def _servers(self) -> object:
         """What an undo has to bring back."""
@@ -122,7 +122,7 @@ class RestoreSimulation(Simulation):
             self._add_advised_flag(run)
             self.world.clock.sleep(LOCK_LEASE if "its lock expires" in run.output else 30)
         else:
-            self.world.violate("no end", run.output)
+            self.operator.give_up()
         if "same command" in run.output or "playbook again" in run.output:
             self.world.violate("advice", f"it is the same command for the same archive: {run.output}")
         restores = [host.service(self.ensemble.name).restore for host in self.world.hosts.values()]
@@ -181,6 +181,10 @@ class RestoreSimulation(Simulation):
             host.service(self.ensemble.name).stop()
         operator.source = self.change.after
 
+    def _count_faults(self) -> int:
+        """A flaw of the backup is part of the disaster, and a host's return is the end of its fault."""
+        return sum(each.kind not in (*FLAWS, "returns") for each in self.happened)
+
     def _can_happen(self, fault: Fault) -> bool:
         if fault.victim and self.world.host(fault.victim).address in self.destroyed:
             return False
@@ -191,8 +195,6 @@ class RestoreSimulation(Simulation):
 
     def _inject(self, fault: Fault) -> None:
         host = self.world.host(fault.victim) if fault.victim else None
-        if host:
-            host.disturb()
         if fault.kind == "killed-at-first-stop":
             self.world.on_stop.append(lambda _: self.operator.runs[0].kill())
             return
@@ -202,7 +204,6 @@ class RestoreSimulation(Simulation):
         if fault.kind == "probes-are-rejected":
             for each in self.world.hosts.values():
                 each.rejects_probes = True
-                each.disturb()
             return
         if fault.kind == "returns":
             host.power_on()
@@ -271,7 +272,7 @@ class RestoreSimulation(Simulation):
     def _roll_out(self) -> None:
         """After an undisturbed restore, nothing is left to do. Otherwise, the rollout brings in the late servers."""
         world, operator = self.world, self.operator
-        if world.violations or world.excused:
+        if world.is_over:
             return
         operator.compile()
         steps = [step.text for step in operator.project.plan.steps if step.service == self.ensemble.name]
@@ -279,15 +280,12 @@ class RestoreSimulation(Simulation):
             world.violate("state file", f"after the restore, the plan has {steps}")
         self._finish(Flags({"mesosc_gone": self.variables.get("mesosc_gone", "")}))
         ids = {each.data.id for each in self.ensemble.members()}
-        if ids != {f"restore-{self.ensemble.generation}"}:
+        if not world.is_over and ids != {f"restore-{self.ensemble.generation}"}:
             world.violate("old data", f"after the rollout, the servers have the data of {sorted(ids)}")
 
 
 class RestoreCampaign(Campaign):
-    def simulate(self, scenario: Scenario, *, is_traced: bool = False) -> Simulation:
-        simulation = RestoreSimulation(self.folder, self.changes[scenario.change], scenario, is_traced=is_traced)
-        simulation.run()
-        return simulation
+    simulation = RestoreSimulation
 
     def run(self, change: Change, singles: int | None, pairs: int) -> None:
         """Runs without faults, with all single faults or a sample of them, and with a sample of pairs."""

@@ -11,8 +11,9 @@ from weakref import WeakSet
 
 from mesosc_rollout import loop
 from mesosc_rollout.cluster import lost_majority, ownership
+from mesosc_rollout.cluster.data_order import DataOrder
 from mesosc_rollout.cluster.membership import Membership
-from mesosc_rollout.decisions import backups, former_voters, gate, progress
+from mesosc_rollout.decisions import backups, former_voters, gate
 from mesosc_rollout.decisions.remaining_steps import Survey
 from mesosc_rollout.decisions.returning_data import ReturningData
 from mesosc_rollout.mesos import registration, skipped
@@ -21,11 +22,9 @@ from mesosc_rollout.run import state_sync
 from mesosc_rollout.run.host import Host
 from mesosc_rollout.run.run import Scope, _is_reversible
 from mesosc_rollout.run.task import Result
-from mesosc_rollout.stages.gather import gather
 from mesosc_rollout.steps import checkpoint, drain, prepare, step_tasks
 from mesosc_rollout.steps.batch import Batch
 
-from . import operators
 from .ansible import Connection, Invocation
 from .campaign import Campaign
 from .commands import Shell
@@ -76,7 +75,6 @@ FIXES: dict[str, Disable] = {
     "interrupted_membership_change": _all_of(
         returning(Survey, "_have_unexpected_lists", False), returning(Survey, "_has_vacated_hosts", False)
     ),
-    "interrupted_host": _edited(progress._progress, "min(reached)", "reached[0]"),
     "whole_full_restart": _edited(Survey._with_repairs, "self._to_restart(group) if is_full else ", ""),
     "expired_peers": _edited(gate.host_can_rejoin, "expired if is_new", "[] if is_new"),
     "interrupted_host_in_revert": returning(Survey, "_require_interrupted_hosts"),
@@ -123,10 +121,7 @@ FIXES: dict[str, Disable] = {
     "bundle_of_leaver": _edited(rollout_survey._unrecorded_leavers, 'record.kind == "service"', "True"),
     "unreachable_successor": returning(rollout_survey, "_require_successors_down"),
     "id_of_leavers": _edited(Batch.probe, "=is_source or ", "="),
-    "stale_resync": _edited(gate._advice_for_members, "[[recompile]]", "[[again]]"),
-    "stopped_last_vote": _edited(gate._missing_leavers, "remaining_votes + len(absent)", "99"),
     "unread_drift": _edited(Host.gather, "put(True,", "put(not words_after('drifted', reply.lines),"),
-    "serving_minority": _edited(gate._advice_for_sources, "turn.healthy(sources) == sources"),
     "awaited_host": _edited(gate.quorum_remains, ", host, *group.voters}", "}"),
     "unused_backups": _edited(rollout_survey._unused_backups, "hosts_with_unused_backups(cluster, step)", "[]"),
     "rollback_with_lost_log": _edited(gate._rolls_back_leaderless_masters, " and not turn.damaged", ""),
@@ -134,58 +129,38 @@ FIXES: dict[str, Disable] = {
     "interrupted_peers": returning(step_tasks, "_interrupted_peers"),
     "unjoined_data": _edited(gate.members_share_one_history, 'report.status == "starting"'),
     "pending_voters": _edited(Survey._needing_all_votes, "each.may_lack_spare_vote"),
-    "too_few_logs": _edited(gate._advice_to_start, "lacks_voters and turn.step.joins"),
+    "too_few_logs": _edited(gate._advice_to_start, "turn.step.joins and turn.group.is_registrar"),
     "join_before_resync": _edited(Survey._before_resync, 'each.files == "same"'),
     "imported_owner": _edited(ownership.stored_owner, "host in plan.imported"),
     "stopped_import": _edited(backups.BackupSurvey._serving, "each.data_report.is_serving is not False", "True"),
     "surplus_master": _edited(former_voters.require_removed, "2 * quorum_in(each) <= len(peers)", "0"),
     "kept_data_id": _edited(gate.Turn.holds_history, "brings_copy or ", ""),
     "unrecorded_agent": _edited(skipped._threats, "plan.address(host) in known"),
-    "election_for_resync": _edited(gate._advice_for_election, "bool(step.resync)"),
     "left_out_intent": _edited(Batch.calls, "host in left_out"),
     "unfinished_joiner": _edited(Batch._present, "each.pending and not each.recorded"),
     "guarded_leaver": _edited(gate._is_expendable, 'report.data == "lost"'),
     "stopped_joiner": _edited(gate.quorum_remains, ", *group.voters}", "}"),
-    "too_few_servers": _edited(gate._advice_to_start, "turn.group.is_ensemble"),
     "listed_new_server": _edited(Survey._have_unexpected_lists, "is_listed or ", ""),
     "second_voter": _edited(Membership.advice, "len(self.voters) == 1"),
     "uncounted_voter": returning(former_voters, "_is_uncounted"),
-    "skipped_leaver": _edited(state_sync._mark_unreached, "all(passed.get(record.address, [False]))"),
     "restart_without_leaver": _edited(gate._missing_leavers, "if is_rolling else", "if False else"),
-    "half_of_masters": _edited(gate._missing_leavers, "turn.step.joins"),
-    "idle_observer": _edited(gate._is_expendable, " or is_idle_observer", ""),
     "interrupted_check": _edited(loop._is_approved, "review.has_steps(run)", "True"),
     "minority_reports": _edited(checkpoint.Checkpoint._final_checks, "run.cluster.lacks_quorum(group)"),
-    "expiry_without_quorum": _edited(gate.quorum_remains, "not turn.damaged"),
     "tls_in_phase": _edited(Batch.probe, "self.step.kind.starts", "self.step.kind.grows"),
     "later_joins": _edited(Survey._peers_in_step, "group.is_ensemble"),
     "progress_in_revert": _edited(Survey._peers_in_step, " and may_be_wiped", ""),
     "wiped_zookeeper": returning(rollout_survey, "_require_zookeeper_data"),
     "even_voters": _edited(Membership.advice, "len(self.voters) % 2", "True"),
     "removed_copy": _edited(state_sync._add_facts, "host in ownership.departed"),
-    "blocked_without_quorum": _edited(rollout_survey._blockers, "{False}"),
     "removed_in_old_list": _edited(ownership.ownership, "*recorded, *contacted", "*recorded, *listed"),
-    "too_few_followers": returning(gate, "_too_few_followers"),
     "unlisted_leader": _edited(gate._advice_to_start, "outdated and turn.step.joins"),
     "unlisted_leaver": _edited(gate.members_share_one_history, "removes_unlisted and _with_wrong_data(turn)"),
     "earlier_leader": _edited(checkpoint._require_one_leader, "group.members if any", "probed if any"),
     "expired_partner": _edited(gate._required_peers, '== "later"', '!= "each"'),
-    "backups_before_takeover": _edited(gather, "unlocked.unreachable"),
+    "deposed_leader": returning(gate, "_deposed_leader"),
+    "later_epoch": returning(DataOrder, "is_ahead", False),
 }
 """By the name that regressions.ts uses."""
-
-_DETOURS = {
-    "idle_observer": FIXES["second_voter"],
-    "interrupted_host": FIXES["interrupted_peers"],
-    "caught_up_server": FIXES["serving_minority"],
-    "half_of_masters": FIXES["too_few_logs"],
-    "stranded_voter": FIXES["election_for_resync"],
-    "stopped_last_vote": FIXES["too_few_logs"],
-    "skipped_leaver": _edited(operators._remedies_for_blockers, "in patterns", "in ()"),
-    "blocked_without_quorum": _edited(operators._remedies_for_blockers, "in patterns", "in ()"),
-}
-"""Without these fixes, other advice still leads to the end, so that is disabled too."""
-FIXES.update({name: _all_of(FIXES[name], detour) for name, detour in _DETOURS.items()})
 
 
 @contextmanager
@@ -212,4 +187,4 @@ def violations_without(fix: str, campaign: Campaign, scenario: Scenario) -> list
         plain = campaign.simulate(scenario)
         with with_extra_command():
             shifted = campaign.simulate(scenario)
-    return [next(iter(each.world.violations), "") for each in (plain, shifted)]
+    return [next(iter(each.world.problems), "") for each in (plain, shifted)]

@@ -18,7 +18,17 @@ export function sampleSize(
 
 export interface Outcome {
   readonly counts: Readonly<Record<string, number>>;
-  readonly failures: readonly { readonly scenario: string }[];
+  readonly failures: readonly { readonly scenario: string; readonly invariant: string }[];
+  /** The dead ends after several faults, and the actions that an unobservable fault excuses. */
+  readonly tolerated: readonly (readonly [event: string, scenario: string])[];
+}
+
+/** Prints the counts of a campaign, and the scenario of each dead end. */
+export function printOutcome(title: string, { counts, tolerated }: Outcome): void {
+  const totals: Record<string, number> = { ...counts, "dead end": 0 };
+  for (const [event] of tolerated) totals[event] = (totals[event] ?? 0) + 1;
+  const deadEnds = tolerated.filter(([event]) => event === "dead end").map(([, each]) => `  dead end: ${each}\n`);
+  process.stdout.write(`${title}: ${JSON.stringify(totals)}\n${deadEnds.join("")}`);
 }
 
 /** Evenly spaced, from an offset that depends on the seed. */
@@ -29,10 +39,10 @@ export function sampleOf<Item>(items: readonly Item[], count: number): readonly 
 
 /** `singles` and `pairs` are the numbers of scenarios for each change. With `singles: null`, it is all single faults. */
 export async function expectNoFailures(title: string, request: object): Promise<void> {
-  const { counts, failures } = await simulate<Outcome>({ do: "run", folder: temporaryFolder(), seed, ...request });
-  if (scale > 1) process.stdout.write(`${title}: ${JSON.stringify(counts)}\n`);
-  expect(failures).toEqual([]);
-  expect(counts["faults"]).toBeGreaterThan(0);
+  const outcome = await simulate<Outcome>({ do: "run", folder: temporaryFolder(), seed, ...request });
+  printOutcome(title, outcome);
+  expect(outcome.failures).toEqual([]);
+  expect(outcome.counts["faults"]).toBeGreaterThan(0);
 }
 
 /** The largest runs take longer than any timeout. */

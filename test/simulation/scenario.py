@@ -14,13 +14,13 @@ from .ansible import Flags, Invocation
 from .backups import BackupWatch
 from .clock import Fork
 from .compiler import CompileError, compile_cached
-from .faults import FAULTS, FROM_THE_START, INTERRUPTION, OF_ONE_HOST, can_happen, repair
+from .faults import FAULTS, FROM_THE_START, INTERRUPTION, can_happen, repair
 from .host import Predecessor
 from .invariants import records_in
 from .moments import FIRST_WORDS, START, Moments
 from .operators import Operator
 from .restore_invariants import RestoredEnsemble
-from .world import World
+from .world import DEAD_END, World
 
 MAX_RUNS = 10
 """After the repairs."""
@@ -153,6 +153,8 @@ class Simulation:
             members = {(each.host.name, each.name) for each in self.world.services() if each.data}
             self.world.backups = BackupWatch(self.operator.project.plan.change, members)
         self.happened: list[Fault] = []
+        self.omitted: tuple[Fault, ...] = ()
+        """In a replay for unobservable.py, these faults have no effect."""
         self.later_moments_begin = 0
         """The index in `Moments.passed` of the moment of the last fault."""
         self.has_reacted = False
@@ -166,6 +168,11 @@ class Simulation:
     def later_moments(self) -> list[str]:
         """The moments at which one more fault could follow, including that of the last one."""
         return self.world.moments.passed[self.later_moments_begin :]
+
+    def _count_faults(self) -> int:
+        """A host that is destroyed before its removal is one fault, although it takes two to describe it."""
+        destroyed = [each for each in self.happened if each.kind == "is-reinstalled" and each.moment == START]
+        return len(set(self.happened) - {Fault("dies", START, each.victim) for each in destroyed})
 
     def missed_faults(self) -> list[str]:
         """Why each fault of the scenario that hasn't happened was missed."""
@@ -192,7 +199,9 @@ class Simulation:
             world.log(f"FAULT: {fault}")
             self.happened.append(fault)
             self.later_moments_begin = len(world.moments.passed) - 1
-            self._inject(fault)
+            world.faults = self._count_faults()
+            if fault not in self.omitted:
+                self._inject(fault)
             if fault.moment == START and pause:
                 world.clock.sleep(pause)
 
@@ -229,10 +238,15 @@ class Simulation:
             world.moments.close()
             self._finish(Flags(), first)
             self._check_removed_hosts()
-        if self.change.removes and not (world.violations or world.excused):
+        if self.change.removes and not world.is_over:
             self._declare_again()
-        world.ensemble.check_recovery()
-        world.masters.check_recovery()
+        self.check_recovery()
+
+    def check_recovery(self) -> None:
+        """At a dead end, a group without a quorum serves nothing, so it hasn't lost the writes that are on a disk."""
+        for model in (self.world.ensemble, self.world.masters):
+            if DEAD_END not in self.world.shortfalls or model.has_quorum():
+                model.check_recovery()
 
     def _declare_again(self) -> None:
         name, hosts = self.change.service, self.world.hosts.values()
@@ -268,8 +282,6 @@ class Simulation:
         if fault.kind != INTERRUPTION:
             self.world.last_fault = self.world.clock.now
         host = self.world.host(fault.victim) if fault.victim else None
-        if fault.kind in OF_ONE_HOST:
-            host.disturb()
         self.world.has_other_faults |= fault.kind not in FROM_THE_START
         FAULTS[fault.kind](self, host)
 
@@ -321,7 +333,7 @@ class Simulation:
         operator, world = self.operator, self.world
         for _ in range(MAX_RUNS):
             run = run or operator.run(flags)
-            if world.violations or world.excused:
+            if world.is_over:
                 return
             is_done = run.status == 0 and "Still to do" not in run.output
             if is_done and not operator.postponed:
@@ -348,7 +360,7 @@ class Simulation:
                 operator.postponed = ""
                 operator.compile(self.change.after)
             run = None
-        world.violate("no end", operator.runs[-1].output)
+        operator.give_up()
 
     def _check_resumed_plan(self) -> None:
         """After a stop for clients, `mesosc apply` plans again. That must leave the rest of the reviewed plan."""
@@ -363,7 +375,7 @@ class Simulation:
     def _check_removed_hosts(self) -> None:
         """The plan still has the steps that removed a host, but a later run has no reason to contact it."""
         plan = self.operator.project.plan
-        if not plan.left or self.world.violations or self.world.excused:
+        if not plan.left or self.world.is_over:
             return
         run = self.operator.run()
         contacted = sorted({node for node, _ in run.sessions if node not in plan.nodes})

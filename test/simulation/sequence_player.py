@@ -25,6 +25,7 @@ from .operators import Operator, holder_for
 from .restore_invariants import RestoredEnsemble
 from .scenario import MAX_RUNS, Change, deployed_world
 from .sequences import CLUSTERS, HOSTS, Sequence, sequences
+from .unobservable import judge
 
 SETTLING_SECONDS = 40
 """Enough for a restart by the init system, and an election."""
@@ -44,7 +45,8 @@ class CarefulOperator(Operator):
 
 
 class SequencePlayer:
-    def __init__(self, folder: Path, sequence: Sequence, *, is_traced: bool = False) -> None:
+    def __init__(self, folder: Path, sequence: Sequence, omitted: tuple[str, ...], *, is_traced: bool = False) -> None:
+        """The hosts in `omitted` return after an operation, instead of at its first stop."""
         self.sequence = sequence
         size, self.settings = CLUSTERS[sequence.cluster]
         self.ids = {host: number for number, host in enumerate(list(HOSTS)[:size], 1)}
@@ -61,9 +63,13 @@ class SequencePlayer:
         self.operator = CarefulOperator("alice", world, folder, source, state)
         self.returning: list[Host] = []
         """The hosts that boot at the next stop of a server."""
-        world.on_stop.append(lambda _: self._boot(self.returning))
+        world.on_stop.append(lambda _: self._boot([each for each in self.returning if each.name not in omitted]))
         world.moments.close()
         self.counts: Counter[str] = Counter()
+
+    @property
+    def runs(self) -> list[Invocation]:
+        return self.operator.runs
 
     def play(self) -> None:
         for event in self.sequence.events:
@@ -77,7 +83,7 @@ class SequencePlayer:
 
     def _play(self, event: str) -> None:
         world = self.world
-        if world.violations or world.excused:
+        if world.is_over:
             return
         world.log(f"EVENT: {event}")
         if fault := re.fullmatch(r"(\w+) (dies|returns|returns at a stop)", event):
@@ -92,7 +98,8 @@ class SequencePlayer:
 
     def _inject(self, host: Host, kind: str) -> None:
         if kind == "dies":
-            self._disturb(host)
+            self.world.faults += 1
+            self._note_fault()
             host.power_off()
         elif kind == "returns":
             self._boot([host])
@@ -153,12 +160,10 @@ class SequencePlayer:
             try:
                 run = command(flags)
             except CompileError as error:
-                output = str(error)
-                self._keep_ids(output)
+                self._keep_ids(str(error))
                 continue
-            if world.violations or world.excused:
+            if world.is_over:
                 return
-            output = run.output
             if run.status == 0 and "Still to do" not in run.output and not run.advised("restore_again"):
                 if not operator.postponed:
                     return
@@ -166,7 +171,7 @@ class SequencePlayer:
                 continue
             flags = self._follow_advice(run, is_repeated=run.advice in seen)
             seen.append(run.advice)
-        world.violate("no end", output)
+        operator.give_up()
 
     def _keep_ids(self, error: str) -> None:
         """A former server that returns to the cluster file before any run has removed it still has its ID."""
@@ -187,10 +192,6 @@ class SequencePlayer:
             answer = run.advised(name.removeprefix("mesosc_"))
             if answer.items() - kept.items() and self._is_true(name, answer[name].split(",")):
                 return Flags({**given, **answer})
-        if repair := re.search("If you can repair (.*), do that first", run.output):
-            self._boot(map(self.world.host, re.split(", | and ", repair[1])))
-            self.world.clock.sleep(SETTLING_SECONDS)
-            return Flags(kept)
         needs_rollout = run.advised("resync") or any(each.term in ("rollout", "recompile") for each in run.advice)
         if run.flags.maintenance and needs_rollout:
             self._finish(self._roll_out, Flags(run.advised("resync")))
@@ -227,17 +228,16 @@ class SequencePlayer:
     def _boot(self, hosts: Iterable[Host]) -> None:
         for host in [host for host in hosts if not host.is_on]:
             self.world.log(f"{host.name} boots")
-            self._disturb(host)
+            self._note_fault()
             host.power_on()
         self.returning = [host for host in self.returning if not host.is_on]
 
-    def _disturb(self, host: Host) -> None:
+    def _note_fault(self) -> None:
         self.world.last_fault, self.world.has_other_faults = self.world.clock.now, True
-        host.disturb()
 
     def _check_end(self) -> None:
         """The last run has checked the health. Only the operator's own restores have discarded writes."""
-        if self.world.violations or self.world.excused:
+        if self.world.is_over:
             return
         ensemble = self.ensemble
         ensemble.ever_acknowledged = ensemble.acknowledged
@@ -245,6 +245,19 @@ class SequencePlayer:
         ids = {each.data.id for each in ensemble.members()}
         if len(ids) != 1:
             self.world.violate("old data", f"at the end, the servers have the data of {sorted(ids)}")
+
+
+def _judged(folder: Path, sequence: Sequence, *, is_traced: bool) -> SequencePlayer:
+    """Only a host that returns at a stop can surprise a run. All other events happen between the operations."""
+
+    def play(omitted: tuple[str, ...] = ()) -> SequencePlayer:
+        player = SequencePlayer(folder, sequence, omitted, is_traced=is_traced and not omitted)
+        player.play()
+        return player
+
+    player = play()
+    judge(player, [each.split()[0] for each in sequence.events if each.endswith("returns at a stop")], play)
+    return player
 
 
 def run_sequences(request: dict[str, Any]) -> object:
@@ -256,17 +269,16 @@ def run_sequences(request: dict[str, Any]) -> object:
     sample = (each for each in sequences(request.get("seed")) if having <= set(each.events))
     chosen = [*map(Sequence.parse, request.get("scenarios", ())), *islice(sample, request.get("count", 0))]
     counts: Counter[str] = Counter()
-    failures, trace = [], []
-    for sequence in chosen:
-        player = SequencePlayer(Path(request["folder"]), sequence, is_traced=request.get("isTraced", False))
+    failures, tolerated, trace = [], [], []
+    for number, sequence in enumerate(chosen):
         with FIXES[reverted]() if reverted else nullcontext():
-            player.play()
-        counts.update(player.counts, sequences=1, runs=len(player.operator.runs))
+            player = _judged(Path(request["folder"]), sequence, is_traced=request.get("isTraced", False))
+        counts.update(player.counts, sequences=1, runs=len(player.runs))
+        tolerated += [(each, str(sequence)) for each in player.world.tolerated()]
         trace += player.world.trace or ()
-        # No event justifies an excuse.
-        problems = {**player.world.violations, **({"excused": player.world.excused} if player.world.excused else {})}
-        for invariant, message in list(problems.items())[:1]:
+        is_written = number < len(request.get("scenarios", ()))
+        for invariant, message in list((player.world.problems if is_written else player.world.violations).items())[:1]:
             failures.append({"scenario": str(sequence), "invariant": invariant, "message": message})
         if failures and reverted:
             break
-    return {"counts": counts, "failures": failures, "trace": trace}
+    return {"counts": counts, "failures": failures, "tolerated": tolerated, "trace": trace}

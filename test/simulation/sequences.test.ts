@@ -4,6 +4,7 @@ import { temporaryFolder } from "../helpers/folder.ts";
 import { seed } from "../helpers/fuzz.ts";
 import { lacks } from "../helpers/needs.ts";
 import { simulate } from "./driver.ts";
+import { printOutcome, type Outcome } from "./samples.ts";
 
 const { SIMULATE: size = "1", SCENARIO: traced } = process.env;
 const scale = size === "all" ? 300 : Number(size);
@@ -37,27 +38,19 @@ const regressions: readonly string[] = [
   "sequence: 3 servers / leader 0 / z1 dies / replace z1 by z4 with a new ID / remove / replace z4 by z5 / z1 returns / restore",
   // `stop` asked for a rollout that had nothing to do while a server that had missed the restore was down.
   "sequence: 3 servers with backups / leader 1 / remove / z1 dies / restore / stop",
-  // `start` only advised a resync, which required the server that was down.
-  "sequence: 3 servers / leader 1 / z3 dies / restore / z3 returns / stop / z1 dies / start",
 ];
 
-interface Outcome {
-  readonly counts: Readonly<Record<string, number>>;
-  readonly failures: readonly { readonly scenario: string; readonly invariant: string }[];
-  readonly trace: readonly string[];
-}
-
 /** `run_sequences` in sequence_player.py describes the request. */
-function run(request: object): Promise<Outcome> {
+function run(request: object): Promise<Outcome & { readonly trace: readonly string[] }> {
   return simulate({ do: "run_sequences", folder: temporaryFolder(), ...request });
 }
 
 describe.skipIf(lacks("python3"))("a sequence of operations", scale > 1 ? { timeout: 0 } : {}, () => {
   test("keeps the invariants", async () => {
-    const { counts, failures } = await run({ seed, count: 6 * scale });
-    if (scale > 1) process.stdout.write(`sequences: ${JSON.stringify(counts)}\n`);
-    expect(failures).toEqual([]);
-    expect(counts["missed"]).toBeGreaterThan(0);
+    const outcome = await run({ seed, count: 6 * scale });
+    printOutcome("sequences", outcome);
+    expect(outcome.failures).toEqual([]);
+    expect(outcome.counts["missed"]).toBeGreaterThan(0);
   });
 
   test("keeps the invariants in the sequences that once failed", async () => {

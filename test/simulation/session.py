@@ -13,6 +13,7 @@ from .commands import DISRUPTIVE, Stage
 from .host import Host, Service
 from .maintenance_commands import MaintenanceShell
 from .moments import CommandMoments
+from .unobservable import Action
 
 if TYPE_CHECKING:
     from .ansible import Invocation
@@ -37,8 +38,8 @@ class Session:
         self.shell.bundle = run.compiled.bundle_scripts.get(command.script)
         self.waiter, self.is_dropped = Waiter(), False
         self.reply: Reply | None = None
-        self.has_stopped = False
-        """Whether it has stopped a service, or found it stopped."""
+        self.first_stop: Action | None = None
+        """Set once it has stopped a service, or found it stopped."""
         self.has_ended_quorum = False
         self.was_healthy = False
         """Whether that service was healthy, regardless of its probe results."""
@@ -59,6 +60,8 @@ class Session:
             world.latency = 0
         world.clock.after(self.command.seconds, self.waiter)
         self.run.wait(self.waiter)
+        lines = (str(self.reply.status), *self.reply.lines) if self.reply else ()
+        self.run.replies.append("\n".join([self.label, *lines]))
         self.run.watch.answered(self)
         if self.reply is None:
             self.is_dropped = True
@@ -112,6 +115,6 @@ class Session:
 
     def _stop_service(self, service: Service) -> None:
         self.run.watch.stop(self, service)
-        self.has_stopped = True
+        self.first_stop = self.first_stop or self.run.watch.action()
         for listener in list(self.world.on_stop):
             listener(service)

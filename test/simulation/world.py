@@ -10,7 +10,12 @@ from .compiler import Files
 from .host import Host, Service
 from .mesos import Agents, Masters
 from .moments import Moments
+from .unobservable import Action, Suspicion
 from .zookeeper import Ensemble
+
+DEAD_END = "no end"
+RECOVERY = (DEAD_END, "advice", "unnamed backup", "late refusal", "wrong forecast", "lock")
+"""These invariants only have to hold after one fault. All others hold after any number."""
 
 
 class World:
@@ -25,7 +30,12 @@ class World:
         """The epochs of the restores that a host has begun to undo."""
         self.violations: dict[str, str] = {}
         """The first violation of each invariant."""
-        self.excused = ""
+        self.shortfalls: dict[str, str] = {}
+        """The invariants of RECOVERY that several faults have broken. They are only counted."""
+        self.suspicions: list[Suspicion] = []
+        self.excused: dict[Action, str] = {}
+        """For each action that an unobservable fault excuses, the first invariant that it has violated."""
+        self.faults = 0
         self.last_fault = 0.0
         self.injected: set[str] = set()
         """The kinds of the faults so far."""
@@ -86,15 +96,32 @@ class World:
         if self.defect_of(service) == "lead":
             self.clock.after(0.5, lambda: service.crash(process))
 
-    def violate(self, invariant: str, message: str) -> None:
-        if invariant not in self.violations and not self.excused:
+    def violate(self, invariant: str, message: str, action: Action | None = None) -> None:
+        """If an action is given, unobservable.py decides at the end of the scenario whether a fault excuses it."""
+        if invariant in RECOVERY and self.faults > 1:
+            self.log(f"AFTER SEVERAL FAULTS: {invariant}: {message}")
+            self.shortfalls.setdefault(invariant, message)
+        elif action and self.faults:
+            self.log(f"SUSPICION: {invariant}: {message}")
+            self.suspicions.append(Suspicion(invariant, message, action))
+        elif invariant not in self.violations:
             self.log(f"VIOLATION: {invariant}: {message}")
             self.violations[invariant] = message
 
-    def excuse(self, reason: str) -> None:
-        """No executor could finish this scenario, so the rest of it doesn't count."""
-        self.log(f"EXCUSED: {reason}")
-        self.excused = self.excused or reason
+    @property
+    def problems(self) -> dict[str, str]:
+        """For a written scenario, which has to reach its end after any number of faults."""
+        return {**self.violations, **self.shortfalls}
+
+    @property
+    def is_over(self) -> bool:
+        """Whether the operator has no reason to go on."""
+        return bool(self.violations) or DEAD_END in self.shortfalls
+
+    def tolerated(self) -> list[str]:
+        """The events that a campaign reports, but doesn't fail for."""
+        shortfalls = ["dead end" if each == DEAD_END else f"after several faults: {each}" for each in self.shortfalls]
+        return [*shortfalls, *(f"excused: {each}" for each in self.excused.values())]
 
     def log(self, text: str) -> None:
         if self.trace is not None:

@@ -21,7 +21,6 @@ _MANUAL = {
     "former_hosts": "declare it on all its former hosts, and change its members in a later rollout",
     "new_id": "give {value} an unused ID in `ids`",
     "start": "start {argument} on {value}",
-    "stop": "stop {argument} on {value} with its init system",
     "voters": "in the cluster file, make {value} the only voters of {argument}",
     "allow": "above that declaration, add the comment `# mesosc: allow {argument} temporary`",
     "observers": "{value} its only observers",

@@ -59,6 +59,10 @@ class Cluster:
     def plan(self) -> Plan:
         return self.project.plan
 
+    @property
+    def is_complete(self) -> bool:
+        return self._ownership.get() is not None
+
     @cached_property
     def ownership(self) -> Ownership:
         return self._ownership.require()
@@ -186,8 +190,12 @@ class Member:
     @property
     def record(self) -> Record | None:
         """Its configuration now. Where the host shows none, as for an imported service, the plan supplies it."""
-        changed = self.cluster.deployed.get(f"{self.host} {self.group.service}")
-        return changed or self.recorded or self.expected or self.pending
+        return self.shown or self.expected or self.pending
+
+    @property
+    def shown(self) -> Record | None:
+        """The configuration that this run has deployed, or else the one that the host has shown."""
+        return self.cluster.deployed.get(f"{self.host} {self.group.service}") or self.recorded
 
     @property
     def pending(self) -> Record | None:

@@ -10,7 +10,7 @@ from functools import cached_property
 from hashlib import sha256
 from typing import Literal
 
-from ..facts.report import Report
+from ..facts.report import NOT_RUNNING, Report
 from ..inputs.plan import Group
 
 Standing = Literal["current", "older", "foreign", "unknown"]
@@ -71,11 +71,19 @@ class DataOrder:
             return "unknown"
         if 0 < (report.epoch or 0) < self.restore_epoch:
             return "older"
+        if self.is_ahead(host):
+            return "foreign"
         # After a host was reinstalled, its package may have started a standalone server.
         has_ensemble = self.ids or any(
             each.status in ("working", "leading", "starting") for each in self.reports.values()
         )
         return "foreign" if report.status == "sole" and report.data != "unknown" and has_ensemble else "unknown"
+
+    def is_ahead(self, host: str) -> bool:
+        """Whether a server is down in a later epoch than the serving ensemble. No leader of that ensemble has begun this epoch."""
+        serving = [each for each in self.reports.values() if each.status in ("working", "leading") and each.data_id]
+        epochs, report = [each.epoch for each in serving if each.epoch], self.reports[host]
+        return bool(epochs) and report.status in (*NOT_RUNNING, "restarting") and (report.epoch or 0) > max(epochs)
 
     def hosts(self, standing: Standing) -> list[str]:
         return [host for host in self.reports if self.standing(host) == standing]

@@ -1,6 +1,7 @@
 """The gate that every disruptive action passes: stopping or restarting a service, moving its data, installing its package.
 
 Each rule returns the reason for refusing the action, or None. Rules rely only on facts that are known and fresh.
+A refusal only has advice for a single fault. For anything else, the summary has a general message (stages/member_table.py).
 """
 
 from __future__ import annotations
@@ -244,7 +245,10 @@ def no_empty_majority(turn: Turn) -> str | None:
             also = [f"{each} is in [[variable resync]] too" for each in peers]
             found = "; ".join(filter(None, [turn.describe(sources), *also])) or "it has no peers"
             problem = f"{step.service} on {host} can only be resynced from {group.quorum} healthy voters, but {found}."
-            return " ".join([problem, *_advice_for_sources(turn, sources)])
+            # Starting a damaged source could spread its data.
+            return " ".join(
+                [problem, *(_advice_to_start(turn, sources) if set(sources).isdisjoint(turn.damaged) else ())]
+            )
     fresh = [host for host in turn.batch if host in group.voters and step.is_fresh(host)]
     holders = [host for host in turn.joined_voters if host not in fresh]
     if len(fresh) >= group.quorum and holders:
@@ -284,6 +288,8 @@ def members_share_one_history(turn: Turn) -> str | None:
             continue
         if report.status == "sole" and ids:
             return f"{service} on {host} serves on its own, and its data lacks the ID found on {listed(ids)}. {advice}"
+        if host in turn.hosts and turn.step.kind.starts and turn.order.is_ahead(host):
+            return f"The data of {service} on {host} has no ID, and a later epoch than that of the others. {advice}"
         may_be_elected = report.status == "starting" and host in turn.hosts and turn.step.wait == "together"
         if may_be_elected and host not in turn.imported and turn.healthy([*ids]):
             return (
@@ -316,8 +322,6 @@ def _advice_for_different_data(turn: Turn) -> str:
         return f"To replace the data on {listed(foreign)} with that of the others, add {turn.resync}"
     advice = f"Find the member with the wrong data, and add {flag('resync', f'HOST:{turn.step.service}')}"
     if turn.step.kind.resumes and turn.order.hosts("older"):
-        if absent := [host for host in turn.joined_voters if not turn.report(host).is_reached]:
-            advice += f"\nIf you can repair {listed(absent)}, do that first: a resync requires a healthy majority."
         # A member that the cluster file has dropped may show whose data is current.
         advice += "\nIf a membership change is pending, first run `start` and `apply` with the previous cluster file."
     return advice if turn.group.is_registrar else f"To compare their data, [[restore]]. {advice}"
@@ -413,8 +417,6 @@ def quorum_remains(turn: Turn) -> str | None:
             f"Before {step.service} changes on {host}, {step.needs_count} of the other members must be healthy, "
             f"but {turn.describe(others)}."
         )
-        if (expiry := _describe_expiry(turn, host)) and not turn.damaged and turn.are_waiting(others):
-            return f"{problem} {expiry}"
         if step.changes_membership or not step.kind.restarts_in_place or turn.healthy(group.members):
             needed = sorted({*others, host, *group.voters}) if turn.are_waiting(others) else others
             return " ".join([problem, *_advice_for_members(turn, needed)])
@@ -431,7 +433,7 @@ def quorum_remains(turn: Turn) -> str | None:
 
 
 def _too_few_followers(turn: Turn) -> str | None:
-    """A longer list requires more followers before a stopped server can join; see `_advice_for_election`."""
+    """A server only joins a leader that a majority of its own list follows, so a longer list requires more followers."""
     step, voters = turn.step, turn.group.voters
     growing = [host for host in turn.hosts if host in turn.present.short_lists and host not in turn.damaged]
     stopped = [host for host in growing if turn.report(host).status == "stopped"]
@@ -440,8 +442,7 @@ def _too_few_followers(turn: Turn) -> str | None:
     gets_final_list = step.action == "restart" and step.wait == "each" and not step.files
     if not (stopped and has_leader and gets_final_list) or len(voters) - len(absent) >= turn.group.quorum:
         return None
-    problem = f"Too few servers follow the leader for {listed(stopped)} to join with its new list of voters."
-    return " ".join([problem, *_advice_to_start(turn, stopped)])
+    return f"Too few servers follow the leader for {listed(stopped)} to join with its new list of voters."
 
 
 def _premature_election(turn: Turn) -> str | None:
@@ -556,9 +557,21 @@ def facts_are_fresh(turn: Turn) -> str | None:
         return None
     counted = {*turn.healthy(turn.step.needs_of), *(turn.previous if turn.group.voters else ())}
     stale = sorted(host for host in counted if turn.now - turn.report(host).time > MAX_AGE)
-    if not stale:
+    if stale:
+        return f"The health checks took more than {MAX_AGE} s, so the result for {listed(stale)} is too old. [[Again]]."
+    return _deposed_leader(turn)
+
+
+def _deposed_leader(turn: Turn) -> str | None:
+    """A later epoch shows an election since the leader's probe. Its usual cause is that this leader has failed."""
+    healthy = turn.healthy(turn.step.needs_of)
+    epochs = {host: (turn.report(host).position or 0) >> 32 for host in healthy}
+    others = [host for host in healthy if host not in turn.hosts]
+    deposed = [host for host in others if turn.report(host).is_leader and 0 < epochs[host] < max(epochs.values())]
+    has_spare_vote = len(others) - len(deposed) >= turn.step.needs_count
+    if not deposed or has_spare_vote or not turn.healthy(turn.hosts):
         return None
-    return f"The health checks took more than {MAX_AGE} s, so the result for {listed(stale)} is too old. [[Again]]."
+    return f"{turn.step.service} has elected a leader since the health check of {listed(deposed)}, which may have failed. [[Again]]."
 
 
 RULES: list[Callable[[Turn], str | None]] = [
@@ -610,21 +623,6 @@ def _advice_for_members(turn: Turn, hosts: Sequence[str]) -> list[str]:
     return _advice_to_start(turn, hosts)
 
 
-def _advice_for_sources(turn: Turn, sources: Sequence[str]) -> list[str]:
-    """For a resync without enough healthy sources. A damaged one can be resynced first if the others are a quorum."""
-    current = set(turn.all_copies.hosts("current")).intersection(turn.step.resync)
-    if unread := [host for host in turn.step.resync if turn.report(host).why_unread(host)]:
-        return [f"The data on {listed(unread)} can't be checked, and may be intact. Repair that, and [[again]]."]
-    if sources and turn.healthy(sources) == sources and not current and not turn.group.is_registrar:
-        stop = placeholder("stop", turn.step.service, *sources)
-        return [f"If no other member has the data, {stop}, and [[restore]]."]
-    if set(sources).isdisjoint(turn.damaged):
-        return _advice_to_start(turn, sources) or list(filter(None, [_advice_for_election(turn)]))
-    unusable = set(turn.damaged).difference(turn.all_copies.caught_up)
-    has_quorum = len(turn.healthy([host for host in turn.group.voters if host not in unusable])) >= turn.group.quorum
-    return _advice_for_members(turn, sources) if has_quorum else []
-
-
 def _advice_to_start(turn: Turn, hosts: Sequence[str]) -> list[str]:
     if halted := [host for host in hosts if turn.report(host).stop]:
         return [f"Run {start_command(turn.step.service, halted)}, and [[again]]."]
@@ -636,36 +634,17 @@ def _advice_to_start(turn: Turn, hosts: Sequence[str]) -> list[str]:
             return [turn.present.advice(turn.group)]
         return [f"{placeholder('Start', turn.step.service, *stopped)}, and [[again]]."]
     is_waiting = any(turn.report(host).status in ("starting", "restarting", "paused") for host in hosts)
-    lacks_voters = is_waiting and len(turn.present.voters) < turn.present.quorum
-    if lacks_voters and turn.step.joins and turn.group.is_registrar:
+    if is_waiting and len(turn.present.voters) < turn.present.quorum and turn.step.joins and turn.group.is_registrar:
         return [f"Fewer than {turn.present.quorum} masters have a log. If no other can return, [[restore_log]]."]
-    if lacks_voters and turn.step.kind.shrinks and turn.group.is_ensemble:
-        return [f"Too few servers remain for a quorum of {turn.present.quorum}.", turn.present.advice(turn.group)]
     outdated = [host for host in hosts if host in turn.present.short_lists and turn.report(host).status == "starting"]
     if outdated and turn.step.joins and len(turn.healthy(turn.group.voters)) >= turn.present.quorum:
         return [f"The list of voters on {listed(outdated)} may lack the leader.", turn.present.advice(turn.group)]
     if is_waiting and turn.step.changes_membership:
-        return [_advice_for_election(turn) or FINISH_FIRST]
+        return [FINISH_FIRST]
     if is_waiting and turn.step.files:
         restart = offer("full_restart", turn.step.service)
         return [f"A member that has missed a phase can't rejoin. To restart all members at once, add {restart}"]
     return []
-
-
-def _advice_for_election(turn: Turn) -> str:
-    """A server only joins a leader that a majority of its own list follows. The leader's older list can have a smaller majority."""
-    step, serving = turn.step, turn.healthy(sorted({*turn.step.needs_of, *turn.hosts}))
-    leaders = [host for host in serving if turn.report(host).status == "leading"]
-    waiting = [host for host in step.needs_of if turn.report(host).status == "starting"]
-    spare_votes = len(serving) + len(waiting) - step.needs_count
-    can_elect = spare_votes > 0 or (spare_votes == 0 and bool(step.resync))
-    if turn.group.is_registrar or not leaders or len(serving) >= step.needs_count or not can_elect:
-        return ""
-    start = "" if spare_votes else ", start it again"
-    return (
-        f"Too few servers follow {listed(leaders)} for {listed(waiting)} to join without an election. If `mesosc status --ssh` "
-        f"shows no other cause, {placeholder('stop', step.service, *leaders)}{start}, and [[again]]."
-    )
 
 
 def _describe_damage(turn: Turn) -> str:

@@ -154,9 +154,6 @@ def _blockers(run: Run, steps: Sequence[Step]) -> str:
     problems = list(dict.fromkeys([*run.plan.problems, *downtime]))
     if not problems or not is_changing or run.options.flag("unsafe"):
         return ""
-    for group in run.plan.ensembles:
-        if {each.is_serving for host in group.before if (each := run.cluster.probed(host, group.service))} == {False}:
-            problems.append(run.cluster.advice_without_quorum(group))
     return f"{' '.join(problems)} To continue anyway, add {offer('unsafe')}"
 
 

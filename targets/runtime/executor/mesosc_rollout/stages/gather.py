@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import replace
 
 from ..base.errors import RolloutError
 from ..cluster.ownership import Ownership, ownership
@@ -30,9 +29,7 @@ def gather(task: Task, *, has_seen_others: bool = False) -> Result:
     with_preflight = is_checked and reviewed is None
     facts, results = host.gather("any" if run.options.flag("unlock") else "", with_preflight=with_preflight)
     if facts.lock and _is_stale(run, facts.lock, run.cluster.gathered.all() if has_seen_others else {}):
-        unlocked, results = host.gather(facts.lock.holder, with_preflight=with_preflight)
-        # The summary names the backups even if the host was lost in between.
-        facts = replace(unlocked, backups=facts.backups) if unlocked.unreachable else unlocked
+        facts, results = host.gather(facts.lock.holder, with_preflight=with_preflight)
     run.cluster.gathered.put(facts, host.name)
     results = results or reviewed
     if results is not None and not facts.unreachable:

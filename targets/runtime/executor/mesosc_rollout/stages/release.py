@@ -22,7 +22,8 @@ def release(close: Callable[[Task], Sequence[str]], task: Task) -> None:
     finally:
         _release_lock(task, words)
     has_failed_step = any(each.step is not None for each in run.failures.all().values())
-    if run.scope.maintenance or run.interrupted.get() or has_failed_step:
+    has_failed_restore = run.scope.is_restore and run.has_failed and run.may_have_changed.get()
+    if run.scope.maintenance or run.interrupted.get() or has_failed_step or has_failed_restore:
         _probe_for_summary(task)
 
 

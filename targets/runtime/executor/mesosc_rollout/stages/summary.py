@@ -14,6 +14,7 @@ from ..run.run import ROLLBACK, Run, RunTable
 from ..run.task import Result, Task
 from ..steps import backup_tasks
 from ..steps.step_tasks import forget_copied_data
+from . import member_table
 
 summaries: RunTable[Account] = RunTable("summary")
 
@@ -29,10 +30,12 @@ class Account(NamedTuple):
     health: Sequence[str] = ()
     """A line for each service, if they were probed after the release."""
     warnings: Sequence[str] = ()
+    table: Sequence[str] = ()
+    """The general message of a failed run."""
 
     @property
     def text(self) -> list[str]:
-        return [*self.lines, *(f"Current state of {each}" for each in self.health), *self.warnings]
+        return [*self.lines, *(f"Current state of {each}" for each in self.health), *self.warnings, *self.table]
 
 
 def report(describe: Callable[[Run], Account], task: Task) -> Result:
@@ -52,7 +55,8 @@ def report(describe: Callable[[Run], Account], task: Task) -> Result:
         summary = Account([*failure_lines(run), *backups])
     else:
         summary = describe(run)._replace(health=_final_health(run), warnings=warning_lines(run))
-    summary = summary._replace(next_step=summary.next_step or next_step)
+    table = member_table.describe(run) if run.has_failed or run.rollout.refusal else []
+    summary = summary._replace(next_step=summary.next_step or next_step, table=table)
     summaries(run).put(summary)
     lines = [*summary.text, *([f"Next: {summary.next_step}"] if summary.next_step else ())]
     return {"failed": run.has_failed or bool(run.rollout.refusal), "changed": summary.would_change, "msg": lines}

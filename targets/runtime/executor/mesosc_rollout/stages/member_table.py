@@ -1,0 +1,130 @@
+"""The general message of a failed run: the voters, the data and the state of each member, and a pointer to the manual.
+
+Specific advice only covers single faults, and a run can't count the faults. So the table follows any failure that leaves a member
+out of order, in case there is no advice, or it doesn't help.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import NamedTuple
+
+from ..cluster.cluster import Member
+from ..cluster.data_order import DataOrder
+from ..cluster.membership import quorum_in
+from ..facts.report import Report
+from ..inputs.plan import Group, Step
+from ..inputs.records import Record
+from ..run.run import Run
+
+MANUAL = 'If there is no advice above, or it doesn\'t help, see "No advice helps" in docs/rollout-failures.md.'
+
+UNKNOWN, NOT_DEPLOYED = "unknown", "not deployed"
+DATA = {"none": "none", "lost": "lost", "unmounted": "not mounted"}
+STANDINGS = {"older": " (before the last restore)", "foreign": " (differs)"}
+STATES = {
+    **dict.fromkeys(("working", "forwarding"), "serving"),
+    **dict.fromkeys(("new", "stopped", "paused"), "stopped"),
+    "leading": "leader",
+    "sole": "standalone",
+    "starting": "not ready",
+    "restarting": "exited",
+    "unreachable": "unreachable",
+}
+
+
+class Row(NamedTuple):
+    host: str
+    voters: str
+    data: str
+    state: str
+
+
+def describe(run: Run) -> list[str]:
+    """Empty unless the run has read the hosts. While another run has the lock, the members are expected to be in flux."""
+    if not run.cluster.is_complete or any(each.lock for each in run.cluster.facts.values()):
+        return []
+    lines = [line for group in run.plan.groups if group.voters for line in _table(run, group)]
+    return [*lines, MANUAL] if lines else []
+
+
+def _table(run: Run, group: Group) -> list[str]:
+    """Empty if the members are in order."""
+    seen = {host: _last_report(run, host, group.service) for host in _hosts(run, group)}
+    order = DataOrder(
+        run.cluster.ownership.owner, group, {host: each or Report(UNKNOWN) for host, each in seen.items()}
+    )
+    members = run.cluster.members(group, seen)
+    rows = [
+        Row(each.host, _voters(each), _data(order, each.host), _state(order.reports[each.host])) for each in members
+    ]
+    # A member that has yet to join isn't expected to run, and one that leaves may not have been probed.
+    expected = [seen[each.host] for each in members if each.has_joined or each.files != "new"]
+    is_healthy = all(each.is_serving for each in expected if each)
+    lists = {each.voters for each in rows} - {UNKNOWN, NOT_DEPLOYED}
+    if is_healthy and len(lists) <= 1 and len(set(order.ids.values())) <= 1:
+        return []
+    return [f"The members of {run.plan.title(group)}, as last seen:", *_aligned([Row(*Row._fields), *rows])]
+
+
+def _hosts(run: Run, group: Group) -> list[str]:
+    """The members in the cluster file, and the other hosts that still have the service, or may have it."""
+    cluster = run.cluster
+    deployed = [host for host, service in cluster.ownership.own if service == group.service]
+    silent = [host for host in map(run.plan.host, group.before) if host not in cluster.facts]
+    stops = [index for index, step in enumerate(_steps(run)) if step.group == group.name and step.kind.shrinks]
+    removed = {host for index in stops for host in run.done(index).names()}
+    return list(dict.fromkeys([*group.members, *(host for host in (*deployed, *silent) if host not in removed)]))
+
+
+def _last_report(run: Run, host: str, service: str) -> Report | None:
+    facts = run.cluster.facts_of(host)
+    has_missed_release = not run.scope.is_dry_run and run.released.get(host) is None
+    if facts.unreachable or has_missed_release:
+        return Report("unreachable")
+    steps = [index for index, step in enumerate(_steps(run)) if step.service == service]
+    found = [
+        facts.unused_data.get(service),
+        run.cluster.data_report(host, service),
+        *(each.report for index in steps for each in run.probes(index).get() or () if each.host == host),
+        (run.final_health.get(host) or {}).get(service),
+    ]
+    return max(filter(None, found), key=lambda each: each.time, default=None)
+
+
+def _steps(run: Run) -> Sequence[Step]:
+    return run.rollout.steps if run.survey.get() else ()
+
+
+def _voters(member: Member) -> str:
+    """Only what the host has shown, or the run has deployed. After an interrupted change, either configuration may be in effect."""
+    records = [each for each in (member.shown, member.pending) if each]
+    if not records:
+        return NOT_DEPLOYED if member.files == "new" else UNKNOWN
+    return " or ".join(dict.fromkeys(_voters_in(member, each) for each in records))
+
+
+def _voters_in(member: Member, record: Record) -> str:
+    if member.group.is_registrar:
+        return f"quorum {quorum_in(record) or UNKNOWN}"
+    names = {address: node for node, address in member.cluster.plan.nodes.items()}
+    names.update(member.cluster.plan.former_names)
+    return ",".join(sorted(names.get(each, each) for each in record.voter_addresses.values())) or "itself"
+
+
+def _data(order: DataOrder, host: str) -> str:
+    report = order.reports[host]
+    if report.is_corrupt:
+        return "corrupt"
+    if report.data not in ("present", "unused"):
+        return DATA.get(report.data, UNKNOWN)
+    return (report.data_id or "no ID") + STANDINGS.get(order.standing(host), "")
+
+
+def _state(report: Report) -> str:
+    return "out of service" if report.is_out_of_service else STATES.get(report.status, UNKNOWN)
+
+
+def _aligned(rows: Sequence[Row]) -> list[str]:
+    widths = [max(map(len, column)) for column in zip(*rows)]
+    return ["  " + "  ".join(map(str.ljust, row, widths)).rstrip() for row in rows]
