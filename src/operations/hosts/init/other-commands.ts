@@ -1,5 +1,6 @@
 // Reports the side effects of a start script that the generated service lacks, such as mounting a disk or removing old state.
 import { groupBy } from "../../../support/group-by.ts";
+import { maskPasswords } from "../../../support/plain-passwords.ts";
 import { fillNames, isGeneratedFile, type DaemonLayout } from "../layouts/layouts.ts";
 import { nameOf } from "../files/node-files.ts";
 import type { Unused } from "../daemon-arguments.ts";
@@ -66,9 +67,14 @@ function isGeneratedOutput({ words: [operator, path = ""], file }: StartCommand,
 
 /** Formats a command, redacting words that could be passwords. */
 export function showCommand(words: readonly string[]): string {
-  return words
-    .map((word, index) => (index === 0 || words[0] === ">" || /^-[\w-]+$|^\/[\w./-]+$/.test(word) ? word : "…"))
-    .join(" ")
+  const shown = words.map((word, index) => (index === 0 || words[0] === ">" ? word : showArgument(word)));
+  return maskPasswords(shown.join(" "), "", () => "…")
     .replaceAll(unknownText, "…")
     .replaceAll(/\u2026(?: \u2026)+/g, "…");
+}
+
+/** Only flags and paths are shown. A short flag can have its value attached, as in `-pHunter2`. */
+function showArgument(word: string): string {
+  if (/^-[a-zA-Z](?=.*[\dA-Z])[\w-]{5,}$/.test(word)) return `${word.slice(0, 2)}…`;
+  return /^-[\w-]+$|^\/[\w./-]+$/.test(word) ? word : "…";
 }

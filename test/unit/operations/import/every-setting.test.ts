@@ -132,6 +132,8 @@ test.each<readonly [what: string, files: Files, output: string | RegExp]>([
   ],
   ["the line of a command", script("mount /srv"), "/opt/start.sh:3: mesosc starts ZooKeeper without `mount /srv`"],
   ["no password in a command", unit("ExecStartPost=/opt/announce -p hunter2"), "ExecStartPost=/opt/announce -p …;"],
+  ["no password that is attached to a flag", unit("ExecStartPost=/opt/announce -pHunter2"), "/opt/announce -p…;"],
+  ["no password of mysql", unit("ExecStartPost=/usr/bin/mysql -uroot -phunter"), "/usr/bin/mysql -uroot -p…;"],
   ["a KillMode that stops an agent's tasks", unit("KillMode=mixed", agent, "mesos-slave"), "KillMode=mixed"],
   [
     "a drop-in of a service that is renamed",
