@@ -1,9 +1,13 @@
 // Shortens a host script for the transfer. A test has bash confirm that the functions stay the same.
 
 /** mesosc's scripts end each here-document with `END`. */
-const hereDocumentOrComment = /(<<'?END'?[^]*?\nEND\n)|^(?: *#.*)?\n/gm;
+const hereDocumentOrComment = /(<<'?END'?[^]*?\nEND\n)|^(?: *#.*)?\n/;
 
-/** Also removes empty lines. */
+/** Other lines may continue a string, whose indentation matters. */
+const indentationOfKeyword = /^ +(?=local |fi$|done\b|esac$|else$|elif |case |if \[|\[ )/;
+const removable = new RegExp(`${hereDocumentOrComment.source}|${indentationOfKeyword.source}`, "gm");
+
+/** Also removes empty lines, and some of the indentation. */
 export function withoutComments(script: string): string {
-  return script.replaceAll(hereDocumentOrComment, "$1");
+  return script.replaceAll(removable, "$1");
 }
