@@ -934,6 +934,13 @@ export const regressions: readonly Regression[] = [
       "servers: 3 stay, 0 join, 2 leave / down with apply / leader 5 / l1 is-reinstalled at the start / l1 dies at the start / s1 loses-mount before the probe on s3 in the stop of zookeeper on l2 / stale-checkout",
     ],
   },
+  // The leader got foreign data after its probe. A follower's second probe showed its loss, but both restarted together.
+  {
+    fix: "lost_leader",
+    scenarios: [
+      "servers: s1 s2 p1 d1 / no-state with apply / leader 11 / s1 serves-foreign-data before the probe on p1 in the restart of zookeeper on s2 / stale-revert",
+    ],
+  },
 ];
 
 export const restoreRegressions: readonly Regression[] = [

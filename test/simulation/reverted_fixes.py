@@ -158,6 +158,7 @@ FIXES: dict[str, Disable] = {
     "earlier_leader": _edited(checkpoint._require_one_leader, "group.members if any", "probed if any"),
     "expired_partner": _edited(gate._required_peers, '== "later"', '!= "each"'),
     "deposed_leader": returning(gate, "_deposed_leader"),
+    "lost_leader": returning(gate, "_lost_leader"),
     "later_epoch": returning(DataOrder, "is_ahead", False),
 }
 """By the name that regressions.ts uses."""

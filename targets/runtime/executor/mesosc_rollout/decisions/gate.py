@@ -554,12 +554,22 @@ def _advice_for_expiry(turn: Turn) -> str:
 
 def facts_are_fresh(turn: Turn) -> str | None:
     if turn.step.wait == "together":
-        return None
+        return _lost_leader(turn)
     counted = {*turn.healthy(turn.step.needs_of), *(turn.previous if turn.group.voters else ())}
     stale = sorted(host for host in counted if turn.now - turn.report(host).time > MAX_AGE)
     if stale:
         return f"The health checks took more than {MAX_AGE} s, so the result for {listed(stale)} is too old. [[Again]]."
     return _deposed_leader(turn)
+
+
+def _lost_leader(turn: Turn) -> str | None:
+    """The hosts of a batch aren't probed again. If a follower has lost the leader since its probe, anything may have happened to it."""
+    leaders = [host for host in turn.hosts if turn.report(host).status == "leading"]
+    followers = {host for host, report in turn.probes if report.status == "working"}.difference(turn.step.resync)
+    lost = [host for host in turn.hosts if host in followers and turn.report(host).status == "starting"]
+    if not leaders or not lost:
+        return None
+    return f"{turn.step.service} on {listed(lost)} has lost its leader since the health check of {listed(leaders)}. [[Again]]."
 
 
 def _deposed_leader(turn: Turn) -> str | None:
