@@ -121,10 +121,10 @@ test("docs/reference/platforms.md has the control groups of each operating syste
 
 test("the index, and so the website, lists each page exactly once", () => {
   expect(groups().map(({ title }) => title)).toEqual([
-    "ZooKeeper guides",
-    "Mesos guides",
-    "Operate any cluster",
-    "Set up your project",
+    "Compiler manual",
+    "Operations",
+    "Operations: ZooKeeper",
+    "Operations: Mesos",
     "Reference",
     "Internals",
   ]);
