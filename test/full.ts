@@ -31,7 +31,7 @@ async function runPart(part: Part, seed: string, hasLog: boolean): Promise<PartR
   };
   console.log(`\n== ${part.name}: ${part.contents}\n`);
   const start = Date.now();
-  const vitest = ["vitest", "run", "--config", ".config/vitest.config.ts", "--mode", `full-${part.name}`];
+  const vitest = ["vitest", "run", "--config", "test/vitest.config.ts", "--mode", `full-${part.name}`];
   const log = hasLog ? openSync(join(folder, "output.log"), "w") : "inherit";
   const child = spawn("npx", vitest, { env, stdio: ["ignore", log, log] });
   await once(child, "exit");

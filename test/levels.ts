@@ -174,7 +174,7 @@ const areaParts: readonly Part[] = [
       `${host}/{copies,rollout}/**`,
       ...backupScript,
       "{editors/vscode,test/integration/simulators}/**",
-      "{package.json,.config/build.mjs}",
+      "{package.json,scripts/build.mjs}",
     ],
     include: [
       ...slowIntegrationTests,

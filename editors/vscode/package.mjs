@@ -4,7 +4,7 @@ import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import esbuild from "esbuild";
 import { strToU8, zipSync } from "fflate";
-import { billOfMaterials, bundledPackages, licensesOf, packagesIn } from "../../.config/bundled-packages.mjs";
+import { billOfMaterials, bundledPackages, licensesOf, packagesIn } from "../../scripts/bundled-packages.mjs";
 
 const here = dirname(fileURLToPath(import.meta.url));
 const root = join(here, "../..");

@@ -1,4 +1,4 @@
-// Basic types for the files under targets/. The tags become schema constraints (.config/schemas.mjs).
+// Basic types for the files under targets/. The tags become schema constraints (scripts/schemas.mjs).
 
 /**
  * @minLength 1

@@ -22,10 +22,10 @@ async function succeed(program: string, ...words: readonly string[]): Promise<st
 
 async function buildWith(node: string): Promise<string> {
   const copy = temporaryFolder();
-  for (const path of [".config", "fixtures/walkthrough", "grammar", "src", "targets", "package.json", "tsconfig.json"])
+  for (const path of ["scripts", "fixtures/walkthrough", "grammar", "src", "targets", "package.json", "tsconfig.json"])
     cpSync(join(root, path), join(copy, path), { recursive: true });
   symlinkSync(join(root, "node_modules"), join(copy, "node_modules"));
-  await succeed(node, join(copy, ".config/build.mjs"));
+  await succeed(node, join(copy, "scripts/build.mjs"));
   return copy;
 }
 

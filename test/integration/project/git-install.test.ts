@@ -11,7 +11,7 @@ const authorities = process.env["REGISTRY_CA_CERTS"] ?? "";
 const hasRegistry = run("env", [`NODE_EXTRA_CA_CERTS=${authorities}`, "npm", "ping", "--fetch-retries=0"]).status === 0;
 if (!hasRegistry) downloadFailed("npm ping");
 
-// A local install is the same, minus the steps of .config/prepare.mjs for `--global`. `npm ci` in a new clone covers
+// A local install is the same, minus the steps of scripts/prepare.mjs for `--global`. `npm ci` in a new clone covers
 // that case.
 test.skipIf(lacks("git") || !hasRegistry)("the command works from the global directory", async () => {
   const folder = temporaryFolder({ "cluster.mesos": "cluster c { os = debian12 }\n" });

@@ -43,7 +43,7 @@ test.skipIf(lacks("mypy"))("mypy has no errors", () => {
 });
 
 test.skipIf(lacks("ruff")).each([["check"], ["format", "--diff"]])("ruff %s has no findings", (...words) => {
-  const options = ["--no-cache", "--quiet", "--config", ".config/ruff.toml"];
+  const options = ["--no-cache", "--quiet", "--config", ".ruff.toml"];
   const { status, stdout, stderr } = run("env", ["-C", root, "ruff", ...words, ...options, "targets", "test"]);
   expect({ status, output: stdout + stderr }).toEqual({ status: 0, output: "" });
 });

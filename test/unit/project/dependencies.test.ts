@@ -22,9 +22,9 @@ function packagesImportedBy(file: string): readonly string[] {
 test("every imported package is declared", () => {
   // VS Code provides its API to the extension.
   const declared = new Set([manifest.name, "vscode", ...Object.keys(manifest.devDependencies)]);
-  const files = find("{.config,bench,docs,editors,fixtures,grammar,site,src,test}/**/*.{,c,m}{j,t}s");
+  const files = find("{bench,docs,editors,fixtures,grammar,scripts,site,src,test}/**/*.{,c,m}{j,t}s");
   const imports = files.flatMap((file) => packagesImportedBy(file).map((name) => ({ file, name })));
-  expect(imports).toContainEqual({ file: ".config/build.mjs", name: "esbuild" });
+  expect(imports).toContainEqual({ file: "scripts/build.mjs", name: "esbuild" });
   expect(imports.filter(({ name }) => !declared.has(name))).toEqual([]);
 });
 

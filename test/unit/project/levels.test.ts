@@ -53,7 +53,15 @@ test("a test file runs each of Python's test cases", () => {
 
 /** The variables that tests read, and that no part has in its `environment`. */
 const otherVariables = {
-  "set by every command, or by .ci/full": ["FUZZ", "MESOSC_DAEMONS", "MODE", "NO_SKIP", "SCENARIO_OUTPUT"],
+  "set by every command, or by .ci/full": [
+    "CI",
+    "FUZZ",
+    "MESOSC_DAEMONS",
+    "MODE",
+    "NO_SKIP",
+    "SCENARIO_OUTPUT",
+    "TEST_REPORT",
+  ],
   "set by the system or the test run": [
     ...["GIT_CONFIG_GLOBAL", "MESOSC_TESTS", "NODE_EXTRA_CA_CERTS", "PATH", "REGISTRY_CA_CERTS", "TMPDIR"],
     "npm_execpath",

@@ -123,7 +123,7 @@ test("the settings turn off exactly the cluster's diagnostics, which are only in
 test("the walkthrough prints the derived values and no diagnostics, and its suggestions work", async () => {
   const out = `${temporaryFolder()}/out`;
   const shell = shellIn({ folder: `${folder}/../..` });
-  const { exit, output } = await shell(`node .config/walkthrough.mjs ${out}`);
+  const { exit, output } = await shell(`node scripts/walkthrough.mjs ${out}`);
   expect(exit).toBe(0);
   expectGolden("walkthrough/output.txt", output.replaceAll(out, "out"));
   const [, file = "", command = ""] = /^Open: (.*)\nTry: (.*)/m.exec(output) ?? [];

@@ -7,7 +7,7 @@ import { transform, version } from "esbuild";
 import glob from "fast-glob";
 import type { Plugin } from "vitest/config";
 
-const root = join(import.meta.dirname, "..");
+const root = join(import.meta.dirname, "../..");
 /** Vitest leaves the modules below node_modules to Node. */
 const cache = join(root, "node_modules/.cache/sources");
 
@@ -16,7 +16,7 @@ const moduleOf = (source: string): string => join(cache, source.replace(/ts$/, "
 
 const tsconfigRaw = read(join(root, "tsconfig.json"));
 /** Everything besides its source that a module depends on. */
-const tools = [root, process.version, version, tsconfigRaw, read(join(root, ".config/native-sources.ts"))].join();
+const tools = [root, process.version, version, tsconfigRaw, read(join(root, "test/helpers/native-sources.ts"))].join();
 
 async function transpileAll(): Promise<void> {
   const sources = glob.sync(["src/**/*.ts", "grammar/*.ts"], { cwd: root });

@@ -1,5 +1,5 @@
 // Draws a recording of `mesosc apply`, as `script --log-timing` writes it, as an animated SVG for the README.
-// Usage: node .config/recording.mjs LOG TIMING > docs/pictures/apply.svg
+// Usage: node scripts/recording.mjs LOG TIMING > docs/pictures/apply.svg
 import { readFileSync } from "node:fs";
 import { stripVTControlCharacters } from "node:util";
 

@@ -3,10 +3,10 @@ import { availableParallelism } from "node:os";
 import { join } from "node:path";
 import { defaultExclude, defineConfig, type ViteUserConfig } from "vitest/config";
 import { BaseSequencer, JsonReporter, type Reporter, type TestSpecification } from "vitest/node";
-import { waitTimeout } from "../test/helpers/timeouts.ts";
-import { selections } from "../test/levels.ts";
-import { nativeSources } from "./native-sources.ts";
-import { failOnSkip, slowestFiles } from "./reporters.ts";
+import { waitTimeout } from "./helpers/timeouts.ts";
+import { selections } from "./levels.ts";
+import { nativeSources } from "./helpers/native-sources.ts";
+import { failOnSkip, slowestFiles } from "./helpers/reporters.ts";
 
 type Reporters = (Reporter | "minimal" | "default")[];
 

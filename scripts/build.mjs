@@ -111,7 +111,7 @@ async function bundleCommands(name, ...plugins) {
 async function buildProgram() {
   const metafiles = await Promise.all([bundleCommands("program"), bundleCommands("check", onlyCheck)]);
   writeFileSync(join(dist, "package.json"), '{ "type": "commonjs" }\n');
-  copy(".config/launcher.cjs", "mesosc.js", 0o755);
+  copy("scripts/launcher.cjs", "mesosc.js", 0o755);
   // Without the walkthrough's settings, the cluster has diagnostics, so the caches include the code that prints them.
   copy("fixtures/walkthrough/cluster.mesos", "cluster.mesos");
   await Promise.all([writeCodeCache("compile"), writeCodeCache("check")]);
@@ -150,7 +150,7 @@ async function buildBrowserLibrary() {
 }
 
 async function buildTypes() {
-  await node("node_modules/native-typescript/bin/tsc", "--singleThreaded", "--project", ".config/tsconfig.types.json");
+  await node("node_modules/native-typescript/bin/tsc", "--singleThreaded", "--project", "scripts/tsconfig.types.json");
   writeFileSync(join(dist, "types/package.json"), '{ "type": "module" }\n');
 }
 
