@@ -302,7 +302,7 @@ const areaParts: readonly Part[] = [
       "README.md",
       "docs/{production,tutorial,upgrades,backup,restore}.md",
       "docs/{firewall,maintenance,monitoring,replace,rollout,rollout-failures,status}.md",
-      "docs/{authentication,certificates,clients,lost-controller,secrets,tls}.md",
+      "docs/{authentication,certificates,clients,secrets,tls}.md",
     ],
     ...scenarios("manual-{operations,production,restore,security}"),
   },

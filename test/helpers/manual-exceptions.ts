@@ -3,7 +3,7 @@
 /** Commands that can't run on a test machine, with the reason. */
 export const untestable: Readonly<Record<string, string>> = {
   "docs/pipelines.md#check-pull-requests: gh pr comment": "It needs a pull request on GitHub.",
-  "docs/mesos/upgrade.md#upgrade-mesos-and-its-frameworks: install='yum":
+  "docs/mesos/operate.md#upgrade-mesos-and-its-frameworks: install='yum":
     "It needs a Red Hat host, and a repository with Mesos.",
   "docs/reference/performance.md#run-the-benchmark: npm run bench":
     "Its results need an idle machine for 20 minutes. A test runs two of its parts.",

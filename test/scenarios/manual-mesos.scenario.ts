@@ -32,13 +32,13 @@ manualScenario("the manual: Mesos", { hosts: 5, install }, async (reader) => {
   const processes = () =>
     Promise.all([mainProcess(z1, "mesos-master"), mainProcess(z1, "marathon"), mainProcess(z4, "mesos-slave")]);
   const before = await processes();
-  await follow("docs/mesos/recover.md#after-a-restore-of-zookeeper", terminal);
+  await follow("docs/mesos/operate.md#after-a-restore-of-zookeeper", terminal);
   expect((await processes()).filter((pid, index) => pid === before[index])).toEqual([]);
 
   const upgraded = source.replace(versions.mesos, "1.11.0");
   edit(upgraded);
   variables["install"] = `sed -i 's/"mesos":"${versions.mesos}"/"mesos":"1.11.0"/' ${library}/settings.json`;
-  await follow("docs/mesos/upgrade.md#upgrade-mesos-and-its-frameworks: mesosc apply", terminal);
+  await follow("docs/mesos/operate.md#upgrade-mesos-and-its-frameworks: mesosc apply", terminal);
   expect(await run(`curl -s ${z1.address}:5050/version ${z5.address}:5051/version`)).toMatch(/1\.11\.0.*1\.11\.0/s);
 
   const leader = await leadingMaster(lab, servers);
@@ -47,12 +47,12 @@ manualScenario("the manual: Mesos", { hosts: 5, install }, async (reader) => {
   await run(`curl -fsS ${leader.address}:5050/api/v1 -H 'Content-Type: application/json' -d '${drain}'`);
   const isDrained = async () => (await run(`curl -fsS ${leader.address}:5050/slaves`)).includes("DRAINED");
   await waitFor("the drain", isDrained);
-  await follow("docs/mesos/agents.md#drain-an-agent: curl", terminal, {
+  await follow("docs/mesos/operate.md#drain-an-agent: curl", terminal, {
     values: { "m1:": `${leader.address}:`, '"ID"': `"${id}"` },
   });
   expect(await isDrained()).toBe(false);
 
   edit(upgraded.replace(/node a.*/, `node a1 at ${z4.address}`));
-  await follow("docs/mesos/agents.md#drain-an-agent: mesosc apply", terminal);
+  await follow("docs/mesos/operate.md#drain-an-agent: mesosc apply", terminal);
   expect((await masterState(lab, leader))?.slaves.map(({ hostname }) => hostname)).toEqual([z4.address]);
 });

@@ -92,10 +92,10 @@ manualScenario("the manual: certificates", {}, async (reader) => {
 
   const key = checkout.read("secrets/certs/prod/nodes/zk1.pem");
   await run("rm -rf secrets out out.deployed");
-  await follow("docs/lost-controller.md#a-lost-controller: mesosc certs --recover", terminal);
+  await follow("docs/certificates.md#a-lost-controller: mesosc certs --recover", terminal);
   expect(checkout.read("secrets/certs/prod/nodes/zk1.pem")).toBe(key);
-  await follow("docs/lost-controller.md#a-lost-controller: mesosc certs --new-ca", terminal);
-  await follow("docs/lost-controller.md#a-lost-controller: mesosc apply", terminal);
+  await follow("docs/certificates.md#a-lost-controller: mesosc certs --new-ca", terminal);
+  await follow("docs/certificates.md#a-lost-controller: mesosc apply", terminal);
   const trusted = await shell(hosts.z1, "cat /etc/zookeeper/ssl.trustStore.location.pem");
   expect(trusted).toContain(checkout.read("certs/prod/ca.pem").trim());
 });

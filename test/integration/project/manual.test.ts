@@ -29,7 +29,7 @@ test("`explain` has an answer for each example", async () => {
   const { shell } = project({});
   expect(await follow("docs/reference/commands.md#explain", shell)).toMatch(/quorum-wrong[^]*tickTime[^]*fetch/);
   expect(await follow("docs/rollout-failures.md#a-service-doesnt-start", shell)).toContain("restore");
-  expect(await follow("docs/mesos/recover.md#restore-the-masters-log", shell)).toContain("replicated_log");
+  expect(await follow("docs/mesos/operate.md#restore-the-masters-log", shell)).toContain("replicated_log");
 });
 
 test.skipIf(lacks("jq"))("jq prints the ingress rules", async () => {
