@@ -3,7 +3,7 @@
 import ts from "typescript";
 import { programOf } from "./schemas.mjs";
 
-const executor = "targets/runtime/executor/mesosc_rollout";
+const executor = "src/runtime/executor/mesosc_rollout";
 
 const recordTypes = {
   "src/compiler/record/record.ts": ["ServiceRecord", "BundleRecord"],

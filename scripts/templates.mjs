@@ -11,10 +11,11 @@ const { linkTargets } = await importCompiler("targets/link.ts");
 const { builtinTargets } = await importCompiler("workspace/builtin-targets.ts");
 
 function builtinTemplates() {
-  const files = readdirSync(join(root, "targets"), { recursive: true, encoding: "utf8" })
+  const files = ["targets", "src/runtime"]
+    .flatMap((parent) => readdirSync(join(root, parent), { recursive: true }).map((name) => join(parent, name)))
     .filter((name) => name.endsWith(".hbs"))
     .sort()
-    .map((name) => ({ name, text: readFileSync(join(root, "targets", name), "utf8").replaceAll("\r\n", "\n") }));
+    .map((name) => ({ name, text: readFileSync(join(root, name), "utf8").replaceAll("\r\n", "\n") }));
   return [...files, ...Array.from(linkTargets(builtinTargets()).clients.values(), clientTemplate)];
 }
 

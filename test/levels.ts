@@ -151,9 +151,10 @@ export const releaseCheck: readonly Part[] = [
   },
 ];
 
-const executor = "targets/runtime/executor/mesosc_rollout";
-const host = "targets/runtime/host";
-const backupScript = [`${host}/backup/**`, `${host}/lib/{load*,LoadCheck.java,mounts.sh,requests.sh}`];
+const executor = "src/runtime/executor/mesosc_rollout";
+const host = "src/runtime/host";
+const treeScripts = "targets/runtime/host";
+const backupScript = [`${treeScripts}/{backup,lib}/**`];
 const commands = "src/surfaces/cli/commands/**";
 
 /** The parts that `.ci/full --since` selects by their areas. */
@@ -161,7 +162,11 @@ const areaParts: readonly Part[] = [
   {
     name: "sweeps",
     contents: "the unit tests, with all generated inputs",
-    area: ["{grammar,src}/**", "targets/**/*.{yaml,hbs}"],
+    area: [
+      "{grammar,src/compiler,src/operations,src/support,src/surfaces}/**",
+      "targets/**/*.{yaml,hbs}",
+      "src/runtime/**/*.hbs",
+    ],
     include: ["test/unit/**/*.test.ts"],
     isSeeded: true,
   },
@@ -170,7 +175,8 @@ const areaParts: readonly Part[] = [
     contents: "slow tests with real programs, and those with generated inputs",
     area: [
       "src/{compiler/generate,operations/status/monitoring,surfaces/lsp}/**",
-      "targets/{clients,systemd,sysv,upstart,runtime/adapters/ansible}/**",
+      "targets/{clients,systemd,sysv,upstart}/**",
+      "src/runtime/adapters/ansible/**",
       `${host}/{copies,rollout}/**`,
       ...backupScript,
       "{editors/vscode,test/integration/simulators}/**",
@@ -193,7 +199,8 @@ const areaParts: readonly Part[] = [
     area: [
       "src/compiler/generate/**",
       "targets/{systemd,sysv,upstart}/**",
-      `${host}/{guard,lib,rollout}/**`,
+      `${host}/{lib,rollout}/**`,
+      `${treeScripts}/{guard,lib}/**`,
       "test/simulation/{commands.py,restore_commands.py,contract/**}",
     ],
     include: ["test/e2e/*.test.ts"],
@@ -217,7 +224,8 @@ const areaParts: readonly Part[] = [
       "src/compiler/{generate/firewall.ts,model/clients/**,model/commands/**,model/network/**}",
       "src/operations/plan/{clients,strategy}/**",
       "targets/zookeeper/options/**",
-      `${host}/{firewall/**,rollout/credentials.sh,rollout/firewall.sh}`,
+      `${treeScripts}/firewall/**`,
+      `${host}/rollout/{credentials,firewall}.sh`,
       `${executor}/{decisions/firewall,run/clients}.py`,
     ],
     ...scenarios("authentication firewall lockout secrets"),
@@ -283,7 +291,8 @@ const areaParts: readonly Part[] = [
     contents: "corrupt data and lost majorities",
     area: [
       "src/operations/{backup/restore,restore}/**",
-      `${host}/{copies/**,guard/**,rollout/data.sh,rollout/diagnose.sh}`,
+      `${treeScripts}/guard/**`,
+      `${host}/{copies/**,rollout/data.sh,rollout/diagnose.sh}`,
       `${executor}/cluster/{data_order,lost_majority}.py`,
     ],
     ...scenarios("corrupt-log lost-majority"),

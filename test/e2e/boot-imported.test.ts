@@ -2,7 +2,7 @@
 import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { hostScript } from "../../src/compiler/workspace/builtin-targets.ts";
+import { hostScript } from "../../src/operations/runtime-files.ts";
 import { mesosc } from "../helpers/cli.ts";
 import { runAsync } from "../helpers/installed.ts";
 import { bootedHosts, lacks } from "../helpers/needs.ts";

@@ -22,7 +22,7 @@ def refusal(function, *values):
     try: function(*values)
     except RolloutError as error: return str(error)
 `;
-  const words = ["-B", "-c", prelude + code, join(root, "targets/runtime/executor")];
+  const words = ["-B", "-c", prelude + code, join(root, "src/runtime/executor")];
   const { status, stdout, stderr } = run("python3", words, JSON.stringify(given));
   expect(status, stderr).toBe(0);
   return stdout.split("\n").filter(Boolean);

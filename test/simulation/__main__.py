@@ -15,7 +15,7 @@ from pathlib import Path
 from types import SimpleNamespace
 from typing import Any
 
-sys.path.append(str(Path(__file__).parents[2] / "targets/runtime/executor"))
+sys.path.append(str(Path(__file__).parents[2] / "src/runtime/executor"))
 
 from mesosc_rollout.facts import findings
 from mesosc_rollout.inputs.records import Record

@@ -12,7 +12,8 @@ from pathlib import Path
 from mesosc_rollout.base.advice import APPLY, PLAYBOOK, RESTORE, decisions, flag, offer, render
 from mesosc_rollout.base.options import PUBLIC, VARIABLES, Options
 
-RUNTIME = Path(__file__).parents[2] / "targets/runtime"
+ROOT = Path(__file__).parents[2]
+RUNTIME = ROOT / "src/runtime"
 SOURCES = [file.read_text() for file in (RUNTIME / "executor").rglob("*.py") if file.name != "advice.py"]
 DRIVER = (
     r"playbook|[Aa]nsible|\b[Cc]ompile\b|\.yml|mesosc_|mesosc apply|--(limit|tags|forks|node|set|allow|dry-run)\b(?!-)"
@@ -27,7 +28,7 @@ def messages() -> Iterator[str]:
         docstrings = {node.value for node in nodes if isinstance(node, ast.Expr)}
         strings = [str(node.value) for node in nodes if isinstance(node, ast.Constant) and node not in docstrings]
         yield from (each for each in strings if " " in each and not each.startswith("#"))
-    for file in [*RUNTIME.glob("host/rollout/*.sh"), *RUNTIME.glob("host/lib/*.sh")]:
+    for file in [*RUNTIME.glob("host/rollout/*.sh"), *ROOT.glob("*/runtime/host/lib/*.sh")]:
         yield from (line for line in file.read_text().splitlines() if '"' in line and not line.lstrip().startswith("#"))
 
 

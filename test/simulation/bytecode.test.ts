@@ -8,7 +8,7 @@ import { lacks } from "../helpers/needs.ts";
 function installation() {
   const folder = temporaryFolder();
   const filter = (path: string): boolean => !path.endsWith("__pycache__");
-  cpSync(join(import.meta.dirname, "../../targets/runtime"), folder, { recursive: true, filter });
+  cpSync(join(import.meta.dirname, "../../src/runtime"), folder, { recursive: true, filter });
   const executor = join(folder, "executor/mesosc_rollout");
 
   /** Starts the adapter with a module that prints `version`, and always has the same file time. */

@@ -1,4 +1,4 @@
-"""The host commands of targets/runtime/host/rollout. The methods are named after the shell functions.
+"""The host commands of src/runtime/host/rollout. The methods are named after the shell functions.
 
 A command is a generator that yields the seconds for which it waits. Exchanging files and moving data are single steps here:
 test/integration interrupts the real scripts inside them. contract/cases.txt compares the model with the scripts.

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { expect } from "vitest";
 import { runAsync } from "../helpers/installed.ts";
 
-const plugins = join(import.meta.dirname, "../../targets/runtime/executor");
+const plugins = join(import.meta.dirname, "../../src/runtime/executor");
 
 /** The value that a Python script assigns to `result`. A `Fake` holds only what the decision reads. */
 export async function executorResult(script: string): Promise<unknown> {

@@ -11,7 +11,7 @@ from mesosc_rollout.base.passwords import mask_passwords
 from mesosc_rollout.steps.prepare import _difference
 given = json.load(sys.stdin)
 print(json.dumps(${expression}))`;
-  const env = { ...process.env, PYTHONPATH: "targets/runtime/executor" };
+  const env = { ...process.env, PYTHONPATH: "src/runtime/executor" };
   const options = { env, input: JSON.stringify(given), encoding: "utf8" } as const;
   const { stdout, stderr } = spawnSync("python3", ["-B", "-W", "error", "-c", code], options);
   expect(stderr).toBe("");

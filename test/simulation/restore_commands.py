@@ -1,4 +1,4 @@
-"""The host commands of targets/runtime/host/rollout/restore*.sh. test/integration interrupts the real scripts on real files."""
+"""The host commands of src/runtime/host/rollout/restore*.sh. test/integration interrupts the real scripts on real files."""
 
 from __future__ import annotations
 

@@ -16,7 +16,7 @@ for _ in range(2000):
     assert store.get("roster", "value") == "view"`;
 
 test.skipIf(lacks("python3"))("several hosts can write the same key at the same time", async () => {
-  const plugins = join(import.meta.dirname, "../../targets/runtime/executor");
+  const plugins = join(import.meta.dirname, "../../src/runtime/executor");
   const command = [`PYTHONPATH=${plugins}`, "python3", "-B", "-c", writer, temporaryFolder({})];
   const results = await Promise.all([1, 2, 3].map(() => runAsync("env", command)));
   expect(results.map(({ stderr }) => stderr)).toEqual(["", "", ""]);

@@ -32,7 +32,7 @@ async function startAdapter() {
   const folder = temporaryFolder({ "cluster.mesos": source });
   const compiled = await mesosc(["compile", "cluster.mesos", "--format", "ansible"], { folder });
   expect(compiled.exitCode, compiled.messages).toBe(0);
-  const adapter = join(import.meta.dirname, "../../targets/runtime/adapters/ssh");
+  const adapter = join(import.meta.dirname, "../../src/runtime/adapters/ssh");
   const python = spawn("python3", ["-I", "-B", adapter], { stdio: ["pipe", "pipe", "inherit"] });
   onTestFinished(() => void python.kill());
   const send = (message: ToExecutor): boolean => python.stdin.write(`${JSON.stringify(message)}\n`);

@@ -14,7 +14,7 @@ test
     "reports_test",
     "unloadable_test",
   ])("%s.py passes", (name) => {
-  const env = { ...process.env, PYTHONPATH: "targets/runtime/executor:test" };
+  const env = { ...process.env, PYTHONPATH: "src/runtime/executor:test" };
   const { stderr } = spawnSync("python3", ["-B", "-m", "unittest", `simulation.${name}`], {
     env,
     encoding: "utf8",

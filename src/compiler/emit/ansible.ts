@@ -141,7 +141,7 @@ function linesFile(path: string, lines: readonly string[]): Output {
 
 /**
  * For each unit, the digest of its archive. If a service has libraries, `,SIZE:DIGEST` follows for each ending with which a deployed
- * archive needs no restart (targets/runtime/host/rollout/scripts.sh): its own files, and the whole archive of mesosc 0.5.
+ * archive needs no restart (src/runtime/host/rollout/scripts.sh): its own files, and the whole archive of mesosc 0.5.
  */
 function acceptedDigests(packed: readonly PackedUnit[], inlined: NodeTree): Promise<readonly string[]> {
   const services = unitsOf(inlined).slice(0, inlined.services.length);

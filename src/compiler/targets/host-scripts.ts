@@ -1,10 +1,10 @@
-// Assembles the scripts that run on hosts from their parts in targets/runtime/host.
+// Assembles the shell libraries of generated trees from their parts in targets/runtime/host.
 
-function partsIn(directory: string, names: string): readonly string[] {
+export function partsIn(directory: string, names: string): readonly string[] {
   return names.split(" ").map((name) => `${directory}/${name}.sh`);
 }
 
-const loadCheck = partsIn("lib", "load-class.generated load");
+export const loadCheck = partsIn("lib", "load-class.generated load");
 
 const backup = {
   before: [...partsIn("lib", "mounts requests"), "backup/archive.sh"],
@@ -15,47 +15,14 @@ const backup = {
   after: partsIn("backup", "take forms catalog history commands"),
 };
 
-/** Only defines functions, so that a node's requirements can follow. */
-const preflight = [
-  ...partsIn("preflight", "run files software ports network firewalls system keystores"),
-  ...partsIn("lib", "mounts storage processes sockets addresses services packages"),
-];
-
-/** The parts of each script, in order. A part that runs a command comes last. */
-export const hostScriptParts = {
-  rollout: [
-    ...partsIn("lib", "mounts storage processes sockets addresses services packages requests tools archives logs"),
-    ...loadCheck,
-    ...partsIn(
-      "rollout",
-      "init boot predecessor launchers handover logs credentials health masters lock history probe gather",
-    ),
-    ...partsIn("rollout", "files data move compare await retire backup change rollback bundles scripts firewall"),
-    ...partsIn("rollout", "install restore-epoch restore-stage restore restore-undo maintenance diagnose commands"),
-  ],
-  preflight,
-  standalonePreflight: [...preflight, "preflight/by-hand.sh"],
-  collector: [...partsIn("lib", "processes sockets tools archives logs"), "collect.sh"],
-  relay: [...partsIn("lib", "addresses requests tools"), "relay.sh"],
-  copies: [
-    ...backup.before,
-    ...loadCheck,
-    ...partsIn("backup", "zookeeper-files zookeeper-members"),
-    "copies/copies.sh",
-  ],
-  // These scripts become the libraries on hosts. After a change, even of a comment, the next rollout updates every host.
+/** The parts of the scripts in generated trees. After a change, even of a comment, the next rollout updates every host. */
+export const libraryParts = {
   guard: ["lib/mounts.sh", "guard/guard.sh"],
   zookeeperBackup: [...backup.before, ...backup.daemons.zookeeper, ...backup.after],
   masterBackup: [...backup.before, ...backup.daemons["mesos-master"], ...backup.after],
 };
 
-export type HostScriptName = keyof typeof hostScriptParts;
-
 type Read = (part: string) => string;
-
-export function assembleHostScript(name: HostScriptName, read: Read): string {
-  return joinParts(hostScriptParts[name], read);
-}
 
 export function assembleGuardLibrary(read: Read): string {
   return `#!/bin/sh
@@ -63,7 +30,7 @@ export function assembleGuardLibrary(read: Read): string {
 # The code of all start guards.
 # shellcheck disable=SC2154,SC2317,SC2329 # the guard sets the variables, and functions are called by name
 
-${assembleHostScript("guard", read)}`;
+${joinParts(libraryParts.guard, read)}`;
 }
 
 /** The backup scripts of all daemons in one file, which a rollout can replace atomically. */
@@ -83,7 +50,7 @@ ${joinParts(backup.after, read)}`;
 }
 
 /** Omits the parts' declarations of variables (docs/internals/host-scripts.md). If a part opens with `#!`, its first comment opens the script. */
-function joinParts(names: readonly string[], read: Read): string {
+export function joinParts(names: readonly string[], read: Read): string {
   const parts = names.map((part) => read(part).replaceAll(/^#: .*\n/gm, ""));
   const opening = /^#!.*\n(?:#.*\n)*/;
   const openings = parts.flatMap((text) => opening.exec(text)?.[0] ?? []);

@@ -1,4 +1,4 @@
-// Facts about imported services, for the scripts in targets/runtime/host/rollout. Their hosts have no stored facts yet.
+// Facts about imported services, for the scripts in src/runtime/host/rollout. Their hosts have no stored facts yet.
 import type { Predecessor, ServiceRecord } from "../../compiler/record/record.ts";
 import { defaultOf } from "../../compiler/record/value.ts";
 import type { DaemonTarget } from "../../compiler/targets/target.ts";

@@ -1,4 +1,4 @@
-// The lines of JSON that mesosc exchanges with the executor (targets/runtime/adapters/ssh).
+// The lines of JSON that mesosc exchanges with the executor (src/runtime/adapters/ssh).
 // `npm run generate` derives the executor's types from these.
 //
 // A run goes from `start` to `end`. One process serves any number of runs in sequence, and exits when its input is closed.

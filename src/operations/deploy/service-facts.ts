@@ -1,4 +1,4 @@
-// The facts about a service that the scripts in targets/runtime/host/rollout read: its state, its files, and its health check.
+// The facts about a service that the scripts in src/runtime/host/rollout read: its state, its files, and its health check.
 import type { InstalledService } from "../../compiler/generate/node-drafts.ts";
 import { loadVariables } from "../../compiler/generate/load-check.ts";
 import { overridesOf } from "../../compiler/generate/overrides.ts";
@@ -47,7 +47,7 @@ export function factsOf(own: InstalledService, all: readonly InstalledService[])
 }
 
 /**
- * The service's data: one line for each directory option, and the files in that directory (targets/runtime/host/rollout/data.sh). An
+ * The service's data: one line for each directory option, and the files in that directory (src/runtime/host/rollout/data.sh). An
  * agent's directory is omitted, because running tasks use it and it can't be moved.
  */
 function dataFacts(member: Member): Facts {

@@ -1,4 +1,4 @@
-// Generates the script that the executor runs for each service and bundle: its facts, and a reference to the code in targets/runtime/host/rollout.
+// Generates the script that the executor runs for each service and bundle: its facts, and a reference to the code in src/runtime/host/rollout.
 import { bundleRecord, bundlesOn } from "../../compiler/generate/bundles.ts";
 import type { Bundle, Command } from "../../compiler/generate/tree.ts";
 import { servicesOn, type InstalledService } from "../../compiler/generate/node-drafts.ts";

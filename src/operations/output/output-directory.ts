@@ -19,7 +19,7 @@ import type { ClusterRecord } from "../../compiler/record/record.ts";
 import { deployedRecord, type StateLine } from "../../compiler/record/state-file.ts";
 import { serviceLines } from "../../compiler/record/stored.ts";
 import { defaultOutputDirectory, linkedBuiltinTargets } from "../../compiler/workspace/workspace.ts";
-import { ansibleFiles } from "../../compiler/workspace/builtin-targets.ts";
+import { ansibleFiles } from "../runtime-files.ts";
 import type { Policy } from "../preflight/allows.ts";
 import { executorProject, type PreviousState } from "../deploy/executor-project.ts";
 import { planChange } from "../plan/plan.ts";

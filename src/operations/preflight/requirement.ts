@@ -1,5 +1,5 @@
 // What a node requires of its host, as data.
-// The host script (targets/runtime/host/preflight) reports an outcome for each test, and `failures` says which outcomes are findings.
+// The host script (src/runtime/host/preflight) reports an outcome for each test, and `failures` says which outcomes are findings.
 import type { Code, Severity } from "../../compiler/diagnostics/code.ts";
 import type { InstalledService } from "../../compiler/generate/node-drafts.ts";
 import type { ClusterRecord, NodeRecord, ServiceRecord } from "../../compiler/record/record.ts";

@@ -1,4 +1,4 @@
-// Renders the script that tests a node's requirements. targets/runtime/host/preflight/run.sh describes its input and output.
+// Renders the script that tests a node's requirements. src/runtime/host/preflight/run.sh describes its input and output.
 import { quoteShell } from "../../compiler/generate/quote/shell.ts";
 import { groupBy } from "../../support/group-by.ts";
 import { joinTexts, mapText, type Text } from "../../support/secret.ts";

@@ -7,7 +7,7 @@ import { formatList } from "../../compiler/diagnostics/wording.ts";
 import { readAliases } from "../../compiler/emit/digest.ts";
 import { generate } from "../../compiler/generate/generate.ts";
 import type { CheckedCluster, Ensemble } from "../../compiler/model/cluster.ts";
-import { ansibleFiles } from "../../compiler/workspace/builtin-targets.ts";
+import { ansibleFiles } from "../runtime-files.ts";
 import { backupJson } from "../backup/backup-json.ts";
 import { chooseEnsemble, requireCompatible } from "../backup/compatibility.ts";
 import { textMembers, verifiedBackup } from "../backup/verify.ts";

@@ -8,7 +8,7 @@ import { stopSignals } from "../../compiler/emit/system.ts";
 import { joinNames } from "../../compiler/link/names/collapse-ranges.ts";
 import type { CheckedCluster } from "../../compiler/model/cluster.ts";
 import type { ClusterRecord } from "../../compiler/record/record.ts";
-import { ansibleFiles } from "../../compiler/workspace/builtin-targets.ts";
+import { ansibleFiles } from "../runtime-files.ts";
 import { executorProject } from "../deploy/executor-project.ts";
 import { planEvent, type PlanEvent } from "../deploy/apply-json.ts";
 import type { ActionEvent, Decision, EndEvent, LoggedErrors, StartMessage } from "../deploy/protocol.ts";

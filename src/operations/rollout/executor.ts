@@ -4,7 +4,7 @@ import { accessSync, constants, readFileSync } from "node:fs";
 import { delimiter, resolve } from "node:path";
 import { createInterface } from "node:readline";
 import { visible } from "../../compiler/diagnostics/visible.ts";
-import { sshAdapter } from "../../compiler/workspace/builtin-targets.ts";
+import { sshAdapter } from "../runtime-files.ts";
 import { tryTo } from "../../support/try-to.ts";
 import type {
   ActionEvent,

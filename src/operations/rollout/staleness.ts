@@ -8,7 +8,7 @@ import { fileDigests, treeOf } from "../../compiler/emit/service-files.ts";
 import { readState, type OutputLocation } from "../../compiler/emit/state-file.ts";
 import type { CheckedCluster } from "../../compiler/model/cluster.ts";
 import { lineOfOtherCluster } from "../../compiler/record/state-file.ts";
-import { sshAdapter } from "../../compiler/workspace/builtin-targets.ts";
+import { sshAdapter } from "../runtime-files.ts";
 import { tryTo } from "../../support/try-to.ts";
 import { version } from "../../support/version.ts";
 import { serviceScripts } from "../deploy/service-script.ts";

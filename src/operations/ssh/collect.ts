@@ -7,7 +7,7 @@ import { expandPattern } from "../../compiler/link/names/patterns.ts";
 import { isJump, isSshUser } from "../../compiler/link/nodes/ssh.ts";
 import type { CheckedCluster, Node, SshSection } from "../../compiler/model/cluster.ts";
 import type { Targets } from "../../compiler/targets/target.ts";
-import { hostScript } from "../../compiler/workspace/builtin-targets.ts";
+import { hostScript } from "../runtime-files.ts";
 import { createNodeFiles, type FileStore } from "../hosts/files/node-files.ts";
 import { isAddress, isReachable, shortName } from "../import/nodes/host-names.ts";
 import type { NodeSource } from "../import/nodes/imported-node.ts";

@@ -2,7 +2,7 @@
 import { quoteShell } from "../../compiler/generate/quote/shell.ts";
 import { healthOf } from "../../compiler/model/health.ts";
 import { loggedSecrets } from "../../compiler/record/logged-secrets.ts";
-import { hostScript } from "../../compiler/workspace/builtin-targets.ts";
+import { hostScript } from "../runtime-files.ts";
 import { reveal } from "../../support/secret.ts";
 import { settingsIn } from "../deploy/service-script.ts";
 import { withoutComments } from "../deploy/without-comments.ts";

@@ -88,7 +88,7 @@ export function isOwnScript(path: string): boolean {
   return path.startsWith("/etc/mesosc/");
 }
 
-/** The system rewrites these links, so only their effect is checked, as in targets/runtime/host/rollout/boot.sh. */
+/** The system rewrites these links, so only their effect is checked, as in src/runtime/host/rollout/boot.sh. */
 function isBootLink(path: string): boolean {
   return /\/(?:rc\d\.d\/[SK]\d\d[^/]+|[^/]+\.wants\/[^/]+\.service)$/.test(path);
 }

@@ -1,4 +1,4 @@
-// Sends the requests of a probe from the service's own host, through targets/runtime/host/relay.sh.
+// Sends the requests of a probe from the service's own host, through src/runtime/host/relay.sh.
 import { quoteShell } from "../../compiler/generate/quote/shell.ts";
 import { ifKnown, reveal } from "../../support/secret.ts";
 import {

@@ -1,4 +1,4 @@
-// A host's report on how its services have ended, and on the runs that it has seen (targets/runtime/host/rollout/diagnose.sh).
+// A host's report on how its services have ended, and on the runs that it has seen (src/runtime/host/rollout/diagnose.sh).
 
 export interface HostReport {
   /** The host's clock, in seconds since 1970. */

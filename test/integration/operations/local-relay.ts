@@ -2,7 +2,7 @@
 import { spawn } from "node:child_process";
 import { buffer, text } from "node:stream/consumers";
 import { plain } from "../../../src/compiler/diagnostics/palette.ts";
-import { hostScript } from "../../../src/compiler/workspace/builtin-targets.ts";
+import { hostScript } from "../../../src/operations/runtime-files.ts";
 import type { Relay } from "../../../src/operations/status/host-connection.ts";
 import { printStatus } from "../../../src/operations/status/print-status.ts";
 import { probeHosts } from "../../../src/operations/status/probe-hosts.ts";

@@ -50,6 +50,6 @@ client operators at 10.9.0.1 { uses = [one, two] }`,
     ["10.0.0.201 10.0.0.0/25", "undeclared 10.0.0.200"],
   ])("preflight compares the route's source with %s", async (admitted, outcome) => {
     const script = `outcome() { echo "$*"; }; . "$1/lib/sockets.sh"; . "$1/preflight/network.sh"; ip() { false; }; test_source_address 10.0.0.200 ${admitted}`;
-    expect(await isolated(script, join(root, "targets/runtime/host"))).toBe(`${outcome}\n`);
+    expect(await isolated(script, join(root, "src/runtime/host"))).toBe(`${outcome}\n`);
   });
 });

@@ -9,7 +9,7 @@ import { lacks } from "../../helpers/needs.ts";
 import { joinedScripts } from "../runtime/rollout/host-scripts.ts";
 
 const root = join(import.meta.dirname, "../../..");
-const folder = join(root, "targets/runtime/adapters/ansible");
+const folder = join(root, "src/runtime/adapters/ansible");
 
 test.skipIf(lacks("shellcheck"))("shellcheck has no warnings", () => {
   // The facts about a service precede the scripts. The last script calls functions by name.
@@ -33,7 +33,7 @@ test.skipIf(lacks("mypy"))("mypy has no errors", () => {
   ];
   for (const plugin of ["action_plugins/mesosc.py", "lookup_plugins/mesosc.py", "../ssh/__main__.py"]) {
     const { stdout } = run("env", [
-      `MYPYPATH=${folder}/action_plugins:${root}/targets/runtime/executor`,
+      `MYPYPATH=${folder}/action_plugins:${root}/src/runtime/executor`,
       "mypy",
       ...options,
       join(folder, plugin),
@@ -44,7 +44,7 @@ test.skipIf(lacks("mypy"))("mypy has no errors", () => {
 
 test.skipIf(lacks("ruff")).each([["check"], ["format", "--diff"]])("ruff %s has no findings", (...words) => {
   const options = ["--no-cache", "--quiet", "--config", ".ruff.toml"];
-  const { status, stdout, stderr } = run("env", ["-C", root, "ruff", ...words, ...options, "targets", "test"]);
+  const { status, stdout, stderr } = run("env", ["-C", root, "ruff", ...words, ...options, "src", "test"]);
   expect({ status, output: stdout + stderr }).toEqual({ status: 0, output: "" });
 });
 

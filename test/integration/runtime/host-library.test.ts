@@ -5,10 +5,11 @@ import { quoteShell } from "../../../src/compiler/generate/quote/shell.ts";
 import { lacks } from "../../helpers/needs.ts";
 import { withPrivateMounts } from "../private-mounts.ts";
 
-const library = join(import.meta.dirname, "../../../targets/runtime/host/lib");
+const library = join(import.meta.dirname, "../../../src/runtime/host/lib");
+const treeLibrary = join(import.meta.dirname, "../../../targets/runtime/host/lib");
 
 /** `listen PID ADDRESS:PORT…` starts a server with that PID, and with a connection to each of its ports. */
-const prelude = `ip link set lo up; cd /srv; cp ${quoteShell(library)}/*.sh .; chmod a+r *.sh
+const prelude = `ip link set lo up; cd /srv; cp ${quoteShell(library)}/*.sh ${quoteShell(treeLibrary)}/*.sh .; chmod a+r *.sh
 cat >listen.py <<'END'
 import os, socket, sys, time
 kept = []

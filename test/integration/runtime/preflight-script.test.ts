@@ -1,7 +1,7 @@
 // Runs the tests of the preflight script against the kernel, Java and OpenSSL, in private namespaces.
 import { mkdtempSync, rmSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { hostScript } from "../../../src/compiler/workspace/builtin-targets.ts";
+import { hostScript } from "../../../src/operations/runtime-files.ts";
 import { trialOptions } from "../../../src/operations/preflight/java.ts";
 import { run } from "../../helpers/installed.ts";
 import { lacks } from "../../helpers/needs.ts";

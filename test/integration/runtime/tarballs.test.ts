@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { lacks } from "../../helpers/needs.ts";
 
 function unittest(name: string): string {
-  const env = { ...process.env, PYTHONPATH: "targets/runtime/executor:test" };
+  const env = { ...process.env, PYTHONPATH: "src/runtime/executor:test" };
   return spawnSync("python3", ["-B", "-m", "unittest", `simulation.tarballs_test.${name}`], { env, encoding: "utf8" })
     .stderr;
 }

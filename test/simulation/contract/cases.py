@@ -11,7 +11,7 @@ from pathlib import Path
 from ..faults import OF_ONE_HOST
 from ..maintenance_commands import MaintenanceShell
 
-RUNTIME = Path(__file__).parents[3] / "targets/runtime"
+RUNTIME = Path(__file__).parents[3] / "src/runtime"
 EXECUTOR, SCRIPTS = RUNTIME / "executor", RUNTIME / "host/rollout"
 NODES = {"z1": "10.83.0.1", "z2": "10.83.0.2", "z3": "10.83.0.3"}
 

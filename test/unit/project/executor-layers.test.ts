@@ -4,7 +4,7 @@ import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
 
 const root = join(import.meta.dirname, "../../..");
-const executor = join(root, "targets/runtime/executor/mesosc_rollout");
+const executor = join(root, "src/runtime/executor/mesosc_rollout");
 
 const [, section = ""] = readFileSync(join(root, "docs/internals/executor.md"), "utf8").split("\n## Layers\n");
 const folders = [...(section.split("\n## ")[0] ?? "").matchAll(/^\| `(\w+)\/` /gm)].map(([, name = ""]) => name);
@@ -49,7 +49,9 @@ test.each([
 });
 
 test("comments cite only scripts and modules that exist", () => {
-  const scripts = readdirSync(join(root, "targets/runtime"), { recursive: true, encoding: "utf8" });
+  const scripts = ["src/runtime", "targets/runtime"].flatMap((parent) =>
+    readdirSync(join(root, parent), { recursive: true, encoding: "utf8" }),
+  );
   const known = [...scripts, "tasks/host.sh", "tasks/preflight.sh", "etc/mesosc/lib/backup.sh"].map(
     (path) => `/${path}`,
   );

@@ -90,7 +90,7 @@ const allowedImports: readonly { readonly name: RegExp; readonly may: RegExp; re
   { name: /^commander$/, may: /^src\/\w+\/cli\//, why: "only the CLI parses arguments" },
   {
     name: /^(node:)?(fs|fs\/promises|os|child_process|process|tty|readline|net|http|https)$/,
-    may: /^src\/\w+\/(emit\/|hosts\/stores\/|backup\/read-backup|certs\/(directory|exposure)|workspace\/(real-disk|builtin-targets)|status\/connection|(output|ssh|rollout|restore|cli)\/)/,
+    may: /^src\/\w+\/(emit\/|hosts\/stores\/|backup\/read-backup|certs\/(directory|exposure)|workspace\/(real-disk|builtin-targets)|runtime-files\.ts|status\/connection|(output|ssh|rollout|restore|cli)\/)/,
     why: "the stages between parsing and emitting must not use the disk, clock, environment or console",
   },
   {
@@ -100,7 +100,7 @@ const allowedImports: readonly { readonly name: RegExp; readonly may: RegExp; re
   },
   {
     name: /^(node:)?(path|path\/posix|stream|stream\/promises|url|util|events|buffer)$/,
-    may: /^src\/\w+\/(emit|hosts\/stores|backup\/read-backup|status\/connection|certs|targets|settings|workspace|output|ssh|rollout|restore|cli|lsp|library)[/.]/,
+    may: /^src\/\w+\/(emit|hosts\/stores|backup\/read-backup|status\/connection|runtime-files|certs|targets|settings|workspace|output|ssh|rollout|restore|cli|lsp|library)[/.]/,
     why: "only the outer layers may handle local paths",
   },
 ];
@@ -174,9 +174,11 @@ describe("ARCHITECTURE.md", () => {
 
   test("lists all scripts that run on other hosts", () => {
     const named = pathsBelow("Code that runs elsewhere");
-    const programs = readdirSync(join(root, "targets"), { recursive: true, encoding: "utf8" })
-      .filter((path) => /\.(?:sh|py)$/.test(path))
-      .map((path) => `targets/${path}`);
+    const programs = ["src", "targets"].flatMap((parent) =>
+      readdirSync(join(root, parent), { recursive: true, encoding: "utf8" })
+        .filter((path) => /\.(?:sh|py)$/.test(path))
+        .map((path) => `${parent}/${path}`),
+    );
     expect(programs.filter((path) => !named.some((each) => path.startsWith(each)))).toEqual([]);
   });
 });

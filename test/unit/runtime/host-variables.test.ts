@@ -4,8 +4,7 @@ import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { generateNode } from "../../../src/compiler/generate/generate.ts";
 import type { CheckedCluster } from "../../../src/compiler/model/cluster.ts";
-import { hostScriptParts, type HostScriptName } from "../../../src/compiler/targets/host-scripts.ts";
-import { hostScript } from "../../../src/compiler/workspace/builtin-targets.ts";
+import { hostScript, hostScriptParts, type HostScriptName } from "../../../src/operations/runtime-files.ts";
 import { listScript, sitesOf } from "../../../src/operations/backup/restore/find-copies.ts";
 import { serviceScripts } from "../../../src/operations/deploy/service-script.ts";
 import { relayCall } from "../../../src/operations/status/host-connection.ts";
@@ -16,7 +15,7 @@ import { scopesOf } from "./shell-scopes.ts";
 import { requiredDeclarations, writtenDeclarations, type Declaration } from "./shell-variables.ts";
 
 function sourcesIn(directory: string, extension: string): ReadonlyMap<string, string> {
-  const parent = join(import.meta.dirname, "../../../targets/runtime", directory);
+  const parent = join(import.meta.dirname, "../../..", directory);
   const names = readdirSync(parent, { recursive: true, encoding: "utf8" }).filter((name) => name.endsWith(extension));
   return new Map(names.map((name) => [name.replaceAll("\\", "/"), readFileSync(join(parent, name), "utf8")]));
 }
@@ -55,7 +54,7 @@ function lines(declarations: readonly Declaration[]): readonly string[] {
   return [...new Set(declarations.map(({ file, keyword, name }) => `${file}: ${keyword} ${name}`))].sort();
 }
 
-const sources = sourcesIn("host", ".sh");
+const sources = new Map([...sourcesIn("src/runtime/host", ".sh"), ...sourcesIn("targets/runtime/host", ".sh")]);
 const scopes = new Map(Array.from(sources, ([file, source]) => [file, scopesOf(file, source)]));
 const scripts = Object.keys(hostScriptParts) as HostScriptName[];
 const generated = generatedCode();
@@ -80,7 +79,9 @@ test("the declarations match the code", () => {
 });
 
 test("a caller supplies each variable from the environment", () => {
-  const executor = [...sourcesIn("executor", ".py").values()].filter((text) => /\bCommand\b|\.probe\(/.test(text));
+  const executor = [...sourcesIn("src/runtime/executor", ".py").values()].filter((text) =>
+    /\bCommand\b|\.probe\(/.test(text),
+  );
   const listing = readFileSync(join(import.meta.dirname, "../../../src/surfaces/cli/commands/backups.ts"), "utf8");
   const status = readFileSync(join(import.meta.dirname, "../../../src/operations/ssh/host-reports.ts"), "utf8");
   const isSupplied = ({ file, name }: Declaration): boolean => {

@@ -1,7 +1,6 @@
 // Ubuntu 26.04 has uutils instead of GNU's coreutils. These differences were observed with uutils 0.0.30 or 0.12.0.
 import { expect, test } from "vitest";
-import { hostScriptParts, type HostScriptName } from "../../../src/compiler/targets/host-scripts.ts";
-import { hostScript } from "../../../src/compiler/workspace/builtin-targets.ts";
+import { hostScript, hostScriptParts, type HostScriptName } from "../../../src/operations/runtime-files.ts";
 
 const differences = {
   "`date +%3N` drops leading zeros": /%\dN/,

@@ -5,7 +5,7 @@ import { expect, test } from "vitest";
 import { temporaryFolder } from "../../helpers/folder.ts";
 import { run } from "../../helpers/installed.ts";
 
-const library = join(import.meta.dirname, "../../../targets/runtime/host/lib/tools.sh");
+const library = join(import.meta.dirname, "../../../src/runtime/host/lib/tools.sh");
 const tools = "awk basename cat cut find grep head readlink sed sort stat tail tar tr wc".split(" ");
 
 /** Replaces each program with the script in turn, and returns the problems. The script's `PATH` has the real programs. */

@@ -10,7 +10,7 @@ import { stateDirectoriesOf } from "../../../compiler/model/state-directories.ts
 import type { ServiceRecord } from "../../../compiler/record/record.ts";
 import type { StateLine } from "../../../compiler/record/state-file.ts";
 import { printRecordValue } from "../../../compiler/record/value.ts";
-import { hostScript } from "../../../compiler/workspace/builtin-targets.ts";
+import { hostScript } from "../../runtime-files.ts";
 import { ifKnown, isKnown, joinTexts, mapText, Secret, type Text } from "../../../support/secret.ts";
 import type { Copy } from "./recommend.ts";
 

@@ -1,7 +1,7 @@
 // Adds the playbook of a restore to the Ansible project of a cluster, whose inventory, scripts and state file it shares.
 import type { AnsibleParts } from "../../../compiler/emit/ansible.ts";
 import { render, type View } from "../../../compiler/targets/render.ts";
-import { ansibleFiles } from "../../../compiler/workspace/builtin-targets.ts";
+import { ansibleFiles } from "../../runtime-files.ts";
 import { outputFile } from "../../deploy/executor-project.ts";
 import type { RestorePlan } from "./plan.ts";
 
@@ -34,7 +34,7 @@ export function withRestore(project: AnsibleParts, plan: RestorePlan, archive: R
   return { ...project, playbook: [...project.playbook, ...files] };
 }
 
-/** As in targets/runtime/executor/mesosc_rollout/restore/undo.py. */
+/** As in src/runtime/executor/mesosc_rollout/restore/undo.py. */
 const undoSteps = [
   "check for writes",
   "stop the restored servers",

@@ -1,4 +1,4 @@
-// Private keys that the collector (targets/runtime/host/collect.sh) left on the host. Their values are unknown.
+// Private keys that the collector (src/runtime/host/collect.sh) left on the host. Their values are unknown.
 import { isSameValue } from "../../../compiler/record/compare.ts";
 import type { RecordValue, ServiceRecord } from "../../../compiler/record/record.ts";
 import { isSecret } from "../../../compiler/record/value.ts";

@@ -1,4 +1,4 @@
-// Reads what the collector (targets/runtime/host/collect.sh) records about each process in /mesosc.
+// Reads what the collector (src/runtime/host/collect.sh) records about each process in /mesosc.
 import { memoizeByText } from "../../../support/memoize.ts";
 import { nameOf, type NodeFiles } from "../files/node-files.ts";
 

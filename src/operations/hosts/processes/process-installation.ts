@@ -1,4 +1,4 @@
-// Reads what the collector (targets/runtime/host/collect.sh) found out about the installation that a process runs from.
+// Reads what the collector (src/runtime/host/collect.sh) found out about the installation that a process runs from.
 import { memoizeByText } from "../../../support/memoize.ts";
 import { nameOf, type NodeFiles } from "../files/node-files.ts";
 

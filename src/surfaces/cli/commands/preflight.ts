@@ -6,7 +6,7 @@ import { printText } from "../../../compiler/diagnostics/formats/text.ts";
 import { visible } from "../../../compiler/diagnostics/visible.ts";
 import { STATE_SUFFIX } from "../../../compiler/emit/output.ts";
 import { membersOn, type CheckedCluster, type Node } from "../../../compiler/model/cluster.ts";
-import { hostScript } from "../../../compiler/workspace/builtin-targets.ts";
+import { hostScript } from "../../../operations/runtime-files.ts";
 import { defaultOutputDirectory } from "../../../compiler/workspace/workspace.ts";
 import { unusedAllows } from "../../../operations/preflight/allows.ts";
 import { preflightJson } from "../../../operations/preflight/preflight-json.ts";

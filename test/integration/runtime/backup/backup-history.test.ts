@@ -3,7 +3,7 @@ import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { describe, expect, test } from "vitest";
-import { hostScript } from "../../../../src/compiler/workspace/builtin-targets.ts";
+import { hostScript } from "../../../../src/operations/runtime-files.ts";
 import { temporaryFolder } from "../../../helpers/folder.ts";
 import { run } from "../../../helpers/installed.ts";
 import { lacks } from "../../../helpers/needs.ts";

@@ -5,7 +5,7 @@ import { gzipSync } from "node:zlib";
 import { describe, expect, test } from "vitest";
 import { archiveForms, compressedForms, keptAs } from "../../../helpers/archive-forms.ts";
 import { generate } from "../../../../src/compiler/generate/generate.ts";
-import { hostScript } from "../../../../src/compiler/workspace/builtin-targets.ts";
+import { hostScript } from "../../../../src/operations/runtime-files.ts";
 import { plainArchive } from "../../../../src/operations/restore/plain-archive.ts";
 import { temporaryFolder } from "../../../helpers/folder.ts";
 import { run } from "../../../helpers/installed.ts";

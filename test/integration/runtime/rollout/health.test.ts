@@ -127,7 +127,7 @@ for key_store in old.p12 old.jks; do (. "$2"; address=${address} port=5050 tls=y
   test("has an unknown expiry if its certificate can't be read", async () => {
     await serve(createHttps({ key: readFileSync(files.key), cert: readFileSync(files.cert) }, pages(leads)), 5050);
     await serve(createHttp(pages(leads)), 5051);
-    const probe = join(import.meta.dirname, "../../../../targets/runtime/host/rollout/probe.sh");
+    const probe = join(import.meta.dirname, "../../../../src/runtime/host/rollout/probe.sh");
     const script = `. "$1"; probe_seconds=30; expiry_at ${address} 5050; expiry_at ${address} 5051`;
     expect((await runAsync("bash", ["-c", script, "bash", probe])).stdout).toBe("valid\nunknown\n");
   });

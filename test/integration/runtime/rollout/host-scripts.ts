@@ -2,7 +2,7 @@
 // arguments.
 import { join } from "node:path";
 import { expect } from "vitest";
-import { hostScript } from "../../../../src/compiler/workspace/builtin-targets.ts";
+import { hostScript } from "../../../../src/operations/runtime-files.ts";
 import { temporaryFolder } from "../../../helpers/folder.ts";
 import { runOverRoot } from "../../../helpers/overlay.ts";
 

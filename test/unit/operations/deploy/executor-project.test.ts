@@ -1,7 +1,7 @@
 // The hosts and plays of a generated Ansible project.
 import { expect, test } from "vitest";
 import { contentOf } from "../../../../src/compiler/emit/output.ts";
-import { ansibleFiles } from "../../../../src/compiler/workspace/builtin-targets.ts";
+import { ansibleFiles } from "../../../../src/operations/runtime-files.ts";
 import { executorProject } from "../../../../src/operations/deploy/executor-project.ts";
 import type { ExecutorPlan } from "../../../../src/operations/deploy/plan-file.ts";
 import type { CheckedCluster } from "../../../../src/compiler/model/cluster.ts";

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { run } from "../../../helpers/installed.ts";
 
-const script = join(import.meta.dirname, "../../../../targets/runtime/host/preflight/firewalls.sh");
+const script = join(import.meta.dirname, "../../../../src/runtime/host/preflight/firewalls.sh");
 const zone = "public (default, active)\n  target: default\n  interfaces: eth0\n  services: ssh\n  forward: yes\n";
 const ufw =
   "Status: active\nDefault: deny (incoming), allow (outgoing), disabled (routed)\n22/tcp  ALLOW IN  Anywhere\n";

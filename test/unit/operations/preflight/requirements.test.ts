@@ -5,7 +5,7 @@ import { recordOf } from "../../../../src/compiler/record/record-of.ts";
 import type { ClusterRecord, ServiceRecord } from "../../../../src/compiler/record/record.ts";
 import { spanText } from "../../../../src/compiler/text/source.ts";
 import { linkedBuiltinTargets } from "../../../../src/compiler/workspace/workspace.ts";
-import { hostScript } from "../../../../src/compiler/workspace/builtin-targets.ts";
+import { hostScript } from "../../../../src/operations/runtime-files.ts";
 import { requirementJson } from "../../../../src/operations/preflight/requirement-json.ts";
 import type { Requirement } from "../../../../src/operations/preflight/requirement.ts";
 import { requirementsOf } from "../../../../src/operations/preflight/requirements.ts";

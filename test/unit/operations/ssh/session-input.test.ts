@@ -1,7 +1,7 @@
 import { spawnSync } from "node:child_process";
 import { gunzipSync } from "node:zlib";
 import { describe, expect, it } from "vitest";
-import { hostScript } from "../../../../src/compiler/workspace/builtin-targets.ts";
+import { hostScript } from "../../../../src/operations/runtime-files.ts";
 import { withoutComments } from "../../../../src/operations/deploy/without-comments.ts";
 import { InputEncoder } from "../../../../src/operations/ssh/session-input.ts";
 import { lacks } from "../../../helpers/needs.ts";

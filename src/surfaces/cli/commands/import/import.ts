@@ -1,7 +1,7 @@
 // `mesosc import`: writes a cluster file for an existing cluster, from the files of its hosts.
 import { existsSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
-import { hostScript } from "../../../../compiler/workspace/builtin-targets.ts";
+import { hostScript } from "../../../../operations/runtime-files.ts";
 import { visible } from "../../../../compiler/diagnostics/visible.ts";
 import { pluralize } from "../../../../compiler/diagnostics/wording.ts";
 import { updateState, readState } from "../../../../compiler/emit/state-file.ts";
