@@ -1,4 +1,4 @@
-// Generates the tables of docs/reference/java-versions.md.
+// Generates the tables of docs/reference/java.md.
 import { formatJavaRange } from "../../src/compiler/model/java/java-runtime.ts";
 import type { JavaFacts, Platform, DaemonTarget } from "../../src/compiler/targets/target.ts";
 import { groupBy } from "../../src/support/group-by.ts";

@@ -1,4 +1,4 @@
-// Generates the table of mesosc's own settings in grammar/language.md.
+// Generates the table of mesosc's own settings in docs/reference/settings.md.
 import type { OptionFacts } from "../../src/compiler/catalog/option.ts";
 import { isBuiltInSection, sectionDocs, sectionsIn } from "../../src/compiler/link/values/language-settings.ts";
 import language from "../../src/compiler/targets/language.generated.json" with { type: "json" };

@@ -46,7 +46,8 @@ test.each(releasesWith("version"))("%s has every artifact", (_, release) => {
 });
 
 test("exceptions name recorded releases, and the migration guide has their announcements", () => {
-  const guide = readFileSync(join(root, "docs/migration.md"), "utf8").replaceAll(/\s+/g, " ");
+  const pages = ["docs/migration.md", "docs/reference/earlier-releases.md"];
+  const guide = pages.map((page) => readFileSync(join(root, page), "utf8").replaceAll(/\s+/g, " ")).join("\n");
   expect(exceptions.flatMap((each) => each.versions).filter((each) => !versions.includes(each))).toEqual([]);
   const announcements = exceptions.flatMap(({ announcement }) => announcement ?? []);
   expect(announcements.filter((text) => !guide.includes(text))).toEqual([]);

@@ -18,7 +18,7 @@ export interface Exception {
   /** Each must occur for each of the versions. */
   readonly findings: readonly (string | RegExp)[];
   readonly reason: string;
-  /** A quotation from docs/migration.md. */
+  /** A quotation from docs/migration.md or docs/reference/earlier-releases.md. */
   readonly announcement?: string;
 }
 
