@@ -28,10 +28,15 @@ test.skipIf(lacks("mypy"))("mypy has no errors", () => {
     "--disallow-any-explicit",
     "--ignore-missing-imports",
     "--no-site-packages",
-    // The three runs share the results for the standard library and the executor.
+    // The runs share the results for the standard library and the executor.
     `--cache-dir=${temporaryFolder()}`,
   ];
-  for (const plugin of ["action_plugins/mesosc.py", "lookup_plugins/mesosc.py", "../ssh/__main__.py"]) {
+  for (const plugin of [
+    "action_plugins/mesosc.py",
+    "lookup_plugins/mesosc.py",
+    "../ssh/__main__.py",
+    "../ssh/checkout.py",
+  ]) {
     const { stdout } = run("env", [
       `MYPYPATH=${folder}/action_plugins:${root}/src/runtime/executor`,
       "mypy",

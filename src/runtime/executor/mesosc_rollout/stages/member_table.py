@@ -89,7 +89,8 @@ def _last_report(run: Run, host: str, service: str) -> Report | None:
         *(each.report for index in steps for each in run.probes(index).get() or () if each.host == host),
         (run.final_health.get(host) or {}).get(service),
     ]
-    return max(filter(None, found), key=lambda each: each.time, default=None)
+    reports = [each for each in found if each]
+    return max(reports, key=lambda each: each.time) if reports else None
 
 
 def _steps(run: Run) -> Sequence[Step]:
