@@ -5,6 +5,19 @@ import type { CliCommand } from "./command.ts";
 import { sharedFlags } from "./flags.ts";
 import type { ExitCode, Shell } from "../../operations/shell.ts";
 
+const toolsHeading = "Set up your editor and shell, or get help:";
+
+/** The headings of `mesosc --help`, each with its commands in the order in which they are listed. */
+const commandGroups: Readonly<Record<string, readonly string[]>> = {
+  "Write and compile a cluster file:": ["init", "check", "compile", "fmt", "import"],
+  "Inspect the result:": ["why", "explain", "graph", "ports", "export", "client-config"],
+  "Deploy:": ["certs", "plan", "preflight", "apply"],
+  "Operate a running cluster:": ["status", "restart", "stop", "start", "backups", "restore"],
+  [toolsHeading]: ["lsp", "completion"],
+};
+
+const position = ({ name }: CliCommand): number => Object.values(commandGroups).flat().indexOf(name);
+
 const rank = ({ flags }: Option): number => Object.keys(sharedFlags).indexOf(flags);
 
 /** `finish` receives the exit code of the command that ran. */
@@ -15,6 +28,7 @@ export function buildParser(loaded: readonly CliCommand[], shell: Shell, finish:
     )
     .version(version, "-V, --version", "print the version")
     .helpOption("-h, --help", "print help")
+    .commandsGroup(toolsHeading)
     .helpCommand("help [command]", "Print help for a command.")
     .configureHelp({
       subcommandTerm: (command) => command.name(),
@@ -29,14 +43,19 @@ export function buildParser(loaded: readonly CliCommand[], shell: Shell, finish:
     // In `mesosc explain marathon --version 1.5.0`, --version belongs to the command.
     .enablePositionalOptions()
     .exitOverride();
-  for (const each of loaded) {
+  for (const each of loaded.toSorted((a, b) => position(a) - position(b))) {
     const command = parser.command(each.name, { hidden: each.hidden === true }).description(each.summary);
+    command.helpGroup(headingOf(each));
     each.configure(command);
     command.action(async () => {
       finish(await each.run(shell, { operands: command.args, flags: command.opts() }));
     });
   }
   return parser;
+}
+
+function headingOf({ name }: CliCommand): string {
+  return Object.entries(commandGroups).find(([, names]) => names.includes(name))?.[0] ?? "Other commands:";
 }
 
 /** Reformats commander's errors like ours: `mesosc: unknown option '--strct'`, with the suggestion on the next line. */

@@ -23,6 +23,12 @@ test.each([...pages])("%s describes its flags like every other command, in the s
   expect(page).not.toMatch(/mesosc \S+ --help/);
 });
 
+test("the list of commands starts with writing and compiling, and has every command in a group", async () => {
+  const { results } = await mesosc(["--help"]);
+  expect(results).toMatch(/print help\n\nWrite and compile a cluster file:\n {2}init .*\n {2}check .*\n {2}compile /);
+  expect(results).not.toContain("Other commands:");
+});
+
 test("the help of apply and restore lists all variables", () => {
   for (const command of ["apply", "restore"])
     for (const name of variableKinds.keys()) expect(pages.get(command)).toMatch(new RegExp(` ${name}\\b`));
