@@ -308,8 +308,7 @@ const areaParts: readonly Part[] = [
     contents: "the commands of the ZooKeeper guides",
     area: [
       commands,
-      "README.md",
-      "docs/{production,tutorial,upgrades,backup,restore}.md",
+      "docs/{production,upgrades,backup,restore}.md",
       "docs/{firewall,maintenance,monitoring,replace,rollout,rollout-failures,status}.md",
       "docs/{authentication,certificates,clients,secrets,tls}.md",
     ],
@@ -321,6 +320,7 @@ const areaParts: readonly Part[] = [
     area: [
       commands,
       "README.md",
+      "docs/setup.md",
       "docs/{addresses,adopt,ansible,editors,pipelines,production,teams}.md",
       "docs/{mesos/*,internals/new-releases,reference/performance}.md",
     ],

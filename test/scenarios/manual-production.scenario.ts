@@ -1,4 +1,4 @@
-// The commands in the README, the production guide, the tutorial and the guide to upgrades, which install ZooKeeper.
+// The commands in the production guide and the guide to upgrades, which install ZooKeeper.
 import { expect } from "vitest";
 import { responseOf } from "../e2e/boot/zookeeper.ts";
 import { follow } from "../helpers/manual.ts";
@@ -7,7 +7,6 @@ import { controllerAddress, network } from "./harness/cluster-files.ts";
 import { labVariable, manualScenario, type Reader } from "./harness/reader.ts";
 
 const [previous, version] = ["3.9.6", "3.9.7"];
-const nodes = { "10.0.0.[11..13]": `${network}.[1..3]` };
 
 /** Edits the file that `init` wrote: the hosts are small, and download from the lab's mirror. */
 function adaptToLab({ checkout, edit }: Reader, wanted: string): void {
@@ -21,32 +20,25 @@ function adaptToLab({ checkout, edit }: Reader, wanted: string): void {
 }
 
 manualScenario("the manual: a production ensemble", {}, async (reader) => {
-  const { terminal, servers, run } = reader;
+  const { terminal, servers } = reader;
   await serveRepository(reader, servers);
   await serveTarballs(reader, [version]);
   await Promise.all(servers.map(removeSoftware));
-  const values = { ...nodes, "10.30.0.0/24": controllerAddress };
-  await follow("README.md#deploy: mesosc init", terminal, { values });
-  adaptToLab(reader, version);
-  await follow("README.md#deploy: mesosc certs", terminal);
-  expect(await follow("README.md#deploy: mesosc apply", terminal)).toContain("3 of 3 healthy");
-
-  // The guide has the same three commands, so they must arrive at the same cluster.
-  await run("rm cluster.mesos");
+  const values = { "10.0.0.[11..13]": `${network}.[1..3]`, "10.30.0.0/24": controllerAddress };
   await follow("docs/production.md#1-describe-the-cluster", terminal, { values });
   adaptToLab(reader, version);
   await follow("docs/production.md#2-issue-the-certificates", terminal);
-  expect(await follow("docs/production.md#3-deploy", terminal)).toContain("No changes");
+  expect(await follow("docs/production.md#3-deploy", terminal)).toContain("3 of 3 healthy");
 });
 
-manualScenario("the manual: the tutorial, and an upgrade", {}, async (reader) => {
-  const { terminal, servers, checkout, edit, lab } = reader;
+manualScenario("the manual: an upgrade", {}, async (reader) => {
+  const { terminal, servers, checkout, edit, lab, run } = reader;
   await serveRepository(reader, servers);
   await serveTarballs(reader, [previous, version]);
-  await follow("docs/tutorial.md#1-create-a-cluster-file", terminal, { values: nodes });
+  await run(`mesosc init --for zookeeper --nodes '${network}.[1..3]' -o cluster.mesos`);
   edit(checkout.read("cluster.mesos").replace(/^cluster .*/m, "$&\nssh { sudo = true }\ninstall = true"));
   adaptToLab(reader, previous);
-  expect(await follow("docs/tutorial.md#4-deploy-it", terminal)).toContain("in sync");
+  expect(await run("mesosc apply\nmesosc status --ssh")).toContain("in sync");
 
   edit(checkout.read("cluster.mesos").replace(previous, version));
   await follow("docs/upgrades.md#roll-it-out", terminal);

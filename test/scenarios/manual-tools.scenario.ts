@@ -50,6 +50,14 @@ describe.skipIf(lacks("git"))("the installation", () => {
     await expectInstalled();
   });
 
+  test("from a clone and from Git works as the manual describes it, with npm 12", async () => {
+    const { shell, expectInstalled } = newUser("12.2.3");
+    await follow("docs/setup.md#from-a-clone", shell);
+    await expectInstalled();
+    await follow("docs/setup.md#without-a-clone", shell, { values: { "git+https://HOST/mesosc.git": "$MESOSC_URL" } });
+    await expectInstalled();
+  });
+
   test("in GitLab's deployment works with npm 10", async () => {
     const { shell, expectInstalled } = newUser("10.9.4");
     await follow('docs/pipelines.md#deploy: npm install -g --allow-git=all "$MESOSC_URL"', shell);

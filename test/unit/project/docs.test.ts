@@ -10,6 +10,7 @@ import { guides, manualPages, pages, withCurrentOutput } from "../../helpers/doc
 import { mesosc } from "../../helpers/cli.ts";
 import { contractsTable, uniformOptions } from "../../helpers/contracts-table.ts";
 import { anchorOf } from "../../helpers/manual.ts";
+import { readmeFigures } from "../../helpers/readme-figures.ts";
 import { settingsTable } from "../../helpers/settings-table.ts";
 import { transitionsTable, upgradesTable } from "../../helpers/transition-tables.ts";
 import { javaDefaultsTable, javaRangesTable } from "../../helpers/java-tables.ts";
@@ -20,6 +21,7 @@ const read = (page: string): string => readFileSync(join(root, page), "utf8");
 
 const daemons = [...linkedBuiltinTargets().daemons.values()];
 const tables = {
+  figures: readmeFigures(daemons),
   settings: settingsTable(),
   contracts: contractsTable(daemons),
   uniform: uniformOptions(daemons),
@@ -166,8 +168,14 @@ test("no page names a release by its day", () => {
   expect(["README.md", ...pages].filter((page) => day.test(prose(page)))).toEqual([]);
 });
 
-test("the README installs the command where an ordinary user may write", () => {
-  const commands = new Set(read("README.md").match(/npm install -g \S+ \S+/g));
+test("the tutorial shows the files of the walkthrough", () => {
+  const tutorial = read("docs/tutorial.md");
+  expect(tutorial).toContain(read("fixtures/walkthrough/cluster.mesos").replace(/^#.*/, "# file: cluster.mesos"));
+  expect(tutorial).toContain(read("fixtures/walkthrough/mesosc.json"));
+});
+
+test.each(["README.md", "docs/setup.md"])("%s installs the command where an ordinary user may write", (page) => {
+  const commands = new Set(read(page).match(/npm install -g \S+ \S+/g));
   expect([...commands]).toEqual(["npm install -g --prefix ~/.local"]);
 });
 

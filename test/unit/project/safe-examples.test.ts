@@ -42,7 +42,9 @@ test("the examples in the documentation and on the website are safe", () => {
     const sources = file.endsWith(".md") ? (text.match(/(?<=^```mesos\n)[^]*?(?=^```)/gm) ?? []) : [text];
     return sources.flatMap(risksOf).map((risk) => `${file}: ${risk}`);
   });
-  expect(risks).toEqual([]);
+  // The tutorial's cluster is the walkthrough's. The page shows this diagnostic, and warns against deploying the cluster.
+  expect(risks).toEqual(["docs/tutorial.md: version-vulnerable"]);
+  expect(readFileSync(join(root, "docs/tutorial.md"), "utf8")).toContain("**don't deploy it**");
 });
 
 test.each(["init", "init --for zookeeper", "init --for solr,prometheus"])(
