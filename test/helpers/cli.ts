@@ -3,7 +3,7 @@ import { mkdtempSync } from "node:fs";
 import { join } from "node:path";
 import { plain } from "../../src/compiler/diagnostics/palette.ts";
 import { main } from "../../src/surfaces/cli/main.ts";
-import type { ExitCode, Shell, Stream } from "../../src/operations/shell.ts";
+import type { ExitCode, Shell, Stream } from "../../src/compiler/shell.ts";
 import { currentRun } from "./test-run.ts";
 
 export interface RunOptions {

@@ -6,7 +6,7 @@ import { expect, test } from "vitest";
 import { describe as inWords } from "../../src/compiler/diagnostics/describe.ts";
 import { commands } from "../../src/surfaces/cli/commands.generated.ts";
 import { buildParser } from "../../src/surfaces/cli/parser.ts";
-import type { Shell } from "../../src/operations/shell.ts";
+import type { Shell } from "../../src/compiler/shell.ts";
 import { analysisOf, type Given } from "../helpers/analyze.ts";
 import { mesosc } from "../helpers/cli.ts";
 import { contentsOf, temporaryFolder } from "../helpers/folder.ts";

@@ -1,4 +1,5 @@
 // The diagnostics about hosts that fail preflight.
+// The compiler declares them because `check` validates the codes in `allow` comments and in mesosc.json.
 import { declare, fromWords, type Words } from "../diagnostics/code.ts";
 
 export const addressMissing = declare<Words>({

@@ -1,5 +1,5 @@
 // Generates the executor's input: the plan, each node's scripts, and the playbook.
-import type { AnsibleParts, PhaseFiles } from "../../compiler/emit/ansible.ts";
+import type { AnsibleParts, PhaseFiles } from "./ansible.ts";
 import { sha256 } from "../../compiler/emit/digest.ts";
 import type { Output } from "../../compiler/emit/output.ts";
 import { generateNode, inlinedTree } from "../../compiler/generate/generate.ts";

@@ -6,7 +6,7 @@ import { quoteShell } from "../../compiler/generate/quote/shell.ts";
 import type { CheckedCluster } from "../../compiler/model/cluster.ts";
 import { isList } from "../../compiler/record/value.ts";
 import { joinTexts, mapText, Secret, type Text } from "../../support/secret.ts";
-import type { AnsibleParts, ServiceScript } from "../../compiler/emit/ansible.ts";
+import type { AnsibleParts, ServiceScript } from "./ansible.ts";
 import { sha256 } from "../../compiler/emit/digest.ts";
 import { withFileDigests } from "../../compiler/emit/service-files.ts";
 import { loggedSecrets } from "../../compiler/record/logged-secrets.ts";

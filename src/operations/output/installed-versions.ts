@@ -7,7 +7,7 @@ import type { ClusterRecord, ServiceRecord } from "../../compiler/record/record.
 import type { StateLine } from "../../compiler/record/state-file.ts";
 import { serviceLine, type DigestOf } from "../../compiler/record/stored.ts";
 import type { Targets } from "../../compiler/targets/target.ts";
-import { UsageError } from "../shell.ts";
+import { UsageError } from "../../compiler/shell.ts";
 import { knownVersion } from "../../compiler/catalog/newer-version.ts";
 
 /** Versions keyed by target name, such as `mesos-agent`. */

@@ -1,12 +1,13 @@
 // Lists the files that a playbook was compiled from. The executor's checkout.py refuses a stale compile, and finds the Git commit.
 // The list isn't in the manifest, so neither a comment nor the location of the output changes the generated files.
-import { readFileSync, realpathSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { readFileSync, realpathSync, statSync, writeFileSync } from "node:fs";
 import { join, relative, resolve } from "node:path";
 import { endOf, tokenize } from "../../../grammar/tokens.ts";
 import type { Analysis } from "../../compiler/analysis.ts";
 import { digestWith, readKeyFile, sha256, type DigestAliases } from "../../compiler/emit/digest.ts";
 import { KEY, SOURCES } from "../../compiler/emit/output.ts";
 import type { FileRead } from "../../compiler/link/values/compiler-host.ts";
+import { forgetSources } from "../../compiler/output/output-directory.ts";
 import { allowPattern } from "../../compiler/syntax/allows.ts";
 import { withoutMark, withUnixLines } from "../../compiler/text/decode.ts";
 import { realDisk } from "../../compiler/workspace/real-disk.ts";
@@ -32,10 +33,6 @@ export function recordSources(root: string, analysis: Analysis, aliases: DigestA
   forgetSources(root);
   // Private, because a cluster file can contain a short password.
   writeFileSync(join(root, SOURCES), text, { mode: 0o600, flag: "wx" });
-}
-
-export function forgetSources(root: string): void {
-  rmSync(join(root, SOURCES), { force: true });
 }
 
 /**

@@ -21,7 +21,7 @@ import { withTemporaryDirectory } from "../rollout/temporary-directory.ts";
 import type { SshSettings } from "../ssh/settings.ts";
 import { rootHelp, rootRequired, runOverSsh, type RemoteResult, type RemoteScript } from "../ssh/run-scripts.ts";
 import { lastLine } from "../ssh/failure.ts";
-import { UsageError, type Shell } from "../shell.ts";
+import { UsageError, type Shell } from "../../compiler/shell.ts";
 
 export interface Connection {
   readonly ssh: SshSettings;

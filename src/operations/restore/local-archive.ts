@@ -9,7 +9,7 @@ import { metadataMember } from "../backup/metadata.ts";
 import type { Connection } from "./copies.ts";
 import { isPlainArchive, plainArchive } from "./plain-archive.ts";
 import { withTemporaryDirectory } from "../rollout/temporary-directory.ts";
-import { unknownName, UsageError } from "../shell.ts";
+import { unknownName, UsageError } from "../../compiler/shell.ts";
 import { rootHelp, runOverSsh, scriptOn } from "../ssh/run-scripts.ts";
 import { lastLine } from "../ssh/failure.ts";
 

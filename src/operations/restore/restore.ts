@@ -39,18 +39,13 @@ import {
   withFetchedCopy,
 } from "./copies.ts";
 import { withLocalArchive } from "./local-archive.ts";
-import {
-  ensureStateFile,
-  openOutputDirectory,
-  playbookOutput,
-  previousState,
-  requireOwnOutput,
-  type OutputDirectory,
-} from "../output/output-directory.ts";
+import { openOutputDirectory, type OutputDirectory } from "../../compiler/output/output-directory.ts";
+import { recoverNode } from "../hosts/stores/deployed-state.ts";
+import { ensureStateFile, playbookOutput, previousState, requireOwnOutput } from "../output/deployable-output.ts";
 import { ansibleCommand, ansibleSetting, runPlaybook, withSudoPassword } from "./run-playbook.ts";
-import { unknownName, UsageError, type ExitCode, type Shell } from "../shell.ts";
+import { unknownName, UsageError, type ExitCode, type Shell } from "../../compiler/shell.ts";
 import type { SshSettings } from "../ssh/settings.ts";
-import { writeOutput } from "../output/write-output.ts";
+import { writeOutput } from "../../compiler/output/write-output.ts";
 
 /** The flags of `mesosc restore`. */
 interface Options {
@@ -181,7 +176,7 @@ async function restoreArchive(source: Source, context: Context): Promise<ExitCod
     return 0;
   }
 
-  const output = await openOutputDirectory(shell, options.output, file, { force: false });
+  const output = await openOutputDirectory(shell, options.output, file, { force: false, recoverNode });
   requireOwnOutput(output, cluster);
   const usesAnsible = ansibleArguments.length > 0 || dependsOnAnsible(context, output);
   const canConfirm = options.confirm !== undefined || shell.ask !== undefined;
@@ -309,7 +304,7 @@ async function writePlaybook({ analysis, cluster, plan, archive, output, shell }
 /** Empty if the deployed state is unknown. A dry run also works with a damaged state file. */
 async function stateLines({ shell, options, file }: RestoreRequest): Promise<readonly StateLine[]> {
   try {
-    return (await openOutputDirectory(shell, options.output, file, { force: true })).state;
+    return (await openOutputDirectory(shell, options.output, file, { force: true, recoverNode })).state;
   } catch (error) {
     if (error instanceof OutputError) return [];
     throw error;

@@ -9,7 +9,7 @@ import { quoteShell } from "../../compiler/generate/quote/shell.ts";
 import type { Node, SshSection } from "../../compiler/model/cluster.ts";
 import { findProgram } from "../rollout/executor.ts";
 import { inventoryVariables } from "../rollout/variables.ts";
-import { UsageError, type Shell } from "../shell.ts";
+import { UsageError, type Shell } from "../../compiler/shell.ts";
 import type { SshSettings } from "../ssh/settings.ts";
 import { acceptedPassword, canAnswerSudo } from "../ssh/sudo.ts";
 import { runOverSsh, scriptOn } from "../ssh/run-scripts.ts";

@@ -4,7 +4,7 @@ import { joinNames } from "../../compiler/link/names/collapse-ranges.ts";
 import type { ApplyJson, PlanEvent } from "../deploy/apply-json.ts";
 import { printReview, reviewNotes } from "../deploy/print-review.ts";
 import type { ActionEvent, EndEvent } from "../deploy/protocol.ts";
-import type { Stream } from "../shell.ts";
+import type { Stream } from "../../compiler/shell.ts";
 
 export interface Display {
   show(event: ApplyJson): void;

@@ -19,7 +19,7 @@ import type {
 import { memoizeText } from "../../support/memoize.ts";
 import type { InputPart, SharedCode } from "../ssh/session-input.ts";
 import type { Sessions } from "../ssh/sessions.ts";
-import { UsageError, type Shell } from "../shell.ts";
+import { UsageError, type Shell } from "../../compiler/shell.ts";
 
 export function findProgram(name: string, { environment, folder }: Shell): string | undefined {
   const paths = (environment["PATH"] ?? "").split(delimiter).map((each) => resolve(folder, each, name));

@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, wri
 import { dirname, join } from "node:path";
 import type { Analysis } from "../../compiler/analysis.ts";
 import { visible } from "../../compiler/diagnostics/visible.ts";
-import { ansibleOutput, type AnsibleParts } from "../../compiler/emit/ansible.ts";
+import { ansibleOutput, type AnsibleParts } from "../deploy/ansible.ts";
 import {
   createKey,
   digestWith,
@@ -30,9 +30,10 @@ import type { PreviousState } from "../deploy/executor-project.ts";
 import { withoutComments } from "../deploy/without-comments.ts";
 import { memoize } from "../../support/memoize.ts";
 import { recordSources } from "../output/sources.ts";
-import { deployedBaseline, outputIn, type OutputDirectory } from "../output/output-directory.ts";
-import { writeOutput } from "../output/write-output.ts";
-import type { Shell } from "../shell.ts";
+import type { OutputDirectory } from "../../compiler/output/output-directory.ts";
+import { deployedBaseline, outputIn } from "../output/deployable-output.ts";
+import { writeOutput } from "../../compiler/output/write-output.ts";
+import type { Shell } from "../../compiler/shell.ts";
 
 /** A cluster, and its comparison with the deployed state. */
 export interface Planned {

@@ -13,7 +13,7 @@ import { tryTo } from "../../support/try-to.ts";
 import { version } from "../../support/version.ts";
 import { serviceScripts } from "../deploy/service-script.ts";
 import { recordSources } from "../output/sources.ts";
-import { UsageError, type Shell } from "../shell.ts";
+import { UsageError, type Shell } from "../../compiler/shell.ts";
 import { findPrerequisites } from "./executor.ts";
 import { withTemporaryDirectory } from "./temporary-directory.ts";
 

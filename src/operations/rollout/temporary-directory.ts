@@ -3,7 +3,7 @@ import { spawn } from "node:child_process";
 import { existsSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { resolve } from "node:path";
-import type { Shell } from "../shell.ts";
+import type { Shell } from "../../compiler/shell.ts";
 
 /** Its input closes however mesosc ends, even by SIGKILL. The executor may still be writing during the first attempt. */
 const watchdogScript = `trap '' HUP INT TERM; read -r line; rm -rf "$1" || { sleep 1; rm -rf "$1"; }`;

@@ -8,7 +8,7 @@ import { serviceGroups } from "../deploy/service-groups.ts";
 import { unprefixedVariables, variableKinds } from "../deploy/variables.generated.ts";
 import { listOf, parseYaml, textOf } from "../hosts/containers/compose/yaml.ts";
 import { isObject } from "../../support/json.ts";
-import { unknownName, UsageError } from "../shell.ts";
+import { unknownName, UsageError } from "../../compiler/shell.ts";
 
 export type Variables = Readonly<Record<string, string>>;
 

@@ -18,7 +18,7 @@ import { readHosts, type CollectedHosts } from "../status/read-hosts.ts";
 import { readArchiveBytes } from "../hosts/stores/read-archive.ts";
 import { groupBy } from "../../support/group-by.ts";
 import { Slots } from "../../support/slots.ts";
-import { UsageError, type Shell } from "../shell.ts";
+import { UsageError, type Shell } from "../../compiler/shell.ts";
 import type { SshSettings } from "./settings.ts";
 import type { Sessions } from "./sessions.ts";
 import {

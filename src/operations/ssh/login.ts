@@ -4,7 +4,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { visible } from "../../compiler/diagnostics/visible.ts";
 import { memoize } from "../../support/memoize.ts";
 import { Slots } from "../../support/slots.ts";
-import type { Shell } from "../shell.ts";
+import type { Shell } from "../../compiler/shell.ts";
 import { checkHost, loginFailure, type LoginFailure } from "./failure.ts";
 import { passwordVariable, type SshSettings } from "./settings.ts";
 import { SshProcess } from "./process.ts";

@@ -2,7 +2,7 @@
 import { spawn, type ChildProcessWithoutNullStreams } from "node:child_process";
 import type { Writable } from "node:stream";
 import { errnoOf } from "../../compiler/emit/system.ts";
-import { UsageError, type Shell } from "../shell.ts";
+import { UsageError, type Shell } from "../../compiler/shell.ts";
 
 /** How much of standard error, and of what login scripts print, is kept. */
 const maxNoise = 2 ** 16;

@@ -1,6 +1,6 @@
 // Determines the arguments of `ssh` for a host, from mesosc's settings and the operator's SSH configuration.
 import { quoteShell } from "../../compiler/generate/quote/shell.ts";
-import type { Shell } from "../shell.ts";
+import type { Shell } from "../../compiler/shell.ts";
 import type { SshSettings } from "./settings.ts";
 import { SshProcess } from "./process.ts";
 

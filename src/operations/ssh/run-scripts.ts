@@ -5,7 +5,7 @@ import { formatList } from "../../compiler/diagnostics/wording.ts";
 import type { Node } from "../../compiler/model/cluster.ts";
 import { maxArchiveSize } from "../../support/limits.ts";
 import { reveal, type Text } from "../../support/secret.ts";
-import type { Shell } from "../shell.ts";
+import type { Shell } from "../../compiler/shell.ts";
 import { lostConnection, type Failure } from "./failure.ts";
 import type { SshSettings } from "./settings.ts";
 import { logIn, startMarker, type RemoteHost } from "./login.ts";

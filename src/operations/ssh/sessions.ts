@@ -4,7 +4,7 @@ import { createReadStream, statSync } from "node:fs";
 import type { Writable } from "node:stream";
 import { maxArchiveSize } from "../../support/limits.ts";
 import { Slots } from "../../support/slots.ts";
-import type { Shell } from "../shell.ts";
+import type { Shell } from "../../compiler/shell.ts";
 import { endOfInput, InputEncoder, type InputPart } from "./session-input.ts";
 import { checkHost, lastLine, lostConnection, type Failure } from "./failure.ts";
 import type { SshSettings } from "./settings.ts";

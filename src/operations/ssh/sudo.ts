@@ -1,7 +1,7 @@
 // Starts the remote shell through sudo, and answers its password prompt.
 import { memoize } from "../../support/memoize.ts";
 import { Slots } from "../../support/slots.ts";
-import { UsageError, type Shell } from "../shell.ts";
+import { UsageError, type Shell } from "../../compiler/shell.ts";
 import { sudoDenial, type LoginFailure } from "./failure.ts";
 import { passwordVariable, type SshSettings } from "./settings.ts";
 import type { SshProcess } from "./process.ts";

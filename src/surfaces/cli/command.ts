@@ -1,7 +1,7 @@
 // The interface of a command; each command is one file in `commands/`.
 import type { Command } from "commander";
 import { alignColumns } from "../../compiler/text/columns.ts";
-import type { ExitCode, Shell } from "../../operations/shell.ts";
+import type { ExitCode, Shell } from "../../compiler/shell.ts";
 
 /** The operands and flags, as parsed by commander. */
 export interface Call {

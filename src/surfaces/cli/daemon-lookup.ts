@@ -5,7 +5,7 @@ import { nearest } from "../../compiler/diagnostics/nearest.ts";
 import { visible } from "../../compiler/diagnostics/visible.ts";
 import { nearestVersions } from "../../compiler/link/roles/nearest-versions.ts";
 import type { DaemonTarget } from "../../compiler/targets/target.ts";
-import { UsageError, type Shell } from "../../operations/shell.ts";
+import { UsageError, type Shell } from "../../compiler/shell.ts";
 import { knownVersion } from "../../compiler/catalog/newer-version.ts";
 
 export interface FoundOption {

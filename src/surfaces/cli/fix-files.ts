@@ -19,7 +19,7 @@ import { tryTo } from "../../support/try-to.ts";
 import { analyzeFiles, analysisRequest, unchangingDisk } from "./analyze-files.ts";
 import { repeated, type Flags } from "./flags.ts";
 import { isExcluded } from "./input-files.ts";
-import { UsageError, type Shell } from "../../operations/shell.ts";
+import { UsageError, type Shell } from "../../compiler/shell.ts";
 
 export interface FixedFiles {
   /** The analyses after the fixes. */

@@ -9,7 +9,7 @@ import { clusterFilesIn } from "../../compiler/workspace/cluster-files.ts";
 import { realDisk } from "../../compiler/workspace/real-disk.ts";
 import { filesBelow, globFiles } from "../../compiler/workspace/glob.ts";
 import { settingsOf } from "../../compiler/workspace/workspace.ts";
-import { UsageError, type Shell } from "../../operations/shell.ts";
+import { UsageError, type Shell } from "../../compiler/shell.ts";
 
 /** Validates a file operand; `-` is standard input. Throws `UsageError` if it doesn't exist or can't be a cluster file. */
 export function inputFile(operand: string, folder: string): string {

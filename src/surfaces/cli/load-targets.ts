@@ -5,7 +5,7 @@ import { visible } from "../../compiler/diagnostics/visible.ts";
 import { realDisk } from "../../compiler/workspace/real-disk.ts";
 import type { ClientFacts, Targets } from "../../compiler/targets/target.ts";
 import { linkedBuiltinTargets, targetsOf } from "../../compiler/workspace/workspace.ts";
-import { unknownName, UsageError, type Shell } from "../../operations/shell.ts";
+import { unknownName, UsageError, type Shell } from "../../compiler/shell.ts";
 import { repeated, type Flags } from "./flags.ts";
 
 /** Throws `UsageError` if a `--targets` directory has errors. */

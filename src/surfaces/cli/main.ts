@@ -9,7 +9,7 @@ import { version } from "../../support/version.ts";
 import type { CliCommand } from "./command.ts";
 import { commands } from "./commands.generated.ts";
 import { buildParser } from "./parser.ts";
-import { UsageError, type ExitCode, type Shell } from "../../operations/shell.ts";
+import { UsageError, type ExitCode, type Shell } from "../../compiler/shell.ts";
 
 /** Runs mesosc with these arguments. Never throws. */
 export async function main(words: readonly string[], shell: Shell): Promise<ExitCode> {

@@ -6,7 +6,7 @@ import { colored, plain } from "../../compiler/diagnostics/palette.ts";
 import { decodeText } from "../../compiler/text/decode.ts";
 import { nodeModule } from "../../support/node-module.ts";
 import { main } from "./main.ts";
-import type { Stream } from "../../operations/shell.ts";
+import type { Stream } from "../../compiler/shell.ts";
 import { checkSize } from "../../compiler/workspace/real-disk.ts";
 
 /** Set during a password prompt, which a progress line would overwrite. */

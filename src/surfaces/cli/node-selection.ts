@@ -3,7 +3,7 @@ import type { Analysis } from "../../compiler/analysis.ts";
 import { visible } from "../../compiler/diagnostics/visible.ts";
 import { compileGlob, isGlob } from "../../compiler/link/names/glob.ts";
 import { expandPattern } from "../../compiler/link/names/patterns.ts";
-import { UsageError, unknownName } from "../../operations/shell.ts";
+import { UsageError, unknownName } from "../../compiler/shell.ts";
 
 /** The selected nodes, with the same syntax as after `on` in a cluster file; undefined means all nodes. */
 export function selectedNodes(

@@ -3,7 +3,7 @@ import { Command, Help, type Option } from "commander";
 import { version } from "../../support/version.ts";
 import type { CliCommand } from "./command.ts";
 import { sharedFlags } from "./flags.ts";
-import type { ExitCode, Shell } from "../../operations/shell.ts";
+import type { ExitCode, Shell } from "../../compiler/shell.ts";
 
 const toolsHeading = "Set up your editor and shell, or get help:";
 

@@ -6,7 +6,7 @@ import { visible } from "../../compiler/diagnostics/visible.ts";
 import type { Cluster } from "../../compiler/model/cluster.ts";
 import type { SshSettings } from "../../operations/ssh/settings.ts";
 import { repeatable, repeated, single, type Flags } from "./flags.ts";
-import { UsageError, type Shell } from "../../operations/shell.ts";
+import { UsageError, type Shell } from "../../compiler/shell.ts";
 
 const defaultDeadline = 60;
 const defaultParallel = 100;

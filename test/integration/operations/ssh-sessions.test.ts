@@ -8,7 +8,7 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished, 
 import { plain } from "../../../src/compiler/diagnostics/palette.ts";
 import { sshSettings } from "../../../src/surfaces/cli/ssh-flags.ts";
 import { openSessions } from "../../../src/operations/ssh/sessions.ts";
-import type { Shell } from "../../../src/operations/shell.ts";
+import type { Shell } from "../../../src/compiler/shell.ts";
 import { closeLabs, openLab } from "../../e2e/boot/lab.ts";
 import { mesosc } from "../../helpers/cli.ts";
 import { temporaryFolder } from "../../helpers/folder.ts";

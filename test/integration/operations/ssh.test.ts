@@ -4,7 +4,7 @@ import { chmodSync, existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { plain } from "../../../src/compiler/diagnostics/palette.ts";
-import type { Shell } from "../../../src/operations/shell.ts";
+import type { Shell } from "../../../src/compiler/shell.ts";
 import { sshSettings } from "../../../src/surfaces/cli/ssh-flags.ts";
 import { runOverSsh } from "../../../src/operations/ssh/run-scripts.ts";
 import { mesosc } from "../../helpers/cli.ts";

@@ -1,5 +1,5 @@
-// Enforces the layers and invariants in ARCHITECTURE.md.
-import { existsSync, readFileSync, readdirSync } from "node:fs";
+// Defines the order of the layers, and enforces it along with the invariants in ARCHITECTURE.md.
+import { readFileSync, readdirSync } from "node:fs";
 import { builtinModules } from "node:module";
 import { basename, dirname, join, relative } from "node:path";
 import { describe, expect, test } from "vitest";
@@ -7,16 +7,22 @@ import ts from "typescript";
 
 const root = join(import.meta.dirname, "../../..");
 
-const map = readFileSync(join(root, "ARCHITECTURE.md"), "utf8");
-
-/** The paths in the first column of the table below a heading. */
-function pathsBelow(heading: string): readonly string[] {
-  const [, section = ""] = map.split(`\n## ${heading}\n`);
-  return [...(section.split("\n## ")[0] ?? "").matchAll(/^\| `(\S+)` +\|/gm)].map(([, path = ""]) => path);
-}
+const inside = (parent: string, names: string): readonly string[] =>
+  names.split(" ").map((name) => `${parent}/${name}`);
 
 /** A layer imports only from itself and from layers before it. */
-const layers = pathsBelow("Layers");
+const layers = [
+  "grammar",
+  "src/support",
+  ...inside("src/compiler", "text diagnostics syntax catalog targets settings model link record host checks generate"),
+  ...inside("src/compiler", "codes.generated.ts reporting.ts analysis.ts workspace emit shell.ts output"),
+  ...inside(
+    "src/operations",
+    "runtime-files.ts hosts certs import ports export preflight plan deploy backup logs status",
+  ),
+  ...inside("src/operations", "output ssh rollout restore"),
+  ...inside("src/surfaces", "graph library lsp cli"),
+];
 
 /** Layers that must not import each other, although one comes before the other. */
 const apart: readonly { readonly from: string; readonly to: string; readonly why: string }[] = [
@@ -165,21 +171,36 @@ function place({ from, line, specifier }: Import): string {
   return `${from}:${line} imports ${specifier}`;
 }
 
-describe("ARCHITECTURE.md", () => {
-  test("names only files and directories that exist", () => {
-    const paths = map.match(/(?<=`)(?:src|test|targets|grammar|site)\/[\w./-]*(?=`)/g) ?? [];
-    expect(paths.length).toBeGreaterThan(layers.length);
-    expect(paths.filter((path) => !existsSync(join(root, path)))).toEqual([]);
+describe("the compiler's commands", () => {
+  const cli = "src/surfaces/cli";
+
+  /** The imports from the operations in all code that a command can reach, including type imports and dynamic ones. */
+  function operationsReachedFrom(command: string): readonly string[] {
+    // The entry point loads the other commands, and the worker thread of `import`, only when they run.
+    const loaders = [`${cli}/mesosc.ts`, `${cli}/commands.generated.ts`];
+    const reached = new Set([...loaders, `${cli}/commands/${command}`]);
+    const found: string[] = [];
+    for (const file of reached) {
+      for (const each of imports.filter(({ from }) => from === file)) {
+        const target = targetOf(each);
+        if (target === undefined || (each.kind === "dynamic" && loaders.includes(file))) continue;
+        if (target.startsWith("src/operations/")) found.push(`${each.kind} import of ${target}`);
+        else reached.add(target);
+      }
+    }
+    expect(reached).toContain(`${cli}/input-files.ts`);
+    return found;
+  }
+
+  test.each(["check.ts", "fmt.ts", "why/why.ts"])("%s needs no code of the operations", (command) => {
+    expect(operationsReachedFrom(command)).toEqual([]);
   });
 
-  test("lists all scripts that run on other hosts", () => {
-    const named = pathsBelow("Code that runs elsewhere");
-    const programs = ["src", "targets"].flatMap((parent) =>
-      readdirSync(join(root, parent), { recursive: true, encoding: "utf8" })
-        .filter((path) => /\.(?:sh|py)$/.test(path))
-        .map((path) => `${parent}/${path}`),
-    );
-    expect(programs.filter((path) => !named.some((each) => path.startsWith(each)))).toEqual([]);
+  test("compile.ts loads the operations on demand, for a playbook or an output directory of mesosc 0.1.0", () => {
+    expect(operationsReachedFrom("compile.ts")).toEqual([
+      "dynamic import of src/operations/output/compile-playbook.ts",
+      "dynamic import of src/operations/hosts/stores/deployed-state.ts",
+    ]);
   });
 });
 
@@ -230,13 +251,13 @@ describe("layers", () => {
 
   test("nothing between parsing and writing uses the clock, the environment or the console", () => {
     const forbidden = /\b(process\.|console\.|Date\.now|new Date\b|Math\.random|performance\.)/;
-    const inside = files.filter(
+    const pure = files.filter(
       (file) =>
         !/^src\/\w+\/(emit|hosts\/stores|certs|output|ssh|rollout|restore|cli|lsp|workspace\/real-disk|library\/api)/.test(
           file,
         ),
     );
-    const wrong = inside.flatMap((file) => {
+    const wrong = pure.flatMap((file) => {
       const lines = readFileSync(join(root, file), "utf8").split("\n");
       return lines.flatMap((line, index) =>
         forbidden.test(line) && !/^\s*(\*|\/\/|\/\*)/.test(line) ? [`${file}:${index + 1} ${line.trim()}`] : [],

@@ -1,5 +1,5 @@
 // Adds the playbook of a restore to the Ansible project of a cluster, whose inventory, scripts and state file it shares.
-import type { AnsibleParts } from "../../../compiler/emit/ansible.ts";
+import type { AnsibleParts } from "../../deploy/ansible.ts";
 import { render, type View } from "../../../compiler/targets/render.ts";
 import { ansibleFiles } from "../../runtime-files.ts";
 import { outputFile } from "../../deploy/executor-project.ts";

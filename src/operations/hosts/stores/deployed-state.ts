@@ -1,46 +1,22 @@
-// Loads the deployed state from the state file or, if there is none yet, from the manifest of the last compile.
+// Loads the deployed state or the last compile, including an output directory of mesosc 0.1.0, which has no records.
 import { statSync } from "node:fs";
-import { createNodeFiles, type FileStore } from "../files/node-files.ts";
-import { daemonRecord } from "../daemon-record.ts";
-import { readDaemons } from "../read-daemons.ts";
-import { isObject } from "../../../support/json.ts";
+import { readState } from "../../../compiler/emit/state-file.ts";
 import {
-  listOf,
-  MalformedRecord,
-  mapOf,
-  optionalString,
-  readString,
-  requiredObject,
-} from "../../../compiler/record/fields.ts";
+  openOutput,
+  readBaseline,
+  type MissingFiles,
+  type OpenedOutput,
+  type UnrecordedNode,
+} from "../../../compiler/output/read-output.ts";
 import type { ClusterRecord, NodeRecord } from "../../../compiler/record/record.ts";
-import { deployedRecord, type StateLine } from "../../../compiler/record/state-file.ts";
-import { readBundle, readService, type DigestOf } from "../../../compiler/record/stored.ts";
+import type { StateLine } from "../../../compiler/record/state-file.ts";
 import type { Targets } from "../../../compiler/targets/target.ts";
-import { readState, type OutputLocation } from "../../../compiler/emit/state-file.ts";
-import { digestWith, readKey, secretDigests } from "../../../compiler/emit/digest.ts";
+import { isObject } from "../../../support/json.ts";
+import { daemonRecord } from "../daemon-record.ts";
+import { createNodeFiles, type FileStore } from "../files/node-files.ts";
+import { readDaemons } from "../read-daemons.ts";
 import { directoryStore } from "./directory-store.ts";
-import { entryOf, manifestDamage, openManifest, type OpenManifest } from "../../../compiler/emit/manifest.ts";
-import { settingsDecoder, type SettingsDecoder } from "../../../compiler/emit/shared-settings.ts";
-import { damaged, newer } from "../../../compiler/emit/output-codes.ts";
-import { MANIFEST } from "../../../compiler/emit/output.ts";
-import { locate } from "../../../compiler/emit/output-folder.ts";
 import { readArchive } from "./read-archive.ts";
-import { OutputError, outputProblem, type OutputProblem } from "../../../compiler/emit/problem.ts";
-import { attempt, errnoOf } from "../../../compiler/emit/system.ts";
-import { systemReason } from "../../../compiler/emit/system-reason.ts";
-import { digestOfService, type FileSummary } from "../../../compiler/emit/service-files.ts";
-
-/** Names a node whose compiled files are missing. They are needed because its manifest is from an earlier mesosc version. */
-interface MissingFiles {
-  readonly gone: string;
-}
-
-export interface OpenedOutput extends OutputLocation {
-  readonly manifest: OpenManifest | undefined;
-  /** Why there is no manifest, unless nothing was compiled. */
-  readonly problem?: OutputProblem;
-  readonly digestOf: DigestOf | undefined;
-}
 
 /** Undefined if nothing was deployed or compiled. Throws `OutputError` if the state file or the manifest is damaged. */
 export async function readDeployedCluster(
@@ -49,159 +25,15 @@ export async function readDeployedCluster(
   output: OpenedOutput = openOutput(directory),
   state: readonly StateLine[] = readState(output, output.digestOf),
 ): Promise<ClusterRecord | MissingFiles | undefined> {
-  const problem = manifestProblem(output);
-  if (problem !== undefined) throw new OutputError(problem);
-  return deployedRecord(state) ?? (await compiledCluster(output, targets));
-}
-
-/** Why an existing manifest can't be used. */
-function manifestProblem({ problem }: OpenedOutput): OutputProblem | undefined {
-  return problem?.code === damaged.code || problem?.code === newer.code ? problem : undefined;
-}
-
-async function compiledCluster(
-  output: OpenedOutput,
-  targets: Targets,
-): Promise<ClusterRecord | MissingFiles | undefined> {
-  const { root, manifest, digestOf } = output;
-  if (manifest === undefined) return undefined;
-  const nodes: NodeRecord[] = [];
-  const decode = settingsDecoder();
-  for (const [name, entry] of manifestLines(output)) {
-    const node =
-      validated(output, name, () => readNode(name, entry, digestOf, decode)) ??
-      (await readFiles(name, entry, root, targets));
-    if ("gone" in node) return node;
-    const hasDigests = node.services.every(({ files }) => files !== undefined);
-    const addDigests = (): NodeRecord => withManifestDigests(node, entryOf(name, entry)?.["files"], targets);
-    nodes.push(hasDigests ? node : validated(output, name, addDigests));
-  }
-  return { cluster: manifest.cluster, nodes };
-}
-
-function* manifestLines({ root, shown, manifest }: OpenedOutput): Iterable<readonly [node: string, entry: string]> {
-  for (const line of manifest?.lines() ?? []) {
-    if (line === undefined) throw new OutputError(manifestDamage(root, shown));
-    yield line;
-  }
-}
-
-/** Adds the file and the line to an error in a node's entry. */
-function validated<Result>({ root, shown }: OpenedOutput, node: string, read: () => Result): Result {
-  try {
-    return read();
-  } catch (error) {
-    if (!(error instanceof MalformedRecord)) throw error;
-    throw new OutputError(manifestDamage(root, shown, { node, what: `in the entry for ${node}, ${error.message}` }));
-  }
-}
-
-/** The manifest's facts about a node, other than its services. */
-export interface NodeFacts {
-  readonly address: string | undefined;
-  /** The oldest manifests have none. */
-  readonly os: string | undefined;
-  /** Keyed by service name. */
-  readonly releases: Readonly<Record<string, string>>;
-}
-
-/** Throws `OutputError` if the directory has a damaged manifest. */
-export function nodeFacts(directory: string, shown: string): (node: string) => NodeFacts | undefined {
-  const output = openOutput(directory, shown);
-  const problem = manifestProblem(output);
-  if (problem !== undefined) throw new OutputError(problem);
-  const facts = new Map<string, NodeFacts>();
-  for (const [node, entry] of manifestLines(output)) {
-    const read = (): NodeFacts => factsIn(parsePrefix(node, entry, /,"(?:fixed":\{|files":\[)/));
-    facts.set(node, validated(output, node, read));
-  }
-  return (node) => facts.get(node);
-}
-
-/** `name` is the directory's name in messages. `keyFile` is its digest key in secrets/. */
-export function openOutput(directory: string, name = directory, keyFile?: string): OpenedOutput {
-  return { ...openWithKey(directory, name, keyFile), keyFile };
-}
-
-function openWithKey(directory: string, name: string, keyFile: string | undefined): OpenedOutput {
-  const shown = name.replace(/(?<=.)\/+$/, "");
-  let root = directory;
-  try {
-    const folder = locate(directory);
-    if ("code" in folder) return { root, shown, manifest: undefined, problem: folder, digestOf: undefined };
-    root = folder.root;
-    // Only its owner can read the key. For other users, secrets are reported as not compared.
-    const key = attempt(() => readKey({ root, keyFile }), "EACCES");
-    const digestOf = typeof key === "string" ? secretDigests(digestWith(key)) : undefined;
-    const manifest = intactManifest(root, shown);
-    if (manifest !== undefined && "code" in manifest)
-      return { root, shown, manifest: undefined, problem: manifest, digestOf };
-    return { root, shown, manifest, digestOf };
-  } catch (error) {
-    if (errnoOf(error) === undefined) throw error;
-    // The command that writes to the directory reports the system error.
-    return { root, shown, manifest: undefined, digestOf: undefined };
-  }
-}
-
-/** Validates every line, even if the state file makes the manifest's records unnecessary. */
-function intactManifest(root: string, shown: string): OpenManifest | OutputProblem | undefined {
-  const manifest = attempt(() => openManifest(root, shown), "EACCES", "EIO");
-  if (manifest === undefined || "code" in manifest) return manifest;
-  if ("errno" in manifest) {
-    const what = `it can't be read: ${systemReason(manifest.errno)}`;
-    return outputProblem(damaged, { path: `${shown}/${MANIFEST}`, what });
-  }
-  for (const line of manifest.lines()) if (line === undefined) return manifestDamage(root, shown);
-  return manifest;
-}
-
-type Entry = Readonly<Record<string, unknown>>;
-
-/** Parses only the part before `rest`, because the list of files at the end makes up most of a node's line. */
-function parsePrefix(node: string, entry: string, rest = /,"files":\[/): Entry {
-  const end = entry.search(rest);
-  // `rest` can also match an option of the same name.
-  const parsed = (end < 0 ? undefined : entryOf(node, `${entry.slice(0, end)}}`)) ?? entryOf(node, entry);
-  if (parsed === undefined) throw new MalformedRecord("the JSON is invalid");
-  return parsed;
-}
-
-function factsIn({ address, os, releases = {} }: Entry): NodeFacts {
-  return {
-    address: optionalString(address, "address"),
-    os: optionalString(os, "os"),
-    releases: mapOf(readString)(releases, "releases"),
-  };
-}
-
-/** Returns undefined for a manifest from mesosc 0.1.0, which has no records. */
-function readNode(
-  name: string,
-  line: string,
-  digestOf: DigestOf | undefined,
-  decode: SettingsDecoder,
-): NodeRecord | undefined {
-  const entry = parsePrefix(name, line);
-  const { address, os } = factsIn(entry);
-  if (entry["programs"] === undefined) return undefined;
-  const services = listOf((each) => readService(each, digestOf))(entry["programs"], "programs");
-  const stored = listOf(decode)(entry["bundles"] ?? [], "bundles");
-  const bundles = stored.includes(undefined)
-    ? undefined
-    : listOf((each) => readBundle(each, digestOf))(stored, "bundles");
-  return { name, address, os, services, bundles };
+  return readBaseline(output, state, targets, recoverNode);
 }
 
 /** Reads the node's files as import does. */
-async function readFiles(
-  name: string,
-  line: string,
+export async function recoverNode(
+  { name, address, os, releases, entry }: UnrecordedNode,
   root: string,
   targets: Targets,
 ): Promise<NodeRecord | MissingFiles> {
-  const entry = parsePrefix(name, line);
-  const { address, os, releases } = factsIn(entry);
   const { services } = entry;
   if (Array.isArray(services) && services.length === 0) return { name, address, os, services: [] };
   const store = await filesOf(`${root}/${name}`);
@@ -238,44 +70,4 @@ async function filesOf(path: string): Promise<FileStore | undefined> {
   if (statSync(path, { throwIfNoEntry: false })?.isDirectory() === true) return directoryStore(path);
   const archive = `${path}.tar`;
   return statSync(archive, { throwIfNoEntry: false })?.isFile() === true ? readArchive(archive) : undefined;
-}
-
-interface ListedFile {
-  /** Undefined in the manifests of 0.1.0. */
-  readonly services: readonly string[] | undefined;
-  /** Undefined for a file with a secret, whose digest in the manifest depends on the secret. */
-  readonly summary: FileSummary | undefined;
-}
-
-/**
- * Computes the digest of each service's files from the manifest's file list. Records from mesosc 0.4.0 and earlier lack it.
- * The files of a service stay unknown if one of them contains a secret. Throws `MalformedRecord`.
- */
-function withManifestDigests(node: NodeRecord, list: unknown, { daemons }: Targets): NodeRecord {
-  const listed = listOf(readFile)(list, "files");
-  if (listed.some(({ services }) => services === undefined)) return node;
-  const running = node.services.map(({ name }) => name);
-  const services = node.services.map((service) => {
-    const { packagings = {} } = daemons.get(service.program) ?? {};
-    const off =
-      service.switchedOff?.split(" ") ??
-      Object.values(packagings)
-        .flat()
-        .flatMap(({ switchedOff = [] }) => switchedOff);
-    const names = [service.name, ...off.filter((name) => !running.includes(name))];
-    const own = listed.filter((file) => file.services?.some((name) => names.includes(name)));
-    const summaries = own.flatMap(({ summary }) => summary ?? []);
-    return summaries.length < own.length ? service : { ...service, files: digestOfService(summaries) };
-  });
-  return { ...node, services };
-}
-
-function readFile(value: unknown, field: string): ListedFile {
-  const file = requiredObject(value, field);
-  const text = (name: string): string => readString(file[name], `${field}.${name}`);
-  const services =
-    file["services"] === undefined ? undefined : listOf(readString)(file["services"], `${field}.services`);
-  if (services === undefined || file["secret"] === true) return { services, summary: undefined };
-  const [mode, content] = file["kind"] === "link" ? ["", text("target")] : [text("mode"), text("sha256")];
-  return { services, summary: { path: text("path"), mode, owner: text("owner"), group: text("group"), content } };
 }

@@ -13,7 +13,7 @@ import { formatList } from "../../../compiler/diagnostics/wording.ts";
 import { analyzeFiles } from "../analyze-files.ts";
 import { withExamples, withSection, type CliCommand } from "../command.ts";
 import { inputFiles } from "../input-files.ts";
-import type { Shell } from "../../../operations/shell.ts";
+import type { Shell } from "../../../compiler/shell.ts";
 import { repeatable, sharedFlag, single, withClusterFlags } from "../flags.ts";
 
 export const check: CliCommand = {

@@ -1,27 +1,22 @@
 // `mesosc compile`: writes every node's files, or prints a diff against the existing ones.
-import { printText } from "../../../compiler/diagnostics/formats/text.ts";
 import { visible } from "../../../compiler/diagnostics/visible.ts";
-import { readAliases } from "../../../compiler/emit/digest.ts";
 import { generate } from "../../../compiler/generate/generate.ts";
 import { analyzeFile } from "../analyze-files.ts";
-import { printDiagnostics } from "../../../operations/output/print-diagnostics.ts";
-import { printUnknownVersions } from "../../../operations/output/installed-versions.ts";
-import { forgetSources, recordSources } from "../../../operations/output/sources.ts";
+import { printDiagnostics } from "../../../compiler/output/print-diagnostics.ts";
 import { clusterFileHelp, onlyClusterFile } from "../input-files.ts";
 import { withExamples, type Call, type CliCommand } from "../command.ts";
-import { compareOutput, writeOutput, type OutputRequest } from "../../../operations/output/write-output.ts";
+import { compareOutput, plainOutput, writeOutput, type OutputRequest } from "../../../compiler/output/write-output.ts";
 import {
-  ensureStateFile,
+  forgetSources,
   keepKeyOfDeployable,
   openOutputDirectory,
-  outputIn,
-  previousState,
   rejectOutputOfBase,
   requireOwnState,
-} from "../../../operations/output/output-directory.ts";
+} from "../../../compiler/output/output-directory.ts";
+import type { RecoverNode } from "../../../compiler/output/read-output.ts";
 import { compileSnapshot, isSnapshotFile } from "../output/snapshot-file.ts";
 import { selectedNodes } from "../node-selection.ts";
-import { UsageError, type ExitCode, type Shell } from "../../../operations/shell.ts";
+import { UsageError, type ExitCode, type Shell } from "../../../compiler/shell.ts";
 import { repeated, sharedFlag, single, withClusterFlags } from "../flags.ts";
 
 export const compile: CliCommand = {
@@ -51,6 +46,12 @@ export const compile: CliCommand = {
   run,
 };
 
+// The operations are loaded only for a playbook, and for an output directory that mesosc 0.1.0 wrote.
+const loadPlaybookCompiler = async () =>
+  (await import("../../../operations/output/compile-playbook.ts")).compilePlaybook;
+const recoverNode: RecoverNode = async (node, root, targets) =>
+  (await import("../../../operations/hosts/stores/deployed-state.ts")).recoverNode(node, root, targets);
+
 async function run(shell: Shell, call: Call): Promise<ExitCode> {
   const [given] = call.operands;
   const requested = single(call.flags, "format");
@@ -64,7 +65,7 @@ async function run(shell: Shell, call: Call): Promise<ExitCode> {
     );
   }
   const force = call.flags["force"] === true;
-  const opened = await openOutputDirectory(shell, single(call.flags, "output"), given, { force });
+  const opened = await openOutputDirectory(shell, single(call.flags, "output"), given, { force, recoverNode });
   const { folder, directory, compiled, baseline } = opened;
   const hadPlaybook = (compiled.manifest?.common ?? "") !== "";
   const format = requested ?? (hadPlaybook && !isPartial ? "ansible" : "tree");
@@ -80,32 +81,30 @@ async function run(shell: Shell, call: Call): Promise<ExitCode> {
   }
   if (!force) requireOwnState(opened, analysis.checked);
   const trees = generate(analysis.checked);
-  const previous = format === "ansible" ? previousState(opened, analysis.checked, analysis) : undefined;
-  if (previous !== undefined) {
-    shell.messages.write(printText(previous.plan.unsafe, shell.messages.palette));
-    shell.messages.write(printUnknownVersions(previous.record, analysis.targets, `mesosc plan --from ${folder}`));
-  }
+  const compilePlaybook = format === "ansible" ? await loadPlaybookCompiler() : undefined;
+  const playbook = compilePlaybook?.(shell, opened, analysis, analysis.checked, trees);
   const output: OutputRequest = {
-    cluster: outputIn(format, trees, analysis.checked, previous, analysis),
+    cluster: playbook?.output ?? plainOutput(format, trees),
     directory,
     keyFile: compiled.keyFile,
     nodes: selectedNodes(repeated(call.flags, "node"), analysis),
   };
   if (call.flags["check"] === true) return compareOutput(shell, output);
   const exitCode = await writeOutput(shell, output, force ? "force" : "careful");
-  if (exitCode === 0) ensureStateFile(opened, previous);
-  if (exitCode === 0) keepKeyOfDeployable(opened, analysis, format);
-  if (exitCode === 0 && requested === undefined && folder.endsWith(".snap")) {
+  if (exitCode !== 0) return exitCode;
+  playbook?.ensureStateFile();
+  keepKeyOfDeployable(opened, analysis, format);
+  if (requested === undefined && folder.endsWith(".snap")) {
     const help = "for a snapshot, delete it, and add --format snapshot";
     shell.messages.write(`warning: ${visible(folder)} is a directory with any secrets in plain text\n  ${help}\n`);
   }
-  if (exitCode === 0 && format === "ansible") recordSources(compiled.root, analysis, readAliases(compiled));
-  if (exitCode === 0 && hadPlaybook && format !== "ansible") {
+  playbook?.recordSources();
+  if (hadPlaybook && format !== "ansible") {
     if (output.nodes === undefined) forgetSources(compiled.root);
     const removed = output.nodes === undefined ? "the playbook" : "the playbook's files for these nodes";
     shell.messages.write(
       `removed ${removed}; to write ${output.nodes === undefined ? "it" : "them"} again, compile with --format ansible\n`,
     );
   }
-  return exitCode;
+  return 0;
 }

@@ -9,7 +9,7 @@ import { outputProblems } from "./explain/code-page.ts";
 import type { CliCommand } from "../command.ts";
 import { onlyClusterFile } from "../input-files.ts";
 import { buildParser } from "../parser.ts";
-import type { ExitCode, Shell } from "../../../operations/shell.ts";
+import type { ExitCode, Shell } from "../../../compiler/shell.ts";
 
 /** Words and their descriptions. Shells complete `:files` and `:folders` themselves. */
 type Candidates = readonly (readonly [word: string, description: string])[];

@@ -1,12 +1,12 @@
 // `mesosc export`: prints the resolved cluster as JSON.
 import { exportJson } from "../../../operations/export/export-json.ts";
 import { analyzeFile } from "../analyze-files.ts";
-import { checkedOrReported } from "../../../operations/output/print-diagnostics.ts";
+import { checkedOrReported } from "../../../compiler/output/print-diagnostics.ts";
 import { withExamples, type CliCommand } from "../command.ts";
 import { formatFlag, repeated, withClusterFlags } from "../flags.ts";
 import { clusterFileHelp, onlyClusterFile } from "../input-files.ts";
 import { selectedNodes } from "../node-selection.ts";
-import type { ExitCode } from "../../../operations/shell.ts";
+import type { ExitCode } from "../../../compiler/shell.ts";
 
 const exportCommand: CliCommand = {
   name: "export",

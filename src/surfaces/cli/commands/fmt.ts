@@ -12,7 +12,7 @@ import { withExamples, withSection, type CliCommand } from "../command.ts";
 import { sharedFlag } from "../flags.ts";
 import { inputFiles } from "../input-files.ts";
 import { replaceFile } from "../../../compiler/emit/whole-file.ts";
-import type { ExitCode, Shell } from "../../../operations/shell.ts";
+import type { ExitCode, Shell } from "../../../compiler/shell.ts";
 
 export const fmt: CliCommand = {
   name: "fmt",

@@ -10,10 +10,10 @@ import { withCertificateProblems } from "../../../operations/status/certificate-
 import { probeCluster } from "../../../operations/status/probe-cluster.ts";
 import { openProblems } from "../../../operations/status/status.ts";
 import { analyzeFile, analyzeWithoutCertificates } from "../analyze-files.ts";
-import { printDiagnostics } from "../../../operations/output/print-diagnostics.ts";
+import { printDiagnostics } from "../../../compiler/output/print-diagnostics.ts";
 import { clusterFileHelp, onlyClusterFile } from "../input-files.ts";
 import { withExamples, type CliCommand } from "../command.ts";
-import { UsageError, type ExitCode } from "../../../operations/shell.ts";
+import { UsageError, type ExitCode } from "../../../compiler/shell.ts";
 import { readTlsIdentity } from "../hosts/tls-identity.ts";
 import { single, withClusterFlags } from "../flags.ts";
 

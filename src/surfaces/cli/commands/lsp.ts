@@ -7,9 +7,10 @@ import { readState, requireCluster } from "../../../compiler/emit/state-file.ts"
 import { OutputError } from "../../../compiler/emit/problem.ts";
 import { fileDigestsOf } from "../../../compiler/emit/service-files.ts";
 import type { ReadBaseline } from "../../lsp/session.ts";
-import { readDeployedCluster, openOutput } from "../../../operations/hosts/stores/deployed-state.ts";
+import { openOutput } from "../../../compiler/output/read-output.ts";
+import { readDeployedCluster } from "../../../operations/hosts/stores/deployed-state.ts";
 import { linkedBuiltinTargets } from "../../../compiler/workspace/workspace.ts";
-import { UsageError } from "../../../operations/shell.ts";
+import { UsageError } from "../../../compiler/shell.ts";
 
 export const lsp: CliCommand = {
   name: "lsp",

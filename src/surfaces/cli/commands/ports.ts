@@ -2,12 +2,12 @@
 import { portsJson } from "../../../operations/ports/ports-json.ts";
 import { portsCsv, printPortAdvice, printPorts } from "../../../operations/ports/print-ports.ts";
 import { analyzeWithoutCertificates } from "../analyze-files.ts";
-import { checkedOrReported } from "../../../operations/output/print-diagnostics.ts";
+import { checkedOrReported } from "../../../compiler/output/print-diagnostics.ts";
 import { withExamples, type CliCommand } from "../command.ts";
 import { formatFlag, repeated, single, withClusterFlags } from "../flags.ts";
 import { clusterFileHelp, onlyClusterFile } from "../input-files.ts";
 import { selectedNodes } from "../node-selection.ts";
-import type { ExitCode } from "../../../operations/shell.ts";
+import type { ExitCode } from "../../../compiler/shell.ts";
 
 export const ports: CliCommand = {
   name: "ports",

@@ -30,8 +30,8 @@ import { printUnreached, unreachableHosts } from "../../../compiler/record/unrea
 import { TextUnknown } from "../../../support/secret.ts";
 import { defaultOutputDirectory } from "../../../compiler/workspace/workspace.ts";
 import { analyzeWithoutCertificates } from "../analyze-files.ts";
-import { checkedOrReported } from "../../../operations/output/print-diagnostics.ts";
-import { deployedState, locationOf } from "../../../operations/output/deployed-state.ts";
+import { checkedOrReported } from "../../../compiler/output/print-diagnostics.ts";
+import { deployedState, locationOf } from "../../../compiler/output/deployed-state.ts";
 import { clusterFileHelp, onlyClusterFile } from "../input-files.ts";
 import { withExamples, type CliCommand } from "../command.ts";
 import { collectNodes, relayTo } from "../../../operations/ssh/collect.ts";
@@ -40,7 +40,7 @@ import { openSessions } from "../../../operations/ssh/sessions.ts";
 import { readTlsIdentity } from "../hosts/tls-identity.ts";
 import { hostsIn } from "../hosts/node-sources.ts";
 import { selectedNodes } from "../node-selection.ts";
-import { UsageError, type ExitCode, type Shell, type Stream } from "../../../operations/shell.ts";
+import { UsageError, type ExitCode, type Shell, type Stream } from "../../../compiler/shell.ts";
 import { formatFlag, repeated, single, withClusterFlags, type Flags } from "../flags.ts";
 
 export const status: CliCommand = {

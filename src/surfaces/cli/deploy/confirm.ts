@@ -6,7 +6,7 @@ import { printReview } from "../../../operations/deploy/print-review.ts";
 import type { Consent } from "../../../operations/deploy/protocol.ts";
 import { without } from "../../../support/group-by.ts";
 import { repeated, type Flags } from "../flags.ts";
-import { unknownName, type Shell } from "../../../operations/shell.ts";
+import { unknownName, type Shell } from "../../../compiler/shell.ts";
 import { answersYes, type Refusal } from "../../../operations/rollout/deployment.ts";
 import type { Variables } from "../../../operations/rollout/variables.ts";
 

@@ -4,16 +4,14 @@ import type { Analysis } from "../../../compiler/analysis.ts";
 import type { CheckedCluster } from "../../../compiler/model/cluster.ts";
 import { serviceGroups } from "../../../operations/deploy/service-groups.ts";
 import { variableKinds } from "../../../operations/deploy/variables.generated.ts";
-import {
-  openOutputDirectory,
-  rejectOutputOfBase,
-  requireOwnOutput,
-} from "../../../operations/output/output-directory.ts";
-import { checkedOrReported } from "../../../operations/output/print-diagnostics.ts";
+import { openOutputDirectory, rejectOutputOfBase } from "../../../compiler/output/output-directory.ts";
+import { recoverNode } from "../../../operations/hosts/stores/deployed-state.ts";
+import { requireOwnOutput } from "../../../operations/output/deployable-output.ts";
+import { checkedOrReported } from "../../../compiler/output/print-diagnostics.ts";
 import { deploy, invalidCluster, type DeployRequest } from "../../../operations/rollout/deployment.ts";
 import { jsonDisplay, TextDisplay } from "../../../operations/rollout/display.ts";
 import { variablesOf, type Variables } from "../../../operations/rollout/variables.ts";
-import type { ExitCode, Shell } from "../../../operations/shell.ts";
+import type { ExitCode, Shell } from "../../../compiler/shell.ts";
 import { analyzeFile, unchangingDisk } from "../analyze-files.ts";
 import { withSection } from "../command.ts";
 import { formatFlag, repeated, single, withClusterFlags, type Flags, type SharedFlag } from "../flags.ts";
@@ -61,7 +59,7 @@ export async function runOperation(
     return 1;
   }
   const start = operation.start(cluster, analysis, variablesOf(repeated(flags, "set"), cluster));
-  const output = await openOutputDirectory(shell, single(flags, "output"), given, { force: false });
+  const output = await openOutputDirectory(shell, single(flags, "output"), given, { force: false, recoverNode });
   rejectOutputOfBase(output, analysis);
   // A renamed cluster adopts its hosts, and keeps its state file.
   if (start.variables["adopt"] !== "all") requireOwnOutput(output, cluster);

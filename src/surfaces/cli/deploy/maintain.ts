@@ -11,7 +11,7 @@ import { without } from "../../../support/group-by.ts";
 import type { Call } from "../command.ts";
 import { repeated, single, type Flags } from "../flags.ts";
 import { selectedNodes } from "../node-selection.ts";
-import { UsageError, type ExitCode, type Shell } from "../../../operations/shell.ts";
+import { UsageError, type ExitCode, type Shell } from "../../../compiler/shell.ts";
 import { runOperation, withExecutorFlags } from "./executor-command.ts";
 
 export function withMaintenanceFlags(command: Command): void {

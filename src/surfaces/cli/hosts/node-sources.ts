@@ -5,7 +5,7 @@ import type { FileStore } from "../../../operations/hosts/files/node-files.ts";
 import { isTree, treeIn } from "../../../operations/hosts/files/tree-in.ts";
 import { visible } from "../../../compiler/diagnostics/visible.ts";
 import { directoryStore } from "../../../operations/hosts/stores/directory-store.ts";
-import { nodeFacts } from "../../../operations/hosts/stores/deployed-state.ts";
+import { nodeFacts } from "../../../compiler/output/read-output.ts";
 import { archiveName, readArchive } from "../../../operations/hosts/stores/read-archive.ts";
 import type { NodeSource } from "../../../operations/import/nodes/imported-node.ts";
 import { maxNodes } from "../../../support/limits.ts";
@@ -13,7 +13,7 @@ import { readHosts, type CollectedHosts } from "../../../operations/status/read-
 import type { CheckedCluster } from "../../../compiler/model/cluster.ts";
 import type { Targets } from "../../../compiler/targets/target.ts";
 import { readAhead } from "./read-ahead.ts";
-import { UsageError, type Shell } from "../../../operations/shell.ts";
+import { UsageError, type Shell } from "../../../compiler/shell.ts";
 
 export const collectorHelp =
   "`--ssh` collects the required files from running hosts, and `mesosc import --collector` prints the script that it runs";

@@ -11,10 +11,10 @@ import { withUnixLines } from "../../../compiler/text/decode.ts";
 import { textOnDisk } from "../../../compiler/workspace/cluster-files.ts";
 import { realDisk } from "../../../compiler/workspace/real-disk.ts";
 import { analyzeFile } from "../analyze-files.ts";
-import { printDiagnostics } from "../../../operations/output/print-diagnostics.ts";
+import { printDiagnostics } from "../../../compiler/output/print-diagnostics.ts";
 import { repeated, single, type Flags } from "../flags.ts";
 import { selectedNodes } from "../node-selection.ts";
-import { UsageError, type ExitCode, type Shell } from "../../../operations/shell.ts";
+import { UsageError, type ExitCode, type Shell } from "../../../compiler/shell.ts";
 
 /** Whether `-o` names an existing snapshot, which makes `--format` optional. */
 export function isSnapshotFile({ folder }: Shell, output: string | undefined): boolean {

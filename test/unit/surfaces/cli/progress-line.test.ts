@@ -1,7 +1,7 @@
 import { expect, test, vi } from "vitest";
 import { plain } from "../../../../src/compiler/diagnostics/palette.ts";
-import { progressLine } from "../../../../src/operations/output/write-output.ts";
-import type { Stream } from "../../../../src/operations/shell.ts";
+import { progressLine } from "../../../../src/compiler/output/write-output.ts";
+import type { Stream } from "../../../../src/compiler/shell.ts";
 
 function steps(terminal: Stream["terminal"], count: number, milliseconds: number): string {
   vi.useFakeTimers();

@@ -33,7 +33,7 @@ def backup_script(read: Read, node: str, service: str) -> bytes:
 
 
 def node_file(read: Read, path: str) -> bytes:
-    """A file in NODE/.services, which may be stored as its differences from another one (src/compiler/emit/delta.ts)."""
+    """A file in NODE/.services, which may be stored as its differences from another one (src/operations/deploy/delta.ts)."""
     stored = read(path)
     if not stored.startswith(b'{"base":'):
         return stored

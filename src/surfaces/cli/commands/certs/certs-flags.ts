@@ -13,7 +13,7 @@ import type { CertsOptions } from "../../../../operations/certs/run-certs.ts";
 import type { Subject } from "../../../../operations/certs/x509.ts";
 import type { Call } from "../../command.ts";
 import { repeated, single, type Flags } from "../../flags.ts";
-import { unknownName, UsageError } from "../../../../operations/shell.ts";
+import { unknownName, UsageError } from "../../../../compiler/shell.ts";
 
 /** In `--renew zk1 cluster.mesos`, commander takes the cluster file for one more value of the flag. */
 export function splitClusterFile({ operands: [file], flags }: Call): { file: string | undefined; flags: Flags } {

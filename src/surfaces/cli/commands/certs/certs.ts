@@ -5,13 +5,13 @@ import { printProblems } from "../../../../compiler/emit/problem.ts";
 import { defaultOutputDirectory } from "../../../../compiler/workspace/workspace.ts";
 import { needsAction, printCertificates, printNextSteps } from "../../../../operations/certs/print-certs.ts";
 import { analyzeWithoutCertificates } from "../../analyze-files.ts";
-import { checkedOrReported } from "../../../../operations/output/print-diagnostics.ts";
+import { checkedOrReported } from "../../../../compiler/output/print-diagnostics.ts";
 import { readCertsFlags, splitClusterFile } from "./certs-flags.ts";
 import { withExamples, type CliCommand } from "../../command.ts";
 import { formatFlag, sharedFlag, single, withClusterFlags } from "../../flags.ts";
 import { clusterFileHelp, onlyClusterFile } from "../../input-files.ts";
 import { rejectSshFlags, withSshFlags } from "../../ssh-flags.ts";
-import { UsageError, type ExitCode } from "../../../../operations/shell.ts";
+import { UsageError, type ExitCode } from "../../../../compiler/shell.ts";
 import { printRecovery, recover } from "./recover.ts";
 
 export const certs: CliCommand = {

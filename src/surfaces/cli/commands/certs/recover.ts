@@ -42,9 +42,9 @@ import {
   type RemoteResult,
 } from "../../../../operations/ssh/run-scripts.ts";
 import { lastLine } from "../../../../operations/ssh/failure.ts";
-import { locationOf } from "../../../../operations/output/deployed-state.ts";
+import { locationOf } from "../../../../compiler/output/deployed-state.ts";
 import { unignoredSecretsNote } from "../../output/unignored-secrets.ts";
-import type { Shell } from "../../../../operations/shell.ts";
+import type { Shell } from "../../../../compiler/shell.ts";
 
 export interface RecoveryRequest {
   readonly shell: Shell;

@@ -16,7 +16,7 @@ import { realDisk } from "../../../../compiler/workspace/real-disk.ts";
 import { readPem } from "../../../../support/pem.ts";
 import { tryTo } from "../../../../support/try-to.ts";
 import type { Flags } from "../../flags.ts";
-import { UsageError, type ExitCode, type Shell } from "../../../../operations/shell.ts";
+import { UsageError, type ExitCode, type Shell } from "../../../../compiler/shell.ts";
 
 export function rejectWithAcls(flags: Flags, ensembleOperand: string | undefined): void {
   const problem = "--acls applies to all declared clients of an ensemble";

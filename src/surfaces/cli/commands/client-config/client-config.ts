@@ -15,13 +15,13 @@ import type { Source } from "../../../../compiler/text/source.ts";
 import { alertRules } from "../../../../operations/status/monitoring/alert-rules.ts";
 import { scrapeConfig } from "../../../../operations/status/monitoring/scrape-config.ts";
 import { analyzeFile } from "../../analyze-files.ts";
-import { printDiagnostics } from "../../../../operations/output/print-diagnostics.ts";
+import { printDiagnostics } from "../../../../compiler/output/print-diagnostics.ts";
 import { clientNamed, withClients } from "../../load-targets.ts";
 import { clusterFileHelp, onlyClusterFile } from "../../input-files.ts";
 import { withExamples, type CliCommand } from "../../command.ts";
 import { printAcls, rejectWithAcls } from "./client-acls.ts";
 import { clientNotes } from "./client-notes.ts";
-import { unknownName, UsageError, type ExitCode, type Shell } from "../../../../operations/shell.ts";
+import { unknownName, UsageError, type ExitCode, type Shell } from "../../../../compiler/shell.ts";
 import { single, withClusterFlags, type Flags } from "../../flags.ts";
 
 export const clientConfig: CliCommand = {

@@ -23,7 +23,7 @@ import { messageJson, messagePage } from "./message-page.ts";
 import { optionList, optionPage } from "./option-page.ts";
 import { loadTargets } from "../../load-targets.ts";
 import { messagesLike, messagesOf, preferring } from "./log-messages.ts";
-import { UsageError, unknownName, type ExitCode, type Shell } from "../../../../operations/shell.ts";
+import { UsageError, unknownName, type ExitCode, type Shell } from "../../../../compiler/shell.ts";
 import { alignColumns } from "../../../../compiler/text/columns.ts";
 import { wordDocs, wordPage, type WordDocs } from "./word-page.ts";
 import { formatFlag, sharedFlag, single, type Flags } from "../../flags.ts";

@@ -4,7 +4,7 @@ import { attempt } from "../../../../compiler/emit/system.ts";
 import { createFile } from "../../../../compiler/emit/whole-file.ts";
 import { visible } from "../../../../compiler/diagnostics/visible.ts";
 import { withExamples, type CliCommand } from "../../command.ts";
-import { UsageError, type ExitCode, type Shell } from "../../../../operations/shell.ts";
+import { UsageError, type ExitCode, type Shell } from "../../../../compiler/shell.ts";
 import { clientNamed, loadTargets, withClients } from "../../load-targets.ts";
 import { scraperClient, starterEnsemble, starterFile, type StarterClient } from "./starter-file.ts";
 import { repeatable, repeated, sharedFlag, single, type Flags } from "../../flags.ts";

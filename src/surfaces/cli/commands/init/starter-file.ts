@@ -17,7 +17,7 @@ import { scraper } from "../../../../compiler/link/clients/clients.ts";
 import { numericValue } from "../../../../compiler/model/member-settings.ts";
 import { linkedBuiltinTargets } from "../../../../compiler/workspace/workspace.ts";
 import { groupBy } from "../../../../support/group-by.ts";
-import { UsageError } from "../../../../operations/shell.ts";
+import { UsageError } from "../../../../compiler/shell.ts";
 import { readNetwork } from "../../../../compiler/link/nodes/networks.ts";
 import { addressKind } from "../../../../compiler/model/network/connection-sources.ts";
 

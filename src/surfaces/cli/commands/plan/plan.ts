@@ -1,11 +1,8 @@
 // `mesosc plan`: shows how a change to the cluster file affects the running cluster.
 import { existsSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
-import {
-  readDeployedCluster,
-  openOutput,
-  type OpenedOutput,
-} from "../../../../operations/hosts/stores/deployed-state.ts";
+import { openOutput, type OpenedOutput } from "../../../../compiler/output/read-output.ts";
+import { readDeployedCluster } from "../../../../operations/hosts/stores/deployed-state.ts";
 import { readState, requireCluster } from "../../../../compiler/emit/state-file.ts";
 import { fileDigestsOf, withFileDigests } from "../../../../compiler/emit/service-files.ts";
 import type { StateLine } from "../../../../compiler/record/state-file.ts";
@@ -26,11 +23,11 @@ import {
   saveInstalled,
   withInstalled,
 } from "../../../../operations/output/installed-versions.ts";
-import { locationOf } from "../../../../operations/output/deployed-state.ts";
+import { locationOf } from "../../../../compiler/output/deployed-state.ts";
 import { outsideFiles } from "./outside-files.ts";
 import { atRevision, isRevision } from "./revision.ts";
 import { analyzeFile, analyzeFiles, diskWithoutPem } from "../../analyze-files.ts";
-import { checkedOrReported, printDiagnostics } from "../../../../operations/output/print-diagnostics.ts";
+import { checkedOrReported, printDiagnostics } from "../../../../compiler/output/print-diagnostics.ts";
 import { clusterFileHelp, onlyClusterFile } from "../../input-files.ts";
 import { withExamples, type CliCommand } from "../../command.ts";
 import { without } from "../../../../support/group-by.ts";
@@ -43,7 +40,7 @@ import type { ClusterRecord } from "../../../../compiler/record/record.ts";
 import type { Targets } from "../../../../compiler/targets/target.ts";
 import { loadTargets } from "../../load-targets.ts";
 import { hostsIn } from "../../hosts/node-sources.ts";
-import { UsageError, type Shell } from "../../../../operations/shell.ts";
+import { UsageError, type Shell } from "../../../../compiler/shell.ts";
 import { formatFlag, repeatable, repeated, sharedFlag, single, withClusterFlags, type Flags } from "../../flags.ts";
 import { syntaxError } from "../../../../compiler/syntax/codes.ts";
 import type { Analysis } from "../../../../compiler/analysis.ts";

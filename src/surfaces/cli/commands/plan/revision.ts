@@ -4,7 +4,7 @@ import { existsSync, mkdtempSync, realpathSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join, relative, resolve } from "node:path";
 import { visible } from "../../../../compiler/diagnostics/visible.ts";
-import { UsageError } from "../../../../operations/shell.ts";
+import { UsageError } from "../../../../compiler/shell.ts";
 
 /**
  * Checks out the revision to a temporary directory and calls `read` with the file's path in it, and with its former

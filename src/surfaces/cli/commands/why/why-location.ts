@@ -10,7 +10,7 @@ import { pathsOf } from "../../../../compiler/generate/why.ts";
 import { settingOf, type CheckedCluster, type Node } from "../../../../compiler/model/cluster.ts";
 import { optionOf } from "../../../../compiler/model/member-settings.ts";
 import { shownValue } from "../../../../compiler/targets/option-details.ts";
-import { unknownName, UsageError } from "../../../../operations/shell.ts";
+import { unknownName, UsageError } from "../../../../compiler/shell.ts";
 
 export interface FileLocation {
   readonly node: Node;

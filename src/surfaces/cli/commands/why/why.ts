@@ -4,10 +4,10 @@ import { describeOrigin } from "../../../../compiler/generate/describe-origin.ts
 import { originsOf, pathsOf, type FileOrigins, type Variables } from "../../../../compiler/generate/why.ts";
 import type { CheckedCluster } from "../../../../compiler/model/cluster.ts";
 import { analyzeFile } from "../../analyze-files.ts";
-import { checkedOrReported } from "../../../../operations/output/print-diagnostics.ts";
+import { checkedOrReported } from "../../../../compiler/output/print-diagnostics.ts";
 import { withExamples, type CliCommand } from "../../command.ts";
 import { onlyClusterFile } from "../../input-files.ts";
-import { UsageError, type ExitCode, type Shell } from "../../../../operations/shell.ts";
+import { UsageError, type ExitCode, type Shell } from "../../../../compiler/shell.ts";
 import { withClusterFlags } from "../../flags.ts";
 import { findLocation, type FileLocation } from "./why-location.ts";
 

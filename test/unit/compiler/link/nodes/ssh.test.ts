@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { load } from "js-yaml";
 import { sshSettings } from "../../../../../src/surfaces/cli/ssh-flags.ts";
-import type { Shell } from "../../../../../src/operations/shell.ts";
+import type { Shell } from "../../../../../src/compiler/shell.ts";
 import { mesosc } from "../../../../helpers/cli.ts";
 import { temporaryFolder } from "../../../../helpers/folder.ts";
 import { labelsAt } from "../../../surfaces/lsp/accept.ts";

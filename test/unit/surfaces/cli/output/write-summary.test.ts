@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { plain } from "../../../../../src/compiler/diagnostics/palette.ts";
 import { printProblems } from "../../../../../src/compiler/emit/problem.ts";
-import { printWriteSummary } from "../../../../../src/operations/output/write-summary.ts";
+import { printWriteSummary } from "../../../../../src/compiler/output/write-summary.ts";
 
 test("prints one line per node and a total, in columns", () => {
   const nodes = [

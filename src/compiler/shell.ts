@@ -1,7 +1,7 @@
 // Everything a command can access outside of its arguments, so that tests can replace it.
-import { nearest } from "../compiler/diagnostics/nearest.ts";
-import type { Palette } from "../compiler/diagnostics/palette.ts";
-import { didYouMean } from "../compiler/diagnostics/wording.ts";
+import { nearest } from "./diagnostics/nearest.ts";
+import type { Palette } from "./diagnostics/palette.ts";
+import { didYouMean } from "./diagnostics/wording.ts";
 
 /** 0: success. 1: errors or differences found. 2: usage error, I/O error or a bug in mesosc. */
 export type ExitCode = 0 | 1 | 2;

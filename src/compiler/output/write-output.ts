@@ -1,10 +1,13 @@
 // Writes the generated trees to the output directory, or compares them with it, and prints the result.
-import { visible } from "../../compiler/diagnostics/visible.ts";
-import { pluralize } from "../../compiler/diagnostics/wording.ts";
-import { compareOutput as compare } from "../../compiler/emit/compare.ts";
-import type { ClusterOutput } from "../../compiler/emit/output.ts";
-import { printProblems } from "../../compiler/emit/problem.ts";
-import { writeOutput as write } from "../../compiler/emit/write.ts";
+import { visible } from "../diagnostics/visible.ts";
+import { pluralize } from "../diagnostics/wording.ts";
+import { compareOutput as compare } from "../emit/compare.ts";
+import type { ClusterOutput } from "../emit/output.ts";
+import { printProblems } from "../emit/problem.ts";
+import { tarOutput } from "../emit/tar.ts";
+import { treeOutput } from "../emit/tree.ts";
+import { writeOutput as write } from "../emit/write.ts";
+import type { ClusterTrees } from "../generate/tree.ts";
 import { version } from "../../support/version.ts";
 import type { ExitCode, Shell, Stream } from "../shell.ts";
 import { printWriteSummary } from "./write-summary.ts";
@@ -15,6 +18,11 @@ export interface OutputRequest {
   readonly keyFile: string | undefined;
   /** Undefined for all nodes. */
   readonly nodes: ReadonlySet<string> | undefined;
+}
+
+/** An archive for each node if `format` is `tar`, and otherwise a directory. */
+export function plainOutput(format: string | undefined, trees: ClusterTrees): ClusterOutput {
+  return format === "tar" ? tarOutput(trees) : treeOutput(trees);
 }
 
 /** Prints a summary with a line for each node; `force` overwrites files that mesosc did not create. */

@@ -1,6 +1,6 @@
 // Stores the playbook's files for many similar nodes as their differences from one node. mesosc_rollout/inputs/scripts.py reads them.
-import { sha256 } from "./digest.ts";
-import type { Output } from "./output.ts";
+import { sha256 } from "../../compiler/emit/digest.ts";
+import type { Output } from "../../compiler/emit/output.ts";
 
 /** The files of this many nodes of each kind stay readable, which covers ensembles and masters. */
 const completeCopies = 10;

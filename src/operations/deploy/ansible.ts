@@ -1,16 +1,22 @@
 // Writes an Ansible project: the playbook, and a directory for each node with a script for each of its services and bundles.
-import { isSourced } from "../generate/library.ts";
-import type { ClusterTrees, NodeTree, TreeFile } from "../generate/tree.ts";
-import { bundleId, type FileDigests } from "../record/record.ts";
+import { isSourced } from "../../compiler/generate/library.ts";
+import type { ClusterTrees, NodeTree, TreeFile } from "../../compiler/generate/tree.ts";
+import { bundleId, type FileDigests } from "../../compiler/record/record.ts";
 import { Secret, type Text } from "../../support/secret.ts";
 import { deltaEncoder } from "./delta.ts";
-import { secretDigests, sha256 } from "./digest.ts";
-import { nodeEntry } from "./manifest.ts";
-import { contentOf, parentOf, type ClusterOutput, type Output } from "./output.ts";
-import { bundleFiles, contentDigest, fileDigests, serviceFiles, disabledServices } from "./service-files.ts";
-import { settingsEncoder } from "./shared-settings.ts";
-import { packNode } from "./tar.ts";
-import { folderOf } from "./tree.ts";
+import { secretDigests, sha256 } from "../../compiler/emit/digest.ts";
+import { nodeEntry } from "../../compiler/emit/manifest.ts";
+import { contentOf, parentOf, type ClusterOutput, type Output } from "../../compiler/emit/output.ts";
+import {
+  bundleFiles,
+  contentDigest,
+  fileDigests,
+  serviceFiles,
+  disabledServices,
+} from "../../compiler/emit/service-files.ts";
+import { settingsEncoder } from "../../compiler/emit/shared-settings.ts";
+import { packNode } from "../../compiler/emit/tar.ts";
+import { folderOf } from "../../compiler/emit/tree.ts";
 
 /** The temporary files with which some services of a node restart in one phase, before they get their final files. */
 export interface PhaseFiles extends Pick<AnsibleParts, "scripts"> {

@@ -1,9 +1,9 @@
 // Reads the state file of an output directory, for commands that work without one too.
 import { dirname, resolve } from "node:path";
-import { keyFileOf } from "../../compiler/emit/secrets-directory.ts";
-import { readState, type OutputLocation } from "../../compiler/emit/state-file.ts";
-import type { ClusterRecord } from "../../compiler/record/record.ts";
-import { deployedRecord, lineOfOtherCluster } from "../../compiler/record/state-file.ts";
+import { keyFileOf } from "../emit/secrets-directory.ts";
+import { readState, type OutputLocation } from "../emit/state-file.ts";
+import type { ClusterRecord } from "../record/record.ts";
+import { deployedRecord, lineOfOtherCluster } from "../record/state-file.ts";
 import type { Shell } from "../shell.ts";
 
 /** The state file may belong to another cluster file in the same directory, and is then ignored. */

@@ -1,7 +1,7 @@
 // Prints the diagnostics of a command other than `check`.
-import type { Analysis } from "../../compiler/analysis.ts";
-import { isBackground, isSuggestion, type Diagnostic } from "../../compiler/diagnostics/code.ts";
-import { printText } from "../../compiler/diagnostics/formats/text.ts";
+import type { Analysis } from "../analysis.ts";
+import { isBackground, isSuggestion, type Diagnostic } from "../diagnostics/code.ts";
+import { printText } from "../diagnostics/formats/text.ts";
 import type { Shell } from "../shell.ts";
 
 /**

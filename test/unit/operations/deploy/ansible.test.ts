@@ -3,7 +3,7 @@ import { createHash } from "node:crypto";
 import { existsSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { ansibleOutput, type AnsibleParts } from "../../../../src/compiler/emit/ansible.ts";
+import { ansibleOutput, type AnsibleParts } from "../../../../src/operations/deploy/ansible.ts";
 import { compareOutput } from "../../../../src/compiler/emit/compare.ts";
 import { readArchive } from "../../../../src/operations/hosts/stores/read-archive.ts";
 import { treeOutput } from "../../../../src/compiler/emit/tree.ts";
@@ -11,7 +11,7 @@ import { writeOutput } from "../../../../src/compiler/emit/write.ts";
 import type { NodeTree, Service } from "../../../../src/compiler/generate/tree.ts";
 import { Secret } from "../../../../src/support/secret.ts";
 import { temporaryFolder } from "../../../helpers/folder.ts";
-import { nodeTree, treesOf } from "./trees.ts";
+import { nodeTree, treesOf } from "../../compiler/emit/trees.ts";
 
 const version = "1.2.3";
 const service = (name: string, switchedOff: readonly string[]): Service => ({ name, switchedOff }) as Service;

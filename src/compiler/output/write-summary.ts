@@ -1,8 +1,8 @@
 // Prints a summary of the files that `compile` wrote.
-import { pluralize } from "../../compiler/diagnostics/wording.ts";
-import { visible } from "../../compiler/diagnostics/visible.ts";
-import type { Counts, WriteResult } from "../../compiler/emit/write.ts";
-import { collapseRanges } from "../../compiler/link/names/collapse-ranges.ts";
+import { pluralize } from "../diagnostics/wording.ts";
+import { visible } from "../diagnostics/visible.ts";
+import type { Counts, WriteResult } from "../emit/write.ts";
+import { collapseRanges } from "../link/names/collapse-ranges.ts";
 
 interface Row {
   /** A node, or a pattern for several with the same counts. */

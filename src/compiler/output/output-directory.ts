@@ -1,0 +1,90 @@
+// Opens the output directory and its state file, for the commands that write to it.
+import { rmSync } from "node:fs";
+import { dirname, isAbsolute, join, relative, resolve } from "node:path";
+import type { Analysis } from "../analysis.ts";
+import { keepKey } from "../emit/digest.ts";
+import { isInside } from "../emit/secrets-directory.ts";
+import { physicalPath } from "../emit/system.ts";
+import { SOURCES } from "../emit/output.ts";
+import { otherCluster } from "../emit/output-codes.ts";
+import { OutputError, outputProblem } from "../emit/problem.ts";
+import { readState, requireCluster } from "../emit/state-file.ts";
+import type { CheckedCluster } from "../model/cluster.ts";
+import type { ClusterRecord } from "../record/record.ts";
+import { deployedRecord, type StateLine } from "../record/state-file.ts";
+import { defaultOutputDirectory, linkedBuiltinTargets } from "../workspace/workspace.ts";
+import { openOutput, readBaseline, type OpenedOutput, type RecoverNode } from "./read-output.ts";
+import { UsageError, type Shell } from "../shell.ts";
+import { locationOf } from "./deployed-state.ts";
+
+export interface OutputDirectory {
+  /** The path as typed. */
+  readonly folder: string;
+  /** The path from the working directory of the process. */
+  readonly directory: string;
+  readonly compiled: OpenedOutput;
+  readonly state: readonly StateLine[];
+  /** The deployed state, or else the last compile. Undefined if there is neither. */
+  readonly baseline: ClusterRecord | undefined;
+}
+
+interface OpenOptions {
+  readonly force: boolean;
+  readonly recoverNode: RecoverNode;
+}
+
+/** Opens the given directory, or the default next to `file`. Without `file`, that is in the current directory. */
+export async function openOutputDirectory(
+  shell: Shell,
+  given: string | undefined,
+  file: string | undefined,
+  options: OpenOptions,
+): Promise<OutputDirectory> {
+  const folder = given ?? join(dirname(file ?? "."), defaultOutputDirectory);
+  if (folder === "") throw new UsageError("-o: missing directory", "use -o out/");
+  const directory = isAbsolute(folder) ? folder : relative(process.cwd(), resolve(shell.folder, folder)) || ".";
+  const compiled = openOutput(directory, directory, locationOf(shell, folder, file).keyFile);
+  const state = readState(compiled, compiled.digestOf);
+  return { folder, directory, compiled, state, baseline: await deployedOrCompiled(compiled, state, options) };
+}
+
+async function deployedOrCompiled(
+  output: OpenedOutput,
+  state: readonly StateLine[],
+  { force, recoverNode }: OpenOptions,
+): Promise<ClusterRecord | undefined> {
+  try {
+    const previous = await readBaseline(output, state, linkedBuiltinTargets(), recoverNode);
+    // A manifest without records is useless once the files of its nodes are gone.
+    return previous === undefined || "gone" in previous ? undefined : previous;
+  } catch (error) {
+    // --force replaces a damaged manifest.
+    if (force && error instanceof OutputError) return deployedRecord(state);
+    throw error;
+  }
+}
+
+/** Throws if the state file belongs to a different cluster. The writer reports a manifest of a different cluster. */
+export function requireOwnState({ compiled, state }: OutputDirectory, { name }: CheckedCluster): void {
+  if ((compiled.manifest?.cluster ?? name) === name) requireCluster(state, compiled.shown, name);
+}
+
+/** Throws if staging is compiled to production's directory, before its differences are reported as unsafe changes. */
+export function rejectOutputOfBase({ compiled, baseline }: OutputDirectory, { cluster, bases }: Analysis): void {
+  const found = bases.find((base) => base.cluster?.name === baseline?.cluster)?.cluster?.name;
+  if (cluster === undefined || found === undefined || found === cluster.name) return;
+  const problem = outputProblem(otherCluster, { directory: compiled.shown, found, cluster: cluster.name });
+  throw new OutputError({ ...problem, help: "give each environment its own output directory with -o" });
+}
+
+/** A compile creates secrets/ only for a directory that is likely to be deployed, and not for a scratch copy. */
+export function keepKeyOfDeployable({ compiled, state }: OutputDirectory, { host }: Analysis, format: string): void {
+  const folder = physicalPath(dirname(host.mainPath ?? "."));
+  const isDefault = compiled.root === join(folder, defaultOutputDirectory);
+  if (isDefault || state.length > 0 || (format === "ansible" && isInside(folder, compiled.root))) keepKey(compiled);
+}
+
+/** Removes the list of the files that a playbook was compiled from. */
+export function forgetSources(root: string): void {
+  rmSync(join(root, SOURCES), { force: true });
+}

@@ -1,0 +1,113 @@
+// Decides which diagnostics are reported, by applying `allow` comments and the severities in mesosc.json.
+import { applyAllows } from "./checks/apply-allows.ts";
+import { checks } from "./checks/checks.ts";
+import { portShared } from "./checks/codes.ts";
+import { relocate } from "./checks/inherited/relocate.ts";
+import { codes } from "./codes.generated.ts";
+import type { Diagnostic } from "./diagnostics/code.ts";
+import { sortDiagnostics } from "./diagnostics/sort.ts";
+import { secretMissing } from "./link/codes.ts";
+import type { Linked } from "./link/link.ts";
+import type { CompilerHost } from "./link/values/compiler-host.ts";
+import type { ClusterRecord } from "./record/record.ts";
+import { applySeverities, type Settings } from "./settings/settings.ts";
+import type { FileSyntax } from "./syntax/syntax.ts";
+
+/** The diagnostics of all stages, before any is suppressed. */
+export interface Findings {
+  /** Whether parsing and linking had no errors, so that every role was checked. */
+  readonly isComplete: boolean;
+  /** From parsing and linking. */
+  readonly fromSource: readonly Diagnostic[];
+  readonly fromChecks: readonly Diagnostic[];
+  /** From comparing the cluster with the clusters that it amends. */
+  readonly fromComparingBases: readonly Diagnostic[];
+  /** The problems that inherited files also have without this cluster. They keep their location in those files. */
+  readonly sharedWithBase: readonly Diagnostic[];
+  /** Finds services that write different contents to one file. It generates the files, so there must be no other errors. */
+  findFileClashes(): readonly Diagnostic[];
+}
+
+/** The parts of `AnalysisInput` that affect the report. */
+interface Options {
+  readonly host: CompilerHost;
+  readonly previous: ClusterRecord | undefined;
+  readonly settings: Settings;
+  readonly needsSecrets?: boolean | undefined;
+}
+
+interface Report {
+  readonly diagnostics: readonly Diagnostic[];
+  /** The diagnostics that an `allow` comment suppresses. */
+  readonly allowed: readonly Diagnostic[];
+}
+
+export function report(findings: Findings, files: readonly FileSyntax[], linked: Linked, options: Options): Report {
+  const { settings } = options;
+  const { diagnostics, allowed } = applyComments(findings, files, linked, options);
+  const clashes = diagnostics.some(isError) ? [] : findings.findFileClashes();
+  const reported = applySeverities([...diagnostics, ...clashes, ...missingSecrets(linked, options)], settings);
+
+  // Errors from parsing and linking prevent compiling, even if a comment or mesosc.json suppresses their code.
+  const reinstated = reported.some(isError) ? [] : findings.fromSource.filter(isError);
+  const stillAllowed = allowed.filter(({ data }) => !reinstated.some((error) => error.data === data));
+  return {
+    diagnostics: sortDiagnostics(hideInformationIfErrors([...settings.diagnostics, ...reinstated, ...reported])),
+    allowed: applySeverities(stillAllowed, settings),
+  };
+}
+
+/** Applies the comments of inherited files, moves the remaining diagnostics to the cluster's own files, and applies their comments. */
+function applyComments(findings: Findings, files: readonly FileSyntax[], linked: Linked, options: Options): Report {
+  const isInherited = ({ span }: FileSyntax): boolean => linked.inheritance?.sources.has(span.source) === true;
+  const ownFiles = files.filter((file) => !isInherited(file));
+
+  const inherited = applyAllows(files.filter(isInherited), [...findings.fromSource, ...findings.fromChecks], {
+    codes,
+    // An inherited comment is never reported as unused, because other clusters may need it.
+    isComplete: false,
+    skipped: new Set(),
+  });
+  const unsuppressed = [...inherited.diagnostics, ...findings.fromComparingBases];
+  const own = applyAllows(ownFiles, relocate(unsuppressed, findings.sharedWithBase, files, linked), {
+    codes,
+    // A comment may refer to a check that was skipped because a secret is missing.
+    isComplete: findings.isComplete && linked.missingSecrets.length === 0,
+    skipped: skippedCodes(options),
+  });
+  return { diagnostics: own.diagnostics, allowed: [...inherited.allowed, ...own.allowed] };
+}
+
+/** The codes that this analysis can't report, so an `allow` comment for one of them isn't unused. */
+function skippedCodes({ previous, host }: Options): ReadonlySet<string> {
+  return new Set([
+    ...(previous === undefined ? comparingCodes : []),
+    ...(host.pem === undefined ? certificateCodes : []),
+    ...liveCodes,
+    portShared.code,
+  ]);
+}
+
+/** Codes that compare with the deployed state, so they can't occur in a first compile. */
+const comparingCodes = checks.flatMap(({ code, comparesCompiles }) => (comparesCompiles === true ? [code] : []));
+
+/** Codes that require a certificate reader. */
+const certificateCodes = checks.flatMap(({ code, readsCertificates }) => (readsCertificates === true ? [code] : []));
+
+/** Codes that only `preflight`, `status` and `plan` report. */
+const liveCodes = [...codes].flatMap(([code, { layer }]) => (["host", "record"].includes(layer) ? [code] : []));
+
+/** A missing secret is reported only if the command or mesosc.json requires secrets. */
+function missingSecrets(linked: Linked, { needsSecrets, settings, host }: Options): readonly Diagnostic[] {
+  const areRequired = needsSecrets === true || settings.severities.get(secretMissing.code) === "error";
+  return areRequired && host.withholdsSecrets !== true ? linked.missingSecrets.map(({ diagnostic }) => diagnostic) : [];
+}
+
+/** Informational messages would distract from the errors. */
+function hideInformationIfErrors(diagnostics: readonly Diagnostic[]): readonly Diagnostic[] {
+  return diagnostics.some(isError) ? diagnostics.filter(({ code }) => code.severity !== "information") : diagnostics;
+}
+
+export function isError({ code }: Diagnostic): boolean {
+  return code.severity === "error";
+}

@@ -1,0 +1,40 @@
+// The part of `mesosc compile` that only `--format ansible` needs.
+import type { Analysis } from "../../compiler/analysis.ts";
+import { printText } from "../../compiler/diagnostics/formats/text.ts";
+import { readAliases } from "../../compiler/emit/digest.ts";
+import type { ClusterOutput } from "../../compiler/emit/output.ts";
+import type { ClusterTrees } from "../../compiler/generate/tree.ts";
+import type { CheckedCluster } from "../../compiler/model/cluster.ts";
+import type { OutputDirectory } from "../../compiler/output/output-directory.ts";
+import type { Shell } from "../../compiler/shell.ts";
+import { ensureStateFile, outputIn, previousState } from "./deployable-output.ts";
+import { printUnknownVersions } from "./installed-versions.ts";
+import { recordSources } from "./sources.ts";
+
+/** Call the methods once `output` has been written. */
+export interface Playbook {
+  readonly output: ClusterOutput;
+  ensureStateFile(): void;
+  recordSources(): void;
+}
+
+/** Plans the change from the deployed state, and prints the plan's warnings. */
+export function compilePlaybook(
+  { messages }: Shell,
+  directory: OutputDirectory,
+  analysis: Analysis,
+  cluster: CheckedCluster,
+  trees: ClusterTrees,
+): Playbook {
+  const { folder, compiled } = directory;
+  const previous = previousState(directory, cluster, analysis);
+  if (previous !== undefined) {
+    messages.write(printText(previous.plan.unsafe, messages.palette));
+    messages.write(printUnknownVersions(previous.record, analysis.targets, `mesosc plan --from ${folder}`));
+  }
+  return {
+    output: outputIn("ansible", trees, cluster, previous, analysis),
+    ensureStateFile: () => ensureStateFile(directory, previous),
+    recordSources: () => recordSources(compiled.root, analysis, readAliases(compiled)),
+  };
+}

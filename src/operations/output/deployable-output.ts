@@ -1,0 +1,69 @@
+// What deploying adds to an output directory: the plan against its state file, and the playbook.
+import { existsSync } from "node:fs";
+import type { Analysis } from "../../compiler/analysis.ts";
+import { STATE_SUFFIX, topOf, type ClusterOutput } from "../../compiler/emit/output.ts";
+import { otherCluster } from "../../compiler/emit/output-codes.ts";
+import { OutputError, outputProblem } from "../../compiler/emit/problem.ts";
+import { fileDigestsOf } from "../../compiler/emit/service-files.ts";
+import { requireCluster, updateState } from "../../compiler/emit/state-file.ts";
+import type { ClusterTrees } from "../../compiler/generate/tree.ts";
+import type { CheckedCluster } from "../../compiler/model/cluster.ts";
+import type { OutputDirectory } from "../../compiler/output/output-directory.ts";
+import { plainOutput } from "../../compiler/output/write-output.ts";
+import type { ClusterRecord } from "../../compiler/record/record.ts";
+import { serviceLines } from "../../compiler/record/stored.ts";
+import { UsageError } from "../../compiler/shell.ts";
+import { ansibleOutput, type AnsibleParts } from "../deploy/ansible.ts";
+import { executorProject, type PreviousState } from "../deploy/executor-project.ts";
+import { planChange } from "../plan/plan.ts";
+import type { Policy } from "../preflight/allows.ts";
+import { ansibleFiles } from "../runtime-files.ts";
+
+/** For commands that change the hosts before they write the directory. */
+export function requireOwnOutput({ compiled, state }: OutputDirectory, { name: cluster }: CheckedCluster): void {
+  requireCluster(state, compiled.shown, cluster);
+  const found = compiled.manifest?.cluster ?? cluster;
+  if (found === cluster) return;
+  const problem = outputProblem(otherCluster, { directory: compiled.shown, found, cluster });
+  const help = "give each cluster its own output directory with -o; after a rename, run `mesosc apply --set adopt=all`";
+  throw new OutputError({ ...problem, help });
+}
+
+/** Undefined without a deployed state, because every compile would then produce a different plan for the same files. */
+export function previousState(
+  output: OutputDirectory,
+  cluster: CheckedCluster,
+  analysis: Analysis,
+): PreviousState | undefined {
+  const record = deployedBaseline(output);
+  return record && { record, plan: planChange(record, cluster, analysis, fileDigestsOf) };
+}
+
+/** Playbooks with manifest format 1 wrote no state file, so the files in the output directory count as deployed. */
+export function deployedBaseline({ compiled, state, baseline }: OutputDirectory): ClusterRecord | undefined {
+  return state.length > 0 || compiled.manifest?.format === 1 ? baseline : undefined;
+}
+
+/** Saves a deployed state that came from the output directory's previous files, which a write replaces. */
+export function ensureStateFile({ compiled }: OutputDirectory, previous: PreviousState | undefined): void {
+  if (previous !== undefined && !existsSync(compiled.root + STATE_SUFFIX))
+    updateState(compiled, (_, digestOf) => serviceLines(previous.record, digestOf));
+}
+
+export function outputIn(
+  format: string | undefined,
+  trees: ClusterTrees,
+  cluster: CheckedCluster,
+  previous: PreviousState | undefined,
+  policy: Policy,
+): ClusterOutput {
+  if (format !== "ansible") return plainOutput(format, trees);
+  return playbookOutput(trees, executorProject(cluster, ansibleFiles(), previous, policy));
+}
+
+export function playbookOutput(trees: ClusterTrees, project: AnsibleParts): ClusterOutput {
+  const names = new Set(project.playbook.map(({ path }) => topOf(path)));
+  const conflict = trees.nodeNames.find((name) => names.has(name));
+  if (conflict === undefined) return ansibleOutput(trees, project);
+  throw new UsageError(`--format ansible: a node can't be named ${conflict}`, "the playbook has a file with that name");
+}
