@@ -13,7 +13,7 @@ import { withCutValues } from "./link/values/cut-values.ts";
 import { withJsonLocation } from "./link/values/json-file.ts";
 import type { CheckedCluster, Cluster } from "./model/cluster.ts";
 import type { ClusterRecord } from "./record/record.ts";
-import { isError, report, type Findings } from "./reporting.ts";
+import { isError, report, type RawDiagnostics } from "./reporting.ts";
 import { noSettings, type Settings } from "./settings/settings.ts";
 import type { FileSyntax } from "./syntax/syntax.ts";
 import type { Targets } from "./targets/target.ts";
@@ -62,8 +62,8 @@ export function analyze(input: AnalysisInput): Analysis {
   const parsed = parse(input);
   const { files, includes } = parsed;
   const linked = link({ files, includes, mainSource: main.source }, targets, host);
-  const { cluster, bases, findings } = check(parsed, linked, input);
-  const { diagnostics, allowed } = report(findings, files, linked, { ...input, settings });
+  const { cluster, bases, raw } = check(parsed, linked, input);
+  const { diagnostics, allowed } = report(raw, files, linked, { ...input, settings });
 
   return {
     ...linked,
@@ -72,7 +72,7 @@ export function analyze(input: AnalysisInput): Analysis {
     sources: files.map(({ span }) => span.source),
     files,
     bases,
-    checked: findings.isComplete && !diagnostics.some(isError) ? (cluster as CheckedCluster) : undefined,
+    checked: raw.isComplete && !diagnostics.some(isError) ? (cluster as CheckedCluster) : undefined,
     targets,
     settings,
     definitions: host.definitions,
@@ -93,7 +93,7 @@ interface Checked {
   /** The cluster without the roles that have errors. Undefined if an error may affect any role. */
   readonly cluster: Cluster | undefined;
   readonly bases: readonly Linked[];
-  readonly findings: Findings;
+  readonly raw: RawDiagnostics;
 }
 
 /** Runs the checks on the roles that were parsed and linked without errors, and compares the cluster with its bases. */
@@ -109,7 +109,7 @@ function check(parsed: Parsed, linked: Linked, input: AnalysisInput): Checked {
   const base = hasCycle ? undefined : analyzeBase(linked, input);
   const bases = base === undefined ? [] : [base, ...base.bases];
 
-  const findings: Findings = {
+  const raw: RawDiagnostics = {
     isComplete,
     fromSource,
     fromChecks,
@@ -117,7 +117,7 @@ function check(parsed: Parsed, linked: Linked, input: AnalysisInput): Checked {
     sharedWithBase: [...parsed.diagnostics, ...(base?.diagnostics ?? [])],
     findFileClashes: () => (isComplete ? fileClashes(cluster) : []),
   };
-  return { cluster, bases, findings };
+  return { cluster, bases, raw };
 }
 
 function runChecks(cluster: Cluster, { previous, host }: AnalysisInput): readonly Diagnostic[] {

@@ -14,7 +14,7 @@ import { applySeverities, type Settings } from "./settings/settings.ts";
 import type { FileSyntax } from "./syntax/syntax.ts";
 
 /** The diagnostics of all stages, before any is suppressed. */
-export interface Findings {
+export interface RawDiagnostics {
   /** Whether parsing and linking had no errors, so that every role was checked. */
   readonly isComplete: boolean;
   /** From parsing and linking. */
@@ -42,14 +42,14 @@ interface Report {
   readonly allowed: readonly Diagnostic[];
 }
 
-export function report(findings: Findings, files: readonly FileSyntax[], linked: Linked, options: Options): Report {
+export function report(raw: RawDiagnostics, files: readonly FileSyntax[], linked: Linked, options: Options): Report {
   const { settings } = options;
-  const { diagnostics, allowed } = applyComments(findings, files, linked, options);
-  const clashes = diagnostics.some(isError) ? [] : findings.findFileClashes();
+  const { diagnostics, allowed } = applyComments(raw, files, linked, options);
+  const clashes = diagnostics.some(isError) ? [] : raw.findFileClashes();
   const reported = applySeverities([...diagnostics, ...clashes, ...missingSecrets(linked, options)], settings);
 
   // Errors from parsing and linking prevent compiling, even if a comment or mesosc.json suppresses their code.
-  const reinstated = reported.some(isError) ? [] : findings.fromSource.filter(isError);
+  const reinstated = reported.some(isError) ? [] : raw.fromSource.filter(isError);
   const stillAllowed = allowed.filter(({ data }) => !reinstated.some((error) => error.data === data));
   return {
     diagnostics: sortDiagnostics(hideInformationIfErrors([...settings.diagnostics, ...reinstated, ...reported])),
@@ -58,21 +58,21 @@ export function report(findings: Findings, files: readonly FileSyntax[], linked:
 }
 
 /** Applies the comments of inherited files, moves the remaining diagnostics to the cluster's own files, and applies their comments. */
-function applyComments(findings: Findings, files: readonly FileSyntax[], linked: Linked, options: Options): Report {
+function applyComments(raw: RawDiagnostics, files: readonly FileSyntax[], linked: Linked, options: Options): Report {
   const isInherited = ({ span }: FileSyntax): boolean => linked.inheritance?.sources.has(span.source) === true;
   const ownFiles = files.filter((file) => !isInherited(file));
 
-  const inherited = applyAllows(files.filter(isInherited), [...findings.fromSource, ...findings.fromChecks], {
+  const inherited = applyAllows(files.filter(isInherited), [...raw.fromSource, ...raw.fromChecks], {
     codes,
     // An inherited comment is never reported as unused, because other clusters may need it.
     isComplete: false,
     skipped: new Set(),
   });
-  const unsuppressed = [...inherited.diagnostics, ...findings.fromComparingBases];
-  const own = applyAllows(ownFiles, relocate(unsuppressed, findings.sharedWithBase, files, linked), {
+  const unsuppressed = [...inherited.diagnostics, ...raw.fromComparingBases];
+  const own = applyAllows(ownFiles, relocate(unsuppressed, raw.sharedWithBase, files, linked), {
     codes,
     // A comment may refer to a check that was skipped because a secret is missing.
-    isComplete: findings.isComplete && linked.missingSecrets.length === 0,
+    isComplete: raw.isComplete && linked.missingSecrets.length === 0,
     skipped: skippedCodes(options),
   });
   return { diagnostics: own.diagnostics, allowed: [...inherited.allowed, ...own.allowed] };

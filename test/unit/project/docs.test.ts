@@ -134,14 +134,23 @@ test("the index, and so the website, lists each page exactly once", () => {
   expect(listed.filter((file) => file.startsWith("docs/")).sort()).toEqual(pages.toSorted());
 });
 
-test.each(["docs/internals/executor.md", "docs/internals/host-scripts.md", "docs/internals/records.md"])(
-  "the source files that %s names exist",
-  (page) => {
-    const paths = read(page).match(/(?<=`)(?:src|targets|test)\/[\w./-]+(?=`)/g) ?? [];
-    expect(paths).not.toEqual([]);
-    expect(paths.filter((path) => !existsSync(join(root, path)))).toEqual([]);
-  },
-);
+test.each([
+  "ARCHITECTURE.md",
+  "docs/internals/operations.md",
+  "docs/internals/executor.md",
+  "docs/internals/host-scripts.md",
+  "docs/internals/records.md",
+])("the source files that %s names exist", (page) => {
+  const paths = read(page).match(/(?<=`)(?:src|targets|test|grammar)\/[\w./-]+(?=`)/g) ?? [];
+  expect(paths).not.toEqual([]);
+  expect(paths.filter((path) => !existsSync(join(root, path)))).toEqual([]);
+});
+
+test("docs/internals/operations.md lists all scripts that run on other hosts", () => {
+  const listed = read("docs/internals/operations.md").match(/(?<=^\| `)(?:src|targets)\/[\w./-]+(?=`)/gm) ?? [];
+  const scripts = fastGlob.sync("{src,targets}/**/*.{sh,py}", { cwd: root });
+  expect(scripts.filter((path) => !listed.some((each) => path.startsWith(each)))).toEqual([]);
+});
 
 test("no source in the data or the pages is a bare repository", () => {
   const data = readdirSync(join(root, "targets"), { recursive: true, encoding: "utf8" })

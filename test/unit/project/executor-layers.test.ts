@@ -43,7 +43,7 @@ test.each([
     ["cluster/cluster.py", "cluster/ownership.py"],
   ],
   ["which data is from a restore", /"restore-[({]/, ["cluster/data_order.py"]],
-])("only the picture of the cluster decides %s", (_, pattern, expected) => {
+])("only the cluster model decides %s", (_, pattern, expected) => {
   const deciding = modules.filter((path) => pattern.test(sourceOf(path).replaceAll(/Table\(.*/g, "")));
   expect(deciding.toSorted()).toEqual(expected);
 });
