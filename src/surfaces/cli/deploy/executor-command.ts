@@ -19,7 +19,7 @@ import { onlyClusterFile } from "../input-files.ts";
 import { sshSettings, withSshFlags } from "../ssh-flags.ts";
 import { allowedConsents, confirm, impliedConsents } from "./confirm.ts";
 
-/** `variables` matches the names that the command accepts in `--set`. */
+/** `variables` matches the names that the help lists for `--set`. */
 export function withExecutorFlags(command: Command, others: readonly SharedFlag[], variables = /./): void {
   command.addOption(formatFlag("text", "json"));
   withClusterFlags(command, "--dry-run", "--set <name=value>", "-o, --output <dir>", ...others);

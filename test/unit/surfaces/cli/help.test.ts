@@ -29,9 +29,15 @@ test("the list of commands starts with writing and compiling, and has every comm
   expect(results).not.toContain("Other commands:");
 });
 
-test("the help of apply and restore lists all variables", () => {
-  for (const command of ["apply", "restore"])
-    for (const name of variableKinds.keys()) expect(pages.get(command)).toMatch(new RegExp(` ${name}\\b`));
+const unlistedVariables = (command: string): string[] =>
+  [...variableKinds.keys()].filter((name) => !new RegExp(` ${name}\\b`).test(pages.get(command) ?? ""));
+
+test("the help of restore lists all variables", () => {
+  expect(unlistedVariables("restore")).toEqual([]);
+});
+
+test("the help of apply omits only the variables of other commands", () => {
+  expect(unlistedVariables("apply")).toEqual(["reboot_timeout", "restore_again", "run_timeout"]);
 });
 
 test.each(["restart", "stop", "start"])("the help of %s lists only the variables that it reads", (command) => {
