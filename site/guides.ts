@@ -13,13 +13,16 @@ interface Group {
   readonly texts: readonly { readonly title: string; readonly file: string }[];
 }
 
-/** The tables in the index. The README and the index itself lead the first one. */
+/** The tables in the index. The first one starts with the README, and ends with the index itself. */
 export function groups(): readonly Group[] {
   const [, ...parts] = read(indexFile).split(/^## /m);
   return parts.map((part, index) => {
     const links = [...part.matchAll(/(?<=^\|.*)\[(.+?)\]\((.+?)\)/gm)];
     const texts = links.map(([, title = "", file = ""]) => ({ title, file: posix.join("docs", file) }));
-    if (index === 0) texts.unshift({ title: "Overview", file: "README.md" }, { title: "Index", file: indexFile });
+    if (index === 0) {
+      texts.unshift({ title: "Overview", file: "README.md" });
+      texts.push({ title: "Index", file: indexFile });
+    }
     return { title: part.slice(0, part.indexOf("\n")), texts };
   });
 }

@@ -32,6 +32,7 @@ export interface Entry {
 }
 
 export interface Section {
+  /** A section with the title "Operations: Mesos" is the part "Mesos" of the group "Operations". */
   readonly title: string;
   readonly pages: readonly Pick<Page, "path" | "title">[];
 }
@@ -53,17 +54,11 @@ const logo = `<svg viewBox="0 0 32 32" aria-hidden="true"><path d="M16 7 7 23h18
 export function printPage(page: Page, sections: readonly Section[]): string {
   const to = (path: string): string => escape(linkFrom(page.path, path));
   const here = (path: string): string => (path === page.path ? ' aria-current="page"' : "");
-  const nav = sections.map(
-    ({ title, pages }) =>
-      `<section><h2>${escape(title)}</h2><ul>${pages
-        .map(({ path, title: name }) => `<li><a href="${to(path)}"${here(path)}>${escape(name)}</a></li>`)
-        .join("")}</ul></section>`,
-  );
   const contents = (page.headings ?? []).map(({ id, text }) => `<li><a href="#${id}">${escape(text)}</a></li>`);
   const sides =
     page.isWide === true
       ? ""
-      : `<nav class="side" aria-label="Pages"><details><summary>All pages</summary>${nav.join("")}</details></nav>`;
+      : `<nav class="side" aria-label="Pages"><details><summary>All pages</summary>${sidebar(page, sections)}</details></nav>`;
   return `<!doctype html>
 <html lang="en">
 <head>
@@ -93,6 +88,23 @@ ${contents.length > 1 ? `<nav class="contents" aria-label="On this page"><h2>On 
 </body>
 </html>
 `;
+}
+
+/** The first group and the group of the current page are expanded. */
+function sidebar(page: Page, sections: readonly Section[]): string {
+  const groupOf = ({ title }: Section): string => title.replace(/: .*/, "");
+  const item = ({ path, title }: Section["pages"][number]): string =>
+    `<li><a href="${escape(linkFrom(page.path, path))}"${path === page.path ? ' aria-current="page"' : ""}>${escape(title)}</a></li>`;
+  const list = ({ title, pages }: Section): string => {
+    const [, part] = title.split(": ");
+    return `${part === undefined ? "" : `<h2>${escape(part)}</h2>`}<ul>${pages.map(item).join("")}</ul>`;
+  };
+  const groups = [...new Set(sections.map(groupOf))].map((name, index) => {
+    const parts = sections.filter((section) => groupOf(section) === name);
+    const isOpen = index === 0 || parts.some(({ pages }) => pages.some(({ path }) => path === page.path));
+    return `<details class="group"${isOpen ? " open" : ""}><summary>${escape(name)}</summary>${parts.map(list).join("")}</details>`;
+  });
+  return groups.join("");
 }
 
 export const icon = logo

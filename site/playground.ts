@@ -44,7 +44,26 @@ const examples: Readonly<Record<string, State>> = {
   "Requirements between roles": file("docs/examples/contracts.mesos"),
 };
 
-/** The `home` variant is embedded in the home page and has no toolbar. */
+/** The edits of the first example that the home page offers: the text to replace, and its replacement. */
+const mistakes: Readonly<Record<string, readonly [string, string]>> = {
+  "Even quorum": ["masters on m[1..3]", "masters on m[1..2]"],
+  "Duplicate ID": ["main on m[1..3]", "main on m[1..3] { ids = { m3: 2 } }"],
+  "Wrong URL": ["a[1..4] {", "a[1..4] {\n  master = zk://10.0.0.11:2181,10.0.0.12:2181,10.0.0.13:2181/meso"],
+};
+
+/** Each button holds the whole text with its mistake, and the position of that mistake. */
+function mistakesBar(text: string): string {
+  const buttons = Object.entries(mistakes).map(([name, [correct, wrong]]) => {
+    const edited = escape(text.replace(correct, wrong));
+    const position = text.indexOf(correct) + wrong.length;
+    return `<button type="button" disabled aria-pressed="false" data-mistake="${edited}" data-position="${position}">${name}</button>`;
+  });
+  return `<div class="bar"><b>Edit the file, or try a mistake:</b>${buttons.join("")}</div>`;
+}
+
+const nextSteps = `<p class="next"><a class="primary" href="guides/tutorial.html">Start the tutorial</a> <a class="open" href="#install">Install</a> <a class="open" data-link href="playground.html">Open in the playground</a></p>`;
+
+/** The `home` variant is embedded in the home page, and offers mistakes instead of the toolbar. */
 export async function playground(kind: "home" | "page"): Promise<string> {
   const { picture = "", result } = await compile({ state: firstCluster });
   if (result === undefined) throw new Error("site/first.mesos has errors");
@@ -55,13 +74,13 @@ export async function playground(kind: "home" | "page"): Promise<string> {
   const bar = `<div class="bar"><label>Example <select data-examples>${options.join("")}</select></label>
 <select data-outline aria-label="Go to a declaration"></select><button type="button" data-format>Format</button><button type="button" data-share>Copy link</button><button type="button" data-import>Import a directory</button>
 <input type="file" webkitdirectory hidden aria-label="Directory to import"></div>`;
+  const diagram = panel("picture", "Diagram", picture, true);
+  const files = panel("files", "Generated files", filesView(result), true);
   return `<div class="play" data-playground="${kind}" data-state="${escape(JSON.stringify(firstCluster))}">
-${kind === "page" ? bar : ""}<output></output>
+${kind === "page" ? bar : mistakesBar(text)}<output></output>
 <section class="source" aria-label="Cluster file"><div class="tabs" data-tabs></div>
 <div data-editor><pre><code>${highlight(text)}</code></pre></div><ul class="problems" aria-label="Problems" aria-live="polite"></ul></section>
-${panel("picture", "Diagram", picture, true)}
-${panel("files", "Generated files", filesView(result), true)}
-${kind === "page" ? panel("plan", "Rollout plan", "", false) : ""}
+${(kind === "page" ? [diagram, files, panel("plan", "Rollout plan", "", false)] : [files, nextSteps, diagram]).join("\n")}
 </div>`;
 }
 

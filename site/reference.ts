@@ -29,7 +29,12 @@ export function reference(): { readonly pages: readonly Page[]; readonly section
   const overview = overviewPage([...options, list, messages]);
   return {
     pages: [overview, ...options, list, messages, ...diagnostics],
-    sections: [{ title: "Reference", pages: [{ ...overview, title: "Overview" }, ...options, list, messages] }],
+    sections: [
+      {
+        title: "Reference: Options and messages",
+        pages: [{ ...overview, title: "Overview" }, ...options, list, messages],
+      },
+    ],
   };
 }
 

@@ -12,6 +12,8 @@ const keywords = new Set([...Object.keys(declarationDocs), "on", "at", "as", "ex
 const rules: readonly (readonly [RegExp, string | undefined])[] = [
   [/^(?:#|\/\/).*/, "comment"],
   [/^"(?:[^"\\]|\\.)*"?/, "string"],
+  // The slashes of a URL don't start a comment.
+  [/^[a-z][\w+.-]*:\/\/[^\s"{}]*/, "string"],
   [/^\$\w+/, "variableName"],
   [/^(?:\d+(?:\.\d+){3}|[\da-f]*:[\da-f]*:[\da-f:.]*)(?:\/\d+)?(?![\w.])/i, "number"],
   [/^[\w.-]+(?=\s*(?:=|:|\{))/, "propertyName"],

@@ -1,5 +1,6 @@
 // The playground: an editor next to the cluster's diagram, generated files and plan.
 import { formatDocument } from "@codemirror/lsp-client";
+import { EditorView } from "@codemirror/view";
 import { Marked } from "marked";
 import type { Theme } from "../../src/surfaces/graph/style.ts";
 import type { Result, Requests } from "./compile.ts";
@@ -129,7 +130,28 @@ export async function startPlayground(element: HTMLElement, worker: Worker): Pro
     });
   }
 
+  /** A button replaces the text with a version that has a mistake. Pressing it again restores the example. */
+  function offerMistakes(): void {
+    const buttons = [...element.querySelectorAll<HTMLButtonElement>("[data-mistake]")];
+    const example = source.view()?.state.doc.toString() ?? "";
+    for (const button of buttons) {
+      button.disabled = false;
+      button.addEventListener("click", () => {
+        const isUndo = button.ariaPressed === "true";
+        for (const each of buttons) each.ariaPressed = String(each === button && !isUndo);
+        const view = source.view();
+        const anchor = isUndo ? 0 : Number(button.dataset["position"]);
+        view?.dispatch({
+          changes: { from: 0, to: view.state.doc.length, insert: isUndo ? example : (button.dataset["mistake"] ?? "") },
+          selection: { anchor },
+          effects: EditorView.scrollIntoView(anchor, { yMargin: 50 }),
+        });
+      });
+    }
+  }
+
   if (isPage) startBar();
   const linked = isPage ? await decodeState(location.hash.slice(1)) : undefined;
   await load(linked ?? (JSON.parse(element.dataset["state"] ?? "") as State));
+  offerMistakes();
 }

@@ -9,8 +9,14 @@ export interface SearchResult {
   readonly page: string;
 }
 
+/** Hundreds of options, messages and diagnostics mention a topic such as systemd, so the manual's page about it ranks first. */
+function boostDocument(id: string): number {
+  if (!id.startsWith("guides/")) return 1;
+  return id.includes("#") ? 1.5 : 2.5;
+}
+
 export const searchOptions: Options = {
   fields: ["title", "text"],
   storeFields: ["title", "page"],
-  searchOptions: { boost: { title: 4 }, prefix: true, fuzzy: 0.15, combineWith: "AND" },
+  searchOptions: { boost: { title: 4 }, boostDocument, prefix: true, fuzzy: 0.15, combineWith: "AND" },
 };

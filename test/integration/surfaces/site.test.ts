@@ -165,6 +165,45 @@ describe.skipIf(lacks("chromium"))("the website", () => {
     await expect.poll(() => page.url(), { timeout: waitTimeout }).toMatch(/messages\.html#/);
   });
 
+  it("ranks the page about a topic first", async () => {
+    const page = await open("index.html");
+    const best = () => page.locator("search a").first().getAttribute("href");
+    for (const [text, path] of Object.entries({
+      "odd quorum": "guides/tutorial.html#odd-quorums",
+      systemd: "guides/reference-services.html",
+      tickTime: "reference/zookeeper.html#option-tickTime",
+    })) {
+      await page.getByLabel("Search").fill(text);
+      await expect.poll(best, { timeout: waitTimeout }).toBe(path);
+    }
+  });
+
+  it("has four groups in its sidebar, with the language near the top", async () => {
+    const page = await open("guides/mesos-deploy.html");
+    const textsOf = (selector: string): Promise<string[]> => page.locator(selector).allTextContents();
+    expect(await textsOf(".group > summary")).toEqual(["Compiler manual", "Operations", "Reference", "Internals"]);
+    expect(await textsOf(".group[open] > summary")).toEqual(["Compiler manual", "Operations"]);
+    expect((await textsOf(".side a")).slice(0, 5)).toContain("Language");
+  });
+
+  it.each([1280, 390])("shows a generated file and each mistake on its first screen, at %i pixels", async (width) => {
+    const height = 800;
+    const page = await open("index.html", (blank) => blank.setViewportSize({ width, height }));
+    const topOf = async (selector: string): Promise<number> =>
+      (await page.locator(selector).boundingBox())?.y ?? Infinity;
+    await page.waitForSelector("[data-ready]");
+    expect(await page.locator("[data-files] pre").innerText()).toContain("server.1=10.0.0.11");
+    expect(await topOf("[data-files] pre code")).toBeLessThan(height - 50);
+    const mistakes = { "Even quorum": "masters-even", "Duplicate ID": "myid-duplicate", "Wrong URL": "zk-mismatch" };
+    for (const [name, code] of Object.entries(mistakes)) {
+      await page.getByRole("button", { name }).click();
+      await page.locator(".problems li.error", { hasText: code }).waitFor();
+      expect(await topOf(".problems")).toBeLessThan(height - 100);
+    }
+    await page.getByRole("button", { name: "Wrong URL" }).click();
+    await page.locator(".problems li").waitFor({ state: "detached" });
+  });
+
   it("shows the options of one version", async () => {
     const page = await open("reference/mesos-master.html");
     const option = page.locator("#option-max_agent_ping_timeouts");
