@@ -20,6 +20,11 @@ import { planBetween, stepsBetween } from "../../../helpers/plan.ts";
 const { daemons, platforms } = linkedBuiltinTargets();
 const target = (name: string): DaemonTarget => daemons.get(name) as DaemonTarget;
 
+/** The newest version in the data that starts with `prefix`, such as `3.9.`. */
+const newest = (name: string, prefix = ""): string =>
+  target(name).releases.findLast((version) => version.startsWith(prefix)) ?? "";
+const [newest38, newest39] = [newest("zookeeper", "3.8."), newest("zookeeper", "3.9.")];
+
 const ensemble = (version: string, packaging = "tarball", os = "debian12"): string => `
 cluster c { os = ${os}  versions { zookeeper = ${version} } }
 node z[1..3] at 10.0.0.[1..3]
@@ -29,14 +34,14 @@ const findings = (text: string): readonly string[] =>
   diagnosticsOf(text).map((each) => `${each.code.severity} ${each.code.code}: ${describe(each).label ?? ""}`);
 
 test.each([
-  ["zookeeper", "3.9.70", "3.9.7"],
-  ["zookeeper", "3.8.90", "3.8.7"],
+  ["zookeeper", "3.9.70", newest39],
+  ["zookeeper", "3.8.90", newest38],
   ["zookeeper", "3.4.15", "3.4.14"],
-  ["zookeeper", "3.20.0", "3.9.7"],
-  ["zookeeper", "9.0.0", "3.9.7"],
+  ["zookeeper", "3.20.0", newest("zookeeper", "3.")],
+  ["zookeeper", "9.0.0", newest("zookeeper")],
   ["mesos-master", "1.4.4", "1.4.3"],
   ["mesos-master", "1.12.0", "1.11.0"],
-  ["mesos-master", "1.11.0-0.20.0", "1.11.0-0.9.0"],
+  ["mesos-master", "1.11.0-0.20.0", newest("mesos-master", "1.11.0-")],
   ["mesos-master", "1.11.0-0.7.2", "1.11.0-0.7.1"],
   ["marathon", "1.9.200", "1.9.136"],
   // Gaps, typos and package revisions.
@@ -84,7 +89,7 @@ test.each([
   "let v = 3.8.90\nensemble main on z* { packaging = tarball  version = $v }",
 ])("%s warns once", (role) => {
   const found = findings(`cluster c { os = debian12 }\nnode z[1..3] at 10.0.0.[1..3]\n${role}`);
-  expect(found).toEqual(["warning version-newer: treated like zookeeper 3.8.7"]);
+  expect(found).toEqual([`warning version-newer: treated like zookeeper ${newest38}`]);
 });
 
 test("a gap stays an error with a suggestion", () => {
@@ -113,8 +118,8 @@ test("an upgrade from a newer patch has the precautions of its series", () => {
 
 test("`explain --version` warns, and describes the known version", async () => {
   const { results, messages } = await mesosc(["explain", "zookeeper", "tickTime", "--version", "3.8.90"]);
-  expect(messages).toContain("ZooKeeper 3.8.90 is newer than the data in mesosc, and is treated like 3.8.7");
-  expect(results).toContain("option of ZooKeeper 3.8.7");
+  expect(messages).toContain(`ZooKeeper 3.8.90 is newer than the data in mesosc, and is treated like ${newest38}`);
+  expect(results).toContain(`option of ZooKeeper ${newest38}`);
 });
 
 test("import keeps a newer version from a package or an image", () => {
@@ -170,7 +175,7 @@ test("an unknown option is passed to a newer version, and rejected for a known o
 test("a newer version may have modules and classes that the data lacks", () => {
   const provider = "tarball  metricsProvider.className = org.apache.zookeeper.metrics.TimelineMetricsProvider";
   expect(findings(ensemble("3.9.7", provider))).toEqual(["warning class-unknown: unknown class"]);
-  expect(findings(ensemble("3.9.70", provider))).toEqual(["warning version-newer: treated like zookeeper 3.9.7"]);
+  expect(findings(ensemble("3.9.70", provider))).toEqual([`warning version-newer: treated like zookeeper ${newest39}`]);
   const agents = `${ensemble("3.8.4", "tarball", "centos7")}
 masters on z*
 agents on z* { version = 1.12.0  isolation = [brand/new] }`;
