@@ -6,7 +6,8 @@ import type { Member, Origin } from "../model/cluster.ts";
 import type { ConnectionSource } from "../model/network/connection-sources.ts";
 import { ownPortsOn, type OwnPort } from "../model/network/connections.ts";
 import { formatPorts } from "../model/network/destinations.ts";
-import { firewallSuffix, printRule } from "../record/firewall-rules.ts";
+import { firewallLoaderOf } from "../model/network/firewall-loader.ts";
+import { firewallName, firewallScriptPath, firewallSuffix, printRule } from "../record/firewall-rules.ts";
 import { render, type View } from "../targets/render.ts";
 import type { Template } from "../targets/target.ts";
 import type { BundleDraft, BundleFile } from "./bundle-draft.ts";
@@ -25,14 +26,13 @@ export function temporaryRulesPath(bundle: string): string {
 }
 
 function namesFor(cluster: string): Names {
-  const word = cluster.replaceAll(/[^\w-]/g, "_");
-  const name = word + firewallSuffix;
+  const name = firewallName(cluster);
   return {
     name,
-    table: `mesosc-${word}`,
+    table: `mesosc-${name.slice(0, -firewallSuffix.length)}`,
     rulesPath: `/etc/mesosc/${name}.nft`,
     temporaryPath: temporaryRulesPath(name),
-    scriptPath: `/etc/mesosc/${name}.sh`,
+    scriptPath: firewallScriptPath(cluster),
     digestPath: `/run/mesosc-${name}.sha256`,
     dropInPath: `/etc/systemd/system/nftables.service.d/${name}.conf`,
   };
@@ -159,11 +159,14 @@ function bootFiles(
     const wanted = link(`/etc/systemd/system/sysinit.target.wants/${name}.service`, `../${name}.service`);
     files.push(file(`/etc/systemd/system/${name}.service`, unit), wanted, file(dropInPath, dropIn));
   }
-  if (init.name === "systemd") return files;
-  if (init.name === "upstart") return [...files, file(`/etc/init/${name}.conf`, job)];
-  if (enableCommand(member) !== undefined) return [...files, file(`/etc/init.d/${name}`, initScript, 0o755)];
-  const links = [2, 3, 4, 5].map((level) => link(`/etc/rc.d/rc${level}.d/S09${name}`, `../init.d/${name}`));
-  return [...files, file(`/etc/rc.d/init.d/${name}`, initScript, 0o755), ...links];
+  const loader = firewallLoaderOf(member);
+  if (loader?.kind === "job") files.push(file(`/etc/init/${name}.conf`, job));
+  if (loader?.kind === "enabled-script") files.push(file(`/etc/init.d/${name}`, initScript, 0o755));
+  if (loader?.kind === "linked-script") {
+    const links = [2, 3, 4, 5].map((level) => link(`${loader.root}/rc${level}.d/S09${name}`, `../init.d/${name}`));
+    files.push(file(`${loader.root}/init.d/${name}`, initScript, 0o755), ...links);
+  }
+  return files;
 }
 
 function link(path: string, target: string): BundleFile {
@@ -171,8 +174,9 @@ function link(path: string, target: string): BundleFile {
 }
 
 /** Such a command chooses the names of the links, so they aren't among the files. */
-function enableCommand({ init, initFlavor }: Member): string | undefined {
-  return init.flavours[initFlavor]?.enable;
+function enableCommand(member: Member): string | undefined {
+  const loader = firewallLoaderOf(member);
+  return loader?.kind === "enabled-script" ? loader.enable : undefined;
 }
 
 function commandsFor({ name, table, scriptPath, temporaryPath, digestPath, dropInPath }: Names): Reload {

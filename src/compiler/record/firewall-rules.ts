@@ -15,6 +15,15 @@ interface Rule {
   readonly sources: readonly string[];
 }
 
+/** The name of the cluster's firewall bundle, and of the service that loads it. */
+export function firewallName(cluster: string): string {
+  return cluster.replaceAll(/[^\w-]/g, "_") + firewallSuffix;
+}
+
+export function firewallScriptPath(cluster: string): string {
+  return `/etc/mesosc/${firewallName(cluster)}.sh`;
+}
+
 export function isFirewall({ name }: Pick<BundleRecord, "name">): boolean {
   return name.endsWith(firewallSuffix);
 }

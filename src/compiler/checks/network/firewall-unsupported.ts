@@ -2,9 +2,12 @@
 import { groupBy } from "../../../support/group-by.ts";
 import { inVersionRange } from "../../catalog/version.ts";
 import { formatList } from "../../diagnostics/wording.ts";
-import { membersOn, type Role } from "../../model/cluster.ts";
+import { membersOn, type Cluster, type Node, type Role } from "../../model/cluster.ts";
 import { destinationsOf } from "../../model/network/destinations.ts";
+import { firewallLoaderOf } from "../../model/network/firewall-loader.ts";
 import { spanKey } from "../../model/spans.ts";
+import { firewallScriptPath } from "../../record/firewall-rules.ts";
+import type { Span } from "../../text/source.ts";
 import { declareCheck, type Finding } from "../check.ts";
 
 /** The rules use the `fib` expression. */
@@ -16,7 +19,9 @@ export default declareCheck({
   title: "unsupported use of the firewall",
   why: `The generated rules need nftables on Linux ${oldestKernel} or newer. On an older system, loading them fails, and the rollout stops.
 
-A port that is chosen at run time gets a warning, because no rule can restrict it. This applies to a framework whose \`LIBPROCESS_PORT\` is 0 or \`unset\`, and to the task ports of an agent that reads \`resources\` from a file on its host.`,
+A port that is chosen at run time gets a warning, because no rule can restrict it. This applies to a framework whose \`LIBPROCESS_PORT\` is 0 or \`unset\`, and to the task ports of an agent that reads \`resources\` from a file on its host.
+
+With a custom init system that doesn't use init scripts, mesosc can't load the rules at boot. An informational message shows the command that you have to run then.`,
   complete: true,
   bad: `
 cluster prod { os = ubuntu16.04  firewall = nftables }
@@ -46,8 +51,30 @@ client app at 10.30.0.0/24 { zk = main/app }`,
       };
     }
     if (protectedNodes.length > 0) for (const role of cluster.roles) yield* dynamicPorts(role);
+    for (const group of groupBy(protectedNodes, ({ span }) => spanKey(span)).values()) {
+      const nodes = group.map(({ node }) => node);
+      yield* unloadedAtBoot(cluster, nodes, group[0].span);
+    }
   },
 });
+
+function* unloadedAtBoot(cluster: Cluster, protectedNodes: readonly Node[], span: Span): Generator<Finding> {
+  const members = protectedNodes
+    .map((node) => membersOn(cluster, node))
+    .filter((onNode) => onNode.every((member) => firewallLoaderOf(member) === undefined))
+    .flat();
+  for (const [init, group] of groupBy(members, (member) => member.init.title)) {
+    const nodes = [...new Set(group.map(({ node }) => node.name))];
+    yield {
+      span,
+      nodes,
+      severity: "information",
+      message: `${init} doesn't load the firewall at boot on ${formatList(nodes)}`,
+      label: "the ports may be open after a reboot",
+      help: `unless the hosts boot with systemd, run \`sh ${firewallScriptPath(cluster.name)} load\` at boot, before the services start`,
+    };
+  }
+}
 
 function* dynamicPorts(role: Role): Generator<Finding> {
   for (const { ports, endpoints, key, title, purpose, serves } of destinationsOf(role)) {

@@ -1,7 +1,11 @@
-// The size of a node's nftables table.
+// The size of a node's nftables table, and the files that load it with a custom init system.
 import { expect, test } from "vitest";
+import { messageOf } from "../../../../src/compiler/diagnostics/describe.ts";
 import { generate } from "../../../../src/compiler/generate/generate.ts";
 import type { CheckedCluster } from "../../../../src/compiler/model/cluster.ts";
+import type { Platform } from "../../../../src/compiler/targets/facts/platform-facts.ts";
+import type { InitTarget } from "../../../../src/compiler/targets/target.ts";
+import { linkedBuiltinTargets } from "../../../../src/compiler/workspace/workspace.ts";
 import { analysisOf } from "../../../helpers/analyze.ts";
 
 test.each([
@@ -20,3 +24,60 @@ test.each([
   const table = String(agent?.files.find(({ path }) => path.endsWith(".nft"))?.content);
   expect(table.match(/(?<=tcp dport 31000-32000 ip saddr ).*(?= accept)/g)).toEqual(sources);
 });
+
+/** The boot files, the script and the diagnostics of a firewall, on a copy of Debian 12 with a custom init system. */
+function withCustomInit(family: Platform["family"], paths: readonly string[], enable?: string) {
+  const builtin = linkedBuiltinTargets();
+  const files = paths.map((path) => ({ path, link: "/dev/null" }));
+  const flavours = { plain: { files, switchedOff: [], ...(enable !== undefined && { enable }) } };
+  const init = { ...(builtin.inits.get("sysv") as InitTarget), name: "custom", title: "Custom", flavours };
+  const debian = builtin.platforms.get("debian12") as Platform;
+  const platform = { ...debian, family, defaultInit: "custom", inits: { custom: "plain" } };
+  const targets = { ...builtin, inits: new Map([["custom", init]]), platforms: new Map([["debian12", platform]]) };
+  const { checked, diagnostics } = analysisOf(
+    `cluster c { os = debian12  firewall = nftables }
+    node z[1..3] at 10.0.0.[1..3]
+    ensemble main on z* { packaging = tarball  version = 3.8.4 }
+    client app at 10.1.0.1 { zk = main/app }`,
+    { targets },
+  );
+  const [node] = generate(checked as CheckedCluster).nodes();
+  const own = node?.files.filter(({ path }) => path.includes("c-firewall")) ?? [];
+  return {
+    bootFiles: own.map(({ path }) => path).filter((path) => !path.startsWith("/etc/mesosc/")),
+    script: String(own.find(({ path }) => path.endsWith(".sh"))?.content),
+    messages: diagnostics.filter(({ code }) => code.code === "firewall-unsupported").map(messageOf),
+  };
+}
+
+const linkedScript = (root: string): readonly string[] => [
+  `${root}/init.d/c-firewall`,
+  ...[2, 3, 4, 5].map((level) => `${root}/rc${level}.d/S09c-firewall`),
+];
+
+test.each([
+  ["debian", ["/etc/init.d/{service}", "/etc/rc3.d/S80{service}"], "/etc"],
+  ["redhat", ["/etc/rc.d/init.d/{service}", "/etc/rc.d/rc3.d/S80{service}"], "/etc/rc.d"],
+  ["redhat", ["/etc/supervisord.d/{service}.ini"], "/etc/rc.d"],
+] as const)("on %s, a custom init system with %j loads the firewall from %s", (family, paths, root) => {
+  expect(withCustomInit(family, paths)).toMatchObject({ bootFiles: linkedScript(root), messages: [] });
+});
+
+test("a custom init system enables the firewall's init script with its own command", () => {
+  expect(withCustomInit("debian", ["/etc/init.d/{service}"], "rc-update add {service}")).toEqual({
+    bootFiles: ["/etc/init.d/c-firewall"],
+    script: expect.stringContaining("rc-update add c-firewall"),
+    messages: [],
+  });
+});
+
+test.each([undefined, "update-service --add /etc/sv/{service}"])(
+  "an init system without init scripts gets none for the firewall, with the enable command %s",
+  (enable) => {
+    expect(withCustomInit("debian", ["/etc/sv/{service}/run"], enable)).toEqual({
+      bootFiles: [],
+      script: expect.not.stringContaining("update-service"),
+      messages: ["Custom doesn't load the firewall at boot on z1, z2 and z3"],
+    });
+  },
+);
