@@ -44,13 +44,16 @@ interface Upstream extends Stretch {
 }
 
 const lists: Readonly<
-  Record<string, { readonly releases: readonly Version[]; readonly rows: readonly Upstream[]; readonly count: number }>
+  Record<
+    string,
+    { readonly releases: readonly Version[]; readonly rows: readonly Upstream[]; readonly minimum: number }
+  >
 > = {
-  "mesos-master": { releases: mesos.releases, rows: mesos.master, count: 73 },
-  "mesos-agent": { releases: mesos.releases, rows: mesos.agent, count: 73 },
-  marathon: { releases: marathon.releases, rows: marathon.options, count: 125 },
-  chronos: { releases: chronos.releases, rows: chronos.options, count: 11 },
-  zookeeper: { releases: zookeeper.releases, rows: zookeeper.keys, count: 45 },
+  "mesos-master": { releases: mesos.releases, rows: mesos.master, minimum: 73 },
+  "mesos-agent": { releases: mesos.releases, rows: mesos.agent, minimum: 73 },
+  marathon: { releases: marathon.releases, rows: marathon.options, minimum: 125 },
+  chronos: { releases: chronos.releases, rows: chronos.options, minimum: 11 },
+  zookeeper: { releases: zookeeper.releases, rows: zookeeper.keys, minimum: 45 },
 };
 
 /** Intended differences between the catalog and the lists. */
@@ -182,7 +185,7 @@ function typeFault(type: string, unit: string | undefined, option: Option): stri
     : `unit ${option.unit ?? "none"} for ${wanted}`;
 }
 
-describe.each(Object.entries(lists))("%s", (program, { releases, rows, count }) => {
+describe.each(Object.entries(lists))("%s", (program, { releases, rows, minimum }) => {
   const target = daemons.get(program);
   if (target === undefined) throw new Error(`no target ${program}`);
   const all: readonly OptionFacts[] = [...target.options.values()].filter(
@@ -191,7 +194,8 @@ describe.each(Object.entries(lists))("%s", (program, { releases, rows, count }) 
 
   test("the catalog has all versions", () => {
     expect(target.releases).toEqual(releases);
-    expect(releases).toHaveLength(count);
+    // A version must never be dropped from both lists, but new ones can be added.
+    expect(releases.length).toBeGreaterThanOrEqual(minimum);
   });
 
   test.each(releases)("%s has exactly the options of its sources", (release) => {
