@@ -1,6 +1,7 @@
-"""Runs the executor for `mesosc apply` and the commands on its loop. src/operations/deploy/protocol.ts defines the messages.
+"""Runs the executor for `mesosc apply`, `restore`, `restart`, `stop` and `start`.
 
 mesosc owns the SSH connections, so each command for a host becomes a request on standard output.
+src/operations/deploy/protocol.ts defines the messages.
 """
 
 from __future__ import annotations
@@ -26,12 +27,13 @@ from shlex import quote
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "executor"))
 
-# Compiling takes most of the start. Python's usual cache compares file times, which are the same in all npm archives.
+# Compiling the modules takes most of the startup time, so their bytecode is cached. The cache is validated by hash,
+# because Python's default compares file times, which are the same in all npm archives.
 with suppress(OSError):
     for source in map(str, Path(sys.path[0]).rglob("*.py")):
         if not Path(cache_from_source(source)).exists():
             py_compile.compile(source, invalidation_mode=py_compile.PycInvalidationMode.CHECKED_HASH)
-    # An import replaces an outdated file with one of the same kind.
+    # When an import finds outdated bytecode, it writes a new file that is also validated by hash.
     sys.dont_write_bytecode = False
 
 from mesosc_rollout.base.errors import RolloutError, UnreachableError
@@ -68,7 +70,10 @@ class Channel:
         self._writing = threading.Lock()
 
     def listen(self) -> None:
-        """Without mesosc, no host can be reached, so the process ends with its input. The next run takes over the lock."""
+        """Reads the messages of mesosc, and ends the process when the input closes.
+
+        Without mesosc, no host can be reached, so the lock can't be released. The next run takes it over.
+        """
         try:
             # Unlike sys.stdin, this reader has no lock that the interpreter needs at its exit.
             for message in map(json.loads, os.fdopen(0, "rb")):
@@ -116,7 +121,7 @@ class SshConnection:
         return reply
 
     def shell(self, line: str, seconds: float) -> Reply:
-        """The subshell keeps the status 255, which ssh uses for its own failures, from looking like a lost connection."""
+        """Runs the line in a subshell, and maps its exit status 255 to 254, because ssh uses 255 for a lost connection."""
         code = f"(eval {quote(line)}) </dev/null; exit $(($? == 255 ? 254 : $?))\n"
         return self._bash([code.encode()], seconds, is_repeatable=False)
 
@@ -194,7 +199,7 @@ class SshDriver:
             raise RolloutError(f"{self.project.directory}/{path} can't be read: {error.strerror}.") from error
 
     def now(self) -> float:
-        """Unlike the monotonic clock, this one goes on while a laptop sleeps."""
+        """Uses the wall clock. Unlike the monotonic clock, it advances while a laptop sleeps."""
         return time.time()
 
     def sleep(self, seconds: float) -> None:

@@ -1,6 +1,7 @@
-"""A rollout, a restore or a maintenance, from start to end. rollout.yml and restore.yml run the same tasks in the same order.
+"""Runs a rollout, a restore or a maintenance from start to end. rollout.yml and restore.yml run the same tasks in the same order.
 
-A failed task doesn't raise. It is noted in the run, and the later phases then get no hosts, except for the rollback and the release.
+A failed task doesn't raise an exception. The run records the failure, and skips all later phases except for the
+rollback and the release of the lock.
 """
 
 from __future__ import annotations
@@ -21,7 +22,7 @@ from .steps.checkpoint import Checkpoint
 
 
 def roll_out(runner: Runner) -> None:
-    """Without an approval, the run is a review: it takes no lock, and the phases that change a host get none."""
+    """Runs all phases. Without an approval, the run is a review: it takes no lock, and skips the phases that change a host."""
     with runner.noting_errors():
         _survey(runner)
         is_approved = _is_approved(runner)
@@ -50,7 +51,8 @@ def _survey(runner: Runner) -> None:
     runner.on_each("gather", nodes)
     runner.at_once(gather.gather_calls(runner.run(nodes)), nodes)
     runner.perform("survey", nodes[0], nodes)
-    # Preflight takes longer than all other facts, so a review without steps omits it, unless it may find software to install.
+    # Preflight takes longer than gathering all other facts. A review without steps therefore skips it, unless it may
+    # find software to install.
     run = runner.run()
     if runner.scope.is_review and (review.entries(run) or (software.is_enabled(run) and not run.has_failed)):
         runner.on_each("preflight", [host for host in nodes if host in run.cluster.reached])
@@ -71,7 +73,7 @@ def _is_approved(runner: Runner) -> bool:
     if runner.approval not in (None, event["approval"]):
         runner.is_outdated = True
         raise RolloutError("The hosts have changed since the plan was shown. Nothing was changed. [[Replan]].")
-    # Without steps, only the health check remains, and the result depends on it.
+    # A run without steps ignores an interruption, because only the health check remains, and the outcome depends on it.
     return not (review.has_steps(run) and runner.stops())
 
 
@@ -97,7 +99,7 @@ def _take_steps(runner: Runner) -> None:
     _check_health(runner, 0)
     for index in range(len(runner.run().rollout.steps)):
         _take_step(runner, index)
-        # This also follows an interruption, because it determines whether a rollback is due.
+        # The health check also runs after an interruption, because it determines whether the step must be rolled back.
         _check_health(runner, index + 1)
         if runner.run().interrupted.get():
             break
@@ -123,7 +125,7 @@ def _take_turn(runner: Runner, index: int, hosts: tuple[str, ...], batch: tuple[
 
 
 def _check_health(runner: Runner, index: int) -> None:
-    """`index` is the step that follows."""
+    """Runs the health check that precedes the step with this index."""
     checkpoint = Checkpoint(runner.run(), index)
     hosts = tuple(checkpoint.hosts())
     if hosts:
@@ -157,7 +159,11 @@ def _enable_at_boot(runner: Runner) -> None:
 
 
 def _restore(runner: Runner) -> None:
-    """An undo has the number of the last step that began, unless it is resumed, and so a step of its own."""
+    """Runs the steps of a restore, and undoes them if no server starts with the restored data.
+
+    The progress shows the undo under the number of the last step that began. A run that only finishes an earlier undo
+    lists that undo as a step, so the progress uses that step's number.
+    """
     entries = review.entries(runner.run())
     last = next((each for each in entries if each.action == "undo"), None)
     for entry in entries:
@@ -174,7 +180,7 @@ def _restore(runner: Runner) -> None:
 
 
 def _update_bundles(runner: Runner, *, is_early: bool) -> None:
-    """Firewalls open their ports before the steps for services. All other node-level files follow those steps."""
+    """Applies the changes of node-level files: those that open firewall ports before the services' steps, and all others afterward."""
     hosts = runner.selected(bundle_tasks.hosts(runner.run(), is_early=is_early))
 
     def update(host: str) -> None:

@@ -15,7 +15,7 @@ from .steps.checkpoint import Checkpoint
 
 
 def scope_of(variable: Callable[[str], object], is_in_limit: Callable[[str], bool]) -> Scope:
-    """From Ansible's own variables."""
+    """Builds the scope from Ansible's own variables."""
 
     def names(name: str) -> tuple[str, ...]:
         value = variable(name)

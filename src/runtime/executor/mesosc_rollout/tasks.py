@@ -83,7 +83,7 @@ AT_THE_END: dict[str, Function] = {
 }
 TASKS = {**BEFORE_STEPS, **IN_STEPS, **BETWEEN_STEPS, **AFTER_STEPS, **AT_THE_END}
 RESTORE_STEPS: dict[str, Function] = {"restore": restore_tasks.act, "undo": undo.act}
-"""These decide themselves which failures halt them."""
+"""`perform` doesn't skip these tasks after a failure. Each of them decides which failures halt it."""
 
 
 def _operation(
@@ -112,10 +112,10 @@ OPERATIONS: dict[StartMessageOperation, dict[str, Function]] = {
 
 
 def perform(name: str, task: Task) -> Result:
-    """Runs a task. A failure is noted, and halts the later tasks.
+    """Runs a task. If it fails, the run records the failure and skips the later tasks.
 
-    Ansible's own handling of failures can't be relied on: an unreachable host doesn't end a play, and a failed one would skip
-    the release of the lock.
+    Ansible's own handling of failures is unsuitable: an unreachable host doesn't end a play, and a failed host would
+    skip the release of the lock.
     """
     run, host = task.run, task.host.name
     can_be_halted = name not in (*AT_THE_END, *RESTORE_STEPS, "release", "report")

@@ -8,7 +8,7 @@ from pathlib import Path
 
 from ansible.plugins.action import ActionBase
 
-# Ansible loads each plugin as a single file.
+# Ansible loads each plugin as a single file, so the modules beside it have to be added to the path.
 sys.path.append(str(Path(__file__).parent))
 
 from mesosc_ansible.connection import AnsibleConnection

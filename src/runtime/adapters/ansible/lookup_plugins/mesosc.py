@@ -11,7 +11,7 @@ from ansible.plugins.lookup import LookupBase
 
 from ansible import context
 
-# Ansible loads each plugin as a single file.
+# Ansible loads each plugin as a single file, so the shared modules have to be added to the path.
 sys.path.append(str(Path(__file__).parent.parent / "action_plugins"))
 
 from mesosc_ansible.controller import AnsibleController, current_run
@@ -32,7 +32,7 @@ class LookupModule(LookupBase):  # type: ignore[misc]
 
 
 def _inventory_group(run: Run, variables: Mapping[str, object]) -> str:
-    """A play that matches no host would succeed."""
+    """Fails if the generated inventory is missing. Otherwise, the plays would match no host, and the playbook would succeed."""
     groups, name = variables.get("groups"), run.plan.inventory
     if isinstance(groups, Mapping) and name not in groups and not context.CLIARGS.get("syntax"):
         inventory = run.project.directory / "inventory.yml"

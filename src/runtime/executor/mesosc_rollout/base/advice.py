@@ -1,5 +1,8 @@
-"""Advice in messages. The executor and the host scripts write `[[term]]` or `[[term argument]]`, and each driver prints that
-in its own words. A term with a capital letter begins a sentence."""
+"""Advice in messages, such as which flag to add.
+
+The executor and the host scripts write the placeholders `[[term]]` and `[[term argument]]`. Each driver replaces them
+with its own commands and flags. A term with a capital letter begins a sentence.
+"""
 
 from __future__ import annotations
 
@@ -57,7 +60,7 @@ DEPLOYING = ("adopt", "full_restart", "restart", "resync")
 
 _PLACEHOLDER = re.compile(r"\[\[(\w+)(?: ([\w@.-]+)(?:=([\w%.~-]*))?)?(?: #(\w+))?]]")
 _KEY = secrets.token_hex(8)
-"""Marks a decision. Messages quote logs and records from the hosts, which can imitate a placeholder, but never have this key."""
+"""A random key that marks real offers. Messages quote logs and records from the hosts, which could imitate a placeholder."""
 
 
 class Advice(NamedTuple):
@@ -67,7 +70,7 @@ class Advice(NamedTuple):
 
 
 class Decision(NamedTuple):
-    """If the operator answers yes, the next run has this value in the variable."""
+    """A question for the operator. If the answer is yes, the next run sets the variable to this value."""
 
     question: str
     variable: str
@@ -93,12 +96,12 @@ def placeholder(term: str, argument: str, *values: object) -> str:
 
 
 def flag(variable: str, *values: object) -> str:
-    """Sets a variable; to true, without values."""
+    """A placeholder for the flag that sets a variable to these values, or to true if there are none."""
     return placeholder("set", variable, ",".join(map(str, values)) or "true")
 
 
 def offer(variable: str, *values: object) -> str:
-    """A flag that answers a refusal without any other action, so a driver may ask for it."""
+    """Like `flag`, for a flag that resolves a refusal by itself. A driver may turn it into a question for the operator."""
     return f"{flag(variable, *values).removesuffix(']]')} #{_KEY}]]"
 
 
@@ -115,7 +118,7 @@ def render(message: str, terms: Mapping[str, str], options: Options) -> str:
 
 
 def decisions(message: str, options: Options) -> list[Decision]:
-    """The offers that this process has written."""
+    """The questions for the offers in a message. Only offers that this process has written count."""
     offers = dict.fromkeys(_parse(match, options) for match in _PLACEHOLDER.finditer(message) if match[4] == _KEY)
     return [Decision(_question(name, value), name, value) for _, name, value in offers]
 
@@ -129,7 +132,8 @@ def _question(name: str, value: str) -> str:
 def _parse(match: re.Match[str], options: Options) -> Advice:
     name, value = match[2] or "", unquote(match[3] or "")
     if value and name in VARIABLES and VARIABLES[name].kind == "names":
-        # The last flag for a variable wins, so it repeats the names of this run. HOST:SERVICE supersedes HOST.
+        # The last flag for a variable wins, so the advised flag repeats the names that this run was given. HOST:SERVICE
+        # supersedes HOST.
         with suppress(RolloutError):
             given = [each for each in options.names(name) if not value.startswith(f"{each}:")]
             value = ",".join(dict.fromkeys([*given, *value.split(",")]))

@@ -8,8 +8,8 @@ from collections.abc import Sequence
 class RolloutError(Exception):
     """Stops the rollout. The message is for the operator.
 
-    `unhealthy` has the hosts whose service is known to be unhealthy after a change, which is the reason for a rollback.
-    `next_step` is what the operator has to do, if repeating the command can't succeed.
+    `unhealthy` lists the hosts whose service is known to be unhealthy after a change, which triggers a rollback.
+    `next_step` is what the operator has to do if repeating the command can't succeed.
     """
 
     def __init__(self, message: str, unhealthy: Sequence[str] = (), *, next_step: str = "") -> None:

@@ -12,13 +12,13 @@ Value = TypeVar("Value")
 
 PREFIX = "mesosc_"
 UNKNOWN = "unknown"
-"""In `mesosc_gone`: the servers that no record lists."""
+"""The value of `mesosc_gone` that stands for all servers that no record lists."""
 
 
 class Variable(NamedTuple):
     kind: Literal["names", "flag", "count", "commands", "internal"]
     question: str = ""
-    """For a refusal that offers the variable. `{}` is the value."""
+    """The question to ask when a refusal offers the variable. `{}` stands for the value."""
     default: int = 0
     unit: str = "seconds"
 
@@ -58,7 +58,10 @@ VARIABLES = {
 PUBLIC = tuple(name for name, variable in VARIABLES.items() if variable.kind != "internal")
 
 UNPREFIXED = ("adopt", "gone", "install", "pause", "restart", "tries", "unchecked", "unlock", "unsafe")
-"""These also work without the prefix. Other playbooks use such names too, so a value of a different type is ignored."""
+"""These variables also work without the prefix.
+
+Other playbooks use the same names, so a value of a different type is ignored.
+"""
 
 
 def nearest(name: str) -> str | None:
@@ -66,7 +69,7 @@ def nearest(name: str) -> str | None:
 
 
 def check_names(variables: Collection[str]) -> list[str]:
-    """Only warns about a name that resembles one of mesosc's, because it may be the user's own variable."""
+    """Warns about misspelled variables. An unknown name that resembles none of mesosc's may be the user's own variable."""
     warnings = []
     for variable in variables:
         name = variable.removeprefix(PREFIX)
@@ -77,7 +80,10 @@ def check_names(variables: Collection[str]) -> list[str]:
 
 
 class Options:
-    """`variable` returns None for a variable that isn't set, and raises ValueError for one that can't be evaluated."""
+    """Reads the operator's variables.
+
+    `variable` returns None if one isn't set, and raises ValueError if it can't be evaluated.
+    """
 
     def __init__(self, variable: Callable[[str], object]) -> None:
         self._variable = variable

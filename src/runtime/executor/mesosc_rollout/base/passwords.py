@@ -8,7 +8,7 @@ from .passwords_generated import FORMS, HARMLESS, PASSWORD_NAME
 
 
 def mask_passwords(text: str, name: str = "", mask: str = "(secret)") -> str:
-    """`name` is the key or the file of which the text is the value."""
+    """Replaces the passwords in a text with the mask. `name` is the key or the file name that the text belongs to."""
     if PASSWORD_NAME.search(name) and not HARMLESS.search(text):
         return mask
     spans = []

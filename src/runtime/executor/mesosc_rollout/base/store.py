@@ -24,7 +24,10 @@ class Store(Protocol):
 
 
 class MemoryStore:
-    """For tasks that are threads. They share the values, so a stored value must not be modified."""
+    """A store for tasks that run as threads.
+
+    They share the stored objects, so a value must not be modified after it is stored.
+    """
 
     def __init__(self) -> None:
         self._tables: dict[str, dict[str, object]] = {}
@@ -36,13 +39,16 @@ class MemoryStore:
         self._tables.setdefault(table, {})[key] = value
 
     def keys(self, table: str) -> list[str]:
-        # Copying is atomic, so another thread can add a key meanwhile.
+        # Another thread may add a key at any time, so this sorts a copy. Copying a dict is atomic.
         return sorted(self._tables[table].copy()) if table in self._tables else []
 
 
 @dataclass(frozen=True)
 class FileStore:
-    """Ansible runs each task in its own process, so values are files in a private directory that it removes after the run."""
+    """A store for Ansible, which runs each task in its own process.
+
+    The values are files in a private directory, which Ansible removes after the run.
+    """
 
     directory: Path
 
@@ -53,7 +59,7 @@ class FileStore:
     def put(self, table: str, key: str, value: object) -> None:
         file = self.directory / table / quote(key, safe="")
         file.parent.mkdir(parents=True, exist_ok=True)
-        # The tasks of other hosts may be reading the table, or writing the same key.
+        # The file is replaced atomically, because the tasks of other hosts may be reading the table or writing the same key.
         partial = self.directory / f"{table}.{file.name}.{os.getpid()}.partial"
         partial.write_bytes(pickle.dumps(value))
         partial.replace(file)
@@ -73,7 +79,7 @@ class Table(Generic[Value]):
         return cast("Value | None", self.store.get(self.name, key))
 
     def require(self) -> Value:
-        """For a value that an earlier task has stored, unless the operator has skipped that task."""
+        """Returns a value that an earlier task has stored. Raises RolloutError if the operator has skipped that task."""
         value = self.get()
         if value is None:
             raise RolloutError(START_AT_THE_TOP)

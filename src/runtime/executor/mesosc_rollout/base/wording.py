@@ -13,12 +13,15 @@ START_AT_THE_TOP = "A run has to start at its first task. It skips completed ste
 
 
 def with_names(message: str, names: Mapping[str, str]) -> str:
-    """Replaces each address that stands alone, and so means a host. Flags, `HOST:PATH` and `HOST:PORT` keep theirs."""
+    """Replaces each address that is a word of its own with the host's name.
+
+    Addresses in flags, `HOST:PATH` and `HOST:PORT` stay.
+    """
     return re.sub(r"(?<!\S)\S+?(?=[.,:;?)]*(?!\S))", lambda word: names.get(word[0], word[0]), message)
 
 
 def listed(names: Iterable[str]) -> str:
-    """`a, b and c`, or `a, b, c and 7 others`."""
+    """Formats names as `a, b and c`, or as `a, b, c and 7 others`."""
     shown = list(names)
     if len(shown) > 5:
         shown = [*shown[:3], f"{len(shown) - 3} others"]
@@ -26,7 +29,7 @@ def listed(names: Iterable[str]) -> str:
 
 
 def by_key(pairs: Iterable[tuple[Key, Item]]) -> dict[Key, list[Item]]:
-    """Keeps the order. Hosts with the same text can then share a line."""
+    """Groups the items by key, and keeps their order. Messages use this to list all hosts with the same text in one line."""
     groups: dict[Key, list[Item]] = {}
     for key, item in pairs:
         groups.setdefault(key, []).append(item)

@@ -1,4 +1,7 @@
-"""The cluster as a run knows it. Only this module decides who is a member, what is deployed, and which hosts are down."""
+"""The state of the cluster during a run.
+
+Only this module decides who is a member, what is deployed, and which hosts are down.
+"""
 
 from __future__ import annotations
 
@@ -20,12 +23,12 @@ from .membership import quorum_in
 from .ownership import Ownership
 
 Reports = Mapping[tuple[str, str], Report]
-"""By host and service."""
+"""Reports by host and service."""
 Presence = Literal["deployed", "imported", "wiped", "new", "unknown"]
 
 
 class Cluster:
-    """It is complete once the hosts have been gathered, and each action and health check updates it."""
+    """The state of the cluster. It is complete once all facts are gathered, and each action and health check updates it."""
 
     def __init__(self, project: Project, options: Options, store: Store) -> None:
         self.project, self.options = project, options
@@ -43,7 +46,7 @@ class Cluster:
         self.note_reports({(host, service): each for host in found for service, each in found[host].items()})
 
     def amend(self, host: str, facts: Facts) -> None:
-        """For conclusions about a host that follow from the facts of the others."""
+        """Replaces the facts of a host, to add conclusions that follow from the facts of the other hosts."""
         self.gathered.put(facts, host)
         self.facts[host] = facts
 
@@ -52,7 +55,10 @@ class Cluster:
         self._reports.put(self.reports)
 
     def note_deployed(self, host: str, service: str, record: Record | None) -> None:
-        """None means that the service has the record again with which the run began."""
+        """Stores the record that this run has deployed.
+
+        After a rollback, None restores the record from the start of the run.
+        """
         self.deployed.put(record, f"{host} {service}")
 
     @property
@@ -69,7 +75,7 @@ class Cluster:
 
     @cached_property
     def facts(self) -> dict[str, Facts]:
-        """Of the hosts that have answered: the nodes in the order of the cluster file, and then the departed hosts."""
+        """The facts of the hosts that have answered: first the nodes in the order of the cluster file, then the departed hosts."""
         facts = self.gathered.all()
         return {
             host: facts[host] for host in [*self.plan.nodes, *facts] if host in facts and not facts[host].unreachable
@@ -80,7 +86,7 @@ class Cluster:
         return self.ownership.reached
 
     def facts_of(self, host: str) -> Facts:
-        """Unlike `facts`, this doesn't read the other hosts."""
+        """The facts of one host. Unlike `facts`, this doesn't load the facts of all other hosts."""
         return self.gathered.get(host) or Facts(unreachable="it wasn't contacted")
 
     @cached_property
@@ -92,18 +98,21 @@ class Cluster:
         return self.reports.get((host, service))
 
     def data_report(self, host: str, service: str) -> Report | None:
-        """Also for a member without mesosc's files, whose probe shows its data, but not its health."""
+        """Like `probed`, but includes a member without mesosc's files. Its report shows its data, but not its health."""
         return self.probed(host, service) or self.facts_of(host).unrecorded_members.get(service)
 
     def report(self, host: str, service: str) -> Report:
         return self.probed(host, service) or Report("unknown")
 
     def serving(self, service: str, hosts: Iterable[str]) -> list[str]:
-        """Those on which the service is known to be healthy."""
+        """The given hosts on which the service is known to be healthy."""
         return [host for host in hosts if self.report(host, service).is_serving]
 
     def voter_reports(self, group: Group, joining: Collection[str] = ()) -> dict[str, Report]:
-        """The data of a voter that wasn't probed is as unreadable as that of an unreachable one."""
+        """The report of each voter that has joined.
+
+        A voter that wasn't probed counts as unreachable, because its data is unknown.
+        """
         voters = [host for host in group.voters if host not in joining]
         return {host: self.data_report(host, group.service) or Report("unreachable") for host in voters}
 
@@ -132,7 +141,10 @@ class Cluster:
         return [self.member(group, host) for host in hosts]
 
     def recorded(self, host: str, service: str) -> Record | None:
-        """The configuration that the host itself has shown. It sends no record that equals the project's."""
+        """The configuration that the host has reported.
+
+        Hosts omit a record that equals the project's, so the project supplies that one.
+        """
         facts = self.facts_of(host)
         is_final = facts.files.get(service) == "same"
         return facts.records.get(service) or (self.project.record(host, service) if is_final else None)
@@ -160,12 +172,16 @@ class Member:
 
     @property
     def files(self) -> str:
-        """`same` as in the project, `changed` or `new`. It is `unknown` for a host that wasn't reached, or that leaves."""
+        """`same` as in the project, `changed` or `new`. The value is `unknown` for a host that wasn't reached or is leaving."""
         return self.facts.files.get(self.group.service, "unknown")
 
     @property
     def presence(self) -> Presence:
-        """A member without mesosc's files is `imported` if it has run by other means, and `wiped` if its host was reinstalled."""
+        """How the member is present on its host.
+
+        An existing member without mesosc's files is `imported` if it was deployed by other means, and `wiped` if its
+        host was reinstalled.
+        """
         if self.files != "new":
             return "unknown" if self.files == "unknown" else "deployed"
         if self.host not in self.group.before or self.planned is None:
@@ -176,7 +192,7 @@ class Member:
 
     @property
     def has_joined(self) -> bool:
-        """The others count on a member that was wiped or can't be reached."""
+        """Whether the other members count this one as a member. That stays true if its host was wiped or can't be reached."""
         return self.host in self.group.before or self.presence == "deployed"
 
     @property
@@ -189,12 +205,12 @@ class Member:
 
     @property
     def record(self) -> Record | None:
-        """Its configuration now. Where the host shows none, as for an imported service, the plan supplies it."""
+        """The member's current configuration. If the host reports none, as for an imported service, the plan supplies it."""
         return self.shown or self.expected or self.pending
 
     @property
     def shown(self) -> Record | None:
-        """The configuration that this run has deployed, or else the one that the host has shown."""
+        """The configuration that this run has deployed, or else the one that the host has reported."""
         return self.cluster.deployed.get(f"{self.host} {self.group.service}") or self.recorded
 
     @property
@@ -204,13 +220,13 @@ class Member:
 
     @property
     def has_pending_membership(self) -> bool:
-        """Whether an interrupted change may have given it other voters or another quorum."""
+        """Whether an interrupted change may have given the member a different list of voters or a different quorum."""
         old, new = self.recorded, self.pending
         return new is not None and (old is None or old.voters != new.voters or quorum_in(old) != quorum_in(new))
 
     @property
     def may_lack_spare_vote(self) -> bool:
-        """Whether an interrupted change may have given it a quorum or a list with which it needs every planned voter."""
+        """Whether an interrupted change may have left the member with a quorum that it can only reach if every planned voter is up."""
         if self.group.is_registrar:
             return self.has_pending_membership and quorum_in(self.pending) >= len(self.group.voters)
         pending, planned = (each.voters.keys() if each else set() for each in (self.pending, self.planned))
@@ -218,10 +234,10 @@ class Member:
 
     @property
     def possible_records(self) -> list[Record]:
-        """After an interrupted change, it may run with either of two configurations."""
+        """The configurations that the member may be running with. After an interrupted change, there are two."""
         return [each for each in (self.record if self.has_joined else None, self.pending) if each]
 
     @property
     def expected(self) -> Record | None:
-        """Its configuration before the first step, according to the plan."""
+        """The member's configuration before the first step, according to the plan."""
         return self.cluster.project.former_record(self.host, self.group.service) or self.planned

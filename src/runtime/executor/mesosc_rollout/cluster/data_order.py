@@ -18,7 +18,11 @@ Standing = Literal["current", "older", "foreign", "unknown"]
 
 
 def first_data_id(owner: str, group: str, founders: Sequence[str]) -> str:
-    """The first half names the group; find-copies.ts derives it too. The second half differs if it starts empty on other hosts."""
+    """The data ID of a group that starts empty.
+
+    The first half identifies the group, and find-copies.ts derives it in the same way. The second half depends on the
+    founding hosts, so the ID differs if the group starts empty again on other hosts.
+    """
     own, founded = (sha256(" ".join([owner, group, *more]).encode()).hexdigest() for more in ((), founders))
     return own[:6] + founded[6:12]
 
@@ -29,14 +33,14 @@ def restored_data_id(epoch: int) -> str:
 
 
 def _restore_epoch(data_id: str) -> int:
-    """0 for data that was never restored."""
+    """The epoch of the restore in a data ID; 0 for data that was never restored."""
     match = re.fullmatch(r"restore-(\d+)", data_id)
     return int(match[1]) if match else 0
 
 
 @dataclass(frozen=True)
 class DataOrder:
-    """`reports` has the copies to compare, by host."""
+    """Compares the copies of a group's data. `reports` has one copy for each host."""
 
     owner: str
     group: Group
@@ -44,12 +48,18 @@ class DataOrder:
 
     @cached_property
     def ids(self) -> dict[str, str]:
-        """By host. Imported data has no ID, and neither has that of an interrupted first start."""
+        """The data ID of each host that has one.
+
+        Imported data has no ID, and neither has the data of an interrupted first start.
+        """
         return {host: each.data_id for host, each in self.reports.items() if each.data_id}
 
     @cached_property
     def current_id(self) -> str:
-        """That of the latest restore, or else the group's own, the majority's, or the leader's. Empty if that is ambiguous."""
+        """The ID of the current data; empty if that is ambiguous.
+
+        In order of preference, it is the ID of the latest restore, the group's own ID, the majority's ID, or the leader's ID.
+        """
         counts, own = Counter(self.ids.values()), first_data_id(self.owner, self.group.name, ())[:6]
         candidates = (
             sorted(filter(_restore_epoch, counts), key=_restore_epoch)[-1:]
@@ -80,7 +90,10 @@ class DataOrder:
         return "foreign" if report.status == "sole" and report.data != "unknown" and has_ensemble else "unknown"
 
     def is_ahead(self, host: str) -> bool:
-        """Whether a server is down in a later epoch than the serving ensemble. No leader of that ensemble has begun this epoch."""
+        """Whether a server that is down has a later epoch than the serving ensemble.
+
+        If so, that epoch is from a different history.
+        """
         serving = [each for each in self.reports.values() if each.status in ("working", "leading") and each.data_id]
         epochs, report = [each.epoch for each in serving if each.epoch], self.reports[host]
         return bool(epochs) and report.status in (*NOT_RUNNING, "restarting") and (report.epoch or 0) > max(epochs)
@@ -90,7 +103,10 @@ class DataOrder:
 
     @cached_property
     def caught_up(self) -> list[str]:
-        """The servers that missed a restore, but serve in one epoch with a restored server. They have its data under their old ID."""
+        """The servers that missed a restore, but now serve in the same epoch as a restored server.
+
+        They have received the restored data from the leader, although they still have their old data ID.
+        """
         serving = {host: each.epoch for host, each in self.reports.items() if each.status in ("working", "leading")}
         restored = self.hosts("current") if self.restore_epoch else []
         epochs = {epoch for host, epoch in serving.items() if host in restored and epoch}
@@ -98,17 +114,23 @@ class DataOrder:
 
     @cached_property
     def late(self) -> list[str]:
-        """The hosts that missed a restore which a majority has. Even if they serve again, their old logs remain."""
+        """The hosts that missed a restore which a majority of the voters has.
+
+        Even if such a host serves again, its old logs remain.
+        """
         voters = {*self.hosts("current"), *self.caught_up}.intersection(self.group.voters)
         return self.hosts("older") if len(voters) >= self.group.quorum else []
 
     @property
     def replaceable(self) -> list[str]:
-        """The hosts whose data is known to be wrong. If the IDs differ and this is empty, it is unknown whose data is right."""
+        """The hosts whose data is known to be wrong.
+
+        If the data IDs differ and this list is empty, it is unknown whose data is right.
+        """
         return self.hosts("foreign") or self.late
 
     def is_newest(self, host: str) -> bool:
-        """Whether it has a restore that no majority is known to have, so that a resync could lose the only copy."""
+        """Whether the host has restored data that no majority is known to have. A resync could then destroy the only copy."""
         return self.standing(host) == "current" and bool(self.hosts("older")) and not self.late
 
     def describe(self) -> str:

@@ -13,7 +13,10 @@ WAY_OUT = "[[restore]]. It lists every copy of the data, and recommends the one 
 
 
 def certain_loss(group: Group, reports: Mapping[str, Report]) -> str:
-    """Empty unless the voters without data are too many for a quorum. `reports` has every member that has joined."""
+    """The message for an ensemble in which too many voters have no data to form a quorum; empty otherwise.
+
+    `reports` must include every member that has joined.
+    """
     voters = {host: reports[host] for host in group.voters if host in reports}
     lost = without_data(voters)
     if not group.is_ensemble or not lost or 2 * len(lost) < len(voters) or is_served(reports, lost):
@@ -25,7 +28,7 @@ def certain_loss(group: Group, reports: Mapping[str, Report]) -> str:
 
 
 def lost_logs(group: Group, reports: Mapping[str, Report], departed: Collection[str]) -> str:
-    """Empty unless the masters in `reports` that have no log are too many for a quorum."""
+    """The message for masters of which too many have no replicated log to form a quorum; empty otherwise."""
     lost = [host for host in group.voters if host in reports and reports[host].data in ("lost", "none")]
     if not group.is_registrar or len(group.voters) - len(lost) >= group.quorum:
         return ""
@@ -38,7 +41,10 @@ def lost_logs(group: Group, reports: Mapping[str, Report], departed: Collection[
 def advice_without_quorum(
     group: Group, reports: Mapping[str, Report], departed: Collection[str], damaged: Collection[str] = ()
 ) -> str:
-    """Members that are only down or lack a mount are no reason to restore. `damaged` has further members with unusable data."""
+    """The advice for a group without a quorum. Members that are only down or lack a mount are no reason to advise a restore.
+
+    `damaged` lists further members whose data is unusable.
+    """
     unreadable = [host for host, each in reports.items() if not each.is_serving and each.data in ("unknown", "unused")]
     if not damaged and not without_data(reports) and 2 * len(unreadable) < len(reports):
         return f"To see why {group.service} has no quorum, run `mesosc status --ssh`."
@@ -48,7 +54,7 @@ def advice_without_quorum(
 
 
 def _restore_log(group: Group, departed: Collection[str]) -> str:
-    """Unlike `mesosc restore`, that procedure doesn't search for copies."""
+    """Also names the departed hosts, because the manual restore of the masters' log doesn't search for copies as `mesosc restore` does."""
     return "[[restore_log]]." + (f" {placeholder('Former_logs', group.service, *departed)}." if departed else "")
 
 

@@ -13,23 +13,32 @@ from ..inputs.records import Record
 
 @dataclass(frozen=True)
 class Membership:
-    """The nodes that are members now, by name. The rest of a membership change is left out."""
+    """The nodes that are members at this moment, by name.
+
+    The steps of a membership change that are still to come don't count.
+    """
 
     voters: tuple[str, ...] = ()
     observers: tuple[str, ...] = ()
-    """Observers that another server lists as a voter come first."""
+    """The observers. Those that another server already lists as a voter come first."""
     stranded: tuple[str, ...] = ()
-    """The hosts that wait for a quorum as a voter that no other server lists yet. They count as what they were before."""
+    """The hosts that wait for a quorum as voters, although no other server lists them as voters yet.
+
+    They count in their previous role.
+    """
     waiting_observers: tuple[str, ...] = ()
     """The hosts of the observers that aren't ready, or whose first start is unfinished."""
     quorum: int = 0
-    """The most votes that any of them needs for an election."""
+    """The largest number of votes that any member needs for an election."""
     short_lists: tuple[str, ...] = ()
-    """The hosts of the servers that list fewer voters than there are."""
+    """The hosts of the servers whose configuration lists fewer voters than the ensemble has now."""
 
     @staticmethod
     def of(records: Mapping[str, Record | None], waiting: Collection[str], node_of: Callable[[str], str]) -> Membership:
-        """`records` are by host. `waiting` has the hosts that are running but not ready, or whose first start is unfinished."""
+        """Derives the membership from each host's record.
+
+        `waiting` lists the hosts that are running but not ready, or whose first start is unfinished.
+        """
         voters, stranded = [], []
         observers: list[str] = []
         for host, record in records.items():
@@ -53,7 +62,10 @@ class Membership:
         return set(self.voters) != set(group.voters) or {*self.voters, *self.observers} != set(group.members)
 
     def advice(self, group: Group, repair: str = "") -> str:
-        """A resync or a full restart deploys the files of the cluster file, so they must not begin the next step of the change."""
+        """Advises postponing the rest of the membership change until the group is repaired.
+
+        A resync or a full restart deploys the cluster file, so it would otherwise begin the next step of the change.
+        """
         if len(self.voters) == 1 and self.observers:
             # ZooKeeper doesn't start with one voter and observers, so the promotion of the second voter has to finish.
             promoted, *rest = sorted(self.observers, key=lambda each: each not in group.voters)
@@ -68,13 +80,13 @@ class Membership:
 
 
 def quorum_in(record: Record | None) -> int:
-    """0 unless it is a master's."""
+    """The `quorum` setting in a master's record; 0 for any other record."""
     quorum = str(record.options.get("quorum")) if record else ""
     return int(quorum) if quorum.isdecimal() else 0
 
 
 def _role_in(listing: Record | None, member: Record | None) -> Literal["voter", "observer", "absent", "unknown"]:
-    """What one server's list says about a member. Masters and standalone servers have no list."""
+    """The role that one server's list of servers gives to a member. Masters and standalone servers have no such list."""
     if member is None or listing is None or not listing.voters:
         return "unknown"
     line = listing.options.get(member.server_key)

@@ -33,15 +33,16 @@ class Ownership:
 def ownership(
     plan: Plan, facts: Mapping[str, Facts], options: Options, new_id: str, recorded: Collection[str]
 ) -> Ownership:
-    """`facts` has the hosts that were reached, and `recorded` the addresses in the state file."""
+    """Determines the ownership. `facts` has the hosts that were reached, and `recorded` has the addresses in the state file."""
     adopt, gone = options.names("adopt"), map(plan.host, options.names("gone"))
     machines = {each.machine for host, each in facts.items() if host in plan.nodes and each.machine}
     aliases = {host for host, each in facts.items() if host not in plan.nodes and each.machine in machines}
     owner = stored_owner(plan, facts) or f"{plan.cluster} {new_id}"
     listed = _listed_addresses(plan, facts, owner)
-    # A successful run takes a host off the nodes' list and out of the state file. Without both, its removal is unknown.
+    # A successful run deletes a removed host from the nodes' host lists and from the state file. Its removal is only
+    # certain if both sources are available.
     is_known = bool(recorded) and any(owner in facts[host].hosts for host in plan.nodes if host in facts)
-    # A run connects to the hosts that its nodes list. The list on a host that has left can be older.
+    # A run connects to the hosts that the current nodes list. The list on a host that has left the cluster can be outdated.
     nodes = {host: each for host, each in facts.items() if host in plan.nodes}
     contacted = {*_listed_addresses(plan, nodes, owner), *(each for each in listed if each in facts or not is_known)}
     removed = {*plan.left.values()} - {*recorded, *contacted, *facts} if is_known else set()
@@ -65,7 +66,7 @@ def ownership(
 
 
 def conflicts(plan: Plan, facts: Mapping[str, Facts], found: Ownership) -> list[str]:
-    """A message for each service that this cluster requires, and that belongs to another one."""
+    """A message for each service that this cluster requires, but that belongs to another cluster."""
     required = [(host, service) for host, service in found.foreign if service in facts[host].files]
     return [describe_conflict(plan, host, service, facts[host].owners[service]) for host, service in required]
 
@@ -80,7 +81,10 @@ def describe_conflict(plan: Plan, host: str, subject: str, owner: str) -> str:
 
 
 def stored_owner(plan: Plan, facts: Mapping[str, Facts]) -> str:
-    """The nodes' services count first. If all nodes are new, the cluster is on the hosts that the plan removes."""
+    """The name and ID of this cluster, as stored on the hosts; empty if none has them.
+
+    The services on the nodes count first. If all nodes are new, the hosts that the plan removes identify the cluster.
+    """
     nodes = [facts[host] for host in plan.nodes if host in facts]
     removed = [facts[address] for address in plan.left.values() if address in facts]
     own, left = set(plan.nodes.values()), set(plan.left.values())
@@ -91,7 +95,8 @@ def stored_owner(plan: Plan, facts: Mapping[str, Facts]) -> str:
         [bundle.owner for each in (*nodes, *removed) for bundle in each.bundles.values()],
         # The first rollout of an imported cluster has paused before it took over any of these nodes.
         [owner for host, each in facts.items() if host in plan.imported and not each.ended for owner in each.hosts],
-        # All services were removed. If the plan knows none of its other hosts, a list may be that of a cluster with the same name.
+        # All services were removed, so only the host lists remain. A list with hosts that the plan doesn't have may
+        # belong to a different cluster with the same name.
         [owner for each in nodes for owner, hosts in each.hosts.items() if hosts <= own or hosts & left],
     ):
         counts = Counter(owner for owner in owners if owner.split(" ")[0] == plan.cluster)
@@ -104,7 +109,7 @@ def _listed_addresses(plan: Plan, facts: Mapping[str, Facts], owner: str) -> set
     listed = {
         address for each in facts.values() for lists in (each.hosts, each.intended) for address in lists.get(owner, ())
     }
-    # Early versions of mesosc stored no owner. Their lists are of one cluster if they overlap.
+    # Early versions of mesosc stored host lists without an owner. Such lists belong to the same cluster if they overlap.
     nodes = set(plan.nodes.values())
     unnamed = {each.hosts[""] for each in facts.values() if "" in each.hosts}
     for addresses in sorted(unnamed, key=lambda each: (-len(each & nodes), sorted(each))):

@@ -18,7 +18,10 @@ from ..inputs.state_file import State
 from .ownership import stored_owner
 
 UNKNOWN = "unknown"
-"""In place of a goal: the state file was rebuilt from the hosts, so it doesn't show what the cluster file is based on."""
+"""Stands for the goal of a state file that was rebuilt from the hosts.
+
+Such a file doesn't show what the cluster file is based on.
+"""
 _KEYED_DIGEST = re.compile(r"\b([0-9a-f]{8}):[0-9a-f]{32}\b")
 
 
@@ -28,9 +31,9 @@ class Verdict(NamedTuple):
     lacking: tuple[Deployment, ...] = ()
     """The deployments in force that the checkout isn't known to include."""
     stale: str = ""
-    """The message for a stale checkout; empty for any other."""
+    """The message for a stale checkout; empty if the checkout is current."""
     reverts: str = ""
-    """The same, for an operation that would undo somebody's work."""
+    """The message for an operation that would revert a colleague's change from this stale checkout."""
     warnings: tuple[str, ...] = ()
 
 
@@ -42,13 +45,13 @@ class Staleness:
     state: State
     operator: str
     records: tuple[Record, ...]
-    """Of all services and bundles in the cluster file."""
+    """The records of all services and bundles in the cluster file."""
     is_adopting: bool = False
     """Whether the operator has declared that the hosts belong to this cluster, whatever they belonged to before."""
 
     @cached_property
     def own(self) -> Deployment:
-        """What identifies a deployment from this checkout."""
+        """The fields that identify a deployment from this checkout."""
         return Deployment(
             mesosc=self.plan.mesosc,
             goal=_goal(self.records),
@@ -99,7 +102,11 @@ class Staleness:
 
     @cached_property
     def base(self) -> str:
-        """The goal that the state file is based on. Only a rollout records `files`; without a goal, it preceded the history."""
+        """The goal that the state file is based on.
+
+        A state file without a goal is either older than the history or was rebuilt from the hosts. Only a rollout
+        records `files`, which distinguishes the two.
+        """
         return self.state.seen or ("" if any("files" in each.service for each in self.state) else UNKNOWN)
 
     def _includes(self, other: Deployment) -> bool:
@@ -112,7 +119,10 @@ class Staleness:
         return (has_seen and not checkout.is_behind(other.commit)) or checkout.contains(other)
 
     def _is_origin(self, owner: str) -> bool:
-        """Two clusters can have one name, so a former cluster only counts if something links the checkout to it."""
+        """Whether a goal, a record or a commit links this checkout to a former cluster.
+
+        The name isn't enough, because clusters can share it.
+        """
         name = owner.replace(" ", "-")
         earlier = {each for host in self.facts.values() for each in host.earlier_deployments if each.cluster == name}
         if any(is_same_goal(goal, each.goal) for each in earlier for goal in (self.own.goal, self.base)):
@@ -123,7 +133,7 @@ class Staleness:
         ):
             return True
         commits = {each.commit for each in earlier if each.commit}
-        # A shallow clone lacks the commits that would link it.
+        # A shallow clone may lack the commits that would prove the link, so the link is assumed.
         return bool(commits) and (self.checkout.is_shallow() or any(map(self.checkout.descends_from, commits)))
 
 
@@ -134,7 +144,10 @@ def latest_in(facts: Mapping[str, Facts], owner: str) -> Deployment | None:
 
 
 def is_same_goal(left: str, right: str) -> bool:
-    """With different keys, prepare.py compares the secrets on the hosts."""
+    """Whether two goals are equal.
+
+    Digests of secrets with different keys are ignored here, and prepare.py compares those on the hosts.
+    """
     ours, theirs = left.split("."), right.split(".")
     return ours == theirs or (ours[0] == theirs[0] and ours[1:2] != theirs[1:2])
 
@@ -144,7 +157,10 @@ def digest(text: str) -> str:
 
 
 def _goal(records: Iterable[Record]) -> str:
-    """`SETTINGS`, or `SETTINGS.KEY.SECRETS`: digests of secrets are only comparable if they have the same key."""
+    """A digest of the records: `SETTINGS`, or `SETTINGS.KEY.SECRETS`.
+
+    Digests of secrets are only comparable if they have the same key.
+    """
     text = "\n".join(sorted(each.line for each in records))
     settings, secret = digest(_KEYED_DIGEST.sub("", text)), _KEYED_DIGEST.search(text)
     return f"{settings}.{secret[1]}.{digest(text)}" if secret else settings

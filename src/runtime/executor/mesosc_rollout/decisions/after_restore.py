@@ -1,4 +1,7 @@
-"""What a restore means for an ordinary rollout, which refuses to run during one, and resyncs the members that missed it."""
+"""The effects of a restore on ordinary rollouts.
+
+A rollout refuses to run during a restore, and resyncs the members that missed one.
+"""
 
 from __future__ import annotations
 
@@ -10,14 +13,20 @@ from ..cluster.data_order import DataOrder
 
 
 def require_finished_restores(cluster: Cluster) -> None:
-    """Once a restore has ended elsewhere, a rollout can repair a server that was started, or remove any server."""
+    """Refuses a rollout while a restore is unfinished.
+
+    Once the restore has ended on another host, a rollout may repair a server that the restore has started, or remove any server.
+    """
     facts, foreign = cluster.facts, cluster.ownership.foreign
     restores = {(host, service): each for host in facts for service, each in facts[host].restores.items()}
     roles = {(host, group.service): group.role for group in cluster.plan.groups for host in group.members}
     ended = {key: each.epoch for key, each in restores.items() if each.has_reached("undone") and key not in foreign}
 
     def has_ended(key: tuple[str, str]) -> bool:
-        """A former server may have belonged to any ensemble."""
+        """Whether the restore has ended on a peer.
+
+        A former server may have belonged to any ensemble, so it counts as a peer of all.
+        """
         peers = [each for each in ended if key not in roles or each not in roles or roles[each] == roles[key]]
         return any(ended[each] >= restores[key].epoch for each in peers)
 
@@ -32,11 +41,15 @@ def require_finished_restores(cluster: Cluster) -> None:
 
 
 def mark_late_members(cluster: Cluster) -> None:
-    """Their old settings are discarded with their data. So they count as drift, not as a membership or a version to change from."""
+    """Marks the members that missed a restore.
+
+    Their old settings are discarded together with their data. The rollout therefore treats those settings as drift, not
+    as a membership or a version to change from.
+    """
     for group in [group for group in cluster.plan.groups if group.voters]:
         service, order = group.service, cluster.data_order(group)
         for member in [each for each in cluster.members(group, group.members) if _is_late(each, order)]:
-            # Lost data may only be on a missing disk, so its resync needs the operator's request.
+            # Data that appears lost may only be on a missing disk, so such a member is only resynced at the operator's request.
             missed = {service} if member.host in order.late else set()
             facts, record = replace(member.facts, missed_restore=member.facts.missed_restore | missed), member.expected
             marked = replace(
@@ -45,12 +58,13 @@ def mark_late_members(cluster: Cluster) -> None:
                 records={**facts.records, **({service: record.with_drift()} if record else {})},
                 pending={name: each for name, each in facts.pending.items() if name != service},
             )
-            # Without drift, its resync follows the start of new servers, which it may need as sources.
+            # A member that has caught up isn't marked as drifted. Its resync then follows the start of new servers,
+            # which it may need as sources.
             can_wait = member.host in order.caught_up and member.files == "same"
             cluster.amend(member.host, facts if can_wait else marked)
 
 
 def _is_late(member: Member, order: DataOrder) -> bool:
-    """If a member has lost its data too, only its version shows that it has missed the restore."""
+    """Whether the member missed a restore. If it has also lost its data, only its outdated version shows that."""
     versions = {each.service.get("release") for each in (member.recorded, member.expected) if each} - {None}
     return member.host in order.late or (order.restore_epoch > 0 and member.report.has_lost_data and len(versions) > 1)

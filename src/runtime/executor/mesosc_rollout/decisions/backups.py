@@ -20,7 +20,10 @@ from ..inputs.plan import Group, Step
 from ..inputs.records import BUNDLE, SECRET, Record, differences
 
 RISKS = {"upgrade": "upgrade", "data-move": "data move", "membership": "membership change", "manual": "removal"}
-"""By the reason of an archive. Before a removal, that is the one which no version of the backup script prunes."""
+"""The name of each risk in messages, by the reason stored in an archive.
+
+A backup before a removal has the reason `manual`, because no version of the backup script prunes those archives.
+"""
 
 
 @dataclass(frozen=True)
@@ -30,14 +33,14 @@ class BackupOrder:
     id: str = ""
     origin: str = ""
     reasons: Mapping[tuple[str, str], str] = field(default_factory=dict)
-    """By host and service: the keys of RISKS for the backups to take. A master takes its own while a step has stopped it."""
+    """The backups to take, as keys of RISKS by host and service. A master takes its backup while a step has stopped it."""
     stale: frozenset[str] = frozenset()
     """The hosts that save their data although no member of their ensemble is known to be healthy."""
 
 
 @dataclass(frozen=True)
 class BackupSurvey:
-    """`steps` are those of `Survey`."""
+    """Adds the backups to the steps that `Survey` has determined."""
 
     cluster: Cluster
     steps: Sequence[Step]
@@ -88,7 +91,7 @@ class BackupSurvey:
         return next(filter(None, (self._risk_of(self.cluster.plan.group(name)) for name in ensemble.protects)), "")
 
     def _risk_of(self, group: Group) -> str:
-        """A plan that was carried out earlier can still have steps, which only correct drift."""
+        """The risk of the group's steps, as a key of RISKS. Steps that only correct drift have none, even if they are from a risky plan."""
         steps = [step for step in self.steps if step.group == group.name]
         changes = {name for step in steps for host in step.hosts for name in _changes(self.cluster.member(group, host))}
         if not changes:
@@ -103,7 +106,10 @@ class BackupSurvey:
         return "membership" if has_data and any(step.hosts and step.changes_membership for step in steps) else ""
 
     def _is_kept(self, ensemble: Group) -> bool:
-        """Until the change has begun, a new backup is better than an earlier one, because it has the later writes."""
+        """Whether an earlier run's backup of the ensemble is kept instead of taking a new one.
+
+        Until the change has begun, a new backup is better, because it includes the later writes.
+        """
         backups = [each for each in self._backups if each.service == ensemble.service and each.host in ensemble.members]
         if self._begun:
             return any(each.id == self._begun.id for each in backups)
@@ -113,13 +119,13 @@ class BackupSurvey:
 
     @cached_property
     def _backups(self) -> list[Backup]:
-        """Oldest first. A backup on a host that has become unreachable must not replace a new one."""
+        """The backups on the reachable hosts, oldest first. A backup on an unreachable host is no substitute for a new one."""
         backups = [each for facts in self.cluster.facts.values() if not facts.unreachable for each in facts.backups]
         return sorted(backups, key=lambda each: each.time)
 
     @cached_property
     def _begun(self) -> Backup | None:
-        """The newest backup, if it preceded this change, and a service has changed since, or may have."""
+        """The newest backup, if it was taken for this change and the change has begun since, or may have begun."""
         plan, newest = self.cluster.plan, self._backups[-1] if self._backups else None
         if newest is None or newest.change != plan.change:
             return None
@@ -133,8 +139,9 @@ class BackupSurvey:
 
     @cached_property
     def _state(self) -> set[str]:
-        """Digests of the voters that still have to leave, and of each configuration that a service has or was about to get.
+        """Digests of the cluster's state, for detecting whether a change has begun since a backup.
 
+        They cover the voters that still have to leave, and each configuration that a service has or was about to get.
         An unreachable host adds no digest.
         """
         plan = self.cluster.plan
@@ -147,7 +154,7 @@ class BackupSurvey:
         return state
 
     def _hosts_for(self, step: Step, group: Group) -> list[str]:
-        """The healthy members, because the others may lack recent writes. If there are none, every member with data."""
+        """The hosts that take the backup: the healthy members, because others may lack recent writes, or else every member with data."""
         if "all" in self.cluster.options.names("skip_backup"):
             return []
         resynced = {host for each in self.steps if each.group == group.name for host in each.resync}
@@ -168,7 +175,11 @@ class BackupSurvey:
         return [each for each in self.cluster.members(group, hosts) if each.presence in ("deployed", "imported")]
 
     def _serving(self, group: Group) -> list[str]:
-        """The health check may not fit an imported server. If such a server isn't healthy, its backup fails."""
+        """The members that count as healthy.
+
+        An imported server counts unless it is known to be down, because the health check may not fit it. If it isn't
+        healthy after all, its backup fails.
+        """
         members = [each for each in self._installed(group, group.members) if each.data_report.is_serving is not False]
         return [each.host for each in members if each.presence == "imported" or each.report.is_serving]
 
@@ -188,7 +199,7 @@ def _changes(member: Member) -> list[str]:
 
 
 def hosts_with_unused_backups(cluster: Cluster, step: Step) -> list[str]:
-    """If the step starts an ensemble without data, its hosts that have archives of that ensemble."""
+    """The hosts that have archives of an ensemble which this step starts without data."""
     if not step.joins or step.returning or step.needs_count or cluster.plan.group(step.group).before:
         return []
     reports = {host: cluster.facts_of(host).unused_data.get(step.service) for host in step.hosts}
@@ -196,7 +207,11 @@ def hosts_with_unused_backups(cluster: Cluster, step: Step) -> list[str]:
 
 
 def is_due_before_removal(cluster: Cluster, host: str, service: str) -> bool:
-    """Every member with a backup script saves its data, healthy or not. A rerun does so again, for the later writes."""
+    """Whether the host saves its data before a removal.
+
+    Every member with a backup script does, whether or not it is healthy. A rerun takes another backup, which includes
+    the later writes.
+    """
     return f"{BUNDLE}{service}-backup" in cluster.facts_of(host).bundles and not _is_skipped(cluster, host)
 
 

@@ -18,14 +18,14 @@ from ..inputs.records import BUNDLE, Record
 class BundleChange:
     host: str
     bundle: str
-    """With the prefix `BUNDLE`, or else the service whose scripts are updated."""
+    """The bundle's name with the prefix `BUNDLE`, or the name of a service whose scripts are updated."""
     action: Action
     service: str
-    """The service that the files work with; empty if there is none."""
+    """The service that the files belong to; empty if there is none."""
     is_early: bool = False
-    """Whether it precedes the steps; see firewall.py."""
+    """Whether the change precedes the steps of the services; see firewall.py."""
     blocks_steps: bool = False
-    """Whether the steps need it."""
+    """Whether the steps of the services must wait for this change."""
     rules: str = ""
     """A firewall's temporary rules."""
 
@@ -47,11 +47,14 @@ class BundleChange:
 
 
 def bundle_changes(cluster: Cluster) -> list[BundleChange]:
-    """The hosts alone decide, so no state file is needed. Raises RolloutError for a bundle of another cluster."""
+    """Compares the bundles on the hosts with the project, without a state file.
+
+    Raises RolloutError for a bundle of another cluster.
+    """
     project, facts, ownership, changes = cluster.project, cluster.facts, cluster.ownership, []
     for host in [host for host in facts if host in cluster.reached]:
         planned, found = project.bundles(host), facts[host].bundles
-        # A new bundle may need the paths of a removed one.
+        # Removals come first, because a new bundle may need the paths of a removed one.
         for bundle, deployed in found.items():
             if bundle not in planned and (host, bundle) not in ownership.foreign_bundles:
                 changes.append(BundleChange(host, bundle, "remove", _service_of(deployed.record)))
@@ -67,7 +70,10 @@ def bundle_changes(cluster: Cluster) -> list[BundleChange]:
 
 
 def script_updates(cluster: Cluster, steps: Sequence[Step]) -> list[BundleChange]:
-    """A service that a step starts gets its new scripts with its other files."""
+    """Updates the outdated scripts of services that no step starts.
+
+    The other services get their new scripts with their other files.
+    """
     started = started_by(steps)
     return [
         BundleChange(host, service, "update", service)
@@ -78,7 +84,7 @@ def script_updates(cluster: Cluster, steps: Sequence[Step]) -> list[BundleChange
 
 
 def describe_planned(changes: Iterable[BundleChange]) -> list[str]:
-    """`zookeeper-backup: update on z1 and z2, without a restart`"""
+    """A line for each change, such as `zookeeper-backup: update on z1 and z2, without a restart`."""
     return [f"{each[0].name}: {each[0].kind.verb} on {_hosts(each)}, without a restart" for each in grouped(changes)]
 
 
@@ -95,7 +101,7 @@ def describe_done(changes: Iterable[BundleChange]) -> list[str]:
 
 
 def grouped(changes: Iterable[BundleChange]) -> list[list[BundleChange]]:
-    """The same change on several hosts is one step."""
+    """Groups the changes, so that the same change on several hosts is one step."""
     return list(by_key(((each.bundle, each.action), each) for each in changes).values())
 
 

@@ -1,6 +1,7 @@
 """Splits the change of a firewall in two: ports open before the steps, and close after them.
 
-In between, a host admits both the deployed and the new connections. The hosts' facts alone decide, so no state file is needed.
+In between, a host admits both the deployed and the new connections. This only depends on the hosts' facts, so no state
+file is needed.
 """
 
 from __future__ import annotations
@@ -56,23 +57,28 @@ class FirewallSurvey:
         self.is_in_transition = any(step.hosts for step in steps) and reached != self.deployed
         joining = [host for step in steps if step.kind.grows for host in step.hosts]
         leaving = [host for step in steps if step.kind.shrinks for host in step.hosts]
-        # A host that was down when it was removed still has rules that list it, but the nodes have shut it out since.
+        # A host that was down during its removal still has rules that list its own address. The nodes have blocked that
+        # address since, so their rules take precedence.
         on_nodes = union(*(rules for (host, _), rules in self.deployed.items() if host in self.plan.nodes))
         self.everywhere = union({**union(*self.deployed.values()), **on_nodes}, *self.planned.values())
         departed = [host for host in leaving if host not in self.plan.nodes]
         self.shut_out = {host for host in departed if on_nodes and not may_admit(on_nodes, host)}
         meeting = [host for host in leaving if host not in self.shut_out]
-        # These hosts meet only during the rollout, and may have no rules that list them.
+        # Joining and leaving hosts only connect to each other during the rollout, so no deployed or planned rule may list them all.
         self.replaced = from_addresses(map(self.plan.address, [*joining, *meeting] if joining and meeting else []))
         self.leaving = {*leaving, *ownership.departed} - ownership.aliases
-        # A service that restarts without an owner was deployed by other means, or its host was reinstalled. If other hosts
-        # have a firewall, their rules list everyone who connects during the steps, so the difference doesn't matter.
+        # A service that restarts without an owner was either deployed by other means, or its host was reinstalled. The
+        # difference only matters for a first firewall: if other hosts have one, their rules list everyone who connects
+        # during the steps.
         restarting = [host for step in steps if step.kind.restarts_in_place for host in step.hosts]
         unowned = [] if self.deployed else [host for host in restarting if leaving or self._may_be_serving(host)]
         self.in_use = {*(host for host, _ in ownership.own), *unowned, *(step.source for step in steps)}
 
     def cut_connections(self, changes: Sequence[BundleChange]) -> Iterator[tuple[str, Finding]]:
-        """The clients that are connected to a host, and that its new rules don't admit. Leaving members disconnect anyway."""
+        """Reports the connected clients that a host's new rules don't admit.
+
+        Leaving members are ignored, because they disconnect anyway.
+        """
         expected = {self.plan.address(host) for host in self.leaving}
         # A connection to a host that is down stays listed until it times out.
         expected.update(self.plan.address(host) for host in self.plan.nodes if self.cluster.is_down(host))
@@ -106,7 +112,8 @@ class FirewallSurvey:
 
     def _stages(self, host: str, bundle: str, change: BundleChange | None) -> Iterator[BundleChange]:
         deployed, planned = self.deployed.get((host, bundle)), self.planned.get((host, bundle))
-        # A host without a firewall admits everything, and so does the union.
+        # A member without a firewall in the cluster file may admit everything during the steps, so its old firewall is
+        # removed first.
         if change and host in self.unrestricted:
             yield replace(change, is_early=True, blocks_steps=True)
             return
@@ -127,7 +134,10 @@ class FirewallSurvey:
             yield BundleChange(host, bundle, "close", "", rules=text)
 
     def _during_steps(self, rules: dict[str, Rule]) -> dict[str, Rule]:
-        """A joining host has no deployed rules, and a leaving host no new ones, so they get the sources from the other hosts."""
+        """Extends a host's rules with the sources that any other host admits.
+
+        A joining host has no deployed rules, and a leaving host has no planned rules, so their own rules would be incomplete.
+        """
         if not self.is_in_transition:
             return rules
         return {

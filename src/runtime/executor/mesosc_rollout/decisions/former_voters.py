@@ -14,12 +14,15 @@ from ..inputs.state_file import State
 
 
 def require_removed(cluster: Cluster, state: State) -> None:
-    """The plan would count such a server as a member. This precedes the refresh of the state file, which drops `unreached`."""
+    """Refuses to add a voter again that was unreachable during its removal, because the plan would still count it as a member.
+
+    This check must precede the refresh of the state file, which drops the mark `unreached`.
+    """
     facts = cluster.facts
     for group in cluster.plan.groups:
         records = [each for each in state if each.name == group.service]
         left = {each.address for each in records if "unreached" in each.fields}
-        # A colleague's state file lacks that mark, but then there are too many masters for their quorum.
+        # A colleague's state file lacks the mark `unreached`. In that case, the removal shows as too many masters for their quorum.
         peers = _peers(cluster, group) if group.is_registrar else []
         if any(0 < 2 * quorum_in(each) <= len(peers) for each in peers):
             left.update(each.address for each in records if _has_left(cluster, each))
@@ -33,7 +36,10 @@ def require_removed(cluster: Cluster, state: State) -> None:
 
 
 def mark_reinstalled(cluster: Cluster, state: State) -> None:
-    """Such a host can't show its removal. It has to join as a new member: a resync would add a vote that no quorum counts."""
+    """Marks the former voters whose hosts were reinstalled, and so have no record of their removal.
+
+    Such a host has to join as a new member. A resync would add a vote that no member's quorum accounts for.
+    """
     for group in cluster.plan.groups:
         wiped = [each for each in cluster.members(group, group.voters) if _is_blank(each)]
         peers = _peers(cluster, group) if wiped else []
@@ -44,20 +50,30 @@ def mark_reinstalled(cluster: Cluster, state: State) -> None:
 
 
 def _is_blank(member: Member) -> bool:
-    """An imported member never had mesosc's files, so only its missing data shows a reinstallation."""
+    """Whether the member's host was reinstalled.
+
+    An imported member never had mesosc's files, so only its missing data shows that.
+    """
     report = member.facts.unrecorded_members.get(member.group.service)
     return member.presence == "wiped" or (report is not None and report.status == "new" and report.has_lost_data)
 
 
 def _peers(cluster: Cluster, group: Group) -> list[Record]:
-    """A master votes until its removal. A leaving server has an outdated list."""
+    """The records that show the current membership.
+
+    Leaving masters are included, because a master votes until its removal. Leaving servers aren't, because their list
+    of voters is outdated.
+    """
     hosts = [host for host, service in cluster.ownership.own if service == group.service]
     members = cluster.members(group, (host for host in hosts if group.is_registrar or host in group.voters))
     return [record for each in members if (record := each.recorded or each.pending)]
 
 
 def _is_uncounted(record: Record, peers: list[Record], wiped: int) -> bool:
-    """An interrupted rollout has gone on without that voter: the masters' quorum has no room for it, or a server doesn't list it."""
+    """Whether an interrupted rollout has continued without this voter.
+
+    That is the case if the masters' quorum is too small to include it, or if a server doesn't list it.
+    """
     if quorum_in(record):
         return any(2 * wiped < 2 * quorum_in(peer) <= len(peers) + wiped for peer in peers)
     names = {record.address, record.fields["node"], record.server_address(record.server_key)}
@@ -65,7 +81,10 @@ def _is_uncounted(record: Record, peers: list[Record], wiped: int) -> bool:
 
 
 def _has_left(cluster: Cluster, record: Record) -> bool:
-    """If a colleague has removed the node, only the lists on the cluster's other hosts show that."""
+    """Whether the record's node has left the cluster.
+
+    If a colleague has removed it, only the host lists on the other hosts show that.
+    """
     if "unreached" in record.fields:
         return True
     owner = cluster.ownership.owner
@@ -75,6 +94,6 @@ def _has_left(cluster: Cluster, record: Record) -> bool:
         lists = [each.hosts[owner].union(each.intended.get(owner, ())) for each in witnesses]
     else:
         lists = [each.named.get(owner, frozenset()) for each in witnesses]
-    # Every member takes part in a membership change. Any other host may have missed it.
+    # Only a member's list is proof, because every member takes part in a membership change. Any other host may have missed it.
     has_member = any(each.owners.get(record.name) == owner for each in witnesses)
     return has_member and not any(record.address in each for each in lists)

@@ -31,12 +31,15 @@ class Permit:
     """Proof that a host has passed the gate."""
 
     expires: tuple[str, int]
-    """A boot ID and an uptime of that host. A command that was stuck in the network or in a frozen host is refused."""
+    """When the permit expires, as the host's boot ID and uptime.
+
+    The host refuses a command that arrives later, as after a network stall.
+    """
     data_id: str
     """The ID of the data that the group shares."""
     is_group_down: bool
     status: str
-    """The state of the service on that host."""
+    """The state of the service on the permitted host."""
     is_stray: bool = False
     expiry: str = ""
     """The likely cause and its remedy if the service doesn't become healthy. Empty unless a peer's certificate has expired."""
@@ -44,7 +47,7 @@ class Permit:
 
 @dataclass(frozen=True)
 class Turn:
-    """The input of the rules."""
+    """The facts about one batch's turn in a step, which are the input of the gate's rules."""
 
     step: Step
     group: Group
@@ -61,15 +64,18 @@ class Turn:
     unfinished: Sequence[str]
     """The hosts whose turn has passed without a result."""
     joining: frozenset[str]
-    """The members that haven't joined yet. A service on these hosts was started by its package, or by another cluster."""
+    """The members that haven't joined yet.
+
+    If the service runs on such a host, its package or another cluster has started it.
+    """
     missing: Sequence[str]
     """The unreachable members that this membership change requires."""
     excluded: Sequence[str]
     """The hosts that --limit leaves out, and without which the downtime of this step wouldn't end."""
     upcoming: Sequence[str]
-    """The hosts that later steps start to end that downtime."""
+    """The hosts that later steps start to end the downtime of this step."""
     simultaneous: int
-    """How many hosts have to start together to end that downtime."""
+    """How many hosts have to start together to end the downtime of this step."""
     leaving: Sequence[str]
     """The hosts that are members until their turn in this or a later step."""
     lost_leavers: Sequence[str]
@@ -77,7 +83,7 @@ class Turn:
     departed: Sequence[str]
     imported: Sequence[str]
     planned_quorum: int
-    """For masters: the setting in the files of this step."""
+    """For masters: the `quorum` setting in the files that this step deploys."""
     present: Membership
     owner: str
     first_data_id: str
@@ -97,7 +103,10 @@ class Turn:
         return [host for host in members if self.report(host).is_serving and not self.serves_alone(host)]
 
     def serves_alone(self, host: str) -> bool:
-        """A standalone server has no vote. `members_share_one_history` only tolerates one that awaits its resync."""
+        """Whether the host is a standalone server that awaits its resync. It has no vote, so it doesn't count as healthy.
+
+        `members_share_one_history` refuses any other standalone server.
+        """
         return self.group.is_ensemble and host in self.step.resync and self.report(host).status == "sole"
 
     def are_waiting(self, hosts: Sequence[str]) -> bool:
@@ -108,7 +117,10 @@ class Turn:
         return host in known if known else self.report(host).is_serving is None
 
     def holds_history(self, host: str) -> bool:
-        """Whether the host's data is meant to be the group's."""
+        """Whether the host is expected to have the group's data.
+
+        Joining hosts and hosts whose data the step discards are not.
+        """
         is_discarded = host in self.batch and (self.step.kind.shrinks or self.step.kind.halts)
         brings_copy = host in self.batch and self.step.kind.grows and not self.step.joins
         return (brings_copy or host not in self.joining) and host not in self.step.resync and not is_discarded
@@ -137,7 +149,11 @@ class Turn:
 
     @property
     def resync(self) -> str:
-        """A server with foreign data may be healthy, and `resync` spares that unless it names the service."""
+        """The advice to resync the damaged members.
+
+        A server with foreign data may be healthy, and the variable `resync` skips a healthy server unless it also names
+        the service.
+        """
         foreign = self.order.replaceable
         names = [f"{host}:{self.step.service}" if host in foreign else host for host in self.damaged]
         names = [name for name in names if name not in self.step.resync]
@@ -154,7 +170,7 @@ def permit(turn: Turn, host: str) -> Permit:
         raise RolloutError(f"{refusal}\n{listed(turn.hosts)} {verb} not changed.", relapsed)
     report = turn.report(host)
     boot, uptime = report.clock
-    # With fewer forks than hosts, some start when the first ones are healthy.
+    # With fewer forks than hosts, some hosts only start once the first ones are healthy, so the permit has to last longer.
     seconds = MAX_AGE + (turn.timeout if turn.step.wait == "together" else 0)
     is_group_down = bool(turn.group.voters) and not turn.healthy(turn.group.voters)
     data_id = turn.order.current_id or turn.first_data_id
@@ -163,7 +179,11 @@ def permit(turn: Turn, host: str) -> Permit:
 
 
 def refusal_by(rules: Sequence[Callable[[Turn], str | None]], turn: Turn) -> str | None:
-    """The first refusal. Its own advice may not work during a membership change, or after a majority is lost."""
+    """The first refusal by one of the rules, or None.
+
+    A rule's own advice may not work during a membership change or after the loss of a majority, so it is replaced or
+    extended in those cases.
+    """
     for rule in rules:
         if (refusal := rule(turn)) is None:
             continue
@@ -173,7 +193,7 @@ def refusal_by(rules: Sequence[Callable[[Turn], str | None]], turn: Turn) -> str
             return postponed
         members = [host for host in {*turn.group.voters, *turn.step.needs_of} if host not in turn.joining]
         reports = {host: turn.report(host) for host in members}
-        # A member that rejects the credentials runs, so only its data can be in doubt.
+        # A member that rejects the health check's credentials is running, so only its data can be in doubt.
         running = [host for host, each in reports.items() if each.is_serving or each.status == "refused"]
         suspects = [host for host in members if host in turn.damaged or host not in running]
         if members and 2 * len(suspects) >= len(members):
@@ -216,7 +236,10 @@ def previous_hosts_are_healthy(turn: Turn) -> str | None:
 
 
 def data_is_in_place(turn: Turn) -> str | None:
-    """A member that had data and has none now is not a new member."""
+    """Refuses to start a member whose data is missing or can't be checked.
+
+    A member that has lost its data must not start as a new one.
+    """
     step = turn.step
     for host in turn.hosts if step.kind.starts or step.source else ():
         report, subject = turn.report(host), f"{step.service} on {host}"
@@ -267,7 +290,11 @@ def port_is_owned(turn: Turn) -> str | None:
 
 
 def members_share_one_history(turn: Turn) -> str | None:
-    """Each probe is a transaction. So if the members share their data, no probe reads an earlier position than the one before."""
+    """Refuses the step if the members may have different data.
+
+    Each probe commits a transaction. If the members share their data, no probe can therefore read an earlier position
+    than the previous probe did.
+    """
     service, holders = turn.step.service, turn.order.reports
     removes_unlisted = turn.step.kind.shrinks and set(turn.hosts) <= set(turn.present.stranded)
     if not turn.group.voters or (removes_unlisted and _with_wrong_data(turn)):
@@ -311,7 +338,10 @@ def members_share_one_history(turn: Turn) -> str | None:
 
 
 def _with_wrong_data(turn: Turn) -> list[str]:
-    """Empty if the data of a leaving host contradicts the members about which data is current, or might do so."""
+    """The members whose data is known to be wrong.
+
+    The list is empty if a leaving host's data is unreadable or contradicts the members about which data is current.
+    """
     is_unread = any(turn.report(host).why_unread(host) for host in turn.hosts)
     is_in_doubt = turn.step.kind.shrinks and (is_unread or turn.order.current_id != turn.all_copies.current_id)
     return [] if is_in_doubt else turn.order.replaceable
@@ -331,18 +361,18 @@ def _awaiting_sources(turn: Turn) -> list[str]:
     """The members with wrong data whose resync has to wait for the hosts of this turn."""
     late = [host for host in turn.order.late if host not in turn.hosts or turn.report(host).status == "starting"]
     if turn.step.kind.resumes:
-        # The stopped members have a later epoch, so the old data can't prevail.
+        # The stopped members have a later epoch, so the old data can't win an election.
         return late
     if turn.step.kind.grows and all(map(turn.step.is_fresh, turn.hosts)):
-        # An empty member gets a whole snapshot, never the old logs of a server that has caught up.
+        # A new member without data gets a whole snapshot, so it never receives the old logs of a server that has caught up.
         return [host for host in late if host in turn.all_copies.caught_up] + [*turn.step.resync_follows]
     return []
 
 
 def current_data_remains(turn: Turn) -> str | None:
-    """The voters that stay can agree with each other, and still have the wrong data.
+    """Refuses a removal that would leave only voters with the wrong data, even if those voters agree with each other.
 
-    A leaver with unreadable data is no evidence of that: a broken disk is the usual reason to remove it.
+    A leaving host with unreadable data doesn't cause a refusal, because a broken disk is the usual reason to remove a host.
     """
     order, staying = turn.all_copies, turn.joined_voters
     wrong = {*order.hosts("foreign"), *order.hosts("older")}.difference(order.caught_up)
@@ -361,7 +391,7 @@ def current_data_remains(turn: Turn) -> str | None:
 
 
 def membership_change_reaches_all(turn: Turn) -> str | None:
-    """Members that miss a change of the voters could form a quorum of their own."""
+    """Refuses a membership change unless all members can take it. Members that miss it could form a quorum of their own."""
     step = turn.step
     if turn.missing:
         return f"{listed(turn.missing)} can't be reached, and a membership change requires all members."
@@ -375,7 +405,10 @@ def membership_change_reaches_all(turn: Turn) -> str | None:
 
 
 def _missing_leavers(turn: Turn) -> str | None:
-    """The plan counts on the votes of masters that leave later. Their data can't be checked, so a start isn't advised."""
+    """Refuses a step that needs the vote of a master which is down and leaves in a later step.
+
+    The data of such a master can't be checked, so the advice isn't to start it.
+    """
     is_rolling = turn.step.kind.restarts_in_place and turn.step.wait == "each"
     stops = turn.hosts if is_rolling else [host for host in turn.leaving if host in turn.step.hosts]
     leaving = [host for host in turn.leaving if host in turn.reports and host not in (*turn.hosts, *stops)]
@@ -433,7 +466,10 @@ def quorum_remains(turn: Turn) -> str | None:
 
 
 def _too_few_followers(turn: Turn) -> str | None:
-    """A server only joins a leader that a majority of its own list follows, so a longer list requires more followers."""
+    """Refuses to restart a stopped server with a longer list of voters if too few servers follow the leader.
+
+    A server only joins a leader that a majority of the server's own list follows, so a longer list requires more followers.
+    """
     step, voters = turn.step, turn.group.voters
     growing = [host for host in turn.hosts if host in turn.present.short_lists and host not in turn.damaged]
     stopped = [host for host in growing if turn.report(host).status == "stopped"]
@@ -446,7 +482,10 @@ def _too_few_followers(turn: Turn) -> str | None:
 
 
 def _premature_election(turn: Turn) -> str | None:
-    """Servers vote for the successor of a replaced server, but can't follow it until they have its address."""
+    """Refuses to restart the leader before all other voters have the address of a replacement server.
+
+    The servers could elect the replacement, but can't follow it until they have its address.
+    """
     step = turn.step
     if not step.keeps_leader or step.wait != "each" or step.kind.undoes:
         return None
@@ -464,7 +503,10 @@ def _premature_election(turn: Turn) -> str | None:
 
 
 def retained_server_can_vote(turn: Turn) -> str | None:
-    """The next run restarts a leaving server that leads, and does without one that is unhealthy."""
+    """Refuses a step that needs the vote of a leaving server if that server is unhealthy, or has become the leader.
+
+    The next run resolves both cases: it restarts a leaving leader, and falls back to a full restart without an unhealthy server.
+    """
     step, report = turn.step, turn.report(turn.step.retained)
     if not step.retained:
         return None
@@ -509,7 +551,11 @@ def downtime_will_end(turn: Turn) -> str | None:
 
 
 def host_can_rejoin(turn: Turn) -> str | None:
-    """Open connections outlive an expired certificate or a wrong host name. A restart ends them, and a new member has none."""
+    """Refuses to start a member that couldn't connect to its peers.
+
+    Open connections survive an expired certificate or a wrong host name, so the group can look healthy. A restarted or
+    new member has to open new connections.
+    """
     step, peers = turn.step, _required_peers(turn)
     for host in turn.hosts if step.connects_to_peers else ():
         report, is_new = turn.report(host), step.kind.grows
@@ -522,7 +568,7 @@ def host_can_rejoin(turn: Turn) -> str | None:
         blockers.update({peer: f"the certificate of {peer} has expired" for peer in expired})
         blockers.update(report.peer_blockers)
         blocked = expired if is_new else [peer for peer in peers if peer in blockers]
-        # A member that is down has nothing to lose, unless it is certain to fail.
+        # Restarting a member that is down risks nothing, so that is only refused if the member can reach none of its peers.
         if blocked and (report.is_serving is not False or blocked == peers):
             peer, restart = blocked[0], flag("full_restart", step.service)
             action = f"join {peer}" if is_new else f"rejoin {peer} after a restart"
@@ -534,7 +580,10 @@ def host_can_rejoin(turn: Turn) -> str | None:
 
 
 def _required_peers(turn: Turn) -> list[str]:
-    """The healthy voters that the batch has to connect to. A downtime that a later step ends restarts all of them."""
+    """The healthy voters that the batch has to connect to.
+
+    There are none if the batch is a quorum by itself, or if a later step ends the downtime, because that restarts all voters.
+    """
     others = [host for host in turn.group.voters if host not in turn.batch]
     is_quorum = len(turn.group.voters) - len(others) >= turn.group.quorum
     return [] if is_quorum or turn.step.wait == "later" else turn.healthy(others)
@@ -563,7 +612,10 @@ def facts_are_fresh(turn: Turn) -> str | None:
 
 
 def _lost_leader(turn: Turn) -> str | None:
-    """The hosts of a batch aren't probed again. If a follower has lost the leader since its probe, anything may have happened to it."""
+    """Refuses a joint restart if a follower has lost its leader during the probes.
+
+    The hosts of a batch aren't probed again, so the leader's healthy report may be outdated.
+    """
     leaders = [host for host in turn.hosts if turn.report(host).status == "leading"]
     followers = {host for host, report in turn.probes if report.status == "working"}.difference(turn.step.resync)
     lost = [host for host in turn.hosts if host in followers and turn.report(host).status == "starting"]
@@ -573,7 +625,10 @@ def _lost_leader(turn: Turn) -> str | None:
 
 
 def _deposed_leader(turn: Turn) -> str | None:
-    """A later epoch shows an election since the leader's probe. Its usual cause is that this leader has failed."""
+    """Refuses the step if it depends on a leader that may have failed since its probe.
+
+    A member with a later epoch shows that there has been an election, and the usual cause is the failure of the previous leader.
+    """
     healthy = turn.healthy(turn.step.needs_of)
     epochs = {host: (turn.report(host).position or 0) >> 32 for host in healthy}
     others = [host for host in healthy if host not in turn.hosts]
@@ -627,7 +682,10 @@ def is_known_relapse(host: str, then: Report | None, now: Report) -> bool:
 
 
 def _advice_for_members(turn: Turn, hosts: Sequence[str]) -> list[str]:
-    """`hosts` are unhealthy. A damaged member comes first: starting it could spread its data."""
+    """The advice for these unhealthy hosts.
+
+    The repair of a damaged member comes first, because starting it could spread its data.
+    """
     if turn.damaged:
         return [f"{_describe_damage(turn)}. Restore that data, or [[recompile]] with {turn.resync}"]
     return _advice_to_start(turn, hosts)
@@ -640,7 +698,7 @@ def _advice_to_start(turn: Turn, hosts: Sequence[str]) -> list[str]:
     members = [host for host in hosts if host in turn.group.members and host not in turn.joining]
     if stopped := [host for host in members if turn.report(host).status in ("stopped", "new")]:
         if turn.leaving and list(turn.order.ids) == stopped:
-            # Its data can only be compared with that of members.
+            # The stopped member has the only data with an ID, and the gate can't compare that with the data of the leaving hosts.
             return [turn.present.advice(turn.group)]
         return [f"{placeholder('Start', turn.step.service, *stopped)}, and [[again]]."]
     is_waiting = any(turn.report(host).status in ("starting", "restarting", "paused") for host in hosts)
@@ -669,7 +727,10 @@ def _describe_damage(turn: Turn) -> str:
 
 
 def _resync_before_membership_change(turn: Turn) -> str:
-    """Empty if no member is damaged, if this step can resync it, or if the intact members are no majority."""
+    """The advice to postpone a membership change until the damaged members are resynced.
+
+    It is empty if no member is damaged, if this step can resync the damaged members, or if the intact members are no majority.
+    """
     step, group, present, damaged = turn.step, turn.group, turn.present, turn.damaged
     if not damaged or not present.differ_from(group):
         return ""
@@ -684,13 +745,16 @@ def _resync_before_membership_change(turn: Turn) -> str:
 
 
 def _rolls_back_leaderless_masters(turn: Turn) -> bool:
-    """If the new settings keep every master from leading, the elected one is never ready, and there is no service to protect."""
+    """Whether the step rolls back masters of which none leads. Such masters are already unavailable, so no quorum needs protection.
+
+    If the new settings keep every master from leading, the elected master never becomes ready.
+    """
     is_leaderless = all(turn.report(host).status in ("working", "starting", "restarting") for host in turn.group.voters)
     return turn.step.kind.undoes and turn.group.is_registrar and is_leaderless and not turn.damaged
 
 
 def _is_expendable(turn: Turn, host: str) -> bool:
-    """Whether the host is known to serve no clients, so that the step can only help."""
+    """Whether the host is known to serve no clients, so that disrupting it can't cause any downtime."""
     step, group, report = turn.step, turn.group, turn.report(host)
     if host in turn.present.stranded and host not in group.voters:
         return True
@@ -699,15 +763,18 @@ def _is_expendable(turn: Turn, host: str) -> bool:
         is_idle_observer = host in turn.present.waiting_observers and report.is_serving is False and not turn.damaged
         stays_down = report.status in NOT_RUNNING or (report.status == "restarting" and report.data == "lost")
         return stays_down or is_outsider or is_idle_observer or _has_ended_quorum(turn, host)
-    # `no_empty_majority` requires the majority for a resync.
+    # A resync may continue here, because `no_empty_majority` already requires a healthy majority for it.
     if (step.changes_membership and host not in step.resync) or report.is_serving is not False:
         return False
-    # Among members that are all down, it can't become healthy on its own.
+    # If all voters are down, restarting only one of them can't make it healthy.
     return step.kind.undoes or len(group.voters) < 2 or bool(turn.healthy(group.voters))
 
 
 def _has_ended_quorum(turn: Turn, host: str) -> bool:
-    """If the servers list a voter that never started, the announced downtime begins before the last of them has left."""
+    """Whether the removals of this step have already ended the quorum, so that its announced downtime has begun.
+
+    That happens before the last server has left if the servers list a voter that never started.
+    """
     step, were_healthy = turn.step, {name for name, each in turn.probes if each.is_serving}
     has_begun = step.wait == "later" and not set(step.hosts) <= set(turn.leaving) and set(step.needs_of) <= were_healthy
     return has_begun and turn.are_waiting([host, *step.needs_of]) and not turn.damaged and not turn.group.is_registrar

@@ -10,7 +10,10 @@ from ..inputs.plan import Group, Step
 
 
 def counting_leavers(steps: Sequence[Step], group: Group) -> list[Step]:
-    """A new master copies its log from a quorum. If too few masters stay, that includes those that a later step removes."""
+    """Makes the start of a new master also require the masters that a later step removes, if too few masters stay.
+
+    A new master copies its log from a quorum, so it depends on those masters too.
+    """
     result = list(steps)
     for index, step in enumerate(steps):
         stops = [each for each in steps[index:] if each.group == group.name and each.kind.shrinks]
@@ -22,7 +25,7 @@ def counting_leavers(steps: Sequence[Step], group: Group) -> list[Step]:
 
 
 def restarted_together(steps: Sequence[Step], group: Group, reports: Mapping[str, Report]) -> list[Step]:
-    """Replaces the membership change of masters that are all stopped with a full restart, in which new masters keep their logs.
+    """Replaces a membership change with a full restart if all masters are stopped. New masters keep their logs in that restart.
 
     Masters have no list of their peers, so only their logs decide who votes. The gate requires a log on each of them.
     `reports` has an entry for each host that was reached.

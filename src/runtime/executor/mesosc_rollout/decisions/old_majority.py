@@ -13,7 +13,10 @@ from ..inputs.records import Record
 
 
 def require_old_majority(cluster: Cluster, steps: Sequence[Step], unrecorded: Sequence[str]) -> None:
-    """`unrecorded` are the unreachable former hosts whose services are unknown."""
+    """Refuses a membership change after a majority is lost.
+
+    `unrecorded` lists the unreachable former hosts whose services are unknown.
+    """
     facts = cluster.facts
     for group in cluster.plan.ensembles:
         own = [step for step in steps if step.group == group.name]
@@ -34,7 +37,7 @@ def require_old_majority(cluster: Cluster, steps: Sequence[Step], unrecorded: Se
             *lost_majority.without_data(reports),
         ]
         survivors = [host for host in reports if host not in lost]
-        # Such a minority may have taken no part in a write.
+        # A minority of the voters may have missed an acknowledged write.
         is_minority = len(survivors) < len(lost) and any(2 * len(survivors) < len(peers[host]) for host in survivors)
         if is_minority and not lost_majority.is_served(reports, lost):
             raise RolloutError(

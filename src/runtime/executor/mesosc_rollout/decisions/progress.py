@@ -14,13 +14,16 @@ from ..inputs.records import Record, differences
 @dataclass(frozen=True)
 class Progress:
     phase: int
-    """How many of the group's configurations, its phases and then the final one, the service has completed."""
+    """How many of the group's configurations the service has completed.
+
+    Each phase counts, and so does the final configuration.
+    """
     changes: tuple[str, ...] = ()
-    """Without a plan: the settings that differ from the cluster file."""
+    """The settings that differ from the cluster file. Only set if the plan was made without a state file."""
 
 
 def progress_of(cluster: Cluster) -> dict[tuple[str, str], Progress]:
-    """By host and service. Raises RolloutError if a host has drifted from the plan."""
+    """The progress by host and service. Raises RolloutError if a host has drifted from the plan."""
     members = [each for group in cluster.plan.groups for each in cluster.members(group, group.members)]
     return {(each.host, each.group.service): _progress(each) for each in members if each.host in cluster.reached}
 
@@ -47,7 +50,10 @@ def _progress(member: Member) -> Progress:
 
 
 def _drift(project: Project, deployed: Record, expected: Record) -> list[str]:
-    """An import records servers under the names of their nodes, and `mesosc plan` treats those as equal to their addresses."""
+    """The settings that differ from the expected ones.
+
+    An import records servers under their node names. As in `mesosc plan`, a node name is equal to the node's address.
+    """
     if not differences(deployed, expected):
         return []
     addresses = {**project.plan.left, **project.plan.nodes}
@@ -55,5 +61,5 @@ def _drift(project: Project, deployed: Record, expected: Record) -> list[str]:
 
 
 def _phase_of(record: Record, planned: Sequence[Record | None]) -> int:
-    """0 if it is none of the planned ones."""
+    """The number of the last planned configuration that equals the record, starting at 1; 0 if there is none."""
     return max((number for number, each in enumerate(planned, 1) if each and not differences(record, each)), default=0)

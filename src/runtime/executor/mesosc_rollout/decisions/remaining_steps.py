@@ -19,7 +19,7 @@ from .returning_data import ReturningData
 
 
 class Survey:
-    """The methods raise RolloutError if the plan doesn't match the hosts."""
+    """Compares the plan with the hosts. The methods raise RolloutError if the two don't match."""
 
     def __init__(self, cluster: Cluster) -> None:
         self.cluster, self.plan = cluster, cluster.plan
@@ -30,7 +30,9 @@ class Survey:
         self.unwanted = [each for each in self.ownership.own if each not in members]
 
     def steps(self, state: State) -> list[Step]:
-        """One for each step of rollout.yml: those of the plan, spare ones for each group, and one for leftovers."""
+        """A step for each step of rollout.yml: the steps of the plan, spare steps for each group, and one that removes
+        leftover services.
+        """
         steps = with_fallbacks([self._remaining(step) for step in self.plan.steps], self.cluster, state)
         for group in self.plan.groups:
             if group.retained:
@@ -58,7 +60,7 @@ class Survey:
     def _remaining(self, step: Step) -> Step:
         """A step of the plan, with the hosts that haven't taken it."""
         if step.kind.done_when in ("backed_up", "overlap"):
-            # `BackupSurvey` or `Overlap` decides that from the other steps.
+            # `BackupSurvey` and `Overlap` determine the hosts of these steps from the other steps.
             return step
         hosts = [self.plan.host(node) for node in step.nodes]
         reached = [host for host in hosts if host in self.facts]
@@ -80,23 +82,28 @@ class Survey:
         def all_but_one_have_left(peers: Sequence[str]) -> bool:
             return sum(self._phase(host, service) <= phase for host in peers) <= 1
 
-        # A host that was down meanwhile skips the phases that all others have left. A membership change waits for it.
+        # A host that was down skips the phases that all other hosts have completed. That doesn't apply to a membership
+        # change, which waits for every member.
         if not step.changes_membership and len(hosts) > 1 and all_but_one_have_left(hosts):
             return []
-        # If all others have left that phase nevertheless, the host took the step, and was reinstalled.
+        # If all peers are past this phase anyway, the host must have taken the step, and has been reinstalled since.
         peers = self._peers_in_step(group, hosts)
         if len(peers) > 2 and all_but_one_have_left(peers):
             return []
-        # The source of a copy only gets its new files after the copy.
+        # The source of a copy only gets its new files after the copy, so its progress shows that the copy is complete.
         if step.source and self._phase(step.source, service) >= phase:
             return []
-        # Equal settings can come with different files.
+        # A host can have the planned settings and still have different files, which the last restart replaces.
         is_last_restart = step.kind.restarts_in_place and step.files == ""
         outdated = {host for host in hosts if self.facts[host].files.get(service) != "same"}
         return [host for host in hosts if self._phase(host, service) < phase or (is_last_restart and host in outdated)]
 
     def _peers_in_step(self, group: Group, hosts: Sequence[str]) -> Sequence[str]:
-        """Omits later joins if a server may have been reinstalled. Masters, and old servers in a revert, fit later phases too."""
+        """The members whose progress shows whether a step has been taken.
+
+        If a server may have been reinstalled, servers that join later are omitted. Otherwise, all members count,
+        because the records of masters, and of old servers in a revert, also match later phases.
+        """
         joined = {each.host: each.presence for each in self.cluster.members(group, group.voters) if each.has_joined}
         may_be_wiped = "wiped" in joined.values() or not joined.keys() <= set(group.before)
         return list({*joined, *hosts}) if group.is_ensemble and may_be_wiped else group.members
@@ -118,7 +125,11 @@ class Survey:
         return [host for host in group.members if host in resynced]
 
     def _requested_resyncs(self, group: Group) -> list[str]:
-        """`NODE:SERVICE` always applies. `NODE` spares healthy services and the newest data, so it does no harm if it stays set."""
+        """The hosts that the variable `resync` selects.
+
+        `NODE:SERVICE` always applies. A plain `NODE` skips healthy services and the newest data, so it does no harm if
+        the variable stays set.
+        """
         requested = self.options.names("resync") if group.voters else ()
         order = self.cluster.data_order(group)
         named = [host for host in group.members if f"{host}:{group.service}" in requested]
@@ -126,14 +137,15 @@ class Survey:
         return [host for host in [*named, *(host for host in down if not order.is_newest(host))] if host in self.facts]
 
     def _with_repairs(self, steps: list[Step], group: Group) -> list[Step]:
-        """A planned restart can depend on members that are down, so their unplanned restart becomes part of it."""
+        """Adds the unplanned restarts of members that are down to the first planned restart, which may depend on those members."""
         own = [index for index, step in enumerate(steps) if step.group == group.name and step.hosts]
         first = steps[own[0]] if own else None
         if first is None or not first.kind.restarts_in_place:
             return steps
         is_full = self._is_full_restart(first, steps)
         if first.files != "" or first.changes_membership:
-            # Only a member that has taken this step can take it again, unless it has no other step.
+            # A member may only be added to an intermediate step that it has already taken, unless that is the group's
+            # only remaining step.
             requested = self._to_restart(group) if is_full else self._to_resync(group)
             is_last = first.files == "" and len(own) == 1
             added = [host for host in requested if (host in first.nodes or is_last) and host not in first.hosts]
@@ -145,7 +157,10 @@ class Survey:
         return [replace(step, hosts=(*step.hosts, *added)) if step is first else step for step in steps]
 
     def _require_interrupted_hosts(self, steps: Sequence[Step], group: Group) -> None:
-        """After a reboot, a voter runs with the files of its interrupted change, which the planned steps may not fit."""
+        """Refuses a plan that doesn't cover a voter's interrupted change.
+
+        After a reboot, that voter runs with the files of the interrupted change, which may be incompatible with the planned steps.
+        """
         own = [step for step in steps if step.group == group.name and step.hosts and step.kind.starts]
         planned = {host for step in own for host in (*step.hosts, *step.nodes)}
         for host in [host for host in group.voters if own and host in self.facts and host not in planned]:
@@ -192,12 +207,18 @@ class Survey:
         return [replace(_with_hosts(step, group, parts, todo), may_install=installs) for step in steps]
 
     def _may_lack_package(self, member: Member) -> bool:
-        """Drift, or a requested restart, is no reason to run the operator's install command."""
+        """Whether the member's package may have to be installed.
+
+        Drift or a requested restart is no reason to run the install command.
+        """
         changes = self.progress[member.host, member.group.service].changes
         return member.recorded is None or "release" in changes or "packaging" in changes
 
     def _have_unexpected_lists(self, group: Group, new: Sequence[str]) -> bool:
-        """The steps planned in advance presume one list, without the new hosts. A listed one was reinstalled, or never started."""
+        """Whether the voters' lists differ from each other, or already include a new host.
+
+        The steps planned in advance assume neither. A new host that is already listed was either reinstalled or never started.
+        """
         voters = self.cluster.members(group, (host for host in group.voters if host not in new))
         lists = [each.voter_addresses for voter in voters for each in voter.possible_records]
         planned = [each.planned for each in self.cluster.members(group, new) if each.planned]
@@ -205,12 +226,18 @@ class Survey:
         return is_listed or len({frozenset(each) for each in lists}) > 1
 
     def _has_vacated_hosts(self) -> bool:
-        """An interrupted rollout has removed a member, or has never started it. The others may still count its vote."""
+        """Whether an interrupted rollout has removed a member, or has never started one.
+
+        The other members may still count its vote.
+        """
         occupied = {host for host, _ in self.ownership.own}
         return any(host in self.facts and host not in occupied for host in self.ownership.departed)
 
     def _is_full_restart(self, step: Step, steps: Sequence[Step]) -> bool:
-        """In a membership change, it only applies if nothing is left but to give the members their new list."""
+        """Whether the operator's request for a full restart applies to the step.
+
+        During a membership change, it only applies if the one remaining step gives the members their new list of voters.
+        """
         if step.service not in self.options.names("full_restart"):
             return False
         changes = [each for each in steps if each.group == step.group and each.hosts and each.changes_membership]
@@ -221,7 +248,7 @@ class Survey:
         step, earlier = steps[index], steps[:index]
         group = self.plan.group(step.group)
         if step.kind.grows and not step.joins:
-            # These hosts start with a copy of the data, which they can lose too.
+            # These hosts start with a copy of the data. They can lose that copy, so they may need a resync too.
             resync = tuple(host for host in self._to_resync(group) if host in step.hosts)
             return _with_resync_text(replace(step, resync=resync))
         if not step.kind.restarts_in_place:
@@ -237,7 +264,10 @@ class Survey:
         return _with_resync_text(step)
 
     def _before_resync(self, step: Step, group: Group) -> Step:
-        """A join that has begun can't be postponed, so a quorum of the other members has to be enough for it."""
+        """Lets a join that has already begun finish without the members that await a resync.
+
+        Such a join can't be postponed, so a quorum of the intact members has to be enough.
+        """
         damaged = {each.host for each in self.cluster.members(group, self._to_resync(group)) if each.files == "same"}
         intact = tuple(host for host in step.needs_of if host not in damaged)
         has_begun = any(each.pending for each in self.cluster.members(group, step.hosts))
@@ -246,7 +276,10 @@ class Survey:
         return replace(step, needs_of=intact, needs_count=count, resync_follows=tuple(sorted(damaged)))
 
     def _needing_all_votes(self, step: Step, group: Group) -> list[str]:
-        """As the leader, such a member would lose its quorum when another one restarts."""
+        """The voters that may need every other vote after an interrupted change.
+
+        As the leader, each would lose its quorum in a restart.
+        """
         voters = self.cluster.members(group, group.voters if len(step.hosts) > 1 else ())
         leaders = [each for each in voters if each.report.is_leader]
         return [each.host for each in leaders or voters if each.may_lack_spare_vote]
@@ -279,7 +312,7 @@ def _with_hosts(step: Step, group: Group, parts: Mapping[str, Sequence[str]], to
         text=re.sub("{(.*?)}", lambda match: listed(parts[str(match[1])] if step.source else hosts), text),
         hosts=tuple(hosts),
         needs_of=tuple(needed),
-        # Only voters were counted when the step was planned.
+        # The planned count only applies to voters. In a group without voters, it is limited to the number of other members.
         needs_count=step.needs_count if group.voters else min(step.needs_count, max(0, len(needed) - 1)),
         source=parts[step.source][0] if step.source else "",
     )

@@ -19,10 +19,10 @@ Voters = Mapping[str, object]
 
 
 def with_fallbacks(steps: Sequence[Step], cluster: Cluster, state: State) -> list[Step]:
-    """A new server takes over the ID of an old one early only if the old one is known not to return.
+    """Falls back to a full restart unless the server whose ID is taken over is known not to return.
 
-    Two servers with one ID could each form a quorum with one of the others. So otherwise, the remaining servers get their new
-    list together, before the new server starts.
+    Two servers with one ID could each form a quorum with one of the other servers. In the fallback, the remaining
+    servers get their new list together, before the new server starts.
     """
     plan, facts = cluster.plan, cluster.facts
     removed = {(plan.address(host), step.service) for step in steps if step.kind.shrinks for host in step.hosts}
@@ -31,7 +31,7 @@ def with_fallbacks(steps: Sequence[Step], cluster: Cluster, state: State) -> lis
     addresses, result = {**plan.left, **plan.nodes}, list(steps)
     for index, step in enumerate(steps):
         is_safe = all((addresses.get(node, node), step.service) in removed for node in step.replaced)
-        # The step before it starts the new servers.
+        # The previous step starts the new servers. If it is still to come, the full restart has to precede it.
         if not is_safe and steps[index - 1].hosts:
             restart = replace(step, text=step.fallback_text, wait="together", needs_of=(), needs_count=0)
             result[index - 1 : index + 1] = [restart, steps[index - 1]]
@@ -40,13 +40,16 @@ def with_fallbacks(steps: Sequence[Step], cluster: Cluster, state: State) -> lis
 
 @dataclass(frozen=True)
 class Overlap:
-    """Decides whether a leaving server can vote until the end."""
+    """Decides whether a leaving server can keep voting until its replacement is complete."""
 
     cluster: Cluster
     group: Group
 
     def applied_to(self, steps: Sequence[Step], remaining: Callable[[Step], Step]) -> list[Step]:
-        """Keeps the number of steps. `remaining` finds the hosts that haven't taken a step."""
+        """Chooses the steps with the leaving server's vote, or the fallback, and keeps the number of steps.
+
+        `remaining` finds the hosts that haven't taken a step.
+        """
         # The other steps of the group are backups, and removals of hosts that an earlier rollout couldn't reach.
         slots = [index for index, step in enumerate(steps) if step.group == self.group.name and step.changes_membership]
         own, record = [steps[index] for index in slots], self._usable_record()
@@ -55,7 +58,7 @@ class Overlap:
         else:
             chosen = self._fallback(remaining)
         result = list(steps)
-        # Changes to clients refer to the last step, so that one is never empty.
+        # The changes to clients refer to the last step, so any empty steps have to come first.
         for index in reversed(slots):
             result[index] = chosen.pop() if chosen else Step("stop")
         return result
@@ -80,7 +83,10 @@ class Overlap:
         return facts.records.get(service) if has_data and service not in facts.pending else None
 
     def _have_shared_quorum(self, leaving: Record) -> bool:
-        """Besides the list of all four voters, only one may be in use: the final one, or the one that the phase replaces."""
+        """Whether the lists of voters that may be in use have overlapping quorums.
+
+        Besides the list of all four voters, only one list may be in use: either the old list or the final one.
+        """
         four = {**self._final, leaving.server_key: leaving.voters.get(leaving.server_key)}
         old = {name: each for name, each in four.items() if name != self.group.added_line.partition("=")[0]}
         voters = self.cluster.members(self.group, self.cluster.reached.intersection(self.group.voters))
@@ -109,7 +115,7 @@ class Overlap:
 
     def _fallback(self, remaining: Callable[[Step], Step]) -> list[Step]:
         steps, service = [remaining(step) for step in self.group.fallback], self.group.service
-        # A second start would discard its data.
+        # The fallback would start the new server empty again, which would discard the data that it has by now.
         for host in [host for step in steps if step.joins for host in step.hosts]:
             if service in self.cluster.facts_of(host).records:
                 raise RolloutError(

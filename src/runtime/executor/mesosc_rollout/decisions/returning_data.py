@@ -27,7 +27,10 @@ class ReturningData:
     group: Group
 
     def applied_to(self, steps: list[Step]) -> list[Step]:
-        """May add one step. Raises RolloutError if the group would start without data that it had."""
+        """Adapts the group's first start to the kept data, which may add one step.
+
+        Raises RolloutError if the start would lose that data.
+        """
         group = self.group
         own = [index for index, step in enumerate(steps) if step.group == group.name and step.kind.starts]
         first = next((index for index in own if steps[index].joins and steps[index].hosts), None)
@@ -52,7 +55,10 @@ class ReturningData:
         return result
 
     def _require_own_data(self) -> None:
-        """Voters that join would replace their copies with the data of a voter that has missed the removal, and perhaps a restore."""
+        """Refuses to let former voters replace their data with different data that may be older.
+
+        A voter that is still deployed may have missed the removal of the group, and perhaps a restore.
+        """
         service = self.group.service
         copies = {
             host: facts.unused_data[service]
@@ -119,17 +125,17 @@ class ReturningData:
 
     @cached_property
     def _deployed(self) -> dict[str, Report]:
-        """The voters that an interrupted removal has left, or that an interrupted return has started."""
+        """The voters that are deployed now, because a removal was interrupted before them or a return was interrupted after them."""
         return {each.host: each.report for each in self.cluster.members(self.group, self._voters) if each.has_joined}
 
     @cached_property
     def _is_in_service(self) -> bool:
-        """Then the deployed voters have all writes of their data."""
+        """Whether the deployed voters are a quorum or are serving. If so, they have every write to their data."""
         return len(self._deployed) >= self.group.quorum or any(each.is_serving for each in self._deployed.values())
 
     @cached_property
     def _former(self) -> dict[str, Report]:
-        """The other voters that may have been members when the group was removed."""
+        """The voters that aren't deployed, but may have been members when the group was removed."""
         service = self.group.service
         unused = {host: report for host, facts in self._voters.items() if (report := facts.unused_data.get(service))}
         ids = [each.data_id for each in unused.values() if each.data_id]
@@ -138,13 +144,14 @@ class ReturningData:
         def is_former(host: str, report: Report) -> bool:
             ended = self.cluster.facts[host].ended
             if service not in ended:
-                # The service has a different name now, or /var/lib/mesosc was lost.
+                # The host has no record of a removal, either because the service was renamed or because /var/lib/mesosc was lost.
                 return not self._deployed and ids.count(report.data_id) >= self.group.quorum
             if self._deployed and all(each.data_id != report.data_id for each in self._deployed.values()):
                 return False
             quorum = ended[service]
             if quorum is None:
-                # The host may also have left a group that went on.
+                # Without a recorded quorum, the host may have left a group that kept running, so its data only counts
+                # if it is newer.
                 return report.data != "none" and (report.epoch or 0) > newest
             return quorum > 0 and (report.epoch or newest) >= newest
 
@@ -159,7 +166,10 @@ class ReturningData:
 
     @cached_property
     def _ids(self) -> set[str]:
-        """If the hosts were removed together, the ID of a quorum prevails over foreign data, but not over a later restore."""
+        """The data IDs that the group may start with.
+
+        If the hosts were removed together, the ID of a quorum takes precedence over foreign data, but not over a later restore.
+        """
         order = self._order(self._copies)
         counts = Counter(order.ids.values())
         quorums = {self.cluster.facts[host].ended.get(self.group.service) for host in self._former}
@@ -169,7 +179,11 @@ class ReturningData:
 
     @cached_property
     def _holders(self) -> list[str]:
-        """A copy from an earlier epoch may be left from an earlier removal, and one without the ID may be from a package."""
+        """The voters that start with their own data.
+
+        A copy from an earlier epoch is excluded, because it may be left over from an earlier removal. So is a copy
+        without the ID, which may be from a server that a package has started.
+        """
         if self._has_restored_logs:
             return list(self.group.voters)
         copies = {host: each for host, each in self._copies.items() if each.data_id in self._ids or not self._ids}
@@ -178,7 +192,7 @@ class ReturningData:
 
     @cached_property
     def _has_restored_logs(self) -> bool:
-        """The operator has put one log on all masters, and asks for a full restart; see `mesosc explain restore-masters`."""
+        """Whether the operator has put one log on all masters and requests a full restart; see `mesosc explain restore-masters`."""
         service = self.group.service
         unused = {host: facts.unused_data.get(service) for host, facts in self._voters.items()}
         reports = [self._deployed.get(host) or unused.get(host) for host in self.group.voters]
@@ -210,7 +224,11 @@ class ReturningData:
         return ""
 
     def _former_quorum(self) -> int:
-        """Without a record, every host that had the service counts as a voter, as does every host that has left since."""
+        """The quorum of the group before its removal.
+
+        If no host has recorded it, every host that had the service counts as a voter, and so does every host that has
+        left the cluster since.
+        """
         service, plan, facts = self.group.service, self.cluster.plan, self.cluster.facts
         recorded = [quorum for host in self._former if (quorum := facts[host].ended.get(service))]
         if recorded:
@@ -221,7 +239,7 @@ class ReturningData:
         return len(ended | (known - set(plan.nodes.values()))) // 2 + 1
 
     def _is_used_elsewhere(self) -> bool:
-        """Then the copies are outdated ones of an ensemble that still runs."""
+        """Whether a running service has the same data ID. If so, the copies are outdated ones of an ensemble that still runs."""
         used = {report.data_id for each in self.cluster.facts.values() for report in each.reports.values()}
         return bool(self._ids) and self._ids <= used
 

@@ -1,6 +1,7 @@
-"""Describes how files were changed by hand, from the output of `drift` in host/rollout/compare.sh.
+"""Describes the drift of files, from the output of `drift` in host/rollout/compare.sh.
 
-That output contains secrets, and so may any text that mesosc didn't write. Only names and values that can't be one are kept.
+That output contains secrets, and any text that mesosc didn't write may be a secret too. The descriptions only include
+names and values that can't be secrets.
 """
 
 from __future__ import annotations
@@ -27,13 +28,16 @@ class FileDrift:
     """A service, or a bundle with its prefix."""
     path: str
     changes: tuple[str, ...]
-    """What a rollout does to the manual changes. Empty if the cluster file has adopted them."""
+    """How a rollout would change the manual edits. Empty if the cluster file has adopted them."""
     fingerprint: str
-    """Differs after any further change."""
+    """A digest that changes with any further edit of the file."""
 
 
 def parse_drift(subject: str, lines: Sequence[str], options: Collection[str]) -> Iterator[FileDrift]:
-    """`options` are the names in the service's record, which are public even if their file isn't."""
+    """Parses the drift of a service or bundle.
+
+    `options` are the names in its record, which may be shown even if their file is secret.
+    """
     for line in words_after("drift", lines):
         visibility, _, *encoded, path = line.split(" ", 5)
         found, deployed, planned = (
@@ -81,7 +85,7 @@ def _settings(path: str, text: str) -> dict[str, list[str]]:
         if assignment := _ASSIGNMENT.fullmatch(rest):
             pairs.append((assignment[1], assignment[2]))
         elif not (pairs and rest.endswith("=")):
-            # In a directory of options, each file has the value of one.
+            # In a directory of options, the file name is the option, and the only line is its value.
             pairs.append((path.rpartition("/")[2] if len(lines) == 1 else "", rest))
         for name, value in pairs:
             settings.setdefault(name, []).append(value)

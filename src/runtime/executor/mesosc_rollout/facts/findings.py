@@ -29,14 +29,17 @@ class Finding:
     blocks_firewall: bool = False
     cuts_clients: bool = False
     installs: Software | None = None
-    """What corrects it, if the cluster has `install = true`."""
+    """The software that corrects the problem, if the cluster has `install = true`."""
     blocked_peer: str = ""
     """The host that a connection failed to reach."""
 
 
 @dataclass(frozen=True)
 class Clock:
-    """The range of milliseconds by which a host's clock is ahead of the controller's. Its width is the latency of Ansible."""
+    """How many milliseconds a host's clock is ahead of the controller's.
+
+    It is a range, because the connection has a latency.
+    """
 
     least: float
     most: float
@@ -50,9 +53,12 @@ class Results:
     installable: frozenset[str] = frozenset()
     """The services for which the host has an install command."""
     installed: frozenset[int] = frozenset()
-    """The steps that ran such a command before these results."""
+    """The steps that have run an install command before these results were gathered."""
     missing: tuple[Finding, ...] = ()
-    """The findings whose software this run may still install. It only shrinks, so nothing is installed without a review."""
+    """The findings whose software this run may still install.
+
+    The list never grows, so nothing is installed without a review.
+    """
 
 
 def parse_requirements(script: bytes) -> list[RequirementJson]:

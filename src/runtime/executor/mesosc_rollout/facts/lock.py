@@ -19,7 +19,10 @@ HOLDER = re.compile(r"(?P<name>\S*):(?P<pid>\d+)/(?P<space>\w+)/(?P<token>\w+)")
 
 @dataclass(frozen=True)
 class Holder:
-    """Containers and CI jobs share user names, host names and process IDs, so only the token identifies a run."""
+    """The run that holds a lock.
+
+    Containers and CI jobs share user names, host names and process IDs, so only the token is unique.
+    """
 
     name: str
     pid: int
@@ -38,7 +41,10 @@ class Holder:
 
     @staticmethod
     def of_run(store: Store, pid: int, unique: str) -> Holder:
-        """For a run with several processes. The first one decides, because the controller's host name can change."""
+        """The holder for a run with several processes.
+
+        The first process stores it, because the controller's host name can change.
+        """
         stored: Table[Holder] = Table(store, "holder")
         holder = stored.get()
         if holder is None:
@@ -59,14 +65,17 @@ class Lock:
     """The lock of another run on one host."""
 
     holder: str
-    """`unknown` if the file is damaged."""
+    """The run that holds the lock, or `unknown` if the lock's file is damaged."""
     since: str
     age: int
     """The seconds since its last renewal."""
 
     @property
     def lease(self) -> int:
-        """In minutes. Version 0.4 has no token, and doesn't notice if it loses its lock."""
+        """How many minutes the lock lasts without a renewal.
+
+        A lock of mesosc 0.4, which has no token, lasts longer, because that version doesn't detect the loss of its lock.
+        """
         return 10 if HOLDER.fullmatch(self.holder) or self.holder == "unknown" else 120
 
     @property
@@ -111,7 +120,7 @@ def _exists(pid: int) -> bool:
 
 
 def _is_zombie(pid: int) -> bool:
-    """The first process of a container often doesn't reap its children."""
+    """Whether the process has exited without being reaped. The first process of a container often doesn't reap its children."""
     try:
         return Path(f"/proc/{pid}/stat").read_bytes().rpartition(b")")[2].split()[0] == b"Z"
     except (OSError, IndexError):

@@ -39,29 +39,32 @@ class Report:
     """The host's boot ID and uptime."""
     pid: str = ""
     position: int | None = None
-    """The last transaction, read after one of the probe's own."""
+    """The ID of the server's last transaction, read after the probe has committed a transaction of its own."""
     identity: str = ""
     is_empty: bool = False
-    """Whether it serves, and has no data that clients wrote."""
+    """Whether the service is serving, and has no data that clients wrote."""
     data: str = "unknown"
     """`present`, `unused` by this service, `none`, `lost`, `unmounted` or `unknown`."""
     data_detail: str = ""
     data_id: str = ""
     has_archives: bool = False
     is_corrupt: bool = False
-    """Whether it is down, and has logged that it can't load its data. Only advice relies on this: the log may be outdated."""
+    """Whether the service is down, and has logged that it can't load its data.
+
+    The log may be outdated, so only advice relies on this.
+    """
     epoch: int | None = None
     """The highest epoch in a ZooKeeper server's data; 0 without data, and None if it is unknown."""
     undo: str = ""
     """Whether a restore that has started the server can be undone there; see `undo_state` in host/rollout/restore-undo.sh."""
     stop: str = ""
-    """If `mesosc stop` has taken it out of service: `by USER on TIME (REASON)`."""
+    """Who took the service out of service with `mesosc stop`, as `by USER on TIME (REASON)`; empty if nobody did."""
     intruder: str = ""
-    """A process outside the service that holds its port."""
+    """A process that holds the service's port, but isn't part of the service."""
     blocker: str = ""
-    """Why its peers couldn't connect to it after a restart."""
+    """Why the peers couldn't connect to the service after a restart."""
     peer_blockers: Mapping[str, str] = field(default_factory=dict)
-    """Why it couldn't connect to a peer after a restart, by peer."""
+    """Why the service couldn't connect to a peer after a restart, by peer."""
     expired_peers: tuple[str, ...] = ()
     """The peers whose blocker is an expired certificate."""
     has_expired: bool | None = False
@@ -69,7 +72,7 @@ class Report:
 
     @property
     def is_serving(self) -> bool | None:
-        """None if that is unknown."""
+        """Whether the service is healthy; None if that is unknown."""
         if self.status in HEALTHY:
             return None if self.stop else True
         return False if self.status in NOT_SERVING else None
@@ -88,7 +91,7 @@ class Report:
 
     @property
     def is_stray(self) -> bool:
-        """Whether it serves on its own, with data that has no ID. A package starts such a server on a reinstalled host."""
+        """Whether this is a standalone server whose data has no ID. A package starts such a server on a reinstalled host."""
         return self.status == "sole" and self.data == "present" and not self.data_id
 
     @property
@@ -99,7 +102,7 @@ class Report:
         return self.status in (*NOT_RUNNING, "restarting") or bool(then.pid and self.pid and then.pid != self.pid)
 
     def why_unread(self, host: str) -> str:
-        """Why its data can't be checked. Empty if the data was read, or is known to be missing."""
+        """Why the service's data can't be checked. Empty if the data was read, or is known to be missing."""
         if self.data == "unmounted":
             return f"{self.data_detail} is not mounted"
         return (self.data_detail or self.describe(host)) if self.data == "unknown" else ""

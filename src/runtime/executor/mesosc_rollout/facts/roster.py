@@ -19,11 +19,11 @@ ACTIVE_STATES = ("TASK_STAGING", "TASK_STARTING", "TASK_RUNNING", "TASK_KILLING"
 class Agent:
     hostname: str
     is_present: bool
-    """The leader doesn't report whether a deactivated agent is connected, so such an agent counts as present."""
+    """Whether the agent is active or deactivated. The leader doesn't report whether a deactivated agent is connected."""
     registered: float
     """The time of its latest registration, by the leader's clock."""
     can_be_drained: bool
-    """Whether the masters have the API, which came with Mesos 1.9."""
+    """Whether the masters have the API for draining, which came with Mesos 1.9."""
     drain_state: str = ""
     tasks: int | None = None
     endpoint: str = ""
@@ -51,11 +51,11 @@ class Framework:
 
 @dataclass(frozen=True)
 class MesosTask:
-    """A task that the masters hide has no framework, and a number for an ID."""
+    """A task. If the masters hide it, it has no framework, and its ID is only a sequence number."""
 
     id: str
     started: float = 0
-    """By its agent's clock, like `updated`. It distinguishes the tasks of a framework that reuses IDs."""
+    """The start time, by the agent's clock like `updated`. It distinguishes the tasks of a framework that reuses task IDs."""
     framework: str = ""
     name: str = ""
     agent: str = ""
@@ -71,7 +71,7 @@ class MesosTask:
 @dataclass(frozen=True)
 class Roster:
     time: float
-    """By the controller's clock."""
+    """When the roster was fetched, by the controller's clock."""
     leader: str
     clock: int
     agents: Mapping[str, Agent] = field(default_factory=dict)
@@ -86,12 +86,12 @@ class Roster:
     """The number of active frameworks that the list lacks, usually because of `acls`."""
     running_tasks: int = 0
     tasks: tuple[MesosTask, ...] = ()
-    """The visible ones, including those that have ended recently."""
+    """The tasks that the masters don't hide, including those that have ended recently."""
     registrations: Mapping[Framework, float] = field(default_factory=dict)
-    """The latest one of each framework, by the leader's clock. Only the list of tasks has them."""
+    """The time of each framework's latest registration, by the leader's clock. Only available if the tasks were fetched."""
 
     def registered_since(self, time: float) -> list[Framework]:
-        """`time` is by the controller's clock."""
+        """The frameworks that have registered since this time, which is by the controller's clock."""
         return [each for each, then in self.registrations.items() if self.clock - then <= self.time - time]
 
     @property
@@ -100,12 +100,15 @@ class Roster:
 
     @property
     def serving_tasks(self) -> list[MesosTask]:
-        """The masters still list the tasks of an agent that is down as running."""
+        """The tasks that are up on usable agents. The masters also list the tasks of an agent that is down as running."""
         usable = {identity for identity in self.present if not self.agents[identity].drain_state}
         return [*(each for each in self.tasks if each.is_up and each.agent in usable), *self._hidden_tasks]
 
     def tasks_on(self, identity: str) -> list[MesosTask]:
-        """Those that are up. Without a count for the agent, any hidden task may be one of them."""
+        """The tasks that are up on an agent.
+
+        If the agent's number of tasks is unknown, all hidden tasks count, because any may run there.
+        """
         if identity not in self.agents:
             return []
         own = [each for each in self.tasks if each.agent == identity and each.state in ACTIVE_STATES]

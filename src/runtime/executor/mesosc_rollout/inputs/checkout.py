@@ -22,7 +22,10 @@ GAP = re.compile(rb"(?:\s+|(?:#|//)(?![ \t]*mesosc[ \t]*:)[^\n\r]*|/\*.*?\*/)*",
 
 
 class Checkout:
-    """A project that was copied without its cluster file has no sources, and no commit."""
+    """The checkout that a project was compiled from.
+
+    A project that was copied without its cluster file has no sources and no commit.
+    """
 
     def __init__(self, project: Path) -> None:
         self.project = self.directory = project
@@ -43,7 +46,10 @@ class Checkout:
             raise RolloutError(f"{project / SOURCES} is damaged. [[Recompile]].") from error
 
     def require_compiled(self) -> None:
-        """Ignores missing files, because pipelines delete secrets after the compile."""
+        """Refuses a project whose sources have changed since the compile.
+
+        Missing files are ignored, because pipelines delete their secrets.
+        """
         key = _read(self.project / ".mesosc.key") or b""
         changed = []
         for path, (expected, is_secret) in self._digests.items():
@@ -63,7 +69,10 @@ class Checkout:
 
     @cached_property
     def uncommitted(self) -> list[str]:
-        """Git's IDs for the sources that differ from the commit. An ID would allow guessing a secret, so those are omitted."""
+        """Git's object IDs for the sources that differ from the commit.
+
+        Secret files are omitted, because an ID would allow guessing them.
+        """
         if not self.commit:
             return []
         top = Path(self._git("rev-parse", "--show-toplevel") or self.directory)
@@ -79,7 +88,10 @@ class Checkout:
         return commit != self.commit and self._is_ancestor(self.commit, commit)
 
     def contains(self, other: Deployment) -> bool:
-        """Changes that were uncommitted at the time count if a later commit has them."""
+        """Whether this checkout includes a deployment.
+
+        Changes that were uncommitted in that deployment count if a later commit has them.
+        """
         if not self.descends_from(other.commit) or not set(other.overrides.split()) <= set(self.overrides.split()):
             return False
         if not other.uncommitted:
@@ -104,7 +116,10 @@ class Checkout:
 
 
 def digest_aliases(project: Path) -> dict[str, str]:
-    """From the digests of a lost key to those of the same files with the current one. `mesosc certs --recover` finds them."""
+    """Maps digests with a lost key to the digests of the same files with the current key.
+
+    `mesosc certs --recover` finds them.
+    """
     try:
         return dict(json.loads(_read(project / SOURCES) or "{}").get("aliases", {}))
     except (ValueError, TypeError, AttributeError) as error:

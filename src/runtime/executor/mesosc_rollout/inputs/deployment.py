@@ -10,24 +10,30 @@ from typing import NamedTuple
 from .records import NewerFormatError
 
 FORMAT = 1
-"""Of everything in /var/lib/mesosc. Increment it if an older mesosc must no longer change a host."""
+"""The format version of everything in /var/lib/mesosc. Increment it if an older mesosc must no longer change a host."""
 MAINTENANCE = ".maintenance"
-"""Follows the cluster in the history of the runs that deploy nothing, and so make no checkout stale."""
+"""The suffix of the cluster's name in the history of maintenance runs.
+
+They deploy nothing, so they don't make a checkout stale.
+"""
 
 
 class Deployment(NamedTuple):
     cluster: str = ""
-    """The name and the ID, as one word."""
+    """The cluster's name and ID, as one word."""
     run: str = ""
     outcome: str = "started"
-    """Then `finished`, `paused` or `failed`; or `undone` if none of its steps remains in effect."""
+    """`started`, and later `finished`, `paused` or `failed`.
+
+    It is `undone` if none of the deployment's steps remains in effect.
+    """
     number: int = 0
-    """Orders the deployments, because the controllers' clocks can differ."""
+    """A sequence number. It orders the deployments, because the controllers' clocks can differ."""
     time: int = 0
     by: str = ""
     mesosc: str = ""
     goal: str = ""
-    """A digest of the configuration that it deploys."""
+    """A digest of the deployed configuration."""
     steps: str = ""
     checkout: str = ""
     """A digest of the operator and the directory."""
@@ -39,15 +45,18 @@ class Deployment(NamedTuple):
     client_advice: str = ""
     """A digest of the changes to clients that the end of the rollout lists. A run inherits it from an unfinished one."""
     awaited_clients: bool = False
-    """Whether it has paused for the clients, or an earlier run with its goal has paused or finished."""
+    """Whether this run has paused for the clients, or an earlier run with the same goal has paused or finished."""
     changes: str = ""
     """The changed settings, as `mesosc plan` shows them, separated by tabs."""
     confirmed: str = ""
-    """Digests of the changes to clients that the operator has confirmed for its goal, separated by spaces."""
+    """Digests of the changes to clients that the operator has confirmed for this goal, separated by spaces."""
     command: str = ""
     """`restart`, `stop` or `start` for a maintenance."""
     joining: str = ""
-    """`SERVICE@ADDRESS` for each voter that it may have added, separated by spaces. The state file lacks one whose reply was lost."""
+    """`SERVICE@ADDRESS` for each voter that the run may have added, separated by spaces.
+
+    The state file isn't enough, because it lacks a voter whose reply was lost.
+    """
     retains: str = ""
     """For a restore: the lines of the earlier deployments that it doesn't supersede, separated by line breaks."""
     adds_nothing: bool = False
@@ -55,7 +64,7 @@ class Deployment(NamedTuple):
 
     @property
     def in_force(self) -> tuple[Deployment, ...]:
-        """What a checkout has to include while this deployment is the latest, newest first. Raises ValueError."""
+        """The deployments that a checkout has to include while this one is the latest, newest first. Raises ValueError."""
         retained = tuple(map(Deployment.parse, self.retains.splitlines()))
         return retained if retained and self.adds_nothing else (self, *retained)
 
@@ -84,14 +93,14 @@ class Deployment(NamedTuple):
             raise NewerFormatError
         try:
             _, cluster, run, outcome, details = line.split(" ", 4)
-            # Version 0.6 doesn't record why it has paused.
+            # Version 0.6 doesn't record why a run has paused, so every pause counts as one for the clients.
             fields: dict[str, object] = {"awaited_clients": outcome == "paused"}
             fields.update(client_advice="", changes="", confirmed="", command="", joining="")
             fields.update(retains="", adds_nothing=False)
             fields.update({**json.loads(details), "cluster": cluster, "run": run, "outcome": outcome})
             found = Deployment._make(fields[name] for name in Deployment._fields)
             is_typed = all(type(value) is type(default) for value, default in zip(found, Deployment()))
-            # The commit becomes an argument of git.
+            # The commit is validated, because it becomes an argument of git.
             is_valid = is_typed and re.fullmatch("[0-9a-f]*", found.commit)
             if is_valid and all((each.describe() + each.steps).isprintable() for each in (found, *found.in_force)):
                 return found

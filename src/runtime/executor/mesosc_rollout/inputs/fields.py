@@ -79,7 +79,10 @@ def object_of(readers: Mapping[str, Read], required: Sequence[str]) -> Read:
 
 
 def string_or(readers: Mapping[str, Read]) -> Read:
-    """The reader `list` is for a list. Each other one is for an object that has the reader's key."""
+    """Accepts a string, or a value for one of the readers.
+
+    The reader `list` reads a list, and any other reads an object with its key.
+    """
     keys = [key for key in readers if key != "list"]
     names = " or ".join(f"`{key}`" for key in keys)
     expected = f"a string, {'a list, ' if 'list' in readers else ''}or an object with {names}"

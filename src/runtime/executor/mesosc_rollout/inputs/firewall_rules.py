@@ -12,13 +12,13 @@ from ipaddress import IPv4Address, IPv6Address, ip_address, ip_network
 SUFFIX = "-firewall"
 SSH_PORT = 22
 IPV6 = 1 << 33
-"""Added to IPv6 addresses, so that both families fit into one list of ranges."""
+"""An offset that is added to IPv6 addresses, so that both address families fit into one list of ranges."""
 
 
 @dataclass(frozen=True)
 class Rule:
     ports: frozenset[str] = frozenset()
-    """`2181/tcp`, `31000-32000/udp`"""
+    """Such as `2181/tcp` or `31000-32000/udp`."""
     sources: tuple[tuple[int, int], ...] = ()
     """Sorted ranges that neither overlap nor touch."""
 
@@ -30,7 +30,7 @@ class Rule:
 
 
 def parse_rules(settings: object) -> dict[str, Rule]:
-    """By role and purpose. Raises ValueError."""
+    """Parses the rules, which are named by role and purpose. Raises ValueError."""
     if not isinstance(settings, dict):
         raise ValueError("not a JSON object")
     return {str(name): _parse_rule(str(text)) for name, text in settings.items()}
@@ -43,7 +43,7 @@ def from_addresses(addresses: Iterable[str]) -> Rule:
 
 def union(*tables: Mapping[str, Rule]) -> dict[str, Rule]:
     result: dict[str, Rule] = {}
-    # Most hosts have the same rules.
+    # Most hosts have the same rules, so duplicates are dropped before the slow merge.
     for name, rule in dict.fromkeys(item for table in tables for item in table.items()):
         result[name] = result[name] | rule if name in result else rule
     return result
@@ -58,7 +58,7 @@ def is_dropped(rules: Mapping[str, Rule], port: int, source: str) -> bool:
 
 
 def may_admit(rules: Mapping[str, Rule], address: str) -> bool:
-    """Whether any rule has the address as a source. That is unknown for a DNS name."""
+    """Whether any rule has the address as a source. For a DNS name, that is unknown, so the result is true."""
     ranges = [each for rule in rules.values() for each in rule.sources]
     return all(any(first <= own <= last for first, last in ranges) for own, _ in from_addresses([address]).sources)
 
@@ -70,7 +70,7 @@ def _has_tcp_port(text: str, port: int) -> bool:
 
 
 def temporary_file(name: str, rules: Mapping[str, Rule]) -> str:
-    """Extends the chains of targets/runtime/host/firewall/table.hbs."""
+    """The nftables file with a rollout's temporary rules. It extends the chains of targets/runtime/host/firewall/table.hbs."""
     accepts, drops = [], []
     for rule in rules.values():
         for ports, protocol in (each.split("/") for each in sorted(rule.ports)):

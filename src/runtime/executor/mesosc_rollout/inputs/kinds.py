@@ -1,6 +1,6 @@
-"""The kinds of steps: the task of each, how to tell that it is done, and its effect on the services.
+"""The kinds of steps: the task of each, how to detect that it is done, and its effect on the services.
 
-src/operations/plan/steps/step-kinds.ts has the planner's side.
+src/operations/plan/steps/step-kinds.ts defines the same kinds for the planner.
 """
 
 from __future__ import annotations
@@ -24,12 +24,12 @@ class Kind:
     task: TaskName
     """What each host runs; see step_tasks.py, bundle_tasks.py and maintenance/actions.py."""
     done_when: Evidence = "deployed"
-    """What shows a later run that a host has taken the step; see `Survey._remaining`, `BackupSurvey` and `Overlap`."""
+    """How a later run detects that a host has taken the step; see `Survey._remaining`, `BackupSurvey` and `Overlap`."""
     preposition: str = "on"
     disrupts: bool = True
-    """It can stop a service or change its data, so it passes the gate, and a health check follows."""
+    """The step can stop a service or change its data, so it passes the gate, and a health check follows."""
     starts: bool = False
-    """The service starts; in a rollout, with different files."""
+    """The service starts. In a rollout, it starts with different files."""
     leaves_stopped: bool = False
     """The service stays down until a later step."""
     restarts_in_place: bool = False
@@ -43,7 +43,7 @@ class Kind:
     resumes: bool = False
     """A service that is down starts with the files and the data that it has."""
     undoes: bool = False
-    """The files are those from before a failed step."""
+    """The service gets back the files that it had before a failed step."""
     delivers: bool = False
     """A bundle of node-level files gets its new files."""
 

@@ -21,24 +21,24 @@ class Step(PlannedStep):
     needs_count: int = 0
     changes_membership: bool = False
 
-    # The survey fills in the rest.
+    # The survey fills in the fields below.
     hosts: tuple[str, ...] = ()
     """The reachable hosts that still have to take the step."""
     unreachable: tuple[str, ...] = ()
     resync: tuple[str, ...] = ()
     """The hosts whose data is moved aside at the operator's request."""
     resync_follows: tuple[str, ...] = ()
-    """The members that a later step resyncs, and that this join does without."""
+    """The members that this join doesn't wait for, because a later step resyncs them."""
     returning: tuple[str, ...] = ()
     """The hosts that join with the data that they had before their removal."""
     data_id: str = ""
-    """The ID of that data."""
+    """The data ID of the returning hosts."""
     retained: str = ""
     """The leaving server whose vote the step needs."""
     record: str = ""
-    """Its record after the step, if the step changes that."""
+    """The retained server's record after the step, if the step changes it."""
     shut_out: tuple[str, ...] = ()
-    """The voters that can't follow it, because they no longer list it."""
+    """The voters that can't follow the retained server, because they no longer list it."""
     is_full_restart: bool = False
     may_end_quorum: bool = False
     leftovers: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
@@ -46,7 +46,7 @@ class Step(PlannedStep):
 
     @cached_property
     def host_set(self) -> frozenset[str]:
-        """For lookups that are repeated for each host."""
+        """The hosts as a set, for lookups that are repeated for each host."""
         return frozenset(self.hosts)
 
     @property
@@ -67,11 +67,11 @@ class Step(PlannedStep):
         return f"{verb} {self.service or 'leftover services'} {self.kind.preposition} {hosts}"
 
     def installs_on(self, host: str) -> bool:
-        """Whether the operator's install command runs there first."""
+        """Whether the operator's install command runs on the host before the step."""
         return (self.may_install and self.kind.starts) or host in self.resync
 
     def is_fresh(self, host: str) -> bool:
-        """Whether the service starts there without data."""
+        """Whether the service starts on the host without data."""
         return (self.joins and host not in self.returning) or host in self.resync
 
 
@@ -97,7 +97,10 @@ class Group(PlannedGroup):
 
 @dataclass(frozen=True)
 class Plan(PlanFile):
-    """A node's name is its host's name in the inventory. The hosts of the nodes in `left` are named by address."""
+    """The plan.
+
+    A node's host has the node's name in the inventory. The hosts of the removed nodes in `left` are named by address.
+    """
 
     steps: tuple[Step, ...] = ()
     groups: tuple[Group, ...] = ()
@@ -116,17 +119,20 @@ class Plan(PlanFile):
         return [group for group in self.groups if group.is_ensemble]
 
     def title(self, group: Group) -> str:
-        """Several roles can have services with the same name."""
+        """The group's name in messages. It includes the role if several roles have services with the same name."""
         is_shared = group.role != group.service and sum(each.service == group.service for each in self.groups) > 1
         return f"{group.service} ({group.role})" if is_shared else group.service
 
     def node(self, host: str) -> str:
-        """The name of a host in the steps."""
+        """The node name that the steps use for a host. It only differs for a removed node, whose host is named by address."""
         return next((name for name, address in self.left.items() if address == host), host)
 
     @cached_property
     def former_names(self) -> dict[str, str]:
-        """By address, for messages. Omits an address that a node has taken over, or that could be an ordinary word."""
+        """The names of the removed nodes by address, for messages.
+
+        An address is omitted if a node has taken it over, or if it could be an ordinary word in a message.
+        """
         taken = set(self.nodes.values())
         return {address: name for name, address in self.left.items() if address not in taken and not address.isalpha()}
 

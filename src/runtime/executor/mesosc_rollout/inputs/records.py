@@ -54,7 +54,7 @@ class Record:
 
     @property
     def settings(self) -> Mapping[str, object]:
-        """Of a bundle."""
+        """The settings of a bundle."""
         return cast("Mapping[str, object]", self.service.get("settings", {}))
 
     @cached_property
@@ -84,7 +84,7 @@ class Record:
         return Record({**self.fields, **fields}, self.service, self.kind)
 
     def with_service(self, **fields: object) -> Record:
-        """None removes a field."""
+        """Returns a copy with these fields of the service. The value None removes a field."""
         service = {name: value for name, value in {**self.service, **fields}.items() if value is not None}
         return Record(self.fields, service, self.kind)
 
@@ -165,13 +165,16 @@ def differences(left: Record, right: Record) -> list[str]:
 
 def incomparable_secrets(left: Record, right: Record) -> list[str]:
     """The names of the settings whose secrets have digests with different keys."""
-    # The peers' credentials aren't a setting that a host could compare, but part of the JAAS file.
+    # The peers' credentials are left out. They are part of the JAAS file, not a setting that a host could compare.
     pairs = _pairs(left.with_service(peerCredentials=None), right)
     return [name for name, old, new in pairs if _compare(old, new) is None]
 
 
 def _pairs(left: Record, right: Record) -> list[tuple[str, object, object]]:
-    """Leaves out the fields that only one version of mesosc writes, and those that aren't settings."""
+    """The name and both values of each setting.
+
+    Omits the fields that aren't settings, and those that only one version of mesosc writes.
+    """
     pairs: list[tuple[str, object, object]] = []
     shared = left.service.keys() & right.service.keys()
     for field in sorted(shared - {"role", "files", "clients", "access", "joined"}):

@@ -12,12 +12,15 @@ Read = Callable[[str], bytes]
 """Reads a file of the project."""
 
 ANY_SERVICE = "tasks/host.sh"
-"""The scripts without the facts and files of a service."""
+"""The shared part of all host scripts, without the facts and files of any service."""
 END_OF_FACTS = b"\n# End of the facts\n"
 
 
 def around_common_code(read: Read, path: str) -> tuple[bytes, bytes]:
-    """The facts and the archive of a script. ANY_SERVICE replaces the line between them, which sources it."""
+    """Splits a service's script into its facts and its archive.
+
+    The line between them sources the shared code. The caller sends ANY_SERVICE in place of that line.
+    """
     if path == ANY_SERVICE:
         return b"", b""
     facts, end, rest = node_file(read, path).partition(END_OF_FACTS)
@@ -27,7 +30,7 @@ def around_common_code(read: Read, path: str) -> tuple[bytes, bytes]:
 
 
 def backup_script(read: Read, node: str, service: str) -> bytes:
-    """With its library, which the host may not have yet."""
+    """The backup script of a service with its library inlined, because the host may not have the library yet."""
     values, _, _ = read(f"{node}/etc/mesosc/{service}-backup.sh").rpartition(b"\n# The library ")
     return values + b"\n" + read(f"{node}/etc/mesosc/lib/backup.sh")
 

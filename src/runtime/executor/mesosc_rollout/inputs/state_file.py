@@ -18,7 +18,10 @@ class State:
     def __init__(self) -> None:
         self._records: dict[tuple[str, str], dict[tuple[object, ...], Record]] = {}
         self.seen = ""
-        """See `Verdict` in staleness.py. The first line stores it."""
+        """The goal of the latest deployment that the checkout includes; see `Verdict` in staleness.py.
+
+        The first line stores it.
+        """
 
     def __iter__(self) -> Iterator[Record]:
         return iter([record for instances in self._records.values() for record in instances.values()])
@@ -100,5 +103,5 @@ def _lines(content: bytes) -> Iterator[tuple[int, str]]:
 
 
 def _canonical(record: Record) -> str:
-    """Comparing the records themselves would treat `true` as equal to 1."""
+    """The record as JSON, for comparisons. Comparing the records themselves would treat `true` as equal to 1."""
     return json.dumps({**record.fields, record.kind: record.service}, sort_keys=True)

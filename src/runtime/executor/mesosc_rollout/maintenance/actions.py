@@ -27,7 +27,7 @@ def pass_gates(task: Task) -> None:
 
 
 def retire_agents(task: Task) -> Result:
-    """Each returns with a new ID, which the masters haven't deactivated."""
+    """Shuts the drained agents down. Each returns with a new ID, which the masters haven't deactivated."""
     for batch in [each for each in _batches(task) if each.step.drains]:
         permit, seconds = _permit(task, [batch]), STOP_SECONDS + task.run.options.count("drain_timeout")
         variables = retirement(task, batch, permit)
@@ -52,7 +52,7 @@ def run_command(task: Task) -> Result:
             next_step=USE_REBOOT if may_reboot(run) else wait,
         ) from error
     seconds = run.controller.now() - began
-    # A running service outlives the removal of its software.
+    # Preflight runs again, because the command may have removed software that the running service needs for its next start.
     preflight.record(task, host.preflight())
     drop_unrelated_findings(run, [host.name])
     return {"changed": True, "msg": [f"ran the command in {seconds:.1f} s"]}
@@ -83,7 +83,7 @@ def reboot_host(task: Task) -> Result:
 
 
 def await_service(task: Task) -> Result:
-    """After a boot. It needs no permit, because it only does what the init system does."""
+    """Waits for a service after a reboot. This needs no permit, because it only starts what the init system starts anyway."""
     began, command = task.run.controller.now(), _start_command(task, "start_service")
     return _finish(task, began, _checked(task, task.host.run_locked(command)))
 
@@ -113,7 +113,7 @@ def note_done(task: Task) -> None:
 
 
 def _batches(task: Task) -> list[Batch]:
-    """One for each service on the host."""
+    """A batch for each service on the host."""
     run = task.run
     return [
         Batch(run.within(replace(run.scope, hosts=step.hosts, batch=step.hosts)), index)
@@ -123,7 +123,10 @@ def _batches(task: Task) -> list[Batch]:
 
 
 def _permit(task: Task, batches: Sequence[Batch]) -> gate.Permit:
-    """All probes precede all verdicts, so the facts of each are still fresh. The first permit expires first."""
+    """Passes the gate for every service on the host, and returns the first permit, which expires first.
+
+    All probes precede all verdicts, so that each verdict also checks that its facts are still fresh.
+    """
     host = task.host
     for batch in batches:
         preflight.require_ready(replace(task, step=batch.index))

@@ -25,7 +25,10 @@ from ..steps.forecast import first_refusal
 DEPLOY_FIRST = "[[rollout]], or use the cluster file that is deployed."
 USE_REBOOT = "remove the reboot from the command, and add --reboot, which waits until each host has returned."
 END = Step("stop")
-"""Without a step after them, the last hosts would get a rollout's final health check, which requires every service."""
+"""An empty last step.
+
+Without it, the last hosts would get a rollout's final health check, which requires every service to be healthy.
+"""
 
 
 def determine_steps(run: Run) -> Result:
@@ -40,7 +43,10 @@ def determine_steps(run: Run) -> Result:
 
 
 def drop_unrelated_findings(run: Run, hosts: Sequence[str]) -> None:
-    """Preflight tests the requirements of the cluster file, which only apply to a service that starts with its files."""
+    """Drops the preflight findings of hosts that start no service, or start one with files that differ from the cluster file.
+
+    Preflight tests the requirements of the cluster file, which don't apply to those hosts.
+    """
     starting = {host for step in run.rollout.steps if step.kind.starts for host in step.hosts}
     for host in hosts:
         results, facts = run.preflight.get(host), run.cluster.facts_of(host)
@@ -53,7 +59,10 @@ def may_reboot(run: Run) -> bool:
 
 
 def _forecast(run: Run) -> list[str]:
-    """A host that has rebooted already needs no permit."""
+    """The gate's refusal of the first step, for a review.
+
+    Skipped if a host has rebooted already, because that host needs no permit.
+    """
     first = {index: step for index, step in enumerate(run.rollout.steps) if step.number == 1}
     if not run.scope.is_review or any(restart_progress.has_rebooted(run, host) for host in run.plan.nodes):
         return []
@@ -61,7 +70,10 @@ def _forecast(run: Run) -> list[str]:
 
 
 class _Survey:
-    """Each entry of the review has a step for each group that it disrupts. `Step.number` is the number of that entry."""
+    """Plans a maintenance.
+
+    Each entry of the review has a step for each group that it disrupts, and `Step.number` is the entry's number.
+    """
 
     def __init__(self, run: Run) -> None:
         self.run, self.request = run, run.maintenance
@@ -173,13 +185,16 @@ class _Survey:
             self.entries.append(review.Entry("record", "records", tuple(sorted(selected)), text))
 
     def _require_no_own_reboot(self, hosts: Sequence[str]) -> None:
-        """A command that reboots its host never has a result, so each attempt would reboot the same host again."""
+        """Refuses a command that has rebooted its host.
+
+        Such a command never returns a result, so each attempt would reboot the same host.
+        """
         self.warnings.append(f"If the command reboots the host, {USE_REBOOT}")
         for host in [host for host in hosts if restart_progress.has_rebooted(self.run, host, "running")]:
             raise RolloutError(f"{host} has rebooted while the command ran.", next_step=USE_REBOOT)
 
     def _maintain_hosts(self, steps: Sequence[Step]) -> None:
-        """The hosts that only have agents come last, in batches."""
+        """Plans the maintenance of whole hosts. The hosts that only have agents come last, in batches."""
         command, reboots = self.request["run"], self.request["reboots"]
         single = {host for step in steps if not self.run.plan.group(step.group).is_batched for host in step.hosts}
         for is_single in (True, False):
@@ -197,7 +212,11 @@ class _Survey:
             self._add("reboot" if reboots else "run", text, own, reasons, details, self._data_losses(hosts))
 
     def _data_losses(self, hosts: Sequence[str]) -> list[Consent]:
-        """The first member that returns without its data ends the run, so unknown storage only endangers a single copy."""
+        """The consents for data that a reboot erases.
+
+        Unknown storage only needs a consent if it has the only healthy copy, because the run ends at the first member
+        that returns without its data.
+        """
         losses = []
         for host in [host for host in hosts if not restart_progress.has_rebooted(self.run, host)]:
             for service, state, description in self.facts[host].volatile_data:
@@ -212,7 +231,7 @@ class _Survey:
         return losses
 
     def _step(self, action: Action, group: Group, hosts: Sequence[str]) -> Step:
-        """A group that is too small to spare a member requires all others."""
+        """A step that requires a quorum of the other members, or all of them if the group is too small to spare one."""
         halted = stopped.members(self.run, group)
         running = [] if group.is_batched else [host for host in group.members if host not in halted]
         peers = group.voters or tuple(running)
@@ -239,7 +258,7 @@ class _Survey:
         self.warnings += [warning for step in steps if step.kind.starts for warning in self._outdated(step)]
 
     def _interruption(self, step: Step) -> str:
-        """What `mesosc apply` announces for the same action."""
+        """The services that the step interrupts, as `mesosc apply` announces them for the same action."""
         group = self.run.plan.group(step.group)
         services = group.interrupts if step.needs_count >= group.quorum else group.interrupts_by_downtime
         is_disruptive = (step.kind.restarts_in_place or step.kind.halts) and not step.drains
@@ -297,7 +316,7 @@ class _Survey:
             self.warnings.append(f"{listed(missing)} can't be reached, and was skipped.")
 
     def _require_deployed(self, group: Group, hosts: Sequence[str]) -> None:
-        """The gate counts the voters of the cluster file, so they have to be the deployed ones."""
+        """Refuses a group whose deployed voters differ from the cluster file, because the gate counts the voters in the cluster file."""
         plan, service = self.run.plan, group.service
         needed = [host for host in dict.fromkeys([*hosts, *group.voters]) if host in self.facts]
         if undeployed := [host for host in needed if not self._is_complete(host, group)]:
@@ -306,7 +325,7 @@ class _Survey:
             )
         deployed = [host for host, name in self.cluster.ownership.own if name == service]
         has_leavers = any(each.planned is None for each in self.cluster.members(group, deployed))
-        # If only starts are planned, the deployed voters already count those members.
+        # Pending starts are harmless: if no other step is planned, the deployed voters already count those members.
         is_changing = any(each.changes_membership and not each.joins for each in plan.steps if each.group == group.name)
         if group.voters and (has_leavers or is_changing):
             raise RolloutError(
@@ -329,19 +348,28 @@ class _Survey:
         return group.service in member.facts.reports and member.pending is None and member.report.status != "paused"
 
     def _is_from_older_version(self, host: str, group: Group) -> bool:
-        """The scripts of a service with pending edits can't be compared, but 0.5 and older wrote no history."""
+        """Whether the service has the scripts of an older mesosc.
+
+        If the service has pending changes, its scripts can't be compared. A missing history then identifies mesosc 0.5 or older.
+        """
         facts = self.facts[host]
         has_history = any(not each.cluster.endswith(MAINTENANCE) for each in facts.deployments)
         return group.service in facts.old_scripts or (facts.files[group.service] != "same" and not has_history)
 
     def _has_quorum(self, group: Group) -> bool:
-        """Without voters, one member is enough. Tasks can move to the agents of any group."""
+        """Whether enough members are serving.
+
+        A group without voters needs one member, and tasks can move to the agents of any group.
+        """
         if group.registers:
             return any(self.serving[each.name] for each in self.run.plan.groups if each.registers)
         return len(self.serving[group.name].intersection(group.voters or group.members)) >= group.quorum
 
     def _can_serve(self, group: Group) -> bool:
-        """Mesos also depends on its masters, and on ZooKeeper, which may be outside the cluster file."""
+        """Whether the group and its dependencies have quorums.
+
+        Mesos depends on its masters and on ZooKeeper, which may be external.
+        """
         masters = self.run.plan.masters
         ensembles = self.run.plan.ensembles
         has_zookeeper = not ensembles or any(map(self._has_quorum, ensembles))

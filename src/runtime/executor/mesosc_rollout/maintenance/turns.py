@@ -45,7 +45,10 @@ def _batch_sizes(run: Run, index: int, entry: review.Entry) -> Iterator[int]:
 
 
 def _next_turn(run: Run, index: int, sizes: Iterator[int]) -> range:
-    """Splits the next hosts off the steps of an entry, and returns the indexes of their own steps. Leaders change meanwhile."""
+    """Splits the hosts of the next turn off into steps of their own, and returns the indexes of those steps.
+
+    The hosts are chosen one turn at a time, because the leaders change during the maintenance.
+    """
     steps = run.rollout.steps
     own = [each for each in steps[index:] if each.number == steps[index].number]
     hosts = list(dict.fromkeys(host for step in own for host in step.hosts))
@@ -59,13 +62,16 @@ def _next_turn(run: Run, index: int, sizes: Iterator[int]) -> range:
 
 
 def rank(run: Run, steps: Sequence[Step], host: str) -> tuple[int, int, int, bool]:
-    """Unhealthy hosts go first. A leader that isn't the last of its role causes a second election, on a later host."""
+    """The sort key of a host. Unhealthy hosts go first, and leaders go last.
+
+    A leader that isn't the last host of its role causes a second election, because a later host takes over from it.
+    """
     reports = [(step, run.cluster.report(host, step.service)) for step in steps if host in step.host_set]
     health = min({False: 0, None: 1, True: 2}[each.is_serving] for _, each in reports)
     led = [step for step, each in reports if each.is_leader and len(step.hosts) > 1]
-    # A role with one host left puts no more limits on the order.
+    # Among leaders, prefer one that leaves its roles with a single host, because such a role no longer constrains the order.
     settled_roles = sum(len(step.hosts) == 2 for step, _ in reports) if led else 0
-    # After an election of the masters, all agents and frameworks have to register again.
+    # The leading master goes last, because all agents and frameworks have to register again after an election of the masters.
     return health, len(led), -settled_roles, any(step.group == run.plan.registrar for step in led)
 
 
@@ -106,7 +112,9 @@ class _Turn:
         self._act_on_services("await_service", lambda _: [])
 
     def _drain(self) -> None:
-        """No task is killed for a host whose other services can't stop."""
+        """Drains the agents after all services of their hosts have passed the gate, so that no task is killed for a
+        host that can't stop.
+        """
 
         def prepare() -> None:
             self._probe_all()
@@ -135,7 +143,10 @@ class _Turn:
     def _act(
         self, task: str, text: str, hosts: tuple[str, ...], prepare: Callable[[], None], index: int | None = None
     ) -> None:
-        """Without `index`, the task is for whole hosts, whose names follow `text`."""
+        """Runs a task on the hosts.
+
+        Without `index`, the task is for whole hosts, and the progress shows their names after `text`.
+        """
         runner, step = self.runner, self.first if index is None else index
         if not hosts or runner.run().has_failed:
             return
@@ -145,7 +156,10 @@ class _Turn:
 
 
 def _note_reports(run: Run, steps: Mapping[int, Step]) -> None:
-    """The health checks require whatever was healthy before. That excludes a stopped service, and the former ID of an agent."""
+    """Updates the health that later health checks must see again.
+
+    They require everything that was healthy before, which must not include a stopped service or the former ID of an agent.
+    """
     health, retired = dict(run.cluster.reports), set()
     for index, step in steps.items():
         for host, done in run.done(index).all().items():

@@ -18,7 +18,7 @@ from ..run.task import Task
 FAILOVER_SECONDS = 15
 """How long to wait for a leader if none is required. Its list of agents is the baseline for the next step."""
 STRAGGLER_SECONDS = 30
-"""How long after the first agent to wait for one of unknown health, in addition to the agents' backoff."""
+"""How long to wait for an agent of unknown health after the first agent has registered, in addition to the agents' backoff."""
 
 Shortfall = Literal["doubtful", "agents", "other"]
 """Why a goal wasn't reached: only services of unknown health are missing, only agents are, or anything else."""
@@ -30,7 +30,7 @@ _dead: RunTable[float] = RunTable("dead-agents")
 @dataclass(frozen=True)
 class Goal:
     before: Roster | None
-    """The latest view, from before the step."""
+    """The leader's latest roster from before the step."""
     patience: float = FAILOVER_SECONDS
     stable: int = 0
     """How long the same master and the same schedulers have to lead."""
@@ -38,12 +38,12 @@ class Goal:
     agents: Mapping[str, str] = field(default_factory=dict)
     """The hosts of the required agents, by ID."""
     agent_count: int | None = None
-    """What is required instead if the list of agents is hidden."""
+    """The number of active agents that is required instead, if the masters hide the list of agents."""
     frameworks: tuple[Group, ...] = ()
     doubtful_hosts: frozenset[str] = frozenset()
     """The hosts whose agent didn't answer its health check before the step. It was either hung or merely slow."""
     doubtful_frameworks: tuple[Group, ...] = ()
-    """Likewise, the frameworks of which no instance answered."""
+    """The frameworks of which no instance answered its health check before the step."""
     changed_service: str = ""
 
     def without(self, ids: Collection[str]) -> Goal:
@@ -77,9 +77,10 @@ class Goal:
 
 
 def goal_after(run: Run, index: int | None, patience: float, *, is_last: bool) -> Goal:
-    """`index` is the step that has just finished, if any. Everything that was healthy before it has to recover."""
+    """The goal after the step with this index, if any. Everything that was healthy before the step has to recover."""
     step = None if index is None else run.step(index)
-    # Removing a master doesn't bring back a leader. The gate's refusal of the next step has the better advice.
+    # If no master led before, removing one can't bring a leader back. No leader is required then, because the gate's
+    # refusal of the next step has better advice.
     stays_leaderless = step and step.kind.shrinks and step.group == run.plan.registrar and run.roster.get() is None
     changed = run.plan.group(step.group if step and step.ends_healthy and not stays_leaderless else "")
     times = [] if index is None else [done.time for done in run.done(index).all().values()]
@@ -105,12 +106,20 @@ def goal_after(run: Run, index: int | None, patience: float, *, is_last: bool) -
 
 
 def without_failed_agents(task: Task, goal: Goal, roster: Roster) -> Goal:
-    """A leader lists an agent for over a minute after it has hung or lost power, so the view before a step may have such agents."""
+    """Drops the agents that had failed before the step from the goal.
+
+    A leader lists an agent for over a minute after it has hung or lost power, so the roster from before a step may
+    include such agents.
+    """
     return _without_stragglers(task.run, _without_dead_agents(task, goal, roster), roster)
 
 
 def _without_dead_agents(task: Task, goal: Goal, roster: Roster) -> Goal:
-    """A firewall that drops the new leader looks the same. So either another agent must be back, or SSH must have failed too."""
+    """Drops the agents whose hosts don't answer the master.
+
+    A firewall that blocks the new leader has the same symptom. A host therefore only counts as dead if another agent
+    has registered, or if SSH can't reach it either.
+    """
     run, present = task.run, roster.present
     goal, before = goal.without(_still_dead(run, goal.before)), goal.before.agents if goal.before else {}
     missing = {
@@ -161,7 +170,10 @@ def _without_stragglers(run: Run, goal: Goal, roster: Roster) -> Goal:
 
 
 def warn_of_uncounted_agents(run: Run, goal: Goal, roster: Roster) -> None:
-    """If the list is hidden, the required number leaves out every agent that isn't known to be healthy."""
+    """Warns if the number of agents has fallen while their list is hidden.
+
+    The goal then only counts agents known to be healthy.
+    """
     is_counted = roster.agents_hidden and goal.agent_count is not None
     if is_counted and goal.before and roster.active_agents < goal.before.active_agents:
         warning = (
@@ -184,7 +196,7 @@ class _Requirements:
 
     @property
     def affects_all(self) -> bool:
-        """Agents and frameworks depend on ZooKeeper and on the masters."""
+        """Whether the step has changed ZooKeeper or the masters, on which all agents and frameworks depend."""
         return bool(self.changed.voters)
 
     def leader(self) -> bool:
@@ -211,7 +223,10 @@ class _Requirements:
         return agents, count
 
     def _agents_before(self, groups: Sequence[Group]) -> tuple[dict[str, str], int]:
-        """The agents that were registered before a step, and their number. Without a settled leader, the healthy ones count."""
+        """The agents that were registered before a step, and their number.
+
+        If no settled leader listed them, the healthy agents count.
+        """
         run, before = self.run, self.before
         healthy = _healthy_agents(run, groups, run.cluster.reached)
         if before is None:
@@ -232,7 +247,7 @@ class _Requirements:
         groups = [group for group in run.plan.groups if group.registers and self.affects_all]
         reports = {host: run.cluster.probed(host, group.service) for group in groups for host in group.members}
         silent = frozenset(host for host, report in reports.items() if report and report.status == "unknown")
-        # An earlier step may have restarted it.
+        # An agent isn't doubtful if an earlier step has restarted it, and it was healthy then.
         return silent.difference(_healthy_agents(run, groups, silent).values())
 
     def is_doubtful(self, framework: Group) -> bool:
@@ -245,7 +260,7 @@ class _Requirements:
         report = self.run.cluster.probed(host, service)
         if report is None or not report.is_reached:
             return self.run.cluster.is_down(host)
-        # After a rollback, the latest report may show the damage that the step did.
+        # After a rollback, the latest report may show the damage that the step did, so only an earlier report counts.
         return report.is_serving is False and report.time <= self.first_change
 
     def _requires_framework(self, group: Group) -> bool:
@@ -258,7 +273,10 @@ class _Requirements:
         return self.is_last and group in schedule.finished_groups(self.run) and _may_run(self.run, group)
 
     def _can_register(self, group: Group) -> bool:
-        """A change that may disconnect a group excuses it until the voters and the group itself have their final settings."""
+        """Whether the group is expected to register with the masters.
+
+        In a change that may disconnect it, that is only expected once the voters and the group itself have their final settings.
+        """
         plan, pending = self.run.plan, schedule.pending_groups(self.run)
         has_pending_step = group.name in pending or any(plan.group(name).voters for name in pending)
         # A full restart is a repair, such as of expired certificates, which the other services may need too.
@@ -268,13 +286,13 @@ class _Requirements:
 
 
 def _may_run(run: Run, group: Group) -> bool:
-    """If all members are down, their own health checks report that sooner."""
+    """Whether any member may be running. If all are down, their own health checks report that sooner than the masters would."""
     hosts = run.cluster.reached.intersection(run.rollout.selected, group.members)
     return any(run.cluster.report(host, group.service).is_serving is not False for host in hosts)
 
 
 def _is_active(group: Group, roster: Roster, before: Roster | None) -> bool:
-    """If `acls` hide the framework, the number of hidden ones is the only evidence."""
+    """Whether the framework is active. If `acls` hide it, the number of hidden frameworks is the only evidence."""
 
     def is_listed(view: Roster) -> bool:
         return any(each.has_name(group.registers_as) for each in view.frameworks)
@@ -284,7 +302,7 @@ def _is_active(group: Group, roster: Roster, before: Roster | None) -> bool:
 
 
 def _healthy_agents(run: Run, groups: Sequence[Group], hosts: frozenset[str]) -> dict[str, str]:
-    """The hosts of the cluster file's agents, by ID."""
+    """The hosts of the cluster file's healthy agents, by ID."""
     agents = {}
     for group in groups:
         reports = {host: run.cluster.probed(host, group.service) for host in group.members if host in hosts}

@@ -13,16 +13,16 @@ from ..run.task import Call, Task
 NO_RERUN = "Chronos doesn't run a killed job again before its next schedule."
 
 _roster: RunTable[list[Roster]] = RunTable("jobs")
-"""Empty if the masters were asked in vain."""
+"""The roster with the running jobs. The list is empty if the masters were queried, but didn't report them."""
 
 
 def groups_of(daemon: str, groups: Iterable[Group]) -> list[Group]:
-    """A service's name is that of its daemon, with an optional suffix."""
+    """The groups of a daemon. A service is named after its daemon, with an optional suffix."""
     return [each for each in groups if each.service.startswith(daemon)]
 
 
 def is_instance(run: Run, framework: str, daemon: str) -> bool:
-    """`framework` is a registered name."""
+    """Whether the framework that has registered under this name is an instance of the daemon."""
     names = [each.registers_as for each in groups_of(daemon, run.plan.groups)]
     return framework.startswith(daemon) or framework in names
 
@@ -33,7 +33,10 @@ def among(run: Run, tasks: Iterable[MesosTask]) -> list[str]:
 
 
 def calls(run: Run) -> list[Call]:
-    """For a review, after the hosts have gathered their facts. Which steps remain isn't known yet."""
+    """The call that lists the running jobs for a review.
+
+    It precedes the survey, so it depends on all planned steps, not the remaining ones.
+    """
     plan, masters = run.plan, run.plan.masters
     may_drain = bool(run.scope.maintenance) or not plan.is_known or any(step.drains for step in plan.steps)
     if not (run.scope.is_dry_run and may_drain and groups_of("chronos", plan.groups)):

@@ -21,7 +21,10 @@ unverified_election: RunTable[float] = RunTable("unverified-election")
 
 
 def warn_of_stalled_frameworks(task: Task, frameworks: Sequence[Group]) -> None:
-    """This is no failure, because Chronos may use another ensemble, and `acls` can hide its registration."""
+    """Warns if Chronos hasn't registered again.
+
+    That isn't a failure: Chronos may use another ensemble, and `acls` can hide it.
+    """
     run, election = task.run, unverified_election(task.run).get()
     waiting = groups_of("chronos", frameworks)
     if not election or not waiting:

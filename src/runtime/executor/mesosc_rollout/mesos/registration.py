@@ -1,4 +1,7 @@
-"""Checks that the leading master lists started agents. An agent reports success as soon as it finds a master, even if that refuses it."""
+"""Checks that the leading master lists the started agents.
+
+An agent's own health check passes as soon as it finds a master, even if that master refuses it.
+"""
 
 from __future__ import annotations
 
@@ -27,7 +30,7 @@ def registrar_for(run: Run, step: Step) -> str:
     if not (is_start or step.drains) or step.service in run.options.names("unchecked"):
         return ""
     masters = run.plan.masters
-    # If all of them are unreachable, the query fails before an agent restarts.
+    # If no master is healthy, one is queried anyway, so that the run fails before an agent restarts.
     return next(iter([*run.cluster.serving(masters.service, masters.members), *masters.members]), "")
 
 
@@ -57,7 +60,7 @@ def list_agents(task: Task, index: int, consequence: str, *lists: str) -> Roster
 
 
 def _recoveries(run: Run) -> list[str]:
-    """The masters can't lead without ZooKeeper, so its advice comes first."""
+    """The advice for the first group without a quorum. ZooKeeper comes first, because the masters can't lead without it."""
     group = next(filter(run.cluster.lacks_quorum, run.plan.groups), None)
     if group is None:
         return []
@@ -70,7 +73,7 @@ def _recoveries(run: Run) -> list[str]:
 
 
 def read_clock(task: Task) -> None:
-    """Registrations from before the restart don't count."""
+    """Reads the leader's clock before a restart, so that earlier registrations can be ignored."""
     clock(task.run).put(list_agents(task, task.step, "The agents were not changed.").clock)
 
 
@@ -88,7 +91,7 @@ def await_registered(task: Task, index: int | None = None) -> None:
             absent = _relapsed(task, index, done, roster)
         if not absent:
             return
-        # A new leader hasn't begun to count their absence.
+        # A new leader starts its own timeout for missing agents, so the deadline is extended.
         if leader not in ("", roster.leader):
             deadline = max(deadline, roster.time + allowance(run, step))
         if roster.time >= deadline:
@@ -111,7 +114,11 @@ def _is_registered(done: Done, roster: Roster, since: int) -> bool:
 
 
 def allowance(run: Run, step: Step) -> int:
-    """An agent that can't reach the masters appears unresponsive to them. A new agent has no tasks to lose."""
+    """How many seconds the agents of a step have to register.
+
+    For a restart, the limit is the masters' timeout for an unresponsive agent, after which its tasks are lost. A new
+    agent has no tasks to lose.
+    """
     group = run.plan.group(step.group)
     limit = group.silent_deadline if step.kind.restarts_in_place else 0
     return min(limit or run.options.timeout, run.options.timeout) + group.backoff

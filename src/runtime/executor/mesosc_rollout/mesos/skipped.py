@@ -24,7 +24,10 @@ _in_use: RunTable[frozenset[str] | None] = RunTable("in-use")
 
 
 def calls(run: Run) -> list[Call]:
-    """After the hosts of the play have gathered their facts. Which steps remain isn't known yet."""
+    """The call that finds the skipped services in use.
+
+    It precedes the survey, so it depends on all planned steps, not the remaining ones.
+    """
     facts, masters = run.cluster.gathered.all(), run.plan.masters
     if run.scope.is_restore or not _candidates(run):
         return []
@@ -35,7 +38,7 @@ def calls(run: Run) -> list[Call]:
 
 
 def find_registered(task: Task) -> None:
-    """Runs on a master. Without a result, each skipped host may be in use."""
+    """Runs on a master, and stores the hosts that are in use. Without a result, each skipped host counts as possibly in use."""
     run = task.run
     for _ in run.polls(FAILOVER_SECONDS):
         roster = task.host.roster("agents", "frameworks")
@@ -75,11 +78,12 @@ def _threats(run: Run, steps: Sequence[Step]) -> dict[str, Step]:
         group, is_unordered = plan.group(step.group), plan.may_disconnect or (step.kind.grows and is_unfinished)
         later = [each for position, each in of_voters if position > index or is_unordered]
         if later and (group.registers or group.registers_as) and step.kind.starts:
-            # If the state file lacks a host that the masters' hosts list, the plan mistakes it for a new one.
+            # The plan treats a host as new if the state file lacks it. If the masters' hosts list it, it may be running
+            # nevertheless.
             unrecorded = [host for host in sorted({*group.members} - {*group.before}) if plan.address(host) in known]
             hosts = unrecorded if step.kind.grows else [*step.nodes, *unrecorded]
             found.update({host: later[-1] for host in hosts if host not in reached})
-    # Their firewalls don't admit a new master.
+    # The firewalls of skipped hosts don't admit a new master.
     for joins in [step for _, step in of_voters if step.group == plan.registrar and step.kind.grows]:
         users = [host for group in plan.groups if group.registers or group.registers_as for host in group.before]
         skipped = [host for host in users if host not in reached and host not in found]
@@ -92,7 +96,10 @@ def _candidates(run: Run) -> list[str]:
 
 
 def _hosts_in_use(task: Task, roster: Roster) -> frozenset[str] | None:
-    """None if that is unknown: a service matches no node, an agent hasn't registered with a new leader, or `acls` hide a framework."""
+    """The hosts whose agent or framework is registered; None if that is unknown.
+
+    It is unknown if a service matches no node, if an agent hasn't registered with a new leader yet, or if `acls` hide a framework.
+    """
     run = task.run
     names = {name: host for host in run.plan.nodes for name in (host, run.plan.address(host))}
     reports = [report for facts in run.cluster.gathered.all().values() for report in facts.reports.values()]

@@ -43,12 +43,15 @@ def watchers(run: Run) -> list[str]:
 
 
 def stalled_masters(run: Run, index: int) -> Table[bool]:
-    """The masters whose exit doesn't fail a checkpoint. Unlike the watch, they are still needed after the goal is reached."""
+    """The masters whose exit doesn't fail a checkpoint.
+
+    This table is separate from `Watch`, because it is read after the goal is reached.
+    """
     return Table(run.store, f"stalled{index}")
 
 
 class Watch:
-    """`changed` has the report of each service that the step has restarted, by host and service."""
+    """The wait at one checkpoint. `changed` has the report of each service that the step has restarted, by host and service."""
 
     def __init__(self, run: Run, index: int, goal: Goal, changed: Mapping[tuple[str, str], Report]) -> None:
         self.run, self.goal, self.changed = run, goal, changed
@@ -59,13 +62,16 @@ class Watch:
 
     @property
     def verdict(self) -> Verdict:
-        """An exit counts most, and an unknown result least."""
+        """The most significant of the hosts' verdicts. An exited service counts most, and an unknown result counts least."""
         silence = Verdict(["No master could be queried."] if self.goal.requires_leader else [], is_known=False)
         verdicts = self.verdicts.all().values()
         return max(verdicts, key=lambda each: (each.has_exit, each.is_known, not each.problems), default=silence)
 
     def wait(self, task: Task, polling: list[str]) -> None:
-        """`polling` are the masters that run at the same time as this host, or have run before it."""
+        """Waits for a verdict.
+
+        `polling` lists the masters whose tasks run at the same time as this host's task, or have run before it.
+        """
         if not polling:
             return
         is_polling = task.host.name in polling
@@ -94,7 +100,8 @@ class Watch:
             elif self._has_stalled(host, report):
                 self.stalled.put(True, host)
             else:
-                # The checkpoint's own probe may find it hanging in its next crash, and then doesn't read the log.
+                # The log is read now, because the checkpoint's own probe may find the service running again before its
+                # next crash, and skip the log.
                 task.host.note_errors(service)
                 return Verdict([f"{service} on {host} has exited since its restart."], has_exit=True)
         return None
@@ -135,7 +142,7 @@ class Watch:
 
 
 def stays(task: Task, goal: Goal, first: Roster) -> list[str]:
-    """The problems after the stable period."""
+    """Waits for the stable period, and returns the problems that the leader reports afterward."""
     task.run.controller.sleep(goal.stable)
     roster = task.host.roster("agents", "frameworks") if goal.stable else first
     if isinstance(roster, NoRoster):
@@ -151,7 +158,10 @@ def stays(task: Task, goal: Goal, first: Roster) -> list[str]:
 
 
 def with_framework_leaders(run: Run, health: Reports) -> Reports:
-    """All instances of a framework give the same answers, so only the masters know which one leads."""
+    """Marks the leading instance of each framework.
+
+    All instances answer health checks alike, so only the masters report which one leads.
+    """
     roster, marked = run.roster.get(), dict(health)
     for group in [group for group in run.plan.groups if group.registers_as]:
         active = [each for each in (roster.frameworks if roster else ()) if each.has_name(group.registers_as)]

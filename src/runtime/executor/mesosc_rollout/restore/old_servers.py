@@ -12,7 +12,7 @@ from .restore_plan import RestorePlan
 
 
 class OldServers:
-    """Hosts that aren't nodes are named by their address."""
+    """The servers of the ensemble before the restore. Hosts that aren't nodes are named by their address."""
 
     def __init__(self, cluster: Cluster, plan: RestorePlan) -> None:
         self.cluster, self.plan, self.facts, self.ownership = cluster, plan, cluster.facts, cluster.ownership
@@ -25,7 +25,7 @@ class OldServers:
         self.records = [(host, record) for host, record in known if _role(record) in roles]
 
     def to_retire(self) -> dict[str, tuple[str, ...]]:
-        """By host: the services that are still there, and are no longer servers of the ensemble."""
+        """The services that are still deployed, but are no longer servers of the ensemble, by host."""
         found: dict[str, tuple[str, ...]] = {}
         for host, service in dict.fromkeys((host, record.name) for host, record in self.records):
             facts = self.facts.get(host)
@@ -45,7 +45,10 @@ class OldServers:
         return [host for host in unstoppable if not self.cluster.is_gone(host)]
 
     def require_known(self) -> None:
-        """Without any record, the servers that wrote the backup could be running anywhere. A clone has no such servers."""
+        """Refuses the restore if no record lists the old servers, because they could be running anywhere.
+
+        A restore from another cluster's backup is exempt, because it has no old servers of its own.
+        """
         are_known = self.records or self._retired or self._was_removed()
         if not (are_known or self._is_clone or self.cluster.is_gone(UNKNOWN)):
             raise RolloutError(
@@ -57,14 +60,18 @@ class OldServers:
     def _was_removed(self) -> bool:
         """Whether a server has recorded the removal of its whole ensemble, and that removal has left no host behind.
 
-        A backup from any other node may be from a successor of that ensemble.
+        This only counts for a backup from one of the current nodes. A backup from any other node may be from a
+        successor of the removed ensemble.
         """
         quorums = [facts.ended.get(self.plan.services.get(host, "")) for host, facts in self.facts.items()]
         is_complete = all(host in self.facts for host in self.ownership.departed)
         return any(quorums) and is_complete and self.plan.node in self.cluster.plan.nodes
 
     def require_no_quorum(self) -> None:
-        """The new epoch only protects the data where a restored server takes part in the election."""
+        """Refuses the restore if the old servers that can't be stopped could form a quorum by themselves.
+
+        The new epoch only protects the restored data in elections in which a restored server takes part.
+        """
         hosts = self.out_of_reach()
         for owner, record in self.records:
             voters = self._voters(record) or [owner]
@@ -79,7 +86,10 @@ class OldServers:
                 )
 
     def require_harmless_returns(self) -> None:
-        """A server that misses the restore starts by itself when it is back, before any rollout can resync or remove it."""
+        """Refuses the restore if an unreachable server could damage the restored ensemble when it returns.
+
+        Such a server starts as soon as its host is back, before any rollout can resync or remove it.
+        """
         for host in self.out_of_reach():
             risk = self._risk_of_return(host)
             if risk:
@@ -113,7 +123,10 @@ class OldServers:
             )
 
     def _known_records(self) -> list[tuple[str, Record]]:
-        """A host's own record replaces the one in the state file."""
+        """The records of all ZooKeeper servers, with their hosts.
+
+        A host's own record takes precedence over the one in the state file.
+        """
         found: list[tuple[str, Record | None]] = []
         for host, service in self.ownership.own:
             found += [(host, self.cluster.recorded(host, service)), (host, self.facts[host].pending.get(service))]
@@ -124,7 +137,10 @@ class OldServers:
         return [(host, record) for host, record in found if record and _is_server(record)]
 
     def _former_names(self, known: list[tuple[str, Record]]) -> set[str]:
-        """The ensemble may have been renamed. Raises RolloutError if a server's data belongs to one that still exists."""
+        """The names that the ensemble had before a rename.
+
+        Raises RolloutError if a server belongs to another ensemble that still exists.
+        """
         project = self.cluster.project
         planned = [project.record(host, group.service) for group in self.cluster.plan.groups for host in group.members]
         others = {_role(record) for record in planned if record} - {self.plan.ensemble}
@@ -138,7 +154,10 @@ class OldServers:
         return {_role(record) for _, record in own} - others
 
     def _voters(self, record: Record) -> list[str]:
-        """The hosts of the voters in a server's configuration. Servers can talk to each other at other addresses than SSH."""
+        """The hosts of the voters in a server's configuration.
+
+        The servers' addresses in it can differ from their SSH addresses.
+        """
         hosts = {(each.server_key, each.server_address(each.server_key)): host for host, each in self.records}
         voters = sorted(record.voter_addresses.items())
         return [hosts.get((name, address), self._nodes.get(address, address)) for name, address in voters]

@@ -18,7 +18,7 @@ RUN_AGAIN = "Run `mesosc restore` again."
 @dataclass(frozen=True)
 class Archive:
     digest: str
-    """Of its member SHA256SUMS. The hosts verify the data against it."""
+    """The digest of the file SHA256SUMS in the archive. The hosts verify the data against it."""
     snapshot_bytes: int
     log_bytes: int
 
@@ -33,11 +33,11 @@ class RestorePlan:
     time: str
     """When the backup was taken."""
     epoch: int
-    """Of the backup's last transaction."""
+    """The epoch of the backup's last transaction."""
     path: str
     sha256: str
     services: dict[str, str]
-    """By server."""
+    """The name of the service on each server."""
     voters: tuple[str, ...]
     quorum: int
     steps: tuple[RestoreStep, ...]
@@ -46,7 +46,7 @@ class RestorePlan:
     declared_clients: tuple[str, ...] = ()
 
     def read_archive(self) -> Archive:
-        """The file may have been replaced since `mesosc restore` verified it."""
+        """Verifies the archive again, because the file may have been replaced since `mesosc restore` verified it."""
         try:
             if _sha256(Path(self.path)) != self.sha256:
                 raise RolloutError(f"The archive {self.path} has changed since it was verified. {RUN_AGAIN}")

@@ -52,7 +52,10 @@ def _undone(run: Run, restore: Restore) -> Account:
 
 
 def _not_undone(run: Run, restore: Restore) -> Account | None:
-    """None unless all servers were examined, and that has prevented the undo."""
+    """Explains why the restore wasn't undone.
+
+    None unless the servers were examined, and the examination has prevented the undo.
+    """
     reason = undo.obstacle(run, restore)
     if reason is None or not finished(run, "examine").names():
         return None
@@ -98,7 +101,8 @@ def _outcome(run: Run, restore: Restore) -> list[str]:
     else:
         title = f"Restored ensemble {plan.ensemble} to {plan.time} in {elapsed_seconds(run)} s."
     if run.scope.is_dry_run:
-        # No run follows a review without steps, and the run that restored the data may have been killed before its summary.
+        # A review without steps is the last run, so it repeats the reminders. The run that restored the data may have
+        # been killed before it printed them.
         reminders = [] if restore.before("finished") else _next_steps(restore)
         return [title, *review.lines(run, "Would do"), *run.rollout.refusal, *reminders]
     reports = {(host, plan.services[host]): each for host, each in final_reports(run).all().items()}
@@ -116,7 +120,7 @@ def _changes(run: Run) -> list[str]:
 
 
 def _by_line(outputs: Iterable[Mapping[str, Sequence[str]]]) -> list[str]:
-    """Hosts with the same line share it."""
+    """Prefixes each line with its hosts. Hosts with the same line are listed together."""
     hosts = by_key((line, host) for output in outputs for host, own in output.items() for line in own)
     return [f"{listed(each)}: {line}" for line, each in hosts.items()]
 

@@ -1,4 +1,7 @@
-"""Decides whether a restore begins or resumes, and which hosts take part. It owes the guarantees in host/rollout/commands.sh."""
+"""Decides whether a restore begins or resumes, and which hosts take part.
+
+host/rollout/commands.sh lists the guarantees that this module must give to the restore commands.
+"""
 
 from __future__ import annotations
 
@@ -29,7 +32,7 @@ YEAR_2020 = 1_577_836_800
 NO_DATA = ("lost", "none")
 BEFORE_UNDONE = ("retired", "withdrawn", "reverting", "reverted")
 EPOCH_MARGIN = 100
-"""For the elections that the hosts of this run haven't seen."""
+"""Added to the highest known epoch, to allow for elections that the hosts of this run haven't seen."""
 
 restores: RunTable[Restore] = RunTable("restore")
 
@@ -49,24 +52,27 @@ class Restore:
     left_out: tuple[str, ...]
     """The servers that don't have the restored data after this run."""
     phases: Mapping[tuple[str, str], str]
-    """Of this restore before this run, by host and service. It includes former servers."""
+    """The phase that this restore had reached before this run, by host and service. It includes former servers."""
 
     @property
     def is_undoing(self) -> bool:
-        """Whether an earlier run has begun to bring back the previous data. Then this one does nothing else."""
+        """Whether an earlier run has begun to bring back the previous data. If so, this run only finishes that undo."""
         return bool(self.in_phases(*UNDO_PHASES))
 
     def in_phases(self, *phases: str) -> dict[str, list[str]]:
-        """The services, by host."""
+        """The services that are in one of these phases, by host."""
         return by_key(member for member, phase in self.phases.items() if phase in phases)
 
     @property
     def again(self) -> str:
-        """The flag names the restore to supersede, so a command that is repeated doesn't discard data twice."""
+        """The flag that starts the restore anew.
+
+        It names the restore to supersede, so a repeated command doesn't discard data twice.
+        """
         return offer("restore_again", self.epoch)
 
     def words(self, command: str, *more: str) -> tuple[str, ...]:
-        """Each command on a host names the restore that it belongs to."""
+        """The arguments of a host command. Each command names the restore that it belongs to."""
         return (command, self.archive.digest, str(self.epoch), *more)
 
     def services_on(self, host: str) -> set[str]:
@@ -76,7 +82,10 @@ class Restore:
         return [host for host, each in self.servers.items() if each is None or not each.has_reached(phase)]
 
     def hosts(self, action: str) -> list[str]:
-        """The hosts of a step. A host repeats all steps until its first start, which replaces a copy that was lost."""
+        """The hosts of a step.
+
+        Until a server has started, a rerun repeats all its steps, which replaces a copy that was lost.
+        """
         if action == "retire":
             return list(self.former)
         return self.before("finished" if action in ("start", "finish") else "started")
@@ -180,7 +189,10 @@ class RestoreSurvey:
             raise RolloutError("This restore was not confirmed. Run `mesosc restore`, which shows its steps first.")
 
     def resumed_epoch(self, archive: Archive) -> int | None:
-        """A restore that has stopped no server begins anew, because its epoch may be outdated."""
+        """The epoch of the restore to resume, or None for a new one.
+
+        A restore that has stopped no server begins anew, because its epoch may be outdated by now.
+        """
         begun = [each for each in self.progress.values() if each.has_reached("stopped")]
         latest = max(begun, key=lambda each: each.epoch, default=None)
         if latest is None or latest.backup != archive.digest:
@@ -195,7 +207,10 @@ class RestoreSurvey:
         return {key: each.phase for key, each in found.items() if each.epoch == epoch}
 
     def require_known_direction(self, restore: Restore) -> None:
-        """If all servers in reach are withdrawn, another one may already have its previous data again."""
+        """Refuses to resume if it is unknown whether the restore is being undone.
+
+        If all reachable servers are withdrawn, an unreachable server may already have its previous data again.
+        """
         absent = [host for host in self.plan.services if host not in self.facts]
         if absent and restore.in_phases("withdrawn") and not restore.in_phases("started", "finished"):
             raise RolloutError(
@@ -204,7 +219,10 @@ class RestoreSurvey:
             )
 
     def new_epoch(self) -> int:
-        """The clock covers the servers that can't be asked."""
+        """An epoch above those of all servers.
+
+        It also grows with the clock, to exceed the epochs of the servers that can't be reached.
+        """
         restored = [each.epoch for facts in self.facts.values() for each in facts.restores.values()]
         highest = max([self.plan.epoch, *restored, *(each.epoch or 0 for each in self.reports.values())])
         return max(int(self.run.controller.now()) - YEAR_2020, highest + EPOCH_MARGIN)
@@ -238,7 +256,7 @@ class RestoreSurvey:
         raise RolloutError(" ".join(lines))
 
     def require_same_files(self, restore: Restore) -> None:
-        """A server gets its files together with the data, and only once."""
+        """Refuses to resume after the cluster file has changed. A server gets its files only once, together with the data."""
         hosts = [host for host in restore.servers if not self._gets_planned_files(restore, host)]
         if hosts:
             raise RolloutError(
@@ -247,7 +265,7 @@ class RestoreSurvey:
             )
 
     def require_healthy(self, restore: Restore) -> None:
-        """For a restore that has already finished."""
+        """Requires a healthy server if the restore has already finished in an earlier run."""
         if any(each.is_serving for each in self.reports.values()):
             return
         unknown = [report.describe(host) for host, report in self.reports.items() if report.is_serving is None]
@@ -290,18 +308,19 @@ class RestoreSurvey:
         """The restore's effect on the deployed files, as steps. Preflight, --diff and the state file depend only on these."""
         run = self.run
         changing = [host for host in restore.hosts("swap") if self._gets_planned_files(restore, host)]
-        # This step is only recorded at the end. Without a service name, it would hold back the removal of those hosts' bundles.
+        # This step is only recorded at the end of the restore. It needs a service name, because a step without one
+        # would postpone the removal of those hosts' bundles.
         steps = [Step("stop", service="former", hosts=tuple(restore.former), leftovers=restore.former)]
         for group in run.plan.groups:
             members = [host for host in changing if host in group.members]
             hosts = tuple(host for host in members if self.plan.services[host] == group.service)
             steps.append(Step("replace", service=group.service, group=group.name, hosts=hosts, may_install=True))
-        # Old and new servers never run together, so no step needs more than each host's own rules.
+        # Old and new servers never run at the same time, so no host needs temporary rules from the other hosts.
         firewalls = FirewallSurvey(run.cluster, ())
         changes = firewalls.staged(bundle_changes(run.cluster))
         opening = [each for each in changes if each.is_early and each.host in restore.servers]
         bundles = [each for each in changes if self._belongs_to(restore, each) or each in opening]
-        # No play takes this step. It keeps the records and the hosts that only a rollout may remove.
+        # This step never runs. As a pending step, it preserves the records and the hosts that only a rollout may remove.
         others = {each.host for each in changes if each not in bundles}
         others.update(host for host in self.facts if _services(self.facts[host]) - restore.services_on(host))
         steps.append(Step("stop", service="others", hosts=tuple(sorted(others))))
@@ -315,7 +334,11 @@ class RestoreSurvey:
         return replace(rollout, left_out=tuple((host, self.plan.services[host]) for host in restore.left_out))
 
     def _belongs_to(self, restore: Restore, change: BundleChange) -> bool:
-        """A stale checkout must not revert a colleague's change, such as how many backups to keep, unless the server needs that."""
+        """Whether the restore applies this change of a bundle.
+
+        A stale checkout must not revert a colleague's change, such as how many backups to keep, unless the restored
+        server needs the change.
+        """
         is_needed = change.action != "update" or self.facts[change.host].files.get(change.service) != "same"
         is_restored = change.service in restore.services_on(change.host) and change.host not in restore.left_out
         return is_restored and (is_needed or not history.standing(self.run).lacking)

@@ -29,7 +29,7 @@ OUTCOMES = {
     "swap": "has the restored data",
     "start": "is running",
 }
-"""The outcome of `finish` is the server's health."""
+"""The message after each step. `finish` has none, because it shows the server's health instead."""
 SUMMARIZED = ("swap", "finish")
 """The steps whose messages are left to the summary."""
 
@@ -46,7 +46,10 @@ def hosts(run: Run, index: int) -> list[str]:
 
 
 def is_halted(run: Run) -> bool:
-    """A server that doesn't start doesn't halt the others, which may have a quorum without it."""
+    """Whether a failure has halted the restore.
+
+    A server that doesn't start is no such failure, because the others may have a quorum.
+    """
     restore, failures = restores(run).get(), run.failures.all().values()
     return restore is None or not all(each.unhealthy for each in failures)
 
@@ -67,7 +70,7 @@ def finished(run: Run, action: str) -> Table[list[str]]:
 
 
 def can_stop(run: Run) -> bool:
-    """Once a server has stopped, only the end of the restore ends the downtime."""
+    """Whether the run can be interrupted safely. Once a server has stopped, only the end of the restore ends the downtime."""
     restore = restores(run).get()
     return restore is not None and restore.is_new and not finished(run, "stop").names()
 
@@ -94,7 +97,7 @@ def act(task: Task) -> Result:
 
 
 def require_earlier_steps(run: Run, restore: Restore, index: int) -> None:
-    """Ansible carries on without a host whose task has crashed."""
+    """Requires that every host has finished the earlier steps, because Ansible continues without a host whose task has crashed."""
     if run.unopened_hosts:
         raise RolloutError(f"The firewall on {listed(run.unopened_hosts)} didn't open its ports.")
     for step in restore.plan.steps[:index]:
@@ -105,7 +108,10 @@ def require_earlier_steps(run: Run, restore: Restore, index: int) -> None:
 
 
 def close(task: Task) -> list[str]:
-    """Retired servers stay in the state file until the restore has succeeded, so that a rerun can tell that they are stopped."""
+    """Finishes the restore on a host.
+
+    Retired servers stay in the state file until the restore has succeeded, so that a rerun can verify that they are stopped.
+    """
     run, restore = task.run, restores(task.run).get()
     if restore is None:
         return host_records.close(task)
@@ -120,7 +126,7 @@ def close(task: Task) -> list[str]:
 
 
 def _discard(task: Task, restore: Restore) -> None:
-    """If a new restore fails before the first stop, its unpacked copy would only fill the server's disk."""
+    """Deletes the unpacked archive if a new restore ends before the first stop, because it would only fill the server's disk."""
     if task.host.name in finished(task.run, "stage").names() and is_abandoned(task.run, restore):
         with suppress(UnreachableError):
             task.host.call(restore.plan.services[task.host.name], *restore.words("restore_discard"))
@@ -170,7 +176,7 @@ def _stage(task: Task, restore: Restore) -> list[str]:
     sizes = {"snapshot_bytes": str(archive.snapshot_bytes), "log_bytes": str(archive.log_bytes)}
     words = restore.words("restore_stage")
     command = Command(task.host.script(service), words, sizes, MOVE_SECONDS, upload=restore.plan.path)
-    # The upload comes between the probe and the command.
+    # The permit lasts longer than usual, because the upload comes between the probe and the command.
     return run_command(task, permit_for(task, service, MOVE_SECONDS), command)
 
 
@@ -189,7 +195,8 @@ def _swap(task: Task, restore: Restore) -> list[str]:
         index for index, step in enumerate(run.rollout.steps) if step.service == service and host.name in step.hosts
     ]
     if host.name in restore.before("swapped") and software_tasks.is_due_in_step(replace(task, step=steps[0])):
-        # The record doesn't show the installed version: a failed upgrade rolls back the files, but not the package.
+        # The installation doesn't depend on the record, which may not show the installed version: a failed upgrade
+        # rolls back the files, but not the package.
         software_tasks.install_in_step(replace(task, step=steps[0]), permit_for(task, service))
     owner = run.cluster.ownership.owner
     lines = on_server(task, restore, "restore_swap", owner, data_id=restored_data_id(restore.epoch))
@@ -199,7 +206,10 @@ def _swap(task: Task, restore: Restore) -> list[str]:
 
 
 def _start(task: Task, restore: Restore, expects: str = "runs") -> list[str]:
-    """By default, it doesn't wait for a quorum, whose other servers may have to wait for a fork."""
+    """Starts a restored server.
+
+    By default, it doesn't wait for a quorum, because the other servers may be waiting for a free fork.
+    """
     return on_server(task, restore, "restore_start", expects=expects, tries=str(task.run.options.timeout))
 
 
@@ -210,7 +220,10 @@ def _finish(task: Task, restore: Restore) -> list[str]:
 
 
 def _record(run: Run, index: int, host: str) -> None:
-    """For the state file. `index` is that of a step of the rollout."""
+    """Records for the state file that the host has taken a step.
+
+    `index` refers to the rollout's steps, not to those of the restore.
+    """
     run.done(index).put(Done(run.controller.now(), host), host)
 
 

@@ -18,7 +18,7 @@ class StartFailure(NamedTuple):
     host: str
     data: Origin
     cause: str
-    """Empty if it is unknown."""
+    """HEAP or DATA; empty if the cause is unknown."""
     logged: Sequence[str]
 
 
@@ -35,7 +35,7 @@ def has_cause(run: Run, cause: str) -> bool:
 
 
 def describe(run: Run) -> list[str]:
-    """One server's log is enough for each cause."""
+    """The logged errors for the summary. For each cause, only the log of one server is shown."""
     excerpts: dict[tuple[Origin, str], list[str]] = {}
     for host, data, cause, logged in sorted(each for each in _failures(run).all().values() if each.logged):
         title = f"The first errors on {host} with the {data} data:"

@@ -28,15 +28,15 @@ OBSTACLES = {
 }
 
 reports: RunTable[Report] = RunTable("undo-reports")
-"""Of the restored servers: the latest before the decision."""
+"""The latest report of each restored server before the decision to undo."""
 health: RunTable[Report] = RunTable("undo-health")
-"""Of the servers that have their previous data again, by host and service."""
+"""The reports of the servers that have their previous data again, by host and service."""
 causes: RunTable[list[str]] = RunTable("undo-causes")
 """Why each server didn't start, as its host has recorded it."""
 
 
 def hosts(run: Run, index: int) -> list[str]:
-    """Usually none."""
+    """The hosts of the undo step with this index. There are none unless the restore has failed."""
     restore = restores(run).get()
     if restore is None or run.scope.is_dry_run:
         return []
@@ -52,7 +52,10 @@ def act(task: Task) -> Result:
 
 
 def obstacle(run: Run, restore: Restore) -> str | None:
-    """Why it isn't known that the restored data has no acknowledged write, and can't come back later."""
+    """Why the restore can't be undone, or None.
+
+    An undo requires certainty that the restored data has no acknowledged write, and that no other server can bring it back later.
+    """
     found = reports(run).all()
     others = [host for host in restore.plan.services if host not in restore.servers]
     if others and not restore.is_new:
@@ -80,7 +83,7 @@ def reverted(run: Run, restore: Restore) -> dict[str, list[str]]:
 
 
 def remaining(run: Run, restore: Restore) -> list[str]:
-    """The hosts on which a decided undo is unfinished. A server that doesn't start has finished it too."""
+    """The hosts that haven't finished the undo. A server that fails to start with its previous data counts as finished."""
     ended = {key.partition(" ")[0] for key in health(run).names()}
     return [host for host in dict.fromkeys([*_restored(restore), *_retired(restore)]) if host not in ended]
 
@@ -123,7 +126,7 @@ def _to_revert(run: Run, restore: Restore) -> list[str]:
 
 
 def _to_return(run: Run, restore: Restore) -> list[str]:
-    """The restored servers record the decision for later runs, so they are reverted before the retired servers."""
+    """The retired servers to bring back. They follow the restored servers, because those record the decision for later runs."""
     is_recorded = finished(run, "revert").names() or (restore.is_undoing and not run.has_failed)
     return list(_retired(restore)) if is_recorded else []
 
@@ -139,7 +142,7 @@ def _examine(task: Task, restore: Restore) -> list[str]:
 
 
 def _withdraw(task: Task, restore: Restore) -> list[str]:
-    """A server may have begun to serve since it was examined."""
+    """Stops a restored server and examines it again, because it may have begun to serve since the first examination."""
     return [*on_server(task, restore, "restore_withdraw"), *_examine(task, restore)]
 
 
@@ -153,7 +156,7 @@ def _command(task: Task, restore: Restore, name: str, service: str) -> list[str]
 def _revert(task: Task, restore: Restore) -> list[str]:
     run, host = task.run, task.host.name
     services = _restored(restore) if STEPS[task.step].name == "revert" else _retired(restore)
-    # The state file must not get the planned files.
+    # Without steps, the run doesn't record the planned files in the state file.
     run.survey.put(replace(run.rollout, steps=()))
     for service in services[host]:
         if cause := words_after("failure", _command(task, restore, "restore_revert", service)):
@@ -162,7 +165,7 @@ def _revert(task: Task, restore: Restore) -> list[str]:
 
 
 def _restart(task: Task, restore: Restore) -> list[str]:
-    """Doesn't wait for a quorum, whose other servers may have to wait for a fork."""
+    """Starts the reverted servers. It doesn't wait for a quorum, because the other servers may be waiting for a free fork."""
     run, host, lines = task.run, task.host, []
     for service in reverted(run, restore)[host.name]:
         try:
@@ -171,7 +174,7 @@ def _restart(task: Task, restore: Restore) -> list[str]:
         except RolloutError as error:
             if not error.unhealthy:
                 raise
-            # This isn't about the restored data, so it must not affect the advice.
+            # This failure concerns the previous data, so it is recorded without unhealthy hosts, which would affect the advice.
             run.fail(host.name, RolloutError(str(error)), None)
             report = Report("stopped")
         health(run).put(report, f"{host.name} {service}")
@@ -181,7 +184,10 @@ def _restart(task: Task, restore: Restore) -> list[str]:
 
 
 def _update_facts(task: Task) -> None:
-    """For the state file. A resumed run has gathered the files of the restore."""
+    """Gathers the facts again for the state file.
+
+    A resumed run gathered them while the host still had the files of the restore.
+    """
     facts, _ = task.host.gather("", with_preflight=False)
     if not (facts.unreachable or facts.problem or facts.lock):
         task.run.cluster.gathered.put(facts, task.host.name)
@@ -218,4 +224,4 @@ STEPS = (
     Step("restart", "start the servers with their previous data", "done", reverted, _restart),
     Step("verify", "wait until the servers are healthy", "healthy", _to_verify, _verify),
 )
-"""restore.yml has a play for each (src/operations/backup/restore/project.ts)."""
+"""restore.yml has a play for each of these steps (src/operations/backup/restore/project.ts)."""

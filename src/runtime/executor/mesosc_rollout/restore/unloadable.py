@@ -1,4 +1,4 @@
-"""Reports what the servers' load check said about the backup of a restore (host/rollout/restore-stage.sh)."""
+"""Reports the servers' verdicts on whether ZooKeeper can load the backup of a restore (host/rollout/restore-stage.sh)."""
 
 from __future__ import annotations
 
@@ -36,7 +36,10 @@ def note(run: Run, host: str, lines: Sequence[str]) -> list[str]:
 
 
 def advice(run: Run, time: str) -> str:
-    """The next step if a server couldn't load the backup from `time`. The operator chose that time, so the closest archive is best."""
+    """The next step if a server couldn't load the backup from `time`.
+
+    The operator chose that time, so the closest archive is advised.
+    """
     listed = _candidates(run).all().values()
     if not listed:
         return ""
@@ -59,7 +62,10 @@ def advice(run: Run, time: str) -> str:
 
 
 def _archives_in(host: str, catalog: Sequence[str], rejected: set[str]) -> Iterator[Candidate]:
-    """Reads the output of the backup script's `list`. The script of mesosc 0.5 has no verdicts, so `rejected` has `NODE TIME`."""
+    """Parses the output of the backup script's `list` command.
+
+    The script of mesosc 0.5 lists no verdicts, so `rejected` identifies the unloadable archives as `NODE TIME`.
+    """
     blocks = "\n".join(catalog).split("\n\n")
     head, *archives = (
         {key: value for key, _, value in (line.partition("=") for line in each.split("\n"))} for each in blocks

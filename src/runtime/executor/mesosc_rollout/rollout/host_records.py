@@ -16,7 +16,7 @@ def close(task: Task) -> list[str]:
     owner = run.cluster.ownership.owner
     for service in sorted(run.cluster.facts_of(host.name).outdated) if host.name in run.rollout.selected else ():
         host.checked(host.call(service, "remember", owner), "Storing the configuration failed")
-    # Once the change is complete, the next one takes its own backup.
+    # The backups of a completed change are closed, so that the next change takes its own backup.
     if services := backup_tasks.closable(run, host.name):
         host.checked(host.call("", "close_backups", *services), "Recording the end of the change failed")
     hosts = {**run.plan.nodes, **{address: address for address in _still_departed(run)}}
@@ -36,12 +36,13 @@ def outdated_hosts(run: Run) -> list[str]:
 
 
 def _still_departed(run: Run) -> list[str]:
-    """The departed hosts that may have services or bundles. Later runs don't contact the others."""
+    """The departed hosts that may still have services or bundles. Later runs don't contact any other departed host."""
     rollout, ownership = run.rollout, run.cluster.ownership
     if not ownership.departed:
         return []
     unfinished = {host for index in range(len(rollout.steps)) for host in run.remaining(index)}
-    # The remaining voters may still count their votes, which a run without a plan can only infer from this list.
+    # The remaining voters may still count the votes of the departed hosts. A run without a state file can only infer
+    # that from this list.
     if any(run.plan.group(name).voters for name in schedule.pending_groups(run)):
         unfinished.update(ownership.departed)
     unfinished.update(change.host for change in run.remaining_bundles())

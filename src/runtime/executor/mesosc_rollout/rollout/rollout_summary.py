@@ -24,7 +24,11 @@ def describe(run: Run) -> Account:
 
 
 def _repeated(run: Run) -> list[str]:
-    """The progress shows neither a drain nor a version, and a rollback is part of the outcome."""
+    """The lines of the summary that only repeat the progress.
+
+    Drains and upgrades are omitted, because the progress doesn't show them. A rollback is omitted, because it is part
+    of the outcome.
+    """
     plain = [index for index, step in enumerate(run.rollout.steps) if not step.drains and not step.installs]
     steps = [_taken(run, index) for index in plain if run.done(index).names()]
     return [*boot.describe_done(run), *around(steps, run.finished_bundles(), describe_done)]
@@ -87,7 +91,10 @@ def _taken(run: Run, index: int) -> str:
 
 
 def _empty_starts(run: Run) -> list[str]:
-    """Without an operand, `mesosc restore` would now recommend the new, empty data."""
+    """Explains how to restore an ensemble that has started empty.
+
+    Without an archive, `mesosc restore` would recommend the empty data.
+    """
     started = [step for index, step in enumerate(run.rollout.steps) if run.done(index).names()]
     return [
         f"{step.service} has started without data. Its earlier backups on {listed(hosts)} are never pruned. "

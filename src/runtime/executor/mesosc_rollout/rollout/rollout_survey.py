@@ -37,7 +37,7 @@ def determine_steps(run: Run) -> Result:
     todo = review.lines(run, "To do")
     warnings = [f"Warning: {each}" for each in Preflight(run, rollout).warnings(with_blockers=True)]
     notes = [*clients.planned_lines(run), *warnings]
-    # Without a step to wait for, the summary follows at once.
+    # The notes are only shown here if steps follow. Otherwise, the summary shows them right away.
     is_early = todo and not run.scope.is_dry_run
     return {"msg": [*review.health_lines(run), *(todo or ["No changes."]), *(notes if is_early else ())]}
 
@@ -64,7 +64,10 @@ def _rollout(run: Run) -> Rollout:
 
 
 def _with_refusal(run: Run, rollout: Rollout, blockers: str) -> Rollout:
-    """A dry run shows the steps before it reports what would stop them."""
+    """Raises RolloutError if something blocks the rollout.
+
+    A dry run stores the refusal instead, so that it can show the steps first.
+    """
     verdicts = Preflight(run, rollout)
     refusal = verdicts.refusal()
     if (blockers or refusal) and not run.scope.is_dry_run:
@@ -84,7 +87,10 @@ def _unrecorded_leavers(cluster: Cluster, state: State) -> list[str]:
 
 
 def _require_leavers_down(run: Run, steps: Sequence[Step], unrecorded: Sequence[str]) -> None:
-    """A voter that still runs with the old members can form a second quorum with those that haven't changed yet."""
+    """Requires that unreachable leaving voters are declared down.
+
+    A voter that still runs with the old list of members can form a second quorum with the members that haven't changed yet.
+    """
     if any(step.hosts and run.plan.group(step.group).voters for step in steps):
         _require_down(run, unrecorded, "{} has left the cluster, can't be reached, and is not in the state file")
     for index, step in enumerate(steps):
@@ -95,7 +101,9 @@ def _require_leavers_down(run: Run, steps: Sequence[Step], unrecorded: Sequence[
 
 
 def _require_successors_down(run: Run, steps: Sequence[Step]) -> None:
-    """An unfinished rollout may have started a voter on a node that the cluster file declares without that role."""
+    """Requires that an unreachable node is declared down if an unfinished rollout may have started a voter there that
+    is no longer declared.
+    """
     joining = history.standing(run).own.joining.split()
     for step in [each for each in steps if each.hosts and each.changes_membership]:
         started = {host for host, address in run.plan.nodes.items() if f"{step.service}@{address}" in joining}
@@ -112,7 +120,10 @@ def _require_down(run: Run, hosts: Sequence[str], situation: str, advice: str = 
 
 
 def _advice_for_return(run: Run, step: Step, leavers: Sequence[str]) -> str:
-    """A service starts when its host does. ZooKeeper counts votes by ID, and the masters count any master's vote."""
+    """The advice for an unreachable leaving voter, whose service starts again when its host returns.
+
+    The masters count the vote of any master. ZooKeeper counts votes by ID, so a server is only a risk if another one has its ID.
+    """
     if step.group == run.plan.registrar:
         return "Repair the connection, or keep it from ever starting with its log: a former master's vote can lose writes. "
     state = run.project.read_state()
@@ -124,7 +135,10 @@ def _advice_for_return(run: Run, step: Step, leavers: Sequence[str]) -> str:
 
 
 def _require_zookeeper_data(cluster: Cluster, steps: Sequence[Step]) -> None:
-    """No master can become healthy without ZooKeeper, and the gate only probes the masters."""
+    """Refuses to change the masters if ZooKeeper has lost its data.
+
+    No master could become healthy, and the gate only probes the masters.
+    """
     first = next((step for step in steps if step.hosts and step.kind.starts), None)
     if first is None or first.group != cluster.plan.registrar:
         return
@@ -134,7 +148,11 @@ def _require_zookeeper_data(cluster: Cluster, steps: Sequence[Step]) -> None:
 
 
 def _require_handovers_possible(run: Run) -> None:
-    """Ignores what --limit or --tags excludes, so that the operator can clear one host at a time, or repair another service."""
+    """Refuses the rollout if an imported service can't be handed over.
+
+    Hosts and services that --limit or --tags excludes are ignored, so that the operator can fix one host at a time, or
+    repair another service.
+    """
     left_out = set(run.plan.nodes) - set(run.scope.hosts)
     obstacles = [
         f"{host}: {text}"
@@ -169,7 +187,10 @@ def _kept_drift(run: Run, rollout: Rollout) -> str:
 
 
 def _unused_backups(cluster: Cluster, steps: Sequence[Step]) -> Iterator[str]:
-    """After all servers were reinstalled, only their backups may show that the ensemble isn't new."""
+    """Warns if an ensemble with backups starts empty.
+
+    After all servers were reinstalled, only the backups show that it isn't new.
+    """
     for step in steps:
         if hosts := hosts_with_unused_backups(cluster, step):
             yield (

@@ -18,13 +18,13 @@ planned_numbers: RunTable[Sequence[int]] = RunTable("planned-numbers")
 
 
 def blocker(run: Run, steps: Sequence[Step]) -> str:
-    """The changes that have to precede the rollout."""
+    """The request to confirm the changes to clients that have to precede the rollout; empty if all are confirmed."""
     changes = [each for each in run.plan.client_changes if each["confirm"] == "start"]
     return _request(run, [each for each in changes if steps[each["blocks"] - 1].hosts])
 
 
 def awaited(run: Run, index: int | None = None) -> str:
-    """The changes that have to precede a step. Without `index`, those that have to precede closing the firewall's ports."""
+    """The request to confirm the changes to clients that have to precede a step, or the closing of ports if there is no `index`."""
     changes = [each for each in run.plan.client_changes if each["confirm"] == "later"]
     if index is None:
         return _request(run, changes)
@@ -38,13 +38,19 @@ def has_reached_stop(run: Run) -> bool:
 
 
 def were_awaited(run: Run) -> bool:
-    """Whether an earlier run with this goal has paused for the clients. Its summary made the next run the confirmation."""
+    """Whether an earlier run with this goal has paused for the clients.
+
+    Its summary said that running again confirms their update.
+    """
     earlier = run.resumed.get()
     return earlier is not None and (earlier.awaited_clients or earlier.outcome == "finished")
 
 
 def confirmed(run: Run) -> str:
-    """For the history. A confirmation that precedes the stop for a change doesn't count, because the client can't change yet."""
+    """The confirmed changes to clients, for the history.
+
+    A confirmation doesn't count if it precedes the pause for that change, because the client can't have been changed yet.
+    """
     changes = run.plan.client_changes if run.scope.operation == "rollout" else ()
     possible = [each for each in changes if not (each["stop"] and run.step(each["stop"] - 1).hosts)]
     keys = {_key(each) for each in possible if each["confirm"] and _is_confirmed(run, each)}
@@ -52,7 +58,10 @@ def confirmed(run: Run) -> str:
 
 
 def _is_confirmed(run: Run, change: PlannedClientChange) -> bool:
-    """No host shows whether a client has changed, so only the operator's word counts, in this run or an earlier one."""
+    """Whether the operator has confirmed the change, in this run or an earlier one.
+
+    No host shows whether a client has changed.
+    """
     given = run.options.names("clients_updated")
     return change["client"] in given or "all" in given or _key(change) in _recorded(run)
 
@@ -67,7 +76,7 @@ def _key(change: PlannedClientChange) -> str:
 
 
 def _missed_stop(run: Run, index: int) -> str:
-    """The servers may have the settings of a stop for clients, although no run has stopped there."""
+    """The request to update the clients if the servers have reached a pause for clients, but no run has paused there."""
     step, group = run.step(index), run.plan.group(run.step(index).group)
     earlier = [each for each in run.rollout.steps[:index] if each.group == step.group]
     choices = [each.presumes_clients for each in (*earlier, step)]
@@ -88,14 +97,14 @@ def _missed_stop(run: Run, index: int) -> str:
 
 
 def _request(run: Run, due: Sequence[PlannedClientChange]) -> str:
-    """Empty if all changes are confirmed."""
+    """The request to make and confirm these changes to clients; empty if all are confirmed."""
     lines = _lines((each["client"], _text(run, each)) for each in due if not _is_confirmed(run, each))
     names = [each["client"] for each in due]
     return " ".join([*lines, f"When that is done, add {offer('clients_updated', *names)}"]) if lines else ""
 
 
 def planned_lines(run: Run) -> list[str]:
-    """Doesn't refer to steps that an earlier run has completed."""
+    """The changes to clients, for the review. The lines don't refer to steps that an earlier run has completed."""
 
     def text(change: PlannedClientChange) -> str:
         if change["blocks"]:
@@ -108,7 +117,7 @@ def planned_lines(run: Run) -> list[str]:
 
 
 def pause_lines(run: Run, completed: int) -> list[str]:
-    """The changes for which this run has stopped, after that many steps."""
+    """The changes to clients for which this run has paused after `completed` steps."""
     changes = [each for each in run.plan.client_changes if 0 < each["stop"] <= completed]
     due = [each for each in changes if run.step(each["stop"] - 1).hosts]
     optional = _lines((each["client"], _text(run, each)) for each in due if not each["confirm"])
@@ -117,12 +126,16 @@ def pause_lines(run: Run, completed: int) -> list[str]:
 
 
 def final_lines(run: Run) -> list[str]:
-    """The changes that the rollout didn't wait for."""
+    """The changes to clients that the rollout didn't wait for."""
     return _lines((each["client"], each["reminder"]) for each in run.plan.client_changes if not each["stop"])
 
 
 def citations(run: Run, omitted: str = "") -> list[str]:
-    """How to refer to each step of `mesosc plan`, or to an `omitted` one. Unlike the playbook, a review has its own numbers."""
+    """How messages refer to each step of `mesosc plan`.
+
+    The playbook uses the plan's numbers, but a review numbers the remaining steps itself. `omitted` is the wording for
+    a step that the review doesn't list.
+    """
     outline = run.plan.outline
     shown = (planned_numbers(run).get() or ()) if run.scope.has_review else range(1, len(outline) + 1)
 
@@ -149,7 +162,10 @@ def _lines(changes: Iterable[tuple[str, str]]) -> list[str]:
 
 
 def with_history(record: Record, state: State) -> Record:
-    """A server keeps its place in the order of joining. Clients keep their old settings until the rollout is complete."""
+    """Copies two fields from the service's earlier record to its new one.
+
+    A server keeps its position in the order of joining, and the clients keep their old settings until the rollout is complete.
+    """
     for earlier in state.find(record.address, record.name):
         if earlier.instance == record.instance and "ended" not in earlier.fields:
             return record.with_service(clients=earlier.service.get("clients"), joined=earlier.service.get("joined"))
@@ -157,7 +173,10 @@ def with_history(record: Record, state: State) -> Record:
 
 
 def mark_joined(state: State, address: str, service: str) -> None:
-    """Numbers a new ZooKeeper server, which shows when the last server of an earlier list leaves."""
+    """Gives a new ZooKeeper server the next number in the order of joining.
+
+    The plan uses these numbers to detect when the last server of an earlier list leaves.
+    """
     for record in state.find(address, service):
         if "id" in record.service and "joined" not in record.service:
             numbers = [each.service.get("joined") for each in state]
@@ -166,7 +185,10 @@ def mark_joined(state: State, address: str, service: str) -> None:
 
 
 def mark_updated(state: State, run: Run) -> None:
-    """For a complete rollout. A change to a declaration alone restarts no service, so no step records it."""
+    """Records the declared clients after a complete rollout.
+
+    Changing a declaration restarts no service, so no step records it.
+    """
     hosts = {address: name for name, address in run.plan.nodes.items()}
     for record in state:
         planned = run.project.record(hosts[record.address], record.name) if record.address in hosts else None

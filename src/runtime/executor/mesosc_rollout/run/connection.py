@@ -13,7 +13,10 @@ from ..inputs.scripts import ANY_SERVICE, Read, around_common_code
 UNHEALTHY = 3
 """The exit status of a command whose service has started, but isn't healthy."""
 REPEATABLE = ("preflight", "probe", "roster", "intend", "release")
-"""These commands do no harm if they run twice, or late: they only read, or do nothing once the run has released its lock."""
+"""The commands that do no harm if they run twice or late.
+
+They either only read, or do nothing once the run has released its lock.
+"""
 
 
 @dataclass(frozen=True)
@@ -21,7 +24,7 @@ class Command:
     """A call of one of the project's scripts. host/rollout/commands.sh lists the commands and their variables."""
 
     script: str
-    """Relative to the project."""
+    """The path of the script, relative to the project."""
     words: tuple[str, ...]
     variables: Mapping[str, str] = field(default_factory=dict)
     seconds: float = 60
@@ -29,7 +32,10 @@ class Command:
     input: bytes = b""
     has_secret_output: bool = False
     upload: str = ""
-    """A file on the controller that is too large to be input. The path of a temporary copy becomes the last word."""
+    """A file on the controller that is too large to send as input.
+
+    The path of its temporary copy becomes the command's last argument.
+    """
     shared_input: str = ""
     """A script of the project that precedes `input`."""
 
@@ -55,9 +61,9 @@ class Connection(Protocol):
 
 
 def shell_input(command: Command, read: Read) -> list[bytes | str]:
-    """The input for `bash -s`: a loader, the script, and the script's own input. Nothing of it is on a command line.
+    """The input for `bash -s`: a loader, the script, and the script's own input. None of it appears on a command line.
 
-    A string is the path of a file in the project that is the same for all hosts.
+    A part that is a string is the path of a file in the project that is the same for all hosts.
     """
     facts, archive = around_common_code(read, command.script)
     loader = _loader(command, len(facts) + len(read(ANY_SERVICE)) + len(archive))
@@ -66,11 +72,11 @@ def shell_input(command: Command, read: Read) -> list[bytes | str]:
 
 
 def _loader(command: Command, size: int) -> bytes:
-    """Shell code that runs the next `size` bytes of its input as the command's script.
+    """Shell code that runs the next `size` bytes of its input as the command's script, unless a lost connection has cut them off.
 
-    The script reads its archive from its own file. That is kept in memory, because it has secrets, and the disk may be full.
-    So are its temporary files: before bash 5.1, each here-string is one, and a health check would misread its answer without it.
-    A script that was cut off by a lost connection must not run.
+    The script reads its archive from its own file. That file is kept in memory, because it has secrets, and the disk
+    may be full. The script's temporary files are kept in memory too: before bash 5.1, each here-string is a temporary
+    file, and a health check would misread its answer if that file couldn't be written.
     """
     variables = " ".join(f"{name}={quote(value)}" for name, value in command.variables.items())
     return f"""{{
@@ -86,5 +92,5 @@ def _loader(command: Command, size: int) -> bytes:
 
 @lru_cache(maxsize=4)
 def _joined(words: tuple[str, ...]) -> str:
-    """`intend` and `release` send the list of all hosts to each of them."""
+    """Quotes the arguments. The result is cached, because `intend` and `release` send the list of all hosts to every host."""
     return join(words)

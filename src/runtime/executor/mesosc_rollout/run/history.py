@@ -19,7 +19,10 @@ _standings: RunTable[Standing] = RunTable("standing")
 
 
 class Standing(NamedTuple):
-    """How this checkout relates to the hosts' latest deployment. `Verdict` describes the fields that both have."""
+    """How this checkout relates to the hosts' latest deployment.
+
+    `Verdict` in staleness.py describes the fields with the same names.
+    """
 
     own: Deployment = Deployment()
     latest: Deployment | None = None
@@ -60,7 +63,7 @@ def staleness(run: Run) -> Staleness:
 
 def inspect(run: Run) -> None:
     found, owner = staleness(run), run.cluster.ownership.owner
-    # An operator who reviews the run sees what was compiled.
+    # A run with a review doesn't check the sources, because the operator sees the compiled steps before approving them.
     if not run.scope.has_review:
         found.checkout.require_compiled()
     latest, verdict = latest_of(run, owner), found.verdict
@@ -83,20 +86,20 @@ def inspect(run: Run) -> None:
     elif not run.scope.is_restore:
         result = result._replace(reverts=verdict.reverts, stale=verdict.reverts)
     elif verdict.stale:
-        # The recovery from an outage must not depend on a colleague's checkout.
+        # A stale checkout is only a warning here, because the recovery from an outage must not depend on a colleague's checkout.
         result = result._replace(warnings=(verdict.reverts,))
     _standings(run).put(result)
 
 
 def require_current(run: Run) -> None:
-    """A review asks for the consent instead."""
+    """Refuses a rollout from a stale checkout. A run with a review asks for the operator's consent instead."""
     reverts = standing(run).reverts
     if reverts and not run.scope.has_review and not run.options.flag("revert"):
         raise RolloutError(f"{reverts}\nThen [[recompile]]. To revert the change instead, add {offer('revert')}")
 
 
 def begin(run: Run, steps: Sequence[str]) -> None:
-    """From here on, each command that changes a host first records the deployment there."""
+    """Prepares the record of this deployment. From here on, each command that changes a host first stores the record there."""
     text = _printable("; ".join(steps)) or ("verified the hosts" if is_open(run) else "updated records")
     if not run.scope.is_dry_run:
         own = standing(run).own._replace(steps=text if len(text) <= 300 else f"{text[:300]}…")
@@ -108,7 +111,10 @@ def begin(run: Run, steps: Sequence[str]) -> None:
 
 
 def final_line(run: Run) -> str:
-    """For the release of the lock. The first host decides, because the outcome depends on the results of all hosts."""
+    """The history line that the hosts store when they release the lock.
+
+    The first host's task computes it for all hosts, because the outcome depends on the results of all of them.
+    """
     lines: Table[str] = Table(run.store, "history-line")
     if lines.get() is None and (own := run.deployment.get()):
         is_paused = not run.scope.is_restore and run.has_work_left
@@ -120,13 +126,19 @@ def final_line(run: Run) -> str:
 
 
 def is_open(run: Run) -> bool:
-    """Whether the latest deployment didn't finish. A run that verifies all hosts is then recorded, even without a step."""
+    """Whether the latest deployment is unfinished, and this run covers all hosts.
+
+    Such a run is recorded even if it has no step.
+    """
     latest, is_whole = standing(run).latest, set(run.plan.nodes) <= set(run.rollout.selected) & run.cluster.reached
     return latest is not None and latest.outcome != "finished" and is_whole and not standing(run).reverts
 
 
 def inherited_advice(run: Run) -> list[str]:
-    """A plan lacks the changes to clients whose steps an earlier run has completed."""
+    """Reminds the operator of an unfinished run's changes to clients.
+
+    The current plan lacks those whose steps are already complete.
+    """
     if standing(run).own.client_advice == _client_advice(run):
         return []
     return [
@@ -137,14 +149,17 @@ def inherited_advice(run: Run) -> list[str]:
 
 def seen(run: Run) -> str:
     own, before = run.deployment.get(), standing(run).seen
-    # A restore doesn't settle what the cluster file is based on.
+    # A restore doesn't show which deployment the cluster file is based on, so the previous value stays.
     if own is None or own.adds_nothing or (own.retains and before == UNKNOWN):
         return before
     return own.goal if _has_effect(run) else before
 
 
 def _as_restore(run: Run, own: Deployment) -> Deployment:
-    """A restore needs no consent to revert, so it doesn't supersede the deployments that its checkout lacks."""
+    """Makes a restore's record retain the deployments that its checkout lacks.
+
+    A restore runs without the consent to revert, so it must not supersede those deployments.
+    """
     found = standing(run)
     # Without edits since its last deployment, a stale checkout only brings back older files.
     is_old = bool(found.lacking) and is_same_goal(own.goal, found.seen)

@@ -33,7 +33,7 @@ INSTALL_SECONDS = 1800
 REJOIN_SECONDS = 15
 """How long a leaving server may take to rejoin, before the run does without its vote."""
 MAX_ENDPOINTS = 100
-"""Each of them takes a few processes on the host."""
+"""The most endpoints that one command tests, because each test starts a few processes on the host."""
 PREFLIGHT_SECONDS = 60
 """The deadline for preflight's tests. On a busy host, a shorter one would turn an error into an unknown result."""
 
@@ -45,7 +45,7 @@ class Host:
     connection: Connection
 
     def gather(self, replaces: str, *, with_preflight: bool) -> tuple[Facts, Results | None]:
-        """Takes the lock, unless a run other than `replaces` holds it."""
+        """Takes the lock, unless a run other than `replaces` holds it, and gathers the host's facts."""
         plan = self.run.plan
         own = self.run.controller.read(f"{self.name}/.services/gather").decode() if self._has_files else ""
         with_preflight = with_preflight and self._has_files
@@ -66,7 +66,7 @@ class Host:
             return Facts(unreachable=str(error)), None
 
     def read_facts(self) -> Facts:
-        """For a host that takes no part in the run, so it isn't locked."""
+        """Gathers the facts of a host that takes no part in the run, without taking its lock."""
         variables = {"holder": "", "replaces": "", "unchecked": ""}
         try:
             reply = self.connection.run(Command(ANY_SERVICE, ("gather",), variables, COMMAND_SECONDS))
@@ -92,7 +92,7 @@ class Host:
         return parse_report(service, reply.lines, now) or Report("unreachable", now, unreadable)
 
     def roster(self, *lists: str) -> Roster | NoRoster:
-        """For a host with a master. The lists are `agents`, `frameworks` and `tasks`."""
+        """Fetches the leading master's roster through this host's master. The lists are `agents`, `frameworks` and `tasks`."""
         command = Command(self.script(self.run.plan.masters.service), ("roster", *lists), seconds=COMMAND_SECONDS)
         try:
             # The labels and the container settings of a task may have secrets.
@@ -102,7 +102,7 @@ class Host:
         return parse_roster(reply.lines, self.run.controller.now())
 
     def unanswered(self, endpoints: Sequence[str]) -> list[str]:
-        """For a host with a master: the endpoints that are known to neither accept nor refuse its connections."""
+        """The endpoints that are known to neither accept nor refuse a connection from this host, which must have a master."""
         if not endpoints:
             return []
         try:
@@ -112,7 +112,7 @@ class Host:
         return words_after("unanswered", reply.lines)
 
     def note_errors(self, service: str) -> None:
-        """For the summary: the first errors in the log of a service since this run has restarted it."""
+        """Stores the first errors that a service has logged since this run restarted it, for the summary."""
         with suppress(UnreachableError):
             self.note_logged(service, self.call(service, "errors_since_change").lines)
 
@@ -132,11 +132,11 @@ class Host:
         return self.run_locked(command.with_variables(permit=f"{boot} {deadline}"))
 
     def run_locked(self, command: Command) -> Reply:
-        """For a command that needs no permit, and has its own input or deadline."""
+        """Runs a command that needs no permit. Unlike `call`, this accepts a command with its own input or deadline."""
         return self.connection.run(replace(command, variables={**self._common(), **command.variables}))
 
     def install(self, _permit: Permit, line: str) -> None:
-        """Some packages restart their service."""
+        """Runs the operator's install command. That requires a permit, because some packages restart their service."""
         self.checked(self.connection.shell(line, INSTALL_SECONDS), "The installation failed")
 
     def call(self, service: str, *words: str, wait: float = 0, variables: Mapping[str, str] | None = None) -> Reply:
@@ -150,7 +150,10 @@ class Host:
         return reply.lines
 
     def script(self, service: str, files: str = "") -> str:
-        """The project has no script for a service or a bundle that leaves a host. The host's stored facts apply instead."""
+        """The path of the script for a service or a bundle.
+
+        The project has no script for one that leaves the host. The shared script then uses the facts that are stored on the host.
+        """
         is_member = any(group.service == service and self.name in group.members for group in self.run.plan.groups)
         if is_member or service in self.run.project.bundles(self.name):
             return f"{self.name}/.services/{files}{service}.sh"
@@ -158,7 +161,10 @@ class Host:
 
     @property
     def _has_files(self) -> bool:
-        """Without roles, the nodes may be hosts that the cluster file no longer has."""
+        """Whether the project has files for this host.
+
+        If the cluster has no roles, the plan's nodes may be hosts that were removed from it.
+        """
         return self.name in self.run.plan.nodes and bool(self.run.plan.groups)
 
     @property
@@ -174,7 +180,7 @@ class Host:
         return replace(facts, retained={service: self.probe(service, REJOIN_SECONDS) for service in services})
 
     def _with_undeployed_voters(self, facts: Facts) -> Facts:
-        """A voter without mesosc's files has no report yet, but may have data."""
+        """Probes the voters that don't have mesosc's files. The facts include no report for them, but they may have data."""
         if facts.lock or self.run.scope.is_restore:
             return facts
         own = [each for each in self.run.plan.groups if self.name in each.voters]
@@ -188,7 +194,7 @@ class Host:
         )
 
     def _archives(self, group: Group) -> str:
-        """A pattern for the backups of a server, as `archivePrefix` names them; empty if none are declared."""
+        """A glob for the backups of a server, as `archivePrefix` names them; empty if the cluster file declares no backups."""
         bundle = self.run.project.record(self.name, f"{BUNDLE}{group.service}-backup")
         prefix = re.sub(r"[^A-Za-z0-9_.-]", "_", f"{self.run.plan.cluster}-{group.role}-{self.name}")
         return glob.escape(f"{bundle.settings['to']}/{prefix}") + "-*.tar" if bundle and not group.is_registrar else ""

@@ -16,13 +16,13 @@ _successors: RunTable[Facts] = RunTable("successors")
 
 
 def successors(run: Run, ownership: Ownership) -> list[str]:
-    """The hosts that may run a vacated group now. Those of an unrelated cluster with the same name aren't contacted."""
+    """The hosts that a group may have moved to. The hosts of an unrelated cluster with the same name are excluded."""
     owner = history.staleness(run).owner if _vacated(run, ownership) else ""
     if not owner:
         return []
     facts = run.cluster.facts
     known = {each for host in facts.values() for each in (*host.hosts.get(owner, ()), *host.intended.get(owner, ()))}
-    # Other guards cover the hosts that take part in the run.
+    # The hosts that take part in the run are excluded, because other checks cover them.
     others = known - {*run.plan.nodes.values(), *ownership.departed, *ownership.removed, *facts}
     return sorted(address for address in others if not run.cluster.is_gone(address))
 
@@ -32,7 +32,10 @@ def read_successor(task: Task) -> None:
 
 
 def require_no_successor(run: Run) -> None:
-    """The consent to revert doesn't help, because a group without its data is no revert."""
+    """Refuses to start a group that has moved to other hosts.
+
+    The consent to revert doesn't override this, because starting the group without its data wouldn't revert anything.
+    """
     for group, left in _vacated(run, run.cluster.ownership):
         owner, is_stale = history.staleness(run).owner, bool(history.standing(run).stale)
         running = [host for host, each in _successors(run).all().items() if each.owners.get(group.service) == owner]
@@ -56,11 +59,11 @@ def _may_run_elsewhere(run: Run, group: Group) -> bool:
     cluster, service = run.cluster, group.service
     if any(each.ended.get(service) for each in _successors(run).all().values()):
         return False
-    # The state file has followed the group to hosts that are unreachable now, and other guards cover those.
+    # The state file already has the group on hosts that are unreachable now, and other checks cover those hosts.
     members = {each.address for each in run.project.read_state() if each.name == service and "ended" not in each.fields}
     if members and members.isdisjoint(map(run.plan.address, cluster.facts)):
         return False
-    # A host that still has a service of the cluster would list the members.
+    # If a host of this run still has a service of the cluster, its host list is current, and would include any members.
     return bool(history.standing(run).stale or (successors(run, cluster.ownership) and not cluster.ownership.own))
 
 
@@ -77,7 +80,10 @@ def warnings(run: Run) -> list[str]:
 
 
 def _vacated(run: Run, ownership: Ownership) -> list[tuple[Group, list[str]]]:
-    """The groups without a member among the hosts of the run, each with the nodes that left while it may have gone on."""
+    """The groups that have no member on the hosts of this run, but may still run elsewhere.
+
+    Each comes with the nodes that have left it.
+    """
     if run.scope.maintenance or history.adopts_former_hosts(run):
         return []
     facts, result = run.cluster.facts, []

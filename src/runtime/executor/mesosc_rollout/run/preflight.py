@@ -18,7 +18,11 @@ from .run import Rollout, Run
 from .task import Task
 
 Verdict = Literal["blocks", "deferred", "installed", "warns"]
-"""A deferred finding is checked again after the host's install command. So is an installed one, which the plan covers."""
+"""What a finding means for the run.
+
+A `deferred` finding is checked again after the host's install command. An `installed` finding is checked again after
+the run has installed the software for it.
+"""
 Found = Sequence[tuple[str, Finding]]
 
 
@@ -27,7 +31,7 @@ class Preflight:
         self.run, self.rollout = run, rollout
 
     def found(self, verdict: Verdict, hosts: Iterable[str] | None = None) -> Found:
-        """By default, on all hosts that were checked."""
+        """The findings with this verdict, on the given hosts or else on all hosts that were checked."""
         results = ((host, self.run.preflight.get(host)) for host in (self.rollout.selected if hosts is None else hosts))
         return [
             (host, finding)
@@ -41,12 +45,15 @@ class Preflight:
         """Why the run must not begin. A run that can repair a service does begin, and stops at the first host that isn't ready."""
         blockers = self.found("blocks")
         can_repair = any(not self._errors(step, host) for step in self._steps.values() for host in self._repairs(step))
-        # No later check would stop the firewall.
+        # A finding that cuts off clients always refuses the run, because no later check would stop the change of the firewall.
         is_refused = not can_repair or any(each.cuts_clients for _, each in blockers)
         return _explained("Preflight failed", blockers) if blockers and is_refused else []
 
     def blockers(self, step: Step, host: str) -> Found:
-        """The findings that keep a host from taking a step. In a full restart, the others' quorum doesn't depend on this host."""
+        """The findings that keep a host from taking a step.
+
+        A full restart is exempt, because the other members can form a quorum without it.
+        """
         is_exempt = not step.kind.starts or step.kind.undoes or step.is_full_restart
         return [] if is_exempt else self._errors(step, host)
 
@@ -96,7 +103,8 @@ class Preflight:
                 break
         if finding in planned:
             return True
-        # Only a daemon's packages and its command have effects that the compiler can't list.
+        # The compiler lists the effects of all software, except for a daemon's packages and install command, which may
+        # correct any error.
         may_follow = any(map(software.is_daemon, planned)) if finding.is_error else bool(planned)
         return finding.may_change_by_installing and may_follow
 
@@ -121,7 +129,10 @@ class Preflight:
 
 
 def record(task: Task, results: Results) -> None:
-    """Install commands are variables of each host, which only its own tasks can read."""
+    """Stores a host's results with the services that have an install command.
+
+    Only the host's own tasks can read that variable.
+    """
     installable = {each.service for each in task.run.plan.groups if task.host_options.install_command(each.service)}
     missing = tuple(
         each
@@ -134,7 +145,7 @@ def record(task: Task, results: Results) -> None:
 
 
 def check(task: Task) -> None:
-    """For a review. Other runs get the results together with the facts."""
+    """Runs preflight for a review. Other runs get the results together with the facts."""
     if not task.run.plan.groups:
         return
     results = task.host.preflight()
@@ -143,7 +154,10 @@ def check(task: Task) -> None:
 
 
 def partition(run: Run, voters: Sequence[str]) -> list[str]:
-    """The refusal to stop all voters if none of them can reach a quorum. Their present connections may predate a firewall."""
+    """Refuses to stop all voters if none of them could connect to a quorum afterward.
+
+    Their open connections prove nothing, because they may predate a firewall.
+    """
     reached = [host for host in voters if host in run.cluster.reached]
     results = {host: run.preflight.get(host) or Results(()) for host in reached}
     found = [(host, each) for host in reached for each in results[host].findings if each.blocked_peer]
@@ -163,14 +177,14 @@ def compare_clocks(run: Run) -> None:
 
 
 def add_findings(run: Run, found: Iterable[tuple[str, Finding]]) -> None:
-    """For findings that one host can't determine alone. Skips the hosts on which preflight hasn't run."""
+    """Adds findings that one host can't determine alone. Skips the hosts on which preflight hasn't run."""
     for host, finding in found:
         if results := run.preflight.get(host):
             run.preflight.put(replace(results, findings=(*results.findings, finding)), host)
 
 
 def check_again(task: Task, attempted: Sequence[Finding], *, is_in_step: bool) -> None:
-    """After an installation."""
+    """Runs preflight again after an installation."""
     before = task.run.preflight.get(task.host.name) or Results(())
     findings = task.host.preflight().findings
     missing = tuple(each for each in before.missing if each in findings and each not in attempted)
@@ -190,7 +204,10 @@ def _still_missing(finding: Finding) -> Finding:
 
 
 def require_ready(task: Task) -> None:
-    """Catches the findings that appeared after an installation, and those that didn't stop a repair."""
+    """Refuses a step on a host with blocking findings.
+
+    These appeared after an installation, or were tolerated to let a repair begin.
+    """
     run, host = task.run, task.host.name
     step = run.step(task.step)
     blockers = Preflight(run, run.rollout).blockers(step, host)

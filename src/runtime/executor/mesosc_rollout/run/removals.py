@@ -17,23 +17,30 @@ from .run import Run, RunTable
 from .task import Task
 
 WITH_VOTERS = ("zookeeper", "mesos-master")
-"""The daemons with data. plan.json only describes the services that the plan or the cluster file has."""
+"""The daemons that have data. They are listed here, because plan.json doesn't describe leftover services."""
 ASSEMBLY_SECONDS = 20
 """How long a host waits for the others of its batch. Its permit must outlast that."""
 HEAD_START_SECONDS = 0.2
-"""Nothing commits between the leader's stop and the next election, which takes ZooKeeper at least this long."""
+"""How much earlier the leader stops than its followers.
+
+No write commits until the next election, which takes at least this long.
+"""
 
 _kept: RunTable[tuple[str, str]] = RunTable("kept-data")
 
 
 def consents(run: Run, steps: Sequence[Step], step: Step) -> list[Consent]:
-    """A resync isn't a loss, because the gate requires that a majority has all writes."""
+    """The consents for data that the step abandons.
+
+    A resync needs none, because the gate requires that a majority has all writes.
+    """
     hosts = by_key((name, host) for host in step.hosts for name in _abandoned(run, step, host).values())
     reasons = {
         name: f"The data of {name} on {listed(each)} is abandoned: no member that has it remains."
         for name, each in hosts.items()
     }
-    # The stop may be left for a later run, or its hosts may be unreachable.
+    # An empty start needs the consent too, because the old members' stop may be left for a later run, or their hosts
+    # may be unreachable.
     is_empty = step.hosts and step.joins and step.wait == "together" and not step.returning
     for stop in steps if is_empty else ():
         former = (*stop.hosts, *stop.unreachable)
@@ -43,7 +50,10 @@ def consents(run: Run, steps: Sequence[Step], step: Step) -> list[Consent]:
 
 
 def unconfirmed(run: Run, steps: Sequence[Step]) -> str:
-    """The playbook's refusal; empty if it has all names. After a review, the caller asks for them."""
+    """The playbook's refusal if the operator hasn't confirmed every name; empty otherwise.
+
+    After a review, mesosc asks for the names.
+    """
     required = [] if run.scope.has_review else [each for step in steps for each in consents(run, steps, step)]
     if all(each["name"] in run.options.names("confirm") for each in required):
         return ""
@@ -52,12 +62,15 @@ def unconfirmed(run: Run, steps: Sequence[Step]) -> str:
 
 
 def stopping_together(run: Run, step: Step) -> list[str]:
-    """One at a time, the remaining members would acknowledge writes that the stopped ones and their backups lack."""
+    """The hosts that must stop at the same time.
+
+    If they stopped one at a time, the remaining members would acknowledge writes that the stopped members and their backups lack.
+    """
     return [host for host in step.hosts if _abandoned(run, step, host)]
 
 
 def await_batch(task: Task, *, is_leader: bool) -> None:
-    """Holds a stop back until all hosts that stop together have passed the gate, which takes each a different time."""
+    """Delays a stop until all hosts that stop together have passed the gate, which takes a different time on each host."""
     run, host = task.run, task.host.name
     count = min(len(run.scope.batch), run.scope.forks)
     if count < 2 or not _abandoned(run, run.step(task.step), host):
@@ -74,15 +87,21 @@ def await_batch(task: Task, *, is_leader: bool) -> None:
 
 
 def backed_up_at_stop(run: Run, step: Step, host: str) -> list[str]:
-    """A backup step shows that backups work while nothing has stopped yet, but its archives lack the last writes."""
+    """The services that the host backs up after their stop.
+
+    The earlier backup step only proves that backups work before anything stops. Its archives lack the last writes.
+    """
     return [each for each in _abandoned(run, step, host) if is_due_before_removal(run.cluster, host, each)]
 
 
 def last_quorum(run: Run, step: Step, host: str, *, is_stray: bool) -> str:
-    """What the host records for decisions/returning_data.py; empty if it is unknown whether the group ends."""
+    """The quorum that the host records for decisions/returning_data.py.
+
+    It is 0 if other members keep the data, and empty if it is unknown whether the whole group is removed.
+    """
     if step.abandons:
         quorum = step.quorums.get(run.plan.node(host), 0)
-        # Once it is stopped, nothing else shows that its data isn't the ensemble's.
+        # A stray server records 0, because after its stop nothing else shows that its data isn't the ensemble's.
         return "0" if is_stray and quorum > 1 else str(quorum)
     return "0" if run.plan.group(step.group).voters and not _abandoned(run, step, host) else ""
 
@@ -105,7 +124,7 @@ def describe(run: Run) -> list[str]:
 
 
 def _abandoned(run: Run, step: Step, host: str) -> dict[str, str]:
-    """The name of each service whose data the step abandons on the host."""
+    """The services whose data the step abandons on the host, each with the name that confirms the loss."""
     if not step.kind.shrinks:
         return {}
     if step.number:
@@ -118,7 +137,10 @@ def _abandoned(run: Run, step: Step, host: str) -> dict[str, str]:
 
 
 def _staying_roles(run: Run) -> set[object]:
-    """The members of a renamed ensemble still have its former name."""
+    """The roles that stay in the cluster.
+
+    The records of a renamed ensemble still have its former name, so that name counts too.
+    """
     groups = [group for group in run.plan.groups if group.voters]
     records = [run.cluster.facts_of(host).records.get(each.service) for each in groups for host in each.voters]
     return {*(group.role for group in groups), *(each.service.get("role") for each in records if each)}

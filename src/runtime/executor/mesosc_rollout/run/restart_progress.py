@@ -11,7 +11,7 @@ from ..facts.facts import Facts, Mark
 from .run import Run, RunTable
 
 RESUME_SECONDS = 6 * 24 * 3600
-"""After this time without progress, a restart counts as abandoned. A weekly job must not skip last week's hosts."""
+"""A restart without progress for this long counts as abandoned. It is less than a week, so that a weekly job starts over."""
 
 _table: RunTable[Progress] = RunTable("maintenance")
 
@@ -19,15 +19,15 @@ _table: RunTable[Progress] = RunTable("maintenance")
 @dataclass(frozen=True)
 class Progress:
     key: str = ""
-    """The same for equal commands in one cluster."""
+    """A digest of the cluster and the command, which identifies a restart that can be resumed."""
     id: int = 0
-    """When the restart began. It exceeds all earlier IDs, whatever the controllers' clocks show."""
+    """The time at which the restart began. It exceeds all earlier IDs, even if the controllers' clocks differ."""
     is_resumed: bool = False
     superseded: int = 0
     """The ID of the latest restart, if that had other arguments, and has finished only some hosts."""
 
     def mark(self, facts: Facts, service: str = "") -> Mark:
-        """`service` is empty in a step for whole hosts."""
+        """The host's mark for this restart. `service` is empty in a step for whole hosts."""
         found = (each for each in facts.marks if each.key == f"{self.key}.{service}")
         return next((each for each in found if each.id == self.id), Mark())
 
@@ -37,13 +37,16 @@ def current(run: Run) -> Progress:
 
 
 def variables(run: Run, service: str = "") -> dict[str, str]:
-    """For a `Command` that records a phase."""
+    """The variables for a `Command` that records a phase."""
     progress = current(run)
     return {"progress": f"{progress.key}.{service} {progress.id} {int(run.controller.now())}"}
 
 
 def inspect(run: Run) -> Progress:
-    """One host that has recorded the end of a restart is enough, because the end follows the last health check."""
+    """Determines whether this run resumes a restart.
+
+    A restart has ended if any one host has recorded its end, because the end follows the last health check.
+    """
     request, now = run.maintenance, int(run.controller.now())
     command = [request["command"], request["selection"], request["run"], request["reboots"]]
     key = sha256(json.dumps([run.cluster.ownership.owner, *command]).encode()).hexdigest()[:16]

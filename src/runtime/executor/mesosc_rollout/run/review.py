@@ -34,7 +34,7 @@ class Entry:
     details: tuple[str, ...] = ()
     consents: tuple[Consent, ...] = ()
     index: int | None = None
-    """In the steps of the rollout or of the restore; None for node-level files."""
+    """The index in the steps of the rollout or of the restore; None for node-level files."""
     brief: str = ""
 
 
@@ -59,7 +59,10 @@ def record(run: Run, steps: Sequence[Entry]) -> None:
 
 
 def record_bookkeeping(run: Run, hosts: Sequence[str]) -> None:
-    """Every run takes the lock, and ends by updating the hosts' records. That is listed only if there is no other step."""
+    """Lists taking over the lock and updating the hosts' records as steps.
+
+    Every run does both, so this is only for a run without steps.
+    """
     steps = []
     if reached := unlocked_hosts(run):
         steps.append(Entry("unlock", "lock", reached, "lock: take it over from any other run, and release it"))
@@ -193,7 +196,7 @@ def event(run: Run) -> ReviewEvent:
 
 
 def _approval(run: Run, steps: Sequence[ReviewStep], consents: Sequence[Consent]) -> str:
-    """Covers the steps, and what they overwrite. Health and leaders may change, because the gate checks them again."""
+    """A digest of the steps and of what they overwrite. It omits health and leaders, because the gate checks those again."""
     changing = {host for step in steps for host in step["hosts"]}
     deployed = []
     for host, facts in run.cluster.gathered.all().items():
@@ -226,7 +229,7 @@ def _bundle_entries(run: Run, *, is_early: bool) -> Iterator[Entry]:
 
 
 def _selected(run: Run, hosts: Sequence[str]) -> tuple[str, ...]:
-    """Without a limit, that includes the departed hosts, which aren't nodes."""
+    """The given hosts that the run may change. Without a limit, that includes the departed hosts, which aren't nodes."""
     selected = set(run.rollout.selected)
     is_unlimited = len(selected) == len(run.plan.nodes)
     return tuple(host for host in hosts if is_unlimited or host in selected)
@@ -239,7 +242,7 @@ def _postponed(planned: Sequence[str], hosts: Sequence[str]) -> tuple[str, ...]:
 
 
 def _effects(run: Run, step: Step, hosts: Sequence[str]) -> Iterator[str]:
-    """What the sentence of a step doesn't say."""
+    """The details that the review lists below the text of a step."""
     planned = {run.plan.host(node) for node in step.nodes}
     if hosts and (step.leftovers or (step.number and planned != set(step.hosts))):
         yield f"this run: {listed(hosts)}"
@@ -255,7 +258,7 @@ def _effects(run: Run, step: Step, hosts: Sequence[str]) -> Iterator[str]:
 
 
 def install_lines(run: Run, step: Step, hosts: Sequence[str]) -> list[str]:
-    """The command itself can contain a secret."""
+    """Describes what a step installs. The install command itself is omitted, because it can contain a secret."""
     found: dict[str, list[str]] = {}
     for host in hosts:
         if findings := software.replacements(run, step, host):
@@ -275,7 +278,10 @@ def _consents(run: Run, step: Step) -> Iterator[Consent]:
 
 
 def _planned_number(run: Run, entry: Entry) -> int:
-    """In `mesosc plan`, which also counts completed steps, but no corrections of drift. 0 without exactly one counterpart."""
+    """The entry's step number in `mesosc plan`; 0 unless exactly one planned step matches.
+
+    The numbers differ from the review's, because the plan includes completed steps and omits corrections of drift.
+    """
     if entry.index is not None:
         return 0 if run.scope.is_restore else run.step(entry.index).number
     kinds = [(each["action"], each["subject"]) for each in run.plan.outline]

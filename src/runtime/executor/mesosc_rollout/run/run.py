@@ -63,7 +63,7 @@ class Scope:
     is_dry_run: bool = False
     shows_diff: bool = False
     is_in_limit: Callable[[str], bool] = lambda _: True
-    """Ansible's --limit also applies to departed hosts, although `hosts` lists them all."""
+    """Whether --limit includes a host. The limit also applies to departed hosts, although `hosts` lists all of them."""
     is_restore: bool = False
     maintenance: Maintenance | None = None
     has_review: bool = False
@@ -89,7 +89,7 @@ class Rollout:
     refusal: tuple[str, ...] = ()
     """The findings that stop the rollout. --check reports them at its end, after the differences."""
     has_lost_majority: bool = False
-    """Whether that is the refusal. Then the steps can never run, so a review omits them."""
+    """Whether the refusal is due to a lost majority. The steps can never run in that case, so a review omits them."""
     bundles: tuple[BundleChange, ...] = ()
     left_out: tuple[tuple[str, str], ...] = ()
     """The hosts and services that miss this restore."""
@@ -102,7 +102,7 @@ class Done:
 
     time: float
     turn: str
-    """A turn is named after the first host of its batch."""
+    """The turn in which the host took the step. A turn is named after the first host of its batch."""
     report: Report | None = None
     """The state of the service afterwards, if the step started it."""
     can_roll_back: bool = False
@@ -137,23 +137,23 @@ class Run:
         self.cluster = Cluster(project, self.options, store)
         self.preflight: Table[Results] = Table(store, "preflight")
         self.reviewed_preflight: Table[Results] = Table(store, "reviewed-preflight")
-        """The hosts' own results in a review. A run that follows without a prompt starts with them."""
+        """The preflight results of a review. A run that follows the review without a prompt reuses them."""
         self.survey: Table[Rollout] = Table(store, "survey")
         self.final_health: Table[Mapping[str, Report]] = Table(store, "final-health")
         """After a failed step: each host's reports, by service."""
         self.roster: Table[Roster] = Table(store, "roster")
-        """The leading master's view at the latest checkpoint."""
+        """The leading master's roster at the latest checkpoint."""
         self.warnings: Table[str] = Table(store, "warnings")
         self.failures: Table[Failure] = Table(store, "failures")
         self.answered: Table[bool] = Table(store, "answered")
-        """The hosts that have answered the request for the lock. One of them may count as unreachable after a later command."""
+        """The hosts that have answered the request for the lock, and so may hold it, even if they have become unreachable since."""
         self.released: Table[bool] = Table(store, "released")
         self.stopped_for_resync: Table[tuple[int, str]] = Table(store, "stopped-for-resync")
-        """The index of the step, and the service."""
+        """The index of the step and the service, for each host that was stopped for a resync."""
         self.rolled_back: Table[int] = Table(store, "rolled-back")
-        """The failed step, for each host whose service was healthy before it, and has its previous files again."""
+        """The index of the failed step, for each host that was healthy before the step and has been rolled back."""
         self.logged_errors: Table[LoggedErrors] = Table(store, "logged-errors")
-        """The members of a group usually fail for one reason, so this keeps the first of them."""
+        """The logged errors of the first member that failed. The members of a group usually fail for the same reason."""
         self.updated_bundles: Table[bool] = Table(store, "bundles")
         self.replaced: Table[tuple[str, ...]] = Table(store, "replaced")
         """The overwritten files that mesosc didn't write, by host and service."""
@@ -232,7 +232,7 @@ class Run:
         return Table(self.store, f"done{index}")
 
     def probes(self, index: int) -> Table[Sequence[Probe]]:
-        """In the order in which they ran, one after the other."""
+        """The gate's probes for a step, in the order in which they ran. They never run in parallel."""
         return Table(self.store, f"probes{index}")
 
     def remaining(self, index: int) -> list[str]:
@@ -245,7 +245,7 @@ class Run:
         return [host for host in self.done(index).names() if host not in rolled_back]
 
     def saves_log(self, step: Step, host: str) -> bool:
-        """Whether a master takes a backup while the step has stopped it. Servers take theirs in a step of its own."""
+        """Whether a master takes a backup while the step has stopped it. ZooKeeper servers take theirs in a separate step."""
         keeps_log = step.kind.starts and not step.kind.undoes and not step.is_fresh(host)
         return keeps_log and step.group == self.plan.registrar and (host, step.service) in self.rollout.backups.reasons
 
@@ -263,7 +263,7 @@ class Run:
         return [change for change in self.rollout.bundles if change.key in done]
 
     def is_halted(self, index: int) -> bool:
-        """After a failure, only the rollback runs."""
+        """Whether the step must not run. After a failure, only the rollback runs, and only until it fails itself."""
         if index == ROLLBACK:
             return any(failure.step == ROLLBACK for failure in self.failures.all().values())
         return self.has_failed
@@ -278,9 +278,10 @@ class Run:
         return next(iter(steps), None)
 
     def _rollback(self) -> Step:
-        """Restores the hosts that the failed step has changed, the unhealthy ones first.
+        """The step that rolls back the hosts that the failed step has changed, the unhealthy ones first.
 
-        Only a rolling restart can be undone safely. Healthy agents are left alone: one failure is weak evidence about the others.
+        Only a rolling restart can be rolled back safely. Healthy agents keep the change, because one failure is weak
+        evidence about the others.
         """
         index = self.failed_step()
         if index is None or not _is_reversible(self.step(index)):
@@ -295,7 +296,7 @@ class Run:
             action="rollback",
             text=f"{step.service}: roll back",
             hosts=tuple(sorted(hosts, key=lambda host: (host not in unhealthy, -changed[host]))),
-            # The instances of a framework may all be down, and have no quorum to lose.
+            # The instances of a framework have no quorum to lose, so they are rolled back even if all of them are down.
             needs_count=step.needs_count if group.voters else 0,
             resync=(),
             may_install=False,
@@ -305,7 +306,7 @@ class Run:
 
 @dataclass(frozen=True)
 class RunTable(Generic[Value]):
-    """Declares a table that belongs to one module. Each run has its own."""
+    """Declares a table that belongs to one module. Each run has its own instance of the table."""
 
     name: str
 

@@ -11,13 +11,16 @@ from .preflight import Preflight
 from .run import ROLLBACK, Run
 
 STOPS_TOGETHER, DOWN, RESYNCS, NOT_READY, UNKNOWN, HEALTHY, LEADS = range(7)
-"""The order of the hosts in a step. One that isn't ready ends the run, so it follows the repairs, and precedes the healthy hosts."""
+"""The order of the hosts in a step.
+
+A host that fails preflight ends the run, so it comes after the hosts that need a repair, and before any healthy host is disrupted.
+"""
 MAX_DRAINS = 5
 """How many agents are drained at the same time by default, if that is at most a tenth of their group."""
 
 
 def hosts_for(run: Run, index: int) -> list[str]:
-    """Empty if the step can't run."""
+    """The hosts that take the step, in order; empty if the step can't run."""
     if run.survey.get() is None or run.scope.is_dry_run or run.is_halted(index):
         return []
     step = run.step(index)
@@ -50,7 +53,7 @@ def in_order(run: Run, index: int) -> list[str]:
 
 
 def batch_sizes(run: Run, index: int) -> list[int | str]:
-    """In the notation of Ansible's `serial`. The last size repeats."""
+    """The sizes of a step's batches, in the notation of Ansible's `serial`. The last size repeats."""
     if run.survey.get() is None:
         return [1]
     step = run.step(index)
@@ -63,7 +66,7 @@ def batch_sizes(run: Run, index: int) -> list[int | str]:
         return [1, run.options.count("drain_batch") or min(MAX_DRAINS, max(1, len(group.members) // 10))]
     if not group.is_batched:
         return [1]
-    # If the canary fails, the others are left alone.
+    # The first host is a canary: if it fails, the other hosts aren't changed.
     return ["100%"] if index == ROLLBACK else [1, "10%"]
 
 
@@ -131,7 +134,7 @@ def joining_hosts(run: Run, group: str) -> frozenset[str]:
         if step.kind.grows and (remaining := run.remaining(index)):
             # Hosts that start together join together.
             joining.update(step.hosts if step.wait == "together" else remaining)
-    # After a copy, its source starts together with the new members.
+    # The source of a copy starts together with the new members, but it is already a member.
     return frozenset(joining - {step.source for _, step in steps})
 
 

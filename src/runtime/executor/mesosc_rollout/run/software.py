@@ -14,7 +14,10 @@ Item = TypeVar("Item")
 
 
 def is_enabled(run: Run) -> bool:
-    """`restart`, `stop` and `start` deploy nothing from the cluster file."""
+    """Whether the run installs software.
+
+    `restart`, `stop` and `start` don't, because they deploy nothing from the cluster file.
+    """
     return run.plan.install and not run.scope.maintenance
 
 
@@ -63,7 +66,7 @@ def describe(findings: Sequence[Finding]) -> str:
 
 
 def distinct(items: Iterable[Item]) -> list[Item]:
-    """Also for items that can't be hashed."""
+    """Removes duplicates and keeps the order. Unlike a set, this works for items that can't be hashed."""
     result: list[Item] = []
     for item in items:
         if item not in result:
@@ -81,7 +84,10 @@ def _is_upgrade(finding: Finding) -> bool:
 
 
 def _needs_permit(run: Run, host: str, finding: Finding) -> bool:
-    """A daemon's packages can replace any service of the host, including one of another cluster, or one without a record."""
+    """Whether the installation has to pass the gate.
+
+    A daemon's packages can replace any service on the host, including a service of another cluster or one without a record.
+    """
     if not is_daemon(finding):
         return False
     facts = run.cluster.facts_of(host)

@@ -35,7 +35,7 @@ def save(run: Run, *, prune: bool = False) -> None:
 
 
 def save_facts(run: Run) -> None:
-    """For a run that may be refused. The next plan then starts from the deployed state."""
+    """Records only the gathered facts, before the run can be refused. The next plan then starts from the deployed state."""
     state = run.project.read_state()
     imported = _imported_in_restore(state, run)
     _add_facts(state, run)
@@ -44,7 +44,7 @@ def save_facts(run: Run) -> None:
 
 
 def _write(run: Run, state: State) -> None:
-    """The hosts keep their own records, so a read-only checkout doesn't stop a rollout."""
+    """Writes the state file. A read-only checkout only causes a warning, because the hosts keep their own records."""
     file = run.project.state_path
     state.seen = history.seen(run)
     # The cluster may have been renamed.
@@ -59,7 +59,10 @@ def _write(run: Run, state: State) -> None:
 
 
 def _imported_in_restore(state: State, run: Run) -> list[Record]:
-    """Until a restore has succeeded, it may be undone. Only these records show what runs an imported server then."""
+    """The records of imported servers that must be kept during a restore.
+
+    Until the restore has succeeded, it may be undone, and only these records show which service ran each imported server.
+    """
     found = [each for facts in run.cluster.gathered.all().values() for each in facts.restores.values()]
     is_open = run.scope.is_restore or any(each.is_unfinished for each in found)
     return [record for record in state if "predecessor" in record.service] if is_open else []
@@ -82,7 +85,8 @@ def _add_facts(state: State, run: Run) -> None:
         own = [service for service in found.owners if (host, service) not in foreign]
         records = {service: _deployed(run, host, service, found) for service in own}
         _mark_ended(state, run.plan.address(host), {each for each in found.ended if not records.get(each)})
-        # `mesosc restore` searches the hosts in the state file, and an unfinished rollout may have removed the best copy.
+        # The removed host is recorded, because it may have the best copy of the data, and `mesosc restore` only
+        # searches the hosts in the state file.
         for service in [each for each in found.ended if host in ownership.departed and not state.find(host, each)]:
             _put(state, run, host, Record({"node": host, "ended": _today()}, {"name": service}))
         for record in records.values():
@@ -94,7 +98,10 @@ def _add_facts(state: State, run: Run) -> None:
 
 
 def _add_bundles(state: State, run: Run, host: str, facts: Facts) -> None:
-    """`_prune` removes the records of bundles that are neither on the host nor in the cluster file."""
+    """Records a host's bundles.
+
+    `_prune` removes the records of bundles that are neither on the host nor in the cluster file.
+    """
     planned = run.project.bundles(host)
     for name, bundle in facts.bundles.items():
         record = planned.get(name) if bundle.state == "same" else bundle.record
@@ -124,7 +131,8 @@ def _deployed(run: Run, host: str, service: str, facts: Facts) -> Record | None:
         return record or facts.pending.get(service)
     if record is None or facts.files.get(service) != "changed":
         return record
-    # The host also reports different files if only the version or a secret is new, which the digest doesn't cover.
+    # `changed` doesn't always mean drift: the host also reports it for a new version or secret, which the digest of the
+    # files doesn't cover.
     has_same_files = all(record.service.get(key) == planned.service.get(key) for key in ("files", "release"))
     is_drifted = has_same_files and (service in facts.drifted or not differences(record, planned))
     return record.with_drift() if is_drifted else record
@@ -150,7 +158,10 @@ def _add_steps(state: State, run: Run) -> None:
 
 
 def _mark_unreached(state: State, run: Run, *, is_complete: bool) -> None:
-    """Its services start again when such a host does. A voter has left once its groups have gone on, even if the run then fails."""
+    """Marks the records of removed hosts that couldn't be reached, because their services start again when the hosts return.
+
+    A voter counts as removed once its groups have continued without it, even if the run fails afterward.
+    """
     steps = [(index, step) for index, step in enumerate(run.rollout.steps) if step.changes_membership]
     taken = {step.group: i for i, step in steps if step.kind.starts and step.hosts and not run.remaining(i)}
     passed = by_key((host, i < taken.get(step.group, 0)) for i, step in steps for host in step.unreachable)
@@ -161,7 +172,10 @@ def _mark_unreached(state: State, run: Run, *, is_complete: bool) -> None:
 
 
 def _mark_left_out(state: State, run: Run) -> None:
-    """The next plan then has a restart for a server that missed a restore, which `mark_late_members` turns into a resync."""
+    """Marks the servers that missed a restore as drifted.
+
+    The next plan then restarts them, which `mark_late_members` turns into a resync.
+    """
     for host, service in run.rollout.left_out:
         planned, records = run.project.record(host, service), state.find(run.plan.address(host), service)
         # The handover of an imported server needs its record.
@@ -183,7 +197,7 @@ def _prune(state: State, run: Run) -> None:
 
 
 def _put(state: State, run: Run, host: str, record: Record) -> None:
-    """The record may have had a different address or cluster."""
+    """Stores a host's record with its current address and cluster name, both of which may have changed."""
     record = record.with_fields(address=run.plan.address(host), cluster=run.plan.cluster)
     # A host that was removed while unreachable doesn't become a member again by coming back.
     has_left = run.project.record(host, record.name) is None
@@ -194,14 +208,17 @@ def _put(state: State, run: Run, host: str, record: Record) -> None:
 
 
 def _mark_ended(state: State, address: str, services: set[str]) -> None:
-    """`mesosc plan` leaves such records out."""
+    """Marks the records of removed services, which `mesosc plan` then ignores."""
     for record in [record for service in services for record in state.find(address, service)]:
         if "ended" not in record.fields:
             state.put(record.with_fields(ended=_today()))
 
 
 def _mark_files_missing(state: State, address: str, service: str) -> None:
-    """The host was reinstalled. An imported service has no digest of its files, so its restart is planned anyway."""
+    """Marks the records of a reinstalled host as drifted.
+
+    An imported service needs no mark: it has no digest of its files, so its restart is planned anyway.
+    """
     for record in [record for record in state.find(address, service) if "files" in record.service]:
         state.put(record.with_drift())
 

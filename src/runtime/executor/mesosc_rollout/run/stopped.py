@@ -17,7 +17,7 @@ def members(run: Run, group: Group) -> list[str]:
 
 
 def describe(run: Run, service: str, hosts: Iterable[str]) -> list[str]:
-    """The hosts of one stop share a sentence."""
+    """Describes who stopped the service and when. Hosts that were stopped by the same command share a sentence."""
     stops = by_key((run.cluster.report(host, service).stop, host) for host in hosts)
     return [f"{service} on {listed(own)} was stopped {stop}." for stop, own in stops.items() if stop]
 

@@ -36,8 +36,8 @@ class Task:
     run: Run
     host: Host
     step: int
-    """The index of the step that the task belongs to, or that follows its health check."""
+    """The index of the step that the task belongs to. For a health check, it is the index of the next step."""
     host_options: Options
-    """The variables of `host`. Those of the run belong to the host that the task was delegated from."""
+    """The variables of `host`. In contrast, `run.options` has those of the host that the task was delegated from."""
     inventory: object
     """The value of `mesosc_inventory` for the host."""

@@ -16,7 +16,7 @@ from ..run.task import Call, Result, Task
 
 
 def gather(task: Task, *, has_seen_others: bool = False) -> Result:
-    """With `has_seen_others`, the task follows those of all hosts of the play."""
+    """Gathers the facts of one host. With `has_seen_others`, all hosts of the play have already gathered theirs."""
     run, host = task.run, task.host
     if run.began.get(host.name) is None:
         run.began.put(run.controller.now(), host.name)
@@ -38,7 +38,10 @@ def gather(task: Task, *, has_seen_others: bool = False) -> Result:
 
 
 def departed_hosts(run: Run) -> list[dict[str, object]]:
-    """For Ansible's `add_host`. Connection settings often come from the groups that a node was in."""
+    """The arguments of Ansible's `add_host` for each departed host.
+
+    It gets its former groups, which often have its connection settings.
+    """
     departed, successors = _other_hosts(run)
     state = run.project.read_state() if departed else State()
     hosts: list[dict[str, object]] = []
@@ -50,7 +53,7 @@ def departed_hosts(run: Run) -> list[dict[str, object]]:
 
 
 def gather_calls(run: Run) -> list[Call]:
-    """The hosts that aren't in the play, and those whose lock turned out to be stale."""
+    """The calls that follow the play's own gather: for hosts outside the play, and for those whose lock turned out to be stale."""
     facts = run.cluster.gathered.all()
     if not facts or run.has_failed:
         return []
@@ -68,7 +71,7 @@ def _other_hosts(run: Run) -> tuple[Sequence[str], Sequence[str]]:
     try:
         run.project.read_state()
     except RolloutError:
-        # The survey reports it.
+        # The survey reports the damaged state file.
         return (), ()
     found = find_ownership(run)
     return found.departed, moved_cluster.successors(run, found)
@@ -80,7 +83,11 @@ def find_ownership(run: Run) -> Ownership:
 
 
 def _is_stale(run: Run, lock: Lock, others: Mapping[str, Facts]) -> bool:
-    """A run only renews its lock on the hosts that it is working with, so all of its locks have to be expired."""
+    """Whether another run's lock can be taken over.
+
+    A run only renews its lock on the hosts that it is working with, so a lock only counts as expired if it has expired
+    on every host.
+    """
     if run.holder.has_outlived(lock.holder) or any(lock.holder in each.released for each in others.values()):
         return True
     locks = [each.lock for each in others.values() if each.lock and each.lock.holder == lock.holder]

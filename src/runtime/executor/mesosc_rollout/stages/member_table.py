@@ -1,7 +1,8 @@
 """The general message of a failed run: the voters, the data and the state of each member, and a pointer to the manual.
 
-Specific advice only covers single faults, and a run can't count the faults. So the table follows any failure that leaves a member
-out of order, in case there is no advice, or it doesn't help.
+Specific advice only covers single faults, and a run can't determine how many faults there are. The table therefore
+follows every failure that leaves a member unhealthy or inconsistent, in case there is no advice or the advice doesn't
+help.
 """
 
 from __future__ import annotations
@@ -41,7 +42,10 @@ class Row(NamedTuple):
 
 
 def describe(run: Run) -> list[str]:
-    """Empty unless the run has read the hosts. While another run has the lock, the members are expected to be in flux."""
+    """The tables of all groups.
+
+    There are none before the hosts are read, or while another run has the lock and may be changing them.
+    """
     if not run.cluster.is_complete or any(each.lock for each in run.cluster.facts.values()):
         return []
     lines = [line for group in run.plan.groups if group.voters for line in _table(run, group)]
@@ -49,7 +53,7 @@ def describe(run: Run) -> list[str]:
 
 
 def _table(run: Run, group: Group) -> list[str]:
-    """Empty if the members are in order."""
+    """The table of one group; empty if its members are healthy, and agree on their voters and their data."""
     seen = {host: _last_report(run, host, group.service) for host in _hosts(run, group)}
     order = DataOrder(
         run.cluster.ownership.owner, group, {host: each or Report(UNKNOWN) for host, each in seen.items()}
@@ -98,7 +102,10 @@ def _steps(run: Run) -> Sequence[Step]:
 
 
 def _voters(member: Member) -> str:
-    """Only what the host has shown, or the run has deployed. After an interrupted change, either configuration may be in effect."""
+    """The member's voters, according to its host or this run.
+
+    After an interrupted change, both possible configurations are shown.
+    """
     records = [each for each in (member.shown, member.pending) if each]
     if not records:
         return NOT_DEPLOYED if member.files == "new" else UNKNOWN

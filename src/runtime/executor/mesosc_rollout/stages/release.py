@@ -12,7 +12,10 @@ from ..run.task import Call, Task
 
 
 def release(close: Callable[[Task], Sequence[str]], task: Task) -> None:
-    """`close` is the operation's last work under the lock, and returns the arguments of the host's command."""
+    """Releases the lock on one host.
+
+    `close` is the operation's last work under the lock, and returns the arguments for the release.
+    """
     run = task.run
     if run.scope.is_dry_run or not run.answered.get(task.host.name):
         return
@@ -28,7 +31,10 @@ def release(close: Callable[[Task], Sequence[str]], task: Task) -> None:
 
 
 def release_calls(run: Run) -> list[Call]:
-    """The hosts that aren't in the play. If a host may still have the lock, the others note that this run has ended."""
+    """The calls that release the hosts outside the play.
+
+    If any host may keep its lock, a few nodes also record that this run has ended.
+    """
     if run.scope.is_dry_run:
         return []
     facts, in_play = run.cluster.gathered.all(), set(run.scope.hosts)
@@ -40,7 +46,7 @@ def release_calls(run: Run) -> list[Call]:
 
 
 def note_release(task: Task) -> None:
-    """The next run can then take over a lock that this one couldn't remove. The summary warns about that lock."""
+    """Records that this run has ended, so that the next run can take over a lock that this one couldn't remove."""
     run = task.run
     if not all(run.released.get(host) for host in run.cluster.gathered.names()):
         with suppress(UnreachableError):
@@ -48,14 +54,14 @@ def note_release(task: Task) -> None:
 
 
 def _release_lock(task: Task, words: Sequence[str]) -> None:
-    """A lock that remains is no reason to fail a finished run."""
+    """Releases the lock. An unreachable host is ignored, because a remaining lock is no reason to fail a finished run."""
     with suppress(UnreachableError):
         reply = task.host.call("", "release", *words, variables={"deployment": history.final_line(task.run)})
         task.run.released.put(reply.status == 0, task.host.name)
 
 
 def _probe_for_summary(task: Task) -> None:
-    """The last health check predates a failure, a rollback or a stop."""
+    """Probes the host's services again, because the last health check predates the failure, the rollback or the stop."""
     run, host = task.run, task.host
     services = [group.service for group in run.plan.groups if host.name in group.members]
     if run.released.get(host.name) is not None:

@@ -23,7 +23,7 @@ from .summary import Account, failure_lines, summaries, warning_lines
 Event = Union[ReviewEvent, ActionEvent, EndEvent]
 INTERNAL_ERROR = "The executor has crashed. This is a bug in mesosc:"
 VERBATIM = ("host", "hosts", "unreachable", "value", "change", "lines")
-"""The keys of events in which an address stays an address."""
+"""The keys of events whose addresses aren't replaced with host names."""
 
 
 class Driver(Protocol):
@@ -45,7 +45,7 @@ class Driver(Protocol):
 
 
 class Runner:
-    """`limit` has the nodes that may change. Without `approval`, the run is a review."""
+    """Runs the tasks of one run. `limit` lists the nodes that may change. Without `approval`, the run is a review."""
 
     def __init__(self, driver: Driver, scope: Scope, limit: Iterable[str] | None, approval: str | None) -> None:
         self.driver, self.approval = driver, approval
@@ -61,13 +61,16 @@ class Runner:
         return nodes
 
     def selected(self, hosts: Iterable[str]) -> tuple[str, ...]:
-        """A limit that includes all nodes also includes the hosts that have left the cluster."""
+        """The given hosts that the limit includes.
+
+        A limit with all nodes also includes the hosts that have left the cluster.
+        """
         if self.limit is None or self.limit.issuperset(self.run().plan.nodes):
             return tuple(hosts)
         return tuple(host for host in hosts if host in self.limit)
 
     def run(self, hosts: tuple[str, ...] = (), batch: tuple[str, ...] = ()) -> Run:
-        """A `Run` caches what it reads, so it must not be used after another task has run."""
+        """Creates a new `Run`. A `Run` caches what it reads, so it must not be used after another task has run."""
         return self.driver.new_run(replace(self.scope, hosts=hosts, batch=batch) if hosts else self.scope)
 
     def perform(
@@ -91,13 +94,16 @@ class Runner:
         return result
 
     def at_once(self, calls: Iterable[Call], hosts: tuple[str, ...]) -> None:
-        """Consecutive calls of one task run in parallel. With a limit, they can be for thousands of other hosts."""
+        """Runs consecutive calls of the same task in parallel.
+
+        A run with a limit can have such calls for thousands of other hosts.
+        """
         for name, same in groupby(calls, lambda call: call.do):
             self.driver.in_parallel(partial(self.perform, name, hosts=hosts), [call.node for call in same])
 
     @contextmanager
     def noting_errors(self, host: str = "", step: int = 0) -> Iterator[None]:
-        """Even a bug must not skip the release of the lock."""
+        """Records any exception as a failure of the run, because even a bug must not skip the release of the lock."""
         try:
             yield
         except RolloutError as error:
@@ -112,7 +118,7 @@ class Runner:
             return False
         self.run().interrupted.put(True)
         if self.scope.is_restore:
-            # A restore can't pause, because its success means that the data was replaced.
+            # An interrupted restore counts as failed, not as paused, because success means that the data was replaced.
             self.run().fail("", RolloutError("The restore was interrupted."), None)
         return True
 
@@ -125,11 +131,14 @@ class Runner:
         return action
 
     def emit(self, event: Event) -> None:
-        """Puts the advice in all texts into the words of the command, and calls departed hosts by their former names."""
+        """Emits an event.
+
+        Its advice placeholders become the flags of the current command, and departed hosts get their former names.
+        """
         terms, options = advice.RESTORE if self.scope.is_restore else advice.APPLY, self.run().options
         if self.scope.maintenance:
             terms = advice.maintenance_terms(self.scope.maintenance["command"])
-        # A run with a damaged plan.json doesn't begin.
+        # The plan is only read once the run has begun, because a run with a damaged plan.json must still report that.
         names = self.run().plan.former_names if self.run().began.names() else {}
 
         def rendered(value: object, key: str = "") -> object:
@@ -148,7 +157,7 @@ class Runner:
         if self.is_outdated:
             summary = Account(failure_lines(run), warnings=warning_lines(run))
         outcome = self._outcome(run, has_failed=result.get("failed", True))
-        # The offers in warnings don't concern what has stopped the run.
+        # The warnings are left out, because their offers are unrelated to what has stopped the run.
         text = "\n".join([*summary.lines, summary.next_step])
         offers = [] if outcome == "finished" else advice.decisions(text, run.options)
         offers = [each for each in offers if not (self.scope.maintenance and each.variable in advice.DEPLOYING)]
@@ -208,12 +217,15 @@ class Action:
         self.runner.driver.in_parallel(lambda host: self.end(host, perform(host)), hosts)
 
     def end(self, host: str, result: Result, *, is_done: bool | None = None, outcome: str = "done") -> None:
-        """By default, the action is done if its task has changed the host. `outcome` is for a task without a message."""
+        """Reports the end of the action. By default, it counts as done if its task has changed the host.
+
+        `outcome` is the text for a task without a message.
+        """
         lines, has_changed = result.get("msg", []), result.get("changed", False)
         if is_done is None:
             is_done = has_changed
         if not is_done:
-            # Without a message of its own, the task was halted by the failure of another one.
+            # A task without a message of its own was halted by the failure of another task.
             self.emit("failed", host, lines[1:] or failure_lines(self.runner.run())[:1] or ["skipped"])
         elif self.phase == "verify":
             self.emit("done", host, lines or ["passed"])

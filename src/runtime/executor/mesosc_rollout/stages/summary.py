@@ -28,7 +28,7 @@ class Account(NamedTuple):
     repeated: Sequence[str] = ()
     """The lines that only repeat the progress. They are for the playbook, whose progress is hard to read."""
     health: Sequence[str] = ()
-    """A line for each service, if they were probed after the release."""
+    """A line for each service, if the services were probed after the release of the lock."""
     warnings: Sequence[str] = ()
     table: Sequence[str] = ()
     """The general message of a failed run."""
@@ -39,7 +39,10 @@ class Account(NamedTuple):
 
 
 def report(describe: Callable[[Run], Account], task: Task) -> Result:
-    """The only task that fails. Up to here, a failure is just noted, so that the lock is released."""
+    """Updates the state file, and reports the result.
+
+    This is the only task that fails. Earlier tasks only record their failures, so that the lock is always released.
+    """
     run = task.run
     forget_copied_data(run)
     try:
@@ -75,7 +78,7 @@ def warning_lines(run: Run) -> list[str]:
 
 def failure_lines(run: Run) -> list[str]:
     failures = sorted(run.failures.all().values(), key=lambda each: each.time)
-    # The hosts of a batch can fail for one reason.
+    # Each message is shown once, because the hosts of a batch can fail for the same reason.
     lines = [line for message in dict.fromkeys(each.message for each in failures) for line in message.splitlines()]
     if run.is_unready.get():
         lines += Preflight(run, run.rollout).refusal()
@@ -91,7 +94,10 @@ def elapsed_seconds(run: Run) -> int:
 
 
 def replaced_lines(run: Run) -> list[str]:
-    """A rollback has restored the files of its hosts."""
+    """Lists the foreign files that the run has replaced.
+
+    Hosts that were rolled back are omitted, because they have those files again.
+    """
     restored = {f"{host} {run.step(ROLLBACK).service}" for host in run.done(ROLLBACK).names()}
     hosts = by_key((paths, key.partition(" ")[0]) for key, paths in run.replaced.all().items() if key not in restored)
     return [

@@ -1,4 +1,4 @@
-"""Completes the picture of the cluster, and refuses hosts that no operation may change. Each operation then adds its steps."""
+"""Combines the facts of all hosts, and refuses hosts that no operation may change. Each operation then adds its steps."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ def survey(determine_steps: Callable[[Run], Result], task: Task) -> Result:
 def rollout_of(run: Run, steps: Sequence[Step], warnings: Sequence[str], bundles: Sequence[BundleChange]) -> Rollout:
     return Rollout(
         steps=tuple(steps),
-        # Ansible also lists the departed hosts that the play has added, whatever --limit says.
+        # Only nodes count, because Ansible also lists the departed hosts that the play has added, regardless of --limit.
         selected=tuple(host for host in run.scope.hosts if host in run.plan.nodes),
         warnings=(*warnings, *jobs.warnings(run, steps), *history.standing(run).warnings, *moved_cluster.warnings(run)),
         bundles=tuple(bundles),
@@ -61,7 +61,7 @@ def _inspect_hosts(run: Run) -> None:
     mark_late_members(cluster)
     _require_usable_hosts(cluster)
     history.inspect(run)
-    # These precede every write of the state file, because a modified file would block the `git pull` that they advise.
+    # These two checks precede every write of the state file, because a modified file would block the `git pull` that they advise.
     moved_cluster.require_no_successor(run)
     history.require_current(run)
     state_sync.save_facts(run)
@@ -84,7 +84,10 @@ def _require_usable_hosts(cluster: Cluster) -> None:
 
 
 def _check_variables(run: Run) -> None:
-    """A misspelled value would have no effect. Variables without the prefix may be another playbook's."""
+    """Rejects misspelled values, which would silently have no effect.
+
+    Variables without the prefix may belong to another playbook.
+    """
     plan = run.plan
     members = [(host, group.service) for group in plan.groups if group.voters for host in group.members]
     backed_up = [host for host, facts in run.cluster.gathered.all().items() if facts.bundles]
@@ -102,7 +105,7 @@ def _check_variables(run: Run) -> None:
             raise RolloutError(
                 f"[[variable {variable}]] is {', '.join(given)}, but in this cluster it applies to {choices}."
             )
-    # These raise for a value of the wrong type.
+    # Reading these variables now reports a value of the wrong type before anything changes.
     run.options.names("ignore_preflight")
     for name in ("tries", "pause", "drain_timeout", "drain_batch", "reboot_timeout", "run_timeout"):
         run.options.count(name)

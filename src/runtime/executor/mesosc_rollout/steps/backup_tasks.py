@@ -20,7 +20,7 @@ from ..run.task import Result, Task
 
 BACKUP_SECONDS = 3600
 WAS_HEALTHY, WAS_NOT_HEALTHY = "last", "stopped"
-"""The occasions of a backup after the stop of a removal. src/operations/backup/metadata.ts reads them from its ID."""
+"""The labels of a backup that follows the stop of a removed service. src/operations/backup/metadata.ts reads them from its ID."""
 
 _taken: RunTable[Backup] = RunTable("backups")
 
@@ -70,7 +70,10 @@ def with_backup(task: Task, command: Command) -> Command:
 
 
 def with_last_backup(run: Run, command: Command, services: Sequence[str], occasion: str) -> Command:
-    """Adds the arguments for the deployed scripts of services that are removed. A run takes one backup per occasion."""
+    """Adds the arguments for backing up removed services with their deployed scripts.
+
+    A run takes one backup for each `occasion`.
+    """
     variables = {
         "backup_id": f"{occasion}.{round(min(run.began.all().values()))}",
         "backup_reason": "manual",
@@ -122,7 +125,7 @@ def describe(run: Run, *, is_refused: bool = False) -> list[str]:
 
 
 def _failed_while_taking(run: Run, backup: Backup) -> bool:
-    """Then nothing has changed since that backup."""
+    """Whether the run failed in the step that took this backup. If so, nothing has changed since the backup."""
     steps = [run.step(each.step) for each in run.failures.all().values() if each.step is not None]
     return backup in _taken(run).all().values() and any(not step.kind.disrupts for step in steps)
 

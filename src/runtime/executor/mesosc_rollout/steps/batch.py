@@ -36,7 +36,10 @@ class Batch:
 
     @cached_property
     def previous(self) -> dict[str, Report | None]:
-        """The earlier hosts of the step that the gate probes. The masters vouch for registered agents."""
+        """The hosts that have taken the step earlier, and that the gate probes.
+
+        Registered agents are skipped, because the masters check them.
+        """
         step = self.step
         if not step.kind.starts or step.wait != "each" or step.kind.undoes:
             return {}
@@ -48,7 +51,10 @@ class Batch:
 
     @property
     def is_probed_together(self) -> bool:
-        """Voters that change at the same time get one verdict, from before the first of them stops."""
+        """Whether the batch gets one verdict, before its first host stops.
+
+        That applies to voters that change at the same time.
+        """
         return bool(self.group.voters) and (len(self.hosts) > 1 or bool(self.step.source))
 
     def calls(self) -> list[Call]:
@@ -59,7 +65,8 @@ class Batch:
             return [Call("announce", self.turn)]
         calls = [*registration.calls_before_batch(self.run, self.index, self.turn), *self._drain_calls()]
         if self.step.kind.grows and self.turn == self.run.scope.hosts[0]:
-            # If this run is killed, a colleague may only contact the members or masters that --limit has left out.
+            # If this run is killed, a colleague's run may only contact the members or masters that --limit has left
+            # out, so those hosts must record the new nodes too.
             witnesses = self.group.members if self.group.voters else self.run.plan.masters.members
             left_out = self.run.cluster.reached.difference(self.run.rollout.selected)
             calls += [Call("record_intent", host) for host in witnesses if host in left_out]
@@ -78,7 +85,7 @@ class Batch:
         return self._probes(with_batch=self.is_probed_together)
 
     def identity_variables(self, host: str) -> dict[str, str]:
-        """For the commands that need the ID of an agent that is drained."""
+        """The variables for the commands that need the ID of a drained agent."""
         return {"former_identity_file": self.step.identity_files.get(self.run.plan.node(host), "")}
 
     def identities(self) -> dict[str, str]:
@@ -92,18 +99,19 @@ class Batch:
         is_leaving = is_own_turn and self.step.kind.shrinks
         # If no master stays, the first new one gets the ID of the data from those that leave later.
         is_source = self.step.joins and host.name not in self.group.members and self.joining >= set(self.group.voters)
-        # For the step that removes leftovers, any of them shows whether the host is still locked.
+        # The step that removes leftovers has no service. A probe of any leftover service shows whether the host is still locked.
         service = self.step.service or self.step.leftovers[host.name][0]
         report = host.probe(
             service,
             self._patience(host.name),
-            # A phase can use TLS although neither the deployed nor the final files do.
+            # The probe uses the files of the phase, which can use TLS although neither the deployed nor the final files do.
             self.step.files if rejoin and self.step.kind.starts else "",
             rejoin=rejoin,
             retained=is_source or (is_leaving and bool(self.group.voters or self.step.quorums)),
             **self.identity_variables(host.name),
         )
-        # Later turns compare with this probe too. By then, a server that its package had started is a member, with other data.
+        # Later turns also compare positions with this probe. The position of a joining or leaving host is dropped,
+        # because it may be from other data, such as that of a server which its package has started.
         return replace(report, position=None) if is_leaving or host.name in self.joining else report
 
     def permit(self, host: str, own: Report | None) -> gate.Permit:
@@ -115,7 +123,7 @@ class Batch:
         return permit
 
     def facts(self, host: str, own: Report | None = None) -> Turn:
-        """`own` is a probe of the host that is newer than those of the calls."""
+        """Collects the gate's input. `own` is a probe of the host that is newer than the probes of `calls`."""
         run, step = self.run, self.step
         probes = [*(run.probes(self.index).get() or ()), *([Probe(self.turn, host, own)] if own else [])]
         order, done = run.scope.hosts, set(run.done(self.index).names())
@@ -152,7 +160,8 @@ class Batch:
         """The reached hosts outside the batch whose state the gate reads."""
         members = [host for host in self.group.members if host not in self.joining] if self.group.voters else []
         members += self.step.hosts if self.step.abandons else ()
-        # Servers leave first. Masters have no list of their peers, so they vote until their turn.
+        # Leaving servers are removed first, so they don't count. Masters have no list of their peers, so they vote
+        # until their removal.
         members += self._leaving if self.group.is_registrar else ()
         needed = self.step.needs_of if self.step.needs_count else ()
         candidates = dict.fromkeys([*members, *needed, *self.previous, *self._upcoming()])
@@ -162,17 +171,21 @@ class Batch:
         registrar = registration.registrar_for(self.run, self.step) if self.step.drains else ""
         if not registrar:
             return []
-        # The first probes identify the agents. Those for the gate have to follow the wait.
+        # The batch is probed twice: first to identify the agents, and again after the wait, because the gate requires fresh facts.
         probes = [Call("probe", host) for host in self.hosts]
         return [*probes, Call("await_relocation", registrar), *copy_calls(self.run), *probes, Call("drain", registrar)]
 
     def _probes(self, *, with_batch: bool) -> list[Call]:
-        """Hosts that may be slow to answer come first, so that the reports that count are the freshest."""
+        """The probes for the gate.
+
+        Hosts that may be slow to answer come first, so that the reports of the healthy hosts are the freshest.
+        """
         run, group = self.run, self.group
         hosts = sorted(self.others(), key=self._was_healthy)
         if not group.voters or run.probes(self.index).get():
             return [Call("probe", host) for host in [*hosts, *(self.hosts if with_batch else ())]]
-        # The gate compares consecutive probes. In a step's first turn, they form a circle, so every host has a predecessor.
+        # The gate compares each probe with the previous one. In a step's first turn, the first healthy host is probed
+        # again at the end, so that every host has a previous probe.
         is_first = with_batch or (self._was_healthy(self.turn) and bool(hosts))
         hosts = sorted([*(self.hosts if is_first else ()), *hosts], key=self._was_healthy)
         healthy = [host for host in hosts if self._was_healthy(host) and host not in self.joining]
@@ -183,7 +196,11 @@ class Batch:
         return host in self.previous or self.run.cluster.report(host, self.step.service).is_serving is True
 
     def _patience(self, host: str) -> int:
-        """An election follows the restart or the removal of a leader. After a step with downtime, none can succeed."""
+        """How long the probe waits for the host to become healthy.
+
+        An election follows the restart or the removal of a leader, so a required member gets time for it. After a step
+        with downtime, no election can succeed.
+        """
         is_needed = host in self.step.needs_of and self.step.needs_count > 0 and self.step.settles
         return ELECTION_SECONDS if host in self.previous or (is_needed and self._was_healthy(host)) else 0
 
@@ -199,7 +216,10 @@ class Batch:
         return [node for each in stops for node in each.nodes if self.run.plan.host(node) not in each.hosts]
 
     def _first_data_id(self, reports: dict[str, Report]) -> str:
-        """A member that has become unreachable still has the ID that it reported at first."""
+        """The data ID to use if no probe shows one.
+
+        A member that has become unreachable still has the ID that it reported earlier in the run.
+        """
         cluster, step, owner = self.run.cluster, self.step, self.run.cluster.ownership.owner
         silent = [host for host, each in reports.items() if not each.is_reached and host not in self.joining]
         earlier = {host: cluster.facts_of(host).reports.get(step.service, reports[host]) for host in silent}
@@ -218,7 +238,7 @@ class Batch:
         return Membership.of({each.host: each.record for each in members}, waiting, self.run.plan.node)
 
     def _missing(self) -> list[str]:
-        # A membership change that can't be finished doesn't begin.
+        # The later steps of a membership change count too, so that a change that can't be finished doesn't begin.
         end = None if self.step.changes_membership else self.index + 1
         steps = self.run.rollout.steps[:end] if self.index != ROLLBACK else ()
         changes = [each for each in steps if each.group == self.step.group and each.changes_membership]

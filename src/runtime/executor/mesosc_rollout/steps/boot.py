@@ -26,7 +26,7 @@ def plan(run: Run) -> list[review.Entry]:
 
 
 def hosts(run: Run) -> list[str]:
-    """Usually none."""
+    """The hosts with a service to enable, of which there are usually none."""
     if not run.may_change_hosts:
         return []
     return list(dict.fromkeys(host for entry in review.entries(run, "enable") for host in entry.hosts))

@@ -21,7 +21,7 @@ SILENCE_SECONDS = 15
 
 
 def hosts(run: Run, *, is_early: bool = False) -> list[str]:
-    """Usually none."""
+    """The hosts with a bundle to change, of which there are usually none."""
     if not run.may_change_hosts:
         return []
     changes = [each for each in run.remaining_bundles() if each.is_early == is_early]
@@ -62,7 +62,10 @@ def _apply(task: Task, change: BundleChange) -> Sequence[str]:
 
 
 def _require_healthy(task: Task, change: BundleChange) -> None:
-    """Closing ports follows the last health check, and cuts off any member that connects from an undeclared address."""
+    """Checks the host's voters after its ports have closed, and opens the ports again if one is unhealthy.
+
+    Closing ports follows the last health check, and cuts off any member that connects from an undeclared address.
+    """
     run, host = task.run, task.host
     groups = [each for each in run.plan.groups if each.voters and host.name in each.members]
     groups = [each for each in groups if run.cluster.report(host.name, each.service).is_serving]
@@ -83,7 +86,11 @@ def _require_healthy(task: Task, change: BundleChange) -> None:
 
 
 def _is_due(run: Run, change: BundleChange) -> bool:
-    """The files describe the state after the steps: those of their service on the host, or else all steps."""
+    """Whether the change can be applied now.
+
+    A bundle's files describe the state after the steps. They wait for the steps of their service on the host, or for
+    all steps if they have no service.
+    """
     if change.is_early:
         services = {step.service for step in run.rollout.steps if step.hosts}
         return run.is_tagged(run.rollout, change.name, change.service) or not services.isdisjoint(run.scope.tags)

@@ -40,13 +40,16 @@ class Check:
     after_change: Report | None = None
     """The service's report at the end of its own turn, if the step has restarted it."""
     may_forward: bool = False
-    """Its group has more steps, so a standby and its leader may still have different credentials or protocols."""
+    """Whether a standby may fail to forward requests.
+
+    While its group has more steps, its credentials or protocol may differ from its leader's.
+    """
     settles: int = 0
     """For a service that had exited: how long it must stay healthy, because a crash loop has healthy moments."""
 
 
 class Checkpoint:
-    """`index` is the step that follows."""
+    """The health check that precedes the step with the index `index`."""
 
     def __init__(self, run: Run, index: int) -> None:
         self.run, self.index = run, index
@@ -66,7 +69,7 @@ class Checkpoint:
 
     @cached_property
     def checks(self) -> dict[tuple[str, str], Check]:
-        """By host and service."""
+        """The checks to run, by host and service."""
         run = self.run
         if self._is_skipped:
             return {}
@@ -75,7 +78,7 @@ class Checkpoint:
 
     @cached_property
     def watch(self) -> Watch | None:
-        """None if the masters needn't be asked."""
+        """The wait for the leading master; None if the masters needn't be queried."""
         run = self.run
         if self._is_skipped or not watchers(run) or _lost_logs(run):
             return None
@@ -83,7 +86,8 @@ class Checkpoint:
         goal = goal_after(run, self.finished, patience, is_last=self._is_last)
         roster = run.roster.get()
         is_current = roster is not None and roster.time > (self.last_change or 0) and not goal.problems(roster)
-        # The next checkpoint compares with this view. Agents are checked by their own steps.
+        # Before a step that affects other services, the roster is fetched as the baseline for the next checkpoint.
+        # Steps for agents need none, because they check their own registrations.
         is_baseline = not self._is_last and bool(schedule.hosts_for(run, self.index)) and self._affects_others()
         if is_current or not (goal.requires_leader or is_baseline):
             return None
@@ -95,7 +99,10 @@ class Checkpoint:
         return watchers(self.run) if self.watch else []
 
     def hosts(self) -> list[str]:
-        """The hosts of the play, with at least one that --limit includes. Masters come first, because the others wait for them."""
+        """The hosts of the checkpoint's play, which needs at least one host within --limit.
+
+        Masters come first, because the others wait for them.
+        """
         if not self.checks and not self.watch and (self.finished is None or self.run.has_failed):
             return []
         selected, checked = self.run.rollout.selected, {host for host, _ in self.checks}
@@ -107,7 +114,8 @@ class Checkpoint:
         run, in_play = self.run, set(self.run.scope.hosts)
         hosts = [host for host, _ in self.checks if host not in in_play]
         if self.watchers and in_play.isdisjoint(self.watchers):
-            # The probes only count after the wait.
+            # The masters are outside the play, so they only wait for the leader now. All probes are repeated, because
+            # they only count after that wait.
             hosts = [*self.watchers, *(host for host, _ in self.checks)]
         return [
             *(Call("check", host) for host in dict.fromkeys(hosts)),
@@ -118,7 +126,10 @@ class Checkpoint:
 
     @property
     def _is_skipped(self) -> bool:
-        """No run follows a review without steps, so that review has the final health check."""
+        """Whether the checkpoint is skipped.
+
+        A review without steps is the last run, so it runs the final health check itself.
+        """
         return not self.run.has_succeeded or (self.run.scope.is_dry_run and not review.is_final(self.run))
 
     @property
@@ -131,7 +142,7 @@ class Checkpoint:
         return step.kind.disrupts and bool(group.voters or group.registers_as)
 
     def _patience(self) -> float:
-        """All hosts share one deadline, however few forks there are."""
+        """The time that is left until the deadline. All hosts share one deadline, however few forks there are."""
         return max(SETTLE_SECONDS, self.run.options.timeout - (self.run.controller.now() - (self.last_change or 0)))
 
     def _checks_for_step(self) -> dict[tuple[str, str], Check]:
@@ -153,7 +164,8 @@ class Checkpoint:
             if not (group is own and host in joining)
         }
         agents = [(host, group.service) for group in run.plan.groups if group.registers for host in group.members]
-        # Without another agent to compare with, only SSH shows whether its host has died; see `without_failed_agents`.
+        # A single agent has no other agent to compare with, so only SSH shows whether its host has died; see
+        # `without_failed_agents`.
         if own.voters and len(agents) == 1:
             found[agents[0]] = Check(agents[0][1])
         changed = schedule.last_batch(run, self.finished) if own.is_batched else list(done)
@@ -178,7 +190,10 @@ class Checkpoint:
         return found
 
     def _patience_before(self, step: Step, host: str) -> float:
-        """An earlier step can disturb this step's group: a restart of ZooKeeper makes the masters elect a new leader."""
+        """How long to wait for a member before its step.
+
+        An earlier step can disturb its group. For example, a restart of ZooKeeper makes the masters elect a new leader.
+        """
         if not step.settles:
             return 0
         if self.last_change is None or not step.needs_count or host not in step.needs_of:
@@ -205,14 +220,17 @@ class Checkpoint:
                     found[host, group.service] = Check(group.service, patience, is_required=True)
                 else:
                     current[host, group.service] = Check(group.service, SETTLE_SECONDS, is_required=True)
-        # The last contact with a host covers all of its services.
+        # A host that is contacted anyway has all of its services checked, so that the last contact with it covers them all.
         contacted = {host for host, _ in found}
         return {**found, **{key: check for key, check in current.items() if key[0] in contacted}}
 
 
 @dataclass(frozen=True)
 class _Assignments:
-    """What the hosts do at a checkpoint. That depends on all of them, so the hosts that begin within a second share it."""
+    """The work of each host at a checkpoint.
+
+    It depends on all hosts, so the tasks that begin within one second share the result.
+    """
 
     time: float
     checks: dict[str, list[Check]]
@@ -241,7 +259,7 @@ def check(task: Task) -> None:
         watch = Watch(task.run, task.step, *assigned.watched)
         watch.wait(task, [each for each in assigned.watchers if each == host.name or each in task.run.scope.hosts])
         has_failed = bool(watch.verdict.problems)
-    # The evaluation compares process IDs, so it notices a service that has exited meanwhile.
+    # Waiting is enough here: the evaluation compares process IDs, so it detects a service that has exited in the meantime.
     stable_until = assigned.last_change + max((each.stable for each in own), default=0)
     task.run.controller.sleep(max(0, stable_until - task.run.controller.now()))
     reports = {}
@@ -260,9 +278,9 @@ def check(task: Task) -> None:
 def evaluate(task: Task) -> Result:
     run, checkpoint = task.run, Checkpoint(task.run, task.step)
     results, checks = checkpoint.results.all(), checkpoint.checks
-    # A host whose task Ansible itself has failed has no result.
+    # A host has no result if Ansible itself has failed its task.
     reports = {(host, service): results.get(host, {}).get(service, Report("unreachable")) for host, service in checks}
-    # The goal follows from the health before the step.
+    # The watch must be read before the reports are updated, because its goal depends on the health before the step.
     watch = checkpoint.watch
     run.cluster.note_reports(with_framework_leaders(run, {**run.cluster.reports, **reports}))
     forget_copied_data(run)
@@ -312,7 +330,7 @@ def _findings(watch: Watch, reports: Mapping[tuple[str, str], Report]) -> tuple[
 
 
 def _ensembles_without_quorum(run: Run) -> list[tuple[Group, dict[str, Report]]]:
-    """Each with the reports of the voters that have joined."""
+    """The ensembles without a healthy majority, each with the reports of the voters that have joined."""
     found = []
     for group in run.plan.ensembles:
         reports = run.cluster.voter_reports(group, schedule.joining_hosts(run, group.name))
@@ -342,7 +360,7 @@ def _problem(host: str, expected: Check, report: Report) -> str | None:
 def _failure(
     checkpoint: Checkpoint, findings: list[str], problems: dict[str, list[str]], unhealthy: list[str]
 ) -> RolloutError:
-    """`findings` are those of the masters, and `problems` those of the hosts, by service."""
+    """The error for a failed checkpoint. `findings` are from the masters, and `problems` are from the hosts, by service."""
     lines = [*findings, *(f"{service}: {'; '.join(found[:5])}." for service, found in problems.items())]
     if checkpoint.finished is not None:
         text = checkpoint.run.step(checkpoint.finished).text
@@ -364,7 +382,7 @@ def _failure(
 
 
 def _require_proven_masters(checkpoint: Checkpoint) -> None:
-    """Masters that were all down at the start of the checkpoint weren't asked for a leader."""
+    """Fails if all masters had exited at the start of the checkpoint, because the checkpoint then hasn't verified that one can lead."""
     run = checkpoint.run
     masters = [checkpoint.checks.get((host, run.plan.masters.service)) for host in watchers(run)]
     if not checkpoint.watch and masters and all(each and each.settles for each in masters):
@@ -374,12 +392,12 @@ def _require_proven_masters(checkpoint: Checkpoint) -> None:
 
 
 def _require_own_data(run: Run) -> None:
-    """A member that has started with foreign data passes every health check, and no gate follows the last step."""
+    """Fails if a member has the wrong data. Such a member passes every health check, and no gate follows the last step."""
     for group in [group for group in schedule.finished_groups(run) if group.voters]:
         reports = run.cluster.data_order(group).reports
         in_service = {host: each for host, each in reports.items() if each.data_id and not each.stop}
         order = DataOrder(run.cluster.ownership.owner, group, in_service)
-        # The next rollout resyncs a server that has caught up with a restore.
+        # A server that has caught up with a restore is tolerated, because the next rollout resyncs it.
         wrong = [host for host in order.replaceable if host not in order.caught_up]
         if hosts := [host for host in wrong if host in run.rollout.selected]:
             whose = "the data from before the last restore" if order.restore_epoch else "another cluster's data"
@@ -397,7 +415,10 @@ def _require_own_data(run: Run) -> None:
 
 
 def _require_one_leader(run: Run, reports: dict[tuple[str, str], Report]) -> None:
-    """A standalone member passes every health check. It wasn't elected, so earlier reports of a leader still count."""
+    """Fails if a group has several leaders.
+
+    A standalone member passes every health check. It wasn't elected, so it is also compared with the leaders in earlier reports.
+    """
     pending = schedule.pending_groups(run)
     for group in [group for group in run.plan.groups if group.voters and group.name not in pending]:
         probed = [host for host in group.members if (host, group.service) in reports]

@@ -22,7 +22,10 @@ from ..run.task import Result, Task
 from .batch import Batch
 
 ACKNOWLEDGEMENT_SECONDS = 20
-"""How long an agent without tasks may stay in its drain. The masters end that only when the frameworks acknowledge the kills."""
+"""How long an agent without tasks may stay in its drain.
+
+The masters only end a drain when the frameworks acknowledge the kills.
+"""
 PROGRESS_SECONDS = 10
 
 drained: RunTable[bool] = RunTable("drained")
@@ -34,7 +37,7 @@ def drain(task: Task) -> Result:
     run, batch = task.run, Batch(task.run, task.step)
     roster = list_agents(task, task.step, "No agent was drained.")
     turn = replace(batch.facts(batch.turn), hosts=batch.hosts)
-    # The others get SIGUSR1 from their hosts.
+    # Agents that can't be drained through the API get SIGUSR1 from their hosts instead.
     ids = {host: each for host, each in batch.identities().items() if _has_api(roster, each)}
     if not ids:
         return {}
@@ -110,7 +113,7 @@ def _await_drained(task: Task, ids: Mapping[str, str]) -> list[str]:
 
 
 def _is_draining(roster: Roster, identity: str) -> bool:
-    """The masters drop an agent that stays down, and report its tasks as unreachable."""
+    """Whether the agent's drain is unfinished. The masters drop an agent that stays down, which ends its drain too."""
     agent = roster.agents.get(identity)
     return identity in roster.recovering or (agent is not None and agent.drain_state != "DRAINED")
 

@@ -12,12 +12,16 @@ from ..run.run import Rollout, Run
 from .batch import Batch
 
 LASTING = (*HEALTHY, *NOT_RUNNING)
-"""Any other state may end while the real run waits for it."""
+"""The states in which a verdict can be predicted. Any other state may end while the real run waits for the service."""
 NOT_JOINED = Report("new", data="unused")
 
 
 def with_forecast(run: Run) -> Rollout:
-    """The steps before the refused one may be useful, or may remove the cause. If there are any, the refusal is only a warning."""
+    """Adds the gate's predicted refusal to the rollout.
+
+    If other steps precede the refused one, the refusal is only a warning, because those steps may be useful or may
+    remove its cause.
+    """
     rollout = run.rollout
     entries = [each for each in review.entries(run) if each.hosts]
     first = next((each for each in entries if each.index is not None and run.step(each.index).kind.disrupts), None)
@@ -53,7 +57,7 @@ def first_refusal(run: Run, index: int, selected: tuple[str, ...]) -> str | None
 
 
 def _has_lost_majority(run: Run, index: int) -> bool:
-    """Then neither waiting nor an earlier step can help."""
+    """Whether the step's ensemble has lost the data of a majority. Neither waiting nor an earlier step can repair that."""
     group = run.plan.group(run.step(index).group)
     reports = run.cluster.voter_reports(group, schedule.joining_hosts(run, group.name))
     return bool(lost_majority.certain_loss(group, reports))

@@ -17,7 +17,7 @@ from ..run.task import Difference, Result, Task
 
 
 def hosts(run: Run) -> list[str]:
-    """Usually none."""
+    """The hosts with something to prepare, of which there are usually none."""
     if not run.has_succeeded:
         return []
     return [host for host in run.rollout.selected if host in run.cluster.reached and _has_work(run, host)]
@@ -35,7 +35,8 @@ def prepare(task: Task) -> Result:
         _compare_secrets(task, service)
     record_intent(task)
     for service in _containers(run, host.name):
-        # A pull at the host's turn could outlast its permit. That turn reports a failure, after any install command.
+        # The image is pulled in advance, because a pull during the host's turn could outlast its permit. A failure is
+        # ignored here: the turn reports it, after any install command has run.
         host.call(service, "pull_image", wait=INSTALL_SECONDS)
     removed = _removed_bundles(run, host.name)
     lacks_tar = {"package": "tar"} in software.of(software.additions(run, run.rollout, host.name))
@@ -87,7 +88,10 @@ def _shares_host(run: Run, host: str) -> bool:
 
 
 def _records_intent(run: Run, host: str) -> bool:
-    """If this run is killed, the next one has to find the new nodes, even if the cluster file no longer has them."""
+    """Whether the host has to record the new nodes.
+
+    If this run is killed, the next one must find them even if they are no longer declared.
+    """
     if run.scope.is_dry_run or not any(step.hosts for step in run.rollout.steps):
         return False
     stored = run.cluster.facts_of(host).hosts.get(run.cluster.ownership.owner, frozenset())
@@ -103,7 +107,10 @@ def _unknown_secrets(run: Run, host: str, service: str) -> list[str]:
 
 
 def _compare_secrets(task: Task, service: str) -> None:
-    """The plan can't compare digests from another output directory. The host has the secrets, so it can."""
+    """Compares secrets on the host.
+
+    The plan can't compare digests from another output directory, because they have a different key.
+    """
     names = _unknown_secrets(task.run, task.host.name, service)
     if not names:
         return
@@ -126,6 +133,6 @@ def _masked(line: str, mask: str) -> str:
 def _difference(title: str, lines: Sequence[str]) -> Difference:
     old, new = ([line[4:] for line in lines if line.startswith(side)] for side in ("old ", "new "))
     before = "".join(f"{_masked(line, '(secret)')}\n" for line in old)
-    # Equal masks would hide the change of a password.
+    # A changed line gets a different mask, because equal masks would hide the change of a password.
     after = "".join(f"{_masked(line, '(secret)' if line in old else '(new secret)')}\n" for line in new)
     return {"before_header": title, "after_header": title, "before": before, "after": after}

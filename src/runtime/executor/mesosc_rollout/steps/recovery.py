@@ -27,7 +27,7 @@ def calls(run: Run) -> list[Call]:
     group = run.plan.group(run.step(_failed_step(run)).group)
     excluded = {*hosts(run), *schedule.joining_hosts(run, group.name)}
     others = [host for host in run.cluster.serving(group.service, group.voters) if host not in excluded]
-    # The latest reports may be from the failure, when no master was healthy.
+    # Masters that were rolled back come first, because the latest reports may be from the failure, when no master was healthy.
     restored = hosts(run) if group.is_registrar else []
     healthy = run.cluster.serving(run.plan.masters.service, watchers(run))
     masters = sorted(watchers(run), key=lambda host: (host not in restored, host not in healthy))
@@ -69,14 +69,14 @@ def _goal(run: Run) -> Goal:
     if not registration.registrar_for(run, step):
         # Without a leader before the step, the previous files can't be expected to yield one.
         return goal_after(run, index, run.options.timeout, is_last=False) if run.roster.get() else Goal(None)
-    # An agent keeps its tasks only under its previous ID.
+    # An agent must register with its previous ID, because it only keeps its tasks under that ID.
     reports = {host: run.cluster.report(host, step.service) for host in hosts(run)}
     agents = {report.identity: host for host, report in reports.items() if report.identity}
     return Goal(None, registration.allowance(run, step), requires_leader=bool(agents), agents=agents)
 
 
 def _without_stale_agents(run: Run, roster: Roster) -> Roster:
-    """Registrations from before the restart of an agent don't count."""
+    """Drops the agents whose latest registration is from before their restart."""
     if not registration.registrar_for(run, run.step(_failed_step(run))):
         return roster
     since = registration.clock(run).get() or 0

@@ -30,7 +30,7 @@ RELOCATION_SECONDS = 60
 STABLE_SECONDS = 10
 """How long a task has to run before it counts, because a crash loop has running tasks too."""
 CANARY_SECONDS = 30
-"""The same for the first replacements of a run, if more drains depend on them."""
+"""Replaces STABLE_SECONDS for the first replacements of a run, if more drains depend on them."""
 HIDDEN = (
     "`acls` or `firewall_rules` hides tasks from mesosc, so it could only verify their number after a drain. "
     "Check that the right tasks are running."
@@ -45,17 +45,20 @@ class App:
     """Tasks that can replace each other, some of which a drain kills."""
 
     framework: str
-    """Empty for the tasks that the masters hide."""
+    """The framework's name; empty for the tasks that the masters hide."""
     name: str
-    """Empty for all tasks of the framework."""
+    """The name of the tasks; empty if the app stands for all tasks of the framework."""
     count: int
-    """How many ran in the cluster before the drain."""
+    """How many of the app's tasks ran in the cluster before the drain."""
     killed: Mapping[str, int]
-    """By host."""
+    """How many of the app's tasks were killed, by host."""
     since: int
     """When the drain began, by the leader's clock."""
     is_warning: bool = False
-    """A run has succeeded without the tasks. For some days, that still protects the app's other tasks."""
+    """Whether a run has already succeeded without the lost tasks.
+
+    For some days, the record still protects the app's other tasks.
+    """
 
     def select(self, tasks: Collection[MesosTask]) -> list[MesosTask]:
         return [each for each in tasks if each.framework == self.framework and self.name in ("", each.name)]
@@ -103,7 +106,8 @@ def _with_affected_apps(task: Task, known: Sequence[App], ids: Mapping[str, str]
     run, apps = task.run, {(each.framework, each.name): each for each in known}
     earlier = {each for identity in ids.values() for each in roster.tasks_on(identity)}
     failing = {each.name for each in roster.tasks if each.state == "TASK_FAILED" and roster.clock - each.updated < 300}
-    # An app may be in a crash loop already, and a task that ends between two pages looks like a hidden one.
+    # Some tasks have to be observed for a while first: an app may already be in a crash loop, and a task that ends
+    # between two requests to the master looks like a hidden one.
     if any(not each.framework or each.name in failing for each in earlier):
         run.controller.sleep(_stable_seconds(run, task.step))
         roster = _roster(task, task.step)
@@ -126,7 +130,10 @@ def _with_affected_apps(task: Task, known: Sequence[App], ids: Mapping[str, str]
 
 
 def _verify(task: Task, index: int, apps: Sequence[App], due: Sequence[App], resumed: Collection[str]) -> list[App]:
-    """Returns the apps to remember. A task may be pinned, so it isn't due while its host is `resumed` after an earlier drain."""
+    """Waits until the killed tasks are replaced, and returns the apps to keep in the record.
+
+    A task may be pinned to its host, so it isn't required while its host is in `resumed`, which continues an earlier drain.
+    """
     run, seconds, missing = task.run, _stable_seconds(task.run, index), []
     first_seen: dict[MesosTask, float] = {}
     for _ in run.polls(RELOCATION_SECONDS + seconds) if due else ():
@@ -173,7 +180,10 @@ def _stable_seconds(run: Run, index: int) -> int:
 
 
 def _reuses_names(run: Run, roster: Roster, framework: str) -> bool:
-    """Marathon names a task after its app. Some frameworks give each task a new name."""
+    """Whether a replacement has the name of the killed task.
+
+    Marathon names a task after its app, but some frameworks use unique names.
+    """
     names = [each.name for each in roster.tasks if each.framework == framework]
     return jobs.is_instance(run, framework, "marathon") or len(set(names)) < len(names)
 
@@ -195,7 +205,7 @@ def _record(task: Task, apps: Sequence[App]) -> None:
 
 
 def copy_record(task: Task) -> None:
-    """The next run may not reach this run's registrar."""
+    """Copies the record to another master's host, because the next run may not reach the master that this run has queried."""
     with suppress(UnreachableError):
         _write_record(task)
 
@@ -211,7 +221,7 @@ def _write_record(task: Task) -> None:
 
 
 def _latest_record(run: Run) -> tuple[int, str]:
-    """Its version, and the apps as JSON."""
+    """The version of the latest record, and its apps as JSON."""
     found = [run.cluster.facts_of(host).displaced for host in run.plan.masters.members]
     return _new_record(run).get() or max([Facts().displaced, *found])
 

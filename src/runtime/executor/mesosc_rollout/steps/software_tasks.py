@@ -21,19 +21,19 @@ _added: RunTable[str] = RunTable("added-software")
 
 
 def hosts(run: Run) -> list[str]:
-    """Usually none."""
+    """The hosts that install software before the steps, of which there are usually none."""
     if not run.may_change_hosts:
         return []
     return [host for entry in review.entries(run, *review.SOFTWARE) for host in entry.hosts]
 
 
 def fetching_hosts(run: Run) -> list[str]:
-    """The task runs on the controller, so any one host will do."""
+    """A host for the task that fetches the tarballs. The task runs on the controller, so any one host will do."""
     return hosts(run)[:1] if _tarballs(run) else []
 
 
 def fetch(task: Task) -> Result:
-    """Precedes every change of a host."""
+    """Fetches and verifies the tarballs on the controller, before any host is changed."""
     needed = _tarballs(task.run)
     try:
         _fetched(task.run).put([(each, tarballs.fetch(each)) for each in needed])

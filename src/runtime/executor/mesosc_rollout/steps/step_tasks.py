@@ -24,7 +24,7 @@ from .batch import Batch
 STOP_SECONDS = 600
 """The deadline for stopping a service and replacing its files."""
 MOVE_SECONDS = 3600
-"""The deadline for copying its data."""
+"""The deadline for copying a service's data."""
 
 ABSENCE_SECONDS = 5
 """How long a leaving leader stays down. If it returned during the election, it could win again."""
@@ -101,7 +101,11 @@ def install(task: Task, *, probes_host: bool = False) -> Result:
 
 
 def stop_for_resync(task: Task) -> Result:
-    """A running member may hold writes that only the leader has too. The probes that follow its stop show that a majority has them."""
+    """Stops a member before its resync.
+
+    A running member may have writes that only it and the leader have. The probes that follow its stop show that a
+    majority has those writes without it.
+    """
     run, batch, host = task.run, Batch(task.run, task.step), task.host
     preflight.require_ready(task)
     permit = _pass_gate(task, batch, probes_host=False)
@@ -125,7 +129,7 @@ def hand_over(task: Task) -> Result:
 
 
 def forget_copied_data(run: Run) -> None:
-    """A run that is killed later would leave the data on the controller."""
+    """Deletes the copied data from the controller as early as possible, because a run that is killed later would leave it there."""
     if _copied_data(run).names():
         _copied_data(run).put(b"")
 
@@ -157,7 +161,7 @@ def _change(task: Task, batch: Batch, permit: gate.Permit) -> Outcome:
     elif permit.status in HEALTHY:
         variables.update(deadline=str(batch.group.deadline), silent_deadline=str(batch.group.silent_deadline))
     words = ("revert",) if is_rollback else ("change", owner)
-    # A service that fails is rolled back, and gets the same time again.
+    # The timeout counts twice, because a service that fails is rolled back, and then gets the same time again.
     seconds = 2 * timeout + (MOVE_SECONDS if step.moves_data else STOP_SECONDS)
     seconds += run.options.count("drain_timeout") if step.drains else 0
     began = run.controller.now()
@@ -171,7 +175,7 @@ def _change(task: Task, batch: Batch, permit: gate.Permit) -> Outcome:
     if has_failed_backup:
         messages.append(backup_tasks.skip_advice(host.name))
     if f"report {step.service} corrupt" in reply.lines:
-        # The change isn't at fault, so the other hosts keep it.
+        # The change didn't cause the corruption, so the other hosts aren't rolled back.
         advice = f"Its data is corrupt. To copy it from the other members, add {offer('resync', host.name)}"
         if permit.is_group_down:
             advice += f"\n{run.cluster.advice_without_quorum(batch.group, damaged=[host.name])}"
@@ -196,7 +200,10 @@ def _change(task: Task, batch: Batch, permit: gate.Permit) -> Outcome:
 
 
 def _skips_rotation(batch: Batch) -> bool:
-    """Whether the CAs of all healthy peers differ from the planned ones. They may then reject this member's certificate."""
+    """Whether the CAs of all healthy peers differ from the planned ones.
+
+    Those peers may then reject this member's certificate.
+    """
     cluster, group = batch.run.cluster, batch.group
     healthy = cluster.members(group, cluster.serving(group.service, group.voters))
     records = [(each.record.service, each.planned.service) for each in healthy if each.record and each.planned]
@@ -211,12 +218,15 @@ def _interrupted_peers(batch: Batch) -> list[str]:
 
 
 def _note_rollback(task: Task, batch: Batch, began: float) -> None:
-    """An agent that the masters have given up on can register again, so its health doesn't show that its tasks were lost."""
+    """Records a rollback, and warns if an agent was down long enough to lose its tasks.
+
+    An agent that the masters have given up on can register again, so its health doesn't show that loss.
+    """
     run, host = task.run, task.host.name
     failed = run.failed_step() if batch.step.kind.undoes else None
     run.rolled_back.put(task.step if failed is None else failed, host)
     change = None if failed is None else run.done(failed).get(host)
-    # The deadline of a restart is half of what the masters tolerate.
+    # `silent_deadline` is half of the time that the masters wait for an agent.
     seconds, limit = run.controller.now() - (change.began if change else began), 2 * batch.group.silent_deadline
     if batch.group.registers and 0 < limit < seconds:
         warning = (
@@ -280,7 +290,7 @@ def _stop(task: Task, batch: Batch, permit: gate.Permit) -> Outcome:
 
 
 def retirement(task: Task, batch: Batch, permit: gate.Permit) -> dict[str, str]:
-    """The variables with which a host ends an agent and its remaining tasks."""
+    """The variables that a host needs to shut down an agent and its remaining tasks."""
     run, host = task.run, task.host.name
     if batch.step.drains and permit.status in (*NOT_RUNNING, "restarting"):
         warning = f"{batch.step.service} on {host} wasn't running, so it couldn't end its tasks. Check for leftover processes."

@@ -82,7 +82,7 @@ def _download(url: str) -> bytes:
     from urllib.request import BaseHandler, HTTPSHandler, build_opener
 
     class RequireTls(BaseHandler):
-        """Checks each request, because one redirect without TLS can lead to any other site."""
+        """Rejects any request without TLS, because one redirect without TLS can lead to any other site."""
 
         def http_request(self, _request: object) -> NoReturn:
             raise _download_error(url, "it redirects to a URL without TLS")
@@ -136,7 +136,7 @@ def _verify(file: Path, source: str, checksum: str, tarball: Tarball) -> None:
             other = next((name for name in archive.getnames() if name.partition("/")[0] != tarball["name"]), None)
     except (tarfile.TarError, zlib.error, EOFError) as error:
         raise RolloutError(f"{source} is not a valid .tar.gz file: {error}.") from error
-    # The source code, or another version, would stay on the hosts under this version's name.
+    # A source archive or a different version would otherwise stay on the hosts under this version's name.
     if other is not None:
         raise RolloutError(
             f"{source} is not the binary release of {tarball['title']}: it has {other!r} instead of {tarball['name']!r}."
@@ -153,6 +153,6 @@ def _checksum_beside(file: Path) -> str:
 
 
 def _checksum_in(content: bytes) -> str:
-    # Windows PowerShell writes UTF-16.
+    # Zero bytes are removed, because Windows PowerShell writes UTF-16.
     found = re.search(rb"\b[0-9a-f]{128}\b", content.replace(b"\0", b"").lower())
     return found[0].decode() if found else ""

@@ -25,7 +25,7 @@ UPLOAD = "mesosc-upload"
 
 
 class DeadlinePassed(BaseException):
-    """Not an Exception, which Ansible would catch to try again."""
+    """Derives from BaseException, because Ansible would catch an Exception and retry the command."""
 
 
 @dataclass(frozen=True)
@@ -60,13 +60,13 @@ class AnsibleConnection:
             return _reply(self.action._low_level_execute_command(line, executable=False))
 
     def _run_with_upload(self, command: Command) -> Reply:
-        """Only root and the SSH user can read Ansible's temporary directory."""
+        """Uploads the file to Ansible's temporary directory, which only root and the SSH user can read, and runs the command."""
         # Hosts can share a home directory, so each one has its own file name.
         name = f"{UPLOAD}-{self.host}"
         with self._guarded(command.seconds):
             directory = self.action._make_tmp_path()
             file = self.action._connection._shell.join_path(directory, name)
-            # A run that was killed has left its copy behind.
+            # Removes any copy that a killed run has left behind.
             self.action._low_level_execute_command(f"rm -f {quote(directory)}/../*/{quote(name)}")
             self.action._transfer_file(command.upload, file)
         reply = self.run(replace(command, words=(*command.words, file), upload=""))
@@ -88,7 +88,7 @@ class AnsibleConnection:
 
         connection = self.action._connection
         if connection.transport == "ssh":
-            # For each option, ssh takes the first value, which is the operator's.
+            # ssh uses the first value of each option, so the operator's own arguments take precedence.
             own = connection.get_option("ssh_extra_args") or ""
             connection.set_option("ssh_extra_args", own if KEEPALIVE in own else f"{own} {KEEPALIVE}")
         previous = signal.signal(signal.SIGALRM, expire)
@@ -108,12 +108,15 @@ class AnsibleConnection:
             signal.signal(signal.SIGALRM, previous)
 
     def _abandon(self) -> None:
-        """Otherwise, Ansible would connect again after the task to remove its directory, without a deadline."""
+        """Drops Ansible's temporary directory.
+
+        Otherwise, Ansible would reconnect after the task to remove it, without a deadline.
+        """
         self.action._connection._shell.tmpdir = None
 
     @contextmanager
     def _without_log(self, is_secret: bool) -> Iterator[None]:
-        """With -vvv, Ansible prints the output of each command."""
+        """Turns Ansible's logging off for secret output. With -vvv, Ansible prints the output of each command."""
         context = self.action._connection._play_context
         no_log, context.no_log = context.no_log, context.no_log or is_secret
         try:
@@ -130,6 +133,6 @@ def _reply(result: dict[str, object]) -> Reply:
 
 
 def _last_line(text: str) -> str:
-    """Ansible puts its own guesses before the message of ssh."""
+    """Extracts the message of ssh, which Ansible prints after its own guesses about the cause."""
     line = text.strip().rpartition("\n")[2].rpartition("via ssh: ")[2].rpartition("over ssh: ")[2].strip()
     return line if line and not line.endswith("ssh:") else "the SSH session ended"

@@ -36,7 +36,7 @@ class AnsibleController:
         return str(self.variables["playbook_dir"])
 
     def of_host(self, host: str) -> AnsibleController:
-        """With the variables of the host that the task is delegated to."""
+        """Returns a controller with the variables of the host that the task is delegated to."""
         delegated = self.variables.get("ansible_delegated_vars")
         if host == self.variables["inventory_hostname"] or not isinstance(delegated, Mapping) or host not in delegated:
             return self
@@ -59,7 +59,10 @@ class AnsibleController:
         return list(map(str, self.variables))
 
     def is_in_limit(self, host: str) -> bool:
-        """Plugins have no access to the run's inventory, so a copy evaluates the patterns."""
+        """Whether --limit includes the host.
+
+        Plugins have no access to the run's inventory, so this evaluates the limit on a copy.
+        """
         limit, groups = self.variable("ansible_limit"), self.variable("groups")
         if not limit or not isinstance(groups, Mapping):
             return True
@@ -78,7 +81,10 @@ class AnsibleController:
             raise RolloutError(f"{self.project}/{path} can't be read: {error}") from error
 
     def now(self) -> float:
-        """The same clock in all processes. Unlike the monotonic clock, it goes on while a laptop sleeps."""
+        """Uses the wall clock, which is the same in all processes.
+
+        Unlike the monotonic clock, it advances while a laptop sleeps.
+        """
         return time.time()
 
     def sleep(self, seconds: float) -> None:
@@ -89,10 +95,13 @@ class AnsibleController:
 
 
 def current_run(controller: AnsibleController) -> Run:
-    """One playbook can import those of several clusters. Each has its own run."""
+    """Returns the run of the controller's project.
+
+    A playbook can import the playbooks of several clusters, and each has its own run.
+    """
     directory = Path(constants.DEFAULT_LOCAL_TMP, f"mesosc-{sha256(controller.project.encode()).hexdigest()[:16]}")
     store, parent = FileStore(directory), multiprocessing.parent_process()
-    # The name of Ansible's temporary directory has a random part.
+    # The name of Ansible's temporary directory has a random part, so it is unique to this run.
     holder = Holder.of_run(store, parent.pid or 0 if parent else os.getpid(), str(directory))
     scope = scope_of(controller.variable, controller.is_in_limit)
     return Run(Project(controller.project), store, controller, holder, scope)
