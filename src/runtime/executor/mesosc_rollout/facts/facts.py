@@ -1,10 +1,13 @@
-"""The facts that are gathered from each host before the first step. host/rollout/gather.sh prints them."""
+"""The facts that are gathered from each host before the first step, and their parser.
+
+host/rollout/gather.sh prints one fact per line, starting with a keyword, and lists the format of each line.
+"""
 
 from __future__ import annotations
 
 import re
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from functools import lru_cache
 from ipaddress import ip_address
 
@@ -15,14 +18,21 @@ from .lock import Lock
 from .report import Report, parse_report, words_after
 
 HOST_LISTS = ("machine ", "intended ")
+"""The prefixes of the lines that list the hosts of a cluster."""
+
+BACKUP_LINE = re.compile(r"backup (\S+) (\w+)\.(\d+) (\S+) (\S+) (/.*)")
+"""`backup SERVICE CHANGE.TIME REASON ORIGIN PATH`"""
 
 UNDO_PHASES = ("reverting", "reverted", "undone")
-"""A host in one of these shows that the restore is being undone."""
+"""If any host is in one of these phases, the restore is being undone."""
 PHASES = ("retired", "staged", "stopped", "swapping", "swapped", "started", "withdrawn", *UNDO_PHASES, "finished")
+"""The phases of a restore on one host, in order."""
 
 
 @dataclass(frozen=True)
 class DeployedBundle:
+    """A bundle of node-level files that is on the host."""
+
     state: str
     """`same` as in the project, `changed`, or `drifted`, which includes an interrupted change."""
     owner: str
@@ -33,15 +43,16 @@ class DeployedBundle:
 
 @dataclass(frozen=True)
 class Backup:
-    """An archive from before a change that isn't complete. host/rollout/backup.sh lists it."""
+    """An archive that was taken before a change which is still unfinished. host/rollout/backup.sh lists these archives."""
 
     host: str
     service: str
     change: str
     time: int
-    """When the run that ordered it began its steps."""
+    """The time at which the run that ordered the backup began its steps."""
     reason: str
     origin: str
+    """Digests of the cluster's state before the change; see decisions/backups.py."""
     path: str
 
     @property
@@ -55,13 +66,17 @@ class Backup:
 
 @dataclass(frozen=True)
 class Mark:
-    """How far a restart has come on a host; see run/restart_progress.py."""
+    """The progress of `mesosc restart` on a host; see run/restart_progress.py."""
 
     key: str = ""
     id: int = 0
     time: int = 0
     phase: str = ""
-    """`begun`, `running` or `ran` for the operator's command, `rebooting`, `done` after the health check, or `closed` after all hosts."""
+    """The latest phase that the host has recorded.
+
+    The phases are `begun`; `running` and `ran`, before and after the operator's command; `rebooting`; `done`, after the
+    host's health check; and `closed`, after all hosts are done.
+    """
     boot: str = ""
 
 
@@ -83,7 +98,7 @@ class RestoreProgress:
 
     @staticmethod
     def parse(service: str, fields: Sequence[str]) -> RestoreProgress:
-        """Raises ValueError. An unreadable file has no fields."""
+        """Raises ValueError. If the host couldn't read its progress file, there are no fields."""
         if len(fields) != 3 or not fields[1].isdecimal() or fields[2] not in PHASES:
             raise ValueError(
                 f"{service}.restore/progress doesn't show whether the last restore finished. "
@@ -95,170 +110,277 @@ class RestoreProgress:
 
 @dataclass(frozen=True)
 class Facts:
+    """The state of one host. `parse_facts` reads most fields, and the last group is added afterward."""
+
+    # Failures. If the host is unreachable or the parser has found a problem, the other fields have their defaults.
+
     unreachable: str = ""
-    """Why the connection failed. Then nothing else is known."""
+    """Why the connection failed."""
     problem: str = ""
     """Why the facts are incomplete, although the host was reached."""
     is_unwritable: bool = False
-    """Whether that problem is a full or read-only disk."""
+    """Whether the problem is a full or read-only disk."""
+
+    # The host and its lock.
+
     machine: str = ""
-    """The same at all addresses of a host, and different on all other hosts."""
+    """A unique ID of the host, which shows whether two addresses lead to the same host."""
     lock: Lock | None = None
     """The lock of another run."""
     released: frozenset[str] = frozenset()
-    """Runs that have ended, but couldn't remove their lock from every host."""
+    """The runs that have ended, but couldn't remove their lock from every host."""
+
+    # The services, compared with the project.
+
     files: Mapping[str, str] = field(default_factory=dict)
-    """By service: `same` as in the project, `changed`, `new` on this host, or `off` if it must not run there."""
+    """The state of each service's files: `same` as in the project, `changed`, `new` on this host, or `off` if it must not run."""
     drifted: frozenset[str] = frozenset()
     """The services whose files differ from those of their last rollout."""
-    drift: tuple[FileDrift, ...] = ()
-    """How their files differ, and those of bundles. A second command reads that."""
-    leaving: frozenset[str] = frozenset()
-    """The services that the plan stops somewhere, and that are present."""
-    ended: Mapping[str, int | None] = field(default_factory=dict)
-    """The services that a rollout has removed, with the quorum of their group: 0 if other members kept the data, None if unknown."""
-    unused_data: Mapping[str, Report] = field(default_factory=dict)
-    """For voters that aren't deployed here: a probe, which shows the data in their directories. A second command reads that."""
-    unrecorded_members: Mapping[str, Report] = field(default_factory=dict)
-    """The same for voters that only the state file has, as on a reinstalled host."""
-    retained: Mapping[str, Report] = field(default_factory=dict)
-    """The same for leaving servers whose vote the plan needs, unless their health is unchecked."""
     old_scripts: frozenset[str] = frozenset()
-    """The services whose files are in sync, except for mesosc's own code."""
+    """The services whose files are in sync, except for mesosc's own scripts."""
     outdated: frozenset[str] = frozenset()
     """The services whose files are in sync, but whose stored facts are not."""
     disabled: frozenset[str] = frozenset()
     """The services whose files are in sync, but that don't start at boot."""
-    owners: Mapping[str, str] = field(default_factory=dict)
-    """The cluster of each service that was rolled out here. Early versions of mesosc stored none."""
-    records: Mapping[str, Record] = field(default_factory=dict)
-    """The deployed configuration, unless it is the project's."""
-    pending: Mapping[str, Record] = field(default_factory=dict)
-    """The configuration that an interrupted change was deploying."""
-    hosts: Mapping[str, frozenset[str]] = field(default_factory=dict)
-    """The addresses of each cluster after its last complete rollout, by owner."""
-    intended: Mapping[str, frozenset[str]] = field(default_factory=dict)
-    """The same for rollouts that began, and didn't finish."""
-    named: Mapping[str, frozenset[str]] = field(default_factory=dict)
-    """The addresses in both lists that have a different name. A departed host is listed under its address."""
+    leaving: frozenset[str] = frozenset()
+    """The services on this host that the plan removes from at least one host."""
     obstacles: tuple[tuple[str, str], ...] = ()
-    """The imported services that can't be handed over, each with the reason."""
+    """The imported services that can't be handed over, each with a message that gives the reason."""
     reports: Mapping[str, Report] = field(default_factory=dict)
-    bundles: Mapping[str, DeployedBundle] = field(default_factory=dict)
-    restores: Mapping[str, RestoreProgress] = field(default_factory=dict)
-    held: frozenset[str] = frozenset()
-    """The services that a restore has stopped, and that the start guard blocks."""
-    missed_restore: frozenset[str] = frozenset()
-    """The services whose data is from before a restore. `mark_late_members` infers that from all members."""
-    backups: tuple[Backup, ...] = ()
+    """The health and the data of each deployed service."""
     volatile_data: tuple[tuple[str, str, str], ...] = ()
-    """Before a reboot: the service, `volatile` or `unknown`, and a description of each data directory at risk."""
+    """The data directories that a reboot may erase: the service, `volatile` or `unknown`, and a description. Only read before a reboot."""
+
+    # The results of earlier rollouts.
+
+    owners: Mapping[str, str] = field(default_factory=dict)
+    """The cluster that owns each deployed service. It is empty if an early version of mesosc deployed the service."""
+    records: Mapping[str, Record] = field(default_factory=dict)
+    """The deployed configuration of each service, unless it equals the project's."""
+    pending: Mapping[str, Record] = field(default_factory=dict)
+    """The configuration that an interrupted change was deploying, by service."""
+    bundles: Mapping[str, DeployedBundle] = field(default_factory=dict)
+    ended: Mapping[str, int | None] = field(default_factory=dict)
+    """The services that a rollout has removed from this host.
+
+    If the whole group was removed, the value is its last quorum. It is 0 if other members kept the data, and None if that
+    is unknown.
+    """
+    deployments: tuple[Deployment, ...] = ()
+    """The latest deployment of each cluster."""
+    earlier_deployments: tuple[Deployment, ...] = ()
+    """The cluster, the goal and the commit of every recorded deployment. Only read if a service was removed from this host."""
+
+    # The addresses of each cluster's hosts, by owner.
+
+    hosts: Mapping[str, frozenset[str]] = field(default_factory=dict)
+    """The addresses after the cluster's last complete rollout."""
+    intended: Mapping[str, frozenset[str]] = field(default_factory=dict)
+    """The addresses in a rollout that has begun, but hasn't finished."""
+    named: Mapping[str, frozenset[str]] = field(default_factory=dict)
+    """The addresses in `hosts` and `intended` that are listed with a node name. A departed host is listed by its address alone."""
+
+    # The progress of operations that a later run can resume.
+
+    restores: Mapping[str, RestoreProgress] = field(default_factory=dict)
+    """The last restore of each service."""
+    held: frozenset[str] = frozenset()
+    """The services that a restore has stopped, and that the start guard keeps from starting."""
+    backups: tuple[Backup, ...] = ()
     marks: tuple[Mark, ...] = ()
     displaced: tuple[int, str] = (0, "[]")
-    """On a master: the version and the JSON of the record in steps/relocation.py."""
-    deployments: tuple[Deployment, ...] = ()
-    """The latest one of each cluster."""
-    earlier_deployments: tuple[Deployment, ...] = ()
-    """On a host from which a service was removed: the cluster, the goal and the commit of all recorded deployments."""
+    """On a master: the record of the tasks that have to return after a drain, as a version and JSON; see steps/relocation.py."""
+
+    # The open connections, which are only read before a firewall changes.
+
     connections: tuple[tuple[int, str], ...] | None = ()
-    """Before a firewall changes: the port and the source of each connection from another host. None if they are unknown."""
+    """The local port and the source address of each connection from another host. None if the connections can't be listed."""
     source_addresses: frozenset[str] = frozenset()
-    """At the same time: this host's addresses in its connections."""
+    """The addresses that this host connects from."""
+
+    # Added after parsing, by further commands in run/host.py or by comparing the hosts.
+
+    drift: tuple[FileDrift, ...] = ()
+    """How the files of the drifted services and bundles differ."""
+    unused_data: Mapping[str, Report] = field(default_factory=dict)
+    """A probe of each voter that isn't deployed here yet, which shows any data that is left in its directories."""
+    unrecorded_members: Mapping[str, Report] = field(default_factory=dict)
+    """A probe of each voter that is in the state file but has no files here, as on a reinstalled host."""
+    retained: Mapping[str, Report] = field(default_factory=dict)
+    """A probe of each leaving server whose vote the plan needs, unless its health checks are turned off."""
+    missed_restore: frozenset[str] = frozenset()
+    """The services whose data is from before the latest restore. `mark_late_members` infers that from all members."""
 
 
-def parse_facts(host: str, output: Sequence[str], time: float) -> Facts:
-    # Each host lists all hosts of its cluster, so these lines are set aside before the search for other keywords.
-    lists = tuple(line for line in output if line.startswith(HOST_LISTS))
-    lines = [line for line in output if not line.startswith(HOST_LISTS)]
+class _Output:
+    """The lines that gather.sh has printed, for lookup by keyword."""
 
-    def words(keyword: str) -> list[list[str]]:
-        return [rest.split() for rest in words_after(keyword, lines)]
+    def __init__(self, lines: Sequence[str]) -> None:
+        # In a large cluster, most lines list its hosts. Setting them aside keeps the other lookups fast.
+        self.host_lists = tuple(line for line in lines if line.startswith(HOST_LISTS))
+        self.lines = [line for line in lines if not line.startswith(HOST_LISTS)]
 
-    def names(keyword: str) -> frozenset[str]:
-        return frozenset(words_after(keyword, lines))
+    def values(self, keyword: str) -> list[str]:
+        """The rest of each line that starts with the keyword."""
+        return words_after(keyword, self.lines)
 
-    def records(keyword: str) -> dict[str, Record]:
-        return {each.name: each for each in map(Record.parse, filter(None, words_after(keyword, lines)))}
+    def value_set(self, keyword: str) -> frozenset[str]:
+        return frozenset(self.values(keyword))
 
-    for problem in words_after("problem", lines):
-        return Facts(problem=f"{host}: {problem}", is_unwritable="unwritable" in lines)
-    if "end" not in lines:
-        return Facts(problem=f"The facts of {host} can't be gathered: {' '.join(lines)[-300:]}")
+    def rows(self, keyword: str) -> list[list[str]]:
+        """Like `values`, with each value split into its words."""
+        return [value.split() for value in self.values(keyword)]
+
+
+def parse_facts(host: str, lines: Sequence[str], time: float) -> Facts:
+    """Parses the output of gather.sh. If the output is incomplete or a stored record is damaged, the result has a `problem`."""
+    output = _Output(lines)
+    if problems := output.values("problem"):
+        return Facts(problem=f"{host}: {problems[0]}", is_unwritable="unwritable" in output.lines)
+    if "end" not in output.lines:
+        return Facts(problem=f"The facts of {host} can't be gathered: {' '.join(output.lines)[-300:]}")
     try:
-        deployments = tuple(map(Deployment.parse, words_after("history", lines)))
-        deployed, pending, bundles = records("deployed"), records("pending"), records("bundle-record")
-        restores = {service: RestoreProgress.parse(service, fields) for service, *fields in words("restore")}
-        marks = tuple(
-            Mark(key, int(first), int(last), phase, boot) for key, first, last, phase, boot in words("progress")
-        )
-        displaced = [(int(version), text) for version, text in (line.split(" ", 1) for line in names("displaced"))]
+        stored = _stored_records(output)
     except NewerFormatError:
         problem = f"A newer mesosc has deployed {host}, and this version can't read its records. Upgrade mesosc."
         return Facts(problem=problem)
     except ValueError as error:
         return Facts(problem=f"A record in /var/lib/mesosc on {host} is damaged: {error}.")
-    files = {service: kind for kind in ("off", "new", "changed", "same") for service in names(kind)}
-    reports = {service: parse_report(service, lines, time) for service in files}
-    temporary = {name: " ".join(rules) for name, *rules in words("temporary-rules")}
-    locks = [Lock(holder, since, int(age)) for since, holder, age in words("locked")]
-    return Facts(
-        machine=next(iter(names("here")), ""),
-        lock=next(iter(locks), None),
-        released=names("released"),
+
+    files = _file_states(output)
+    return replace(
+        stored,
+        machine=next(iter(output.values("here")), ""),
+        lock=_lock(output),
+        released=output.value_set("released"),
         files=files,
-        drifted=names("drifted"),
-        leaving=names("left"),
-        ended={name: int(rest[0]) if rest and rest[0].isdecimal() else None for name, *rest in words("ended")},
-        old_scripts=names("old-scripts"),
-        outdated=names("outdated"),
-        disabled=names("disabled"),
-        owners={service: " ".join(owner) for service, *owner in words("record")},
-        records=deployed,
-        pending=pending,
-        hosts=_by_owner(lists, "machine"),
-        intended=_by_owner(lists, "intended"),
-        named=_by_owner(lists, "machine", "intended", only_named=True),
-        obstacles=tuple((each.partition(" ")[0], each) for each in words_after("obstacle", lines)),
-        reports={service: report for service, report in reports.items() if report},
-        restores=restores,
-        volatile_data=tuple((service, state, " ".join(text)) for service, state, *text in words("storage")),
-        marks=marks,
-        displaced=max(displaced, default=(0, "[]")),
-        deployments=deployments,
-        earlier_deployments=tuple(
-            Deployment(cluster, goal=goal, commit="".join(commit)) for cluster, goal, *commit in words("earlier")
-        ),
-        held=names("held"),
-        bundles={
-            name: DeployedBundle(state, " ".join(owner), bundles.get(name), temporary.get(name))
-            for name, state, *owner in words("bundle")
-        },
-        backups=tuple(parse_backups(host, lines)),
-        connections=_connections(words("connected")),
-        source_addresses=frozenset(map(_address, names("connects-from"))),
+        drifted=output.value_set("drifted"),
+        old_scripts=output.value_set("old-scripts"),
+        outdated=output.value_set("outdated"),
+        disabled=output.value_set("disabled"),
+        leaving=output.value_set("left"),
+        obstacles=_obstacles(output),
+        reports={service: report for service in files if (report := parse_report(service, output.lines, time))},
+        volatile_data=tuple((service, state, " ".join(text)) for service, state, *text in output.rows("storage")),
+        owners={service: " ".join(owner) for service, *owner in output.rows("record")},
+        ended=_removed_services(output),
+        earlier_deployments=_earlier_deployments(output),
+        hosts=_addresses_by_owner(output.host_lists, "machine"),
+        intended=_addresses_by_owner(output.host_lists, "intended"),
+        named=_addresses_by_owner(output.host_lists, "machine", "intended", only_named=True),
+        held=output.value_set("held"),
+        backups=tuple(parse_backups(host, output.lines)),
+        connections=_connections(output),
+        source_addresses=frozenset(map(_address_from_hex, output.values("connects-from"))),
     )
 
 
 def parse_backups(host: str, lines: Sequence[str]) -> list[Backup]:
-    matches = (re.fullmatch(r"backup (\S+) (\w+)\.(\d+) (\S+) (\S+) (/.*)", line) for line in lines)
-    return [Backup(host, each[1], each[2], int(each[3]), each[4], each[5], each[6]) for each in matches if each]
+    """Parses the `backup` lines in the output of any command."""
+    backups = []
+    for line in lines:
+        if match := BACKUP_LINE.fullmatch(line):
+            service, change, time, reason, origin, path = match.groups()
+            backups.append(Backup(host, service, change, int(time), reason, origin, path))
+    return backups
 
 
-def _connections(entries: Sequence[Sequence[str]]) -> tuple[tuple[int, str], ...] | None:
-    if ["unknown"] in entries:
+def _stored_records(output: _Output) -> Facts:
+    """The facts that need validation, because the host prints them from files that may be damaged. Raises ValueError."""
+    return Facts(
+        deployments=tuple(map(Deployment.parse, output.values("history"))),
+        records=_records(output, "deployed"),
+        pending=_records(output, "pending"),
+        bundles=_bundles(output),
+        restores={service: RestoreProgress.parse(service, fields) for service, *fields in output.rows("restore")},
+        marks=_marks(output),
+        displaced=_latest_displaced(output),
+    )
+
+
+def _records(output: _Output, keyword: str) -> dict[str, Record]:
+    """The records by name. The line is empty for a service that has no stored record."""
+    records = [Record.parse(value) for value in output.values(keyword) if value]
+    return {record.name: record for record in records}
+
+
+def _bundles(output: _Output) -> dict[str, DeployedBundle]:
+    records = _records(output, "bundle-record")
+    temporary_rules = {name: " ".join(rules) for name, *rules in output.rows("temporary-rules")}
+    return {
+        name: DeployedBundle(state, " ".join(owner), records.get(name), temporary_rules.get(name))
+        for name, state, *owner in output.rows("bundle")
+    }
+
+
+def _marks(output: _Output) -> tuple[Mark, ...]:
+    rows = output.rows("progress")
+    return tuple(Mark(key, int(restart_id), int(time), phase, boot) for key, restart_id, time, phase, boot in rows)
+
+
+def _latest_displaced(output: _Output) -> tuple[int, str]:
+    records = []
+    for value in output.values("displaced"):
+        version, apps = value.split(" ", 1)
+        records.append((int(version), apps))
+    return max(records, default=(0, "[]"))
+
+
+def _file_states(output: _Output) -> dict[str, str]:
+    """The state of each service's files, which is the keyword of the line that names the service."""
+    return {service: state for state in ("off", "new", "changed", "same") for service in output.values(state)}
+
+
+def _lock(output: _Output) -> Lock | None:
+    locks = [Lock(holder, since, int(age)) for since, holder, age in output.rows("locked")]
+    return locks[0] if locks else None
+
+
+def _obstacles(output: _Output) -> tuple[tuple[str, str], ...]:
+    """Each message begins with the name of its service."""
+    return tuple((message.partition(" ")[0], message) for message in output.values("obstacle"))
+
+
+def _removed_services(output: _Output) -> dict[str, int | None]:
+    quorums: dict[str, int | None] = {}
+    for service, *rest in output.rows("ended"):
+        has_quorum = bool(rest) and rest[0].isdecimal()
+        quorums[service] = int(rest[0]) if has_quorum else None
+    return quorums
+
+
+def _earlier_deployments(output: _Output) -> tuple[Deployment, ...]:
+    """A deployment from outside a Git repository has no commit."""
+    rows = output.rows("earlier")
+    return tuple(Deployment(cluster, goal=goal, commit="".join(commit)) for cluster, goal, *commit in rows)
+
+
+def _connections(output: _Output) -> tuple[tuple[int, str], ...] | None:
+    """The host prints the ports and the addresses in hexadecimal."""
+    rows = output.rows("connected")
+    if ["unknown"] in rows:
         return None
-    return tuple(sorted((int(port, 16), _address(source)) for port, source in entries))
+    return tuple(sorted((int(port, 16), _address_from_hex(source)) for port, source in rows))
 
 
-def _address(digits: str) -> str:
+def _address_from_hex(digits: str) -> str:
     return str(ip_address(bytes.fromhex(digits)))
 
 
 @lru_cache(maxsize=16)
-def _by_owner(lines: tuple[str, ...], *keywords: str, only_named: bool = False) -> Mapping[str, frozenset[str]]:
-    """Each entry is an optional owner, a name and an address. Most hosts have the same lines."""
+def _addresses_by_owner(
+    lines: tuple[str, ...], *keywords: str, only_named: bool = False
+) -> Mapping[str, frozenset[str]]:
+    """Parses the lines `KEYWORD [OWNER] NAME ADDRESS` that have one of the keywords.
+
+    An owner has several words. The result is cached, because most hosts of a cluster print the same lines.
+    """
     addresses: dict[str, set[str]] = {}
-    for keyword, *entry in map(str.split, lines):
-        if keyword in keywords and len(entry) >= 2 and not (only_named and entry[-2] == entry[-1]):
-            addresses.setdefault(" ".join(entry[:-2]), set()).add(entry[-1])
+    for line in lines:
+        keyword, *words = line.split()
+        if keyword not in keywords or len(words) < 2:
+            continue
+        *owner, name, address = words
+        if name != address or not only_named:
+            addresses.setdefault(" ".join(owner), set()).add(address)
     return {owner: frozenset(each) for owner, each in addresses.items()}
