@@ -2,9 +2,13 @@
 import { expect, test } from "vitest";
 import { describe } from "../../../../../src/compiler/diagnostics/describe.ts";
 import { noSettings } from "../../../../../src/compiler/settings/settings.ts";
+import { linkedBuiltinTargets } from "../../../../../src/compiler/workspace/workspace.ts";
 import { diagnosticsOf } from "../../../../helpers/analyze.ts";
 import { mesosc } from "../../../../helpers/cli.ts";
 import { temporaryFolder } from "../../../../helpers/folder.ts";
+
+const releases = linkedBuiltinTargets().daemons.get("zookeeper")?.releases ?? [];
+const newest38 = releases.findLast((version) => version.startsWith("3.8.")) ?? "";
 
 function ensemble(settings: string, os = "debian12"): string {
   return `cluster c { os = ${os} }\nnode z[1..3] at 10.0.0.[1..3]\nensemble main on z* { user = zk  ${settings} }\n`;
@@ -39,7 +43,7 @@ test.each([
   ["", "debian12", []],
   ["", "ubuntu22.04", [/^ZooKeeper 3.4.13 reached its end of life in 2020-06 \| use a newer `os`/]],
   ["packaging = bigtop", "rhel9", []],
-  ["packaging = kafka  version = 3.8.4", "rhel9", [/advisories: .* upgrade to 3.8.7/]],
+  ["packaging = kafka  version = 3.8.4", "rhel9", [new RegExp(`advisories: .* upgrade to ${newest38} `)]],
   ["", "rhel9", [/^the tarball has no version/, /^ZooKeeper 3.8.0 has critical/]],
   ['prefix = "/opt/zk"', "rhel9", [/^the tarball has no version/]],
   ["packaging = container", "debian12", [/^the image has no version/, /^ZooKeeper 3.8.0 has critical/]],
