@@ -1,7 +1,8 @@
-// Decides whether a packaging fits an installation exactly. If none does, import uses the generic packaging.
+// Decides whether one of mesosc's packagings would start a daemon in the same way as an existing installation does.
+// If none would, import uses the generic packaging, which keeps the installation's own command.
 //
-// A packaging fits if the script or executable that its service would run exists on the host, and would start the same
-// class path and main class. Every packaging can select a Java, so that is never a reason for a misfit.
+// A packaging fits exactly if its start script or executable exists on the host, and would start the same main class with
+// the same class path. The choice of Java is never a reason for a misfit, because every packaging can select one.
 import { absolutePath } from "../../../compiler/model/launch.ts";
 import { isLike } from "../syntax/command-words.ts";
 import type { DaemonArguments } from "../daemon-arguments.ts";
@@ -11,86 +12,140 @@ import { locateFile, type Candidate } from "./match-layout.ts";
 import { normalize, type NodeFiles } from "../files/node-files.ts";
 import { installationOf } from "../processes/process-installation.ts";
 
-/** Keeps the candidates that fit, or else each daemon's generic one. Without a generic candidate, all are kept. */
+/** A program in /usr/bin or /usr/sbin, or one that is found through PATH. */
+const systemExecutable = /^(?:\/usr\/s?bin\/)?[^/]*$/;
+
+/** Start scripts build the class path from their own directory, as in `/opt/zookeeper/bin/../lib`. */
+const relativeToScript = /(?:^|\/)bin\/\.\.\//;
+
+/**
+ * Keeps each daemon's specific packagings that fit exactly, or its generic packaging if none does. A daemon without a generic
+ * candidate has no fallback, so it keeps all of its candidates.
+ */
 export function withoutMisfits(candidates: readonly Candidate[], files: NodeFiles): readonly Candidate[] {
   const rejected = new Set<Candidate>();
-  for (const generic of candidates.filter(({ launch }) => launch !== undefined)) {
-    const others = candidates.filter(({ target, launch }) => target === generic.target && launch === undefined);
-    const isOwn = isGeneratedFile(generic.command?.file ?? "", generic);
-    const misfits = others.filter((each) => isOwn || !fitsExactly(each, files));
-    for (const misfit of misfits) rejected.add(misfit);
-    if (misfits.length < others.length) rejected.add(generic);
+  for (const generic of candidates.filter(isGeneric)) {
+    // If mesosc generated the command for the generic packaging, the host already uses that packaging.
+    const usesGeneric = isGeneratedFile(generic.command?.file ?? "", generic);
+    const specific = candidates.filter((each) => each.target === generic.target && !isGeneric(each));
+    for (const candidate of specific) {
+      const fits = !usesGeneric && fitsExactly(candidate, files);
+      rejected.add(fits ? generic : candidate);
+    }
   }
   return candidates.filter((each) => !rejected.has(each));
 }
 
-/** `hasScript` is true if a service is known to run the packaging's start script. */
-export function fitsExactly(candidate: Candidate, files: NodeFiles, hasScript = false): boolean {
-  const { command, launch, layout, prefix, exact, environment } = candidate;
-  if (launch !== undefined) return true;
-  if (layout.prefix !== undefined && prefix === undefined) return false;
-  // Only the package defines a service with its name and no file in /etc.
+/** With `isScriptKnown`, the caller has established that the packaging's start script exists, so that isn't checked again. */
+export function fitsExactly(candidate: Candidate, files: NodeFiles, isScriptKnown = false): boolean {
+  const { command, layout, prefix, environment } = candidate;
+  if (isGeneric(candidate)) return true;
+  if (!isSystemPackage(candidate) && prefix === undefined) return false;
+  // The service was recognized by its name alone. It has no definition in /etc, so it must be the package's own.
   if (command === undefined) return true;
+
+  // Without class paths to compare, only the path of the executable can show a fit.
   const java = parseJavaCommand(command.words, environment.get("CLASSPATH"));
-  if (java === undefined || layout.classpath === undefined) return exact;
+  if (java === undefined || layout.classpath === undefined) return candidate.exact;
+
   return (
-    passesOptions(candidate, java) &&
-    startsSameCode(candidate, java, files) &&
-    (hasScript || hasStartScript(candidate, java, files))
+    canPassJvmOptions(candidate, java) &&
+    hasSameMainClass(candidate, java) &&
+    hasSameClasspath(candidate, java, files) &&
+    (isScriptKnown || canUseStartScript(candidate, java, files))
   );
 }
 
-/** Start scripts split JVM options at whitespace, except for the options that they add themselves. */
-function passesOptions({ layout: { startWords = [] } }: Candidate, { options }: JavaCommand): boolean {
-  return options.every((word) => !/\s/.test(word) || startWords.some((pattern) => isLike(word, pattern)));
-}
-
-function startsSameCode(candidate: Candidate, { classpath, mainClass }: JavaCommand, files: NodeFiles): boolean {
-  const { layout, command } = candidate;
-  if (mainClass !== undefined && !startCommandsOf(layout).some(([first]) => first === mainClass)) return false;
-  const patterns = (layout.classpath ?? []).map((pattern) => normalize(fillPath(pattern, candidate)));
-  const isPackaged = (entry: string): boolean => patterns.some((pattern) => isLike(entry, pattern));
-  // mesosc generates the packaging's configuration directory.
-  const configuration = layout.files
-    .filter(({ reader }) => reader === "properties")
-    .flatMap((facts) => [locateFile(facts, candidate, files), fillPath(facts.path, candidate)])
-    .map((path) => normalize(`${path}/..`));
-  const entries = classpath
-    .filter((entry) => entry !== "")
-    .map((entry) => normalize(absolutePath(entry, command?.directory ?? "/")))
-    .filter((entry) => !configuration.includes(entry) && entry !== candidate.environment.get("ZOOCFGDIR"));
-  return entries.length > 0 && entries.every(isPackaged);
-}
-
-function hasStartScript(candidate: Candidate, { classpath }: JavaCommand, files: NodeFiles): boolean {
-  const { layout, command } = candidate;
-  const needed = layout.service.command
-    .map((word) => fillPath(word, candidate))
-    .find((word) => word.startsWith("/") && !isGeneratedFile(word, candidate));
-  if (needed === undefined) return true;
-  // The collector lists the scripts of a running daemon. Backups and older archives rarely have any.
-  const listed = installationOf(command?.file, files)?.scripts;
-  const exists = listed?.includes(needed) === true || files.resolve(needed) !== undefined;
-  if (listed !== undefined && !exists) return false;
-  // A package's libraries and scripts are installed together.
-  if (layout.prefix === undefined) return true;
-  const isStartedByScript = classpath.some((entry) => /(?:^|\/)bin\/\.\.\//.test(entry));
-  // If the script didn't start the daemon, the JVM options that it adds would be a change.
-  return isStartedByScript || (exists && layout.startWords === undefined);
-}
-
-/** Whether the packaging of a service explains the process that was paired with it. `running` has the service's layout. */
+/**
+ * Whether a running process could have been started by the packaging of the service that it was paired with. `running` has the
+ * command of the process and the layout of the service.
+ */
 export function explainsProcess(
   running: Candidate,
   service: Pick<DaemonArguments, "definedIn" | "home">,
   files: NodeFiles,
 ): boolean {
-  const { layout, launch, command } = running;
-  const isGenerated = /^# Generated by mesosc\./m.test(files.untracked().read(service.definedIn ?? "") ?? "");
-  if (isGenerated || launch !== undefined || command === undefined) return true;
-  // A service that runs Java itself doesn't prove that the installation has the packaging's script.
-  const hasScript = service.home !== undefined || layout.prefix === undefined;
-  if (layout.classpath !== undefined) return fitsExactly(running, files, hasScript);
-  // A package's wrapper replaces itself with the package's executable.
-  return layout.prefix === undefined ? /^(?:\/usr\/s?bin\/)?[^/]*$/.test(command.words[0] ?? "") : running.exact;
+  const definition = files.untracked().read(service.definedIn ?? "") ?? "";
+  const isDeployedByMesosc = /^# Generated by mesosc\./m.test(definition);
+  if (isDeployedByMesosc || isGeneric(running) || running.command === undefined) return true;
+
+  const isJavaDaemon = running.layout.classpath !== undefined;
+  if (isJavaDaemon) {
+    // A service that runs Java itself doesn't prove that the installation has the packaging's start script.
+    const isScriptKnown = service.home !== undefined || isSystemPackage(running);
+    return fitsExactly(running, files, isScriptKnown);
+  }
+
+  // A package's wrapper script replaces itself with the package's executable, so the process shows that executable.
+  if (isSystemPackage(running)) return systemExecutable.test(running.command.words[0] ?? "");
+  return running.exact;
+}
+
+function isGeneric({ launch }: Candidate): boolean {
+  return launch !== undefined;
+}
+
+/** A system package has fixed paths. Other packagings, such as a tarball, are installed below a prefix. */
+function isSystemPackage({ layout }: Candidate): boolean {
+  return layout.prefix === undefined;
+}
+
+/** Start scripts split JVM options at whitespace, so an option with whitespace only works if the script adds it itself. */
+function canPassJvmOptions({ layout: { startWords = [] } }: Candidate, { options }: JavaCommand): boolean {
+  const withWhitespace = options.filter((option) => /\s/.test(option));
+  return withWhitespace.every((option) => startWords.some((pattern) => isLike(option, pattern)));
+}
+
+function hasSameMainClass({ layout }: Candidate, { mainClass }: JavaCommand): boolean {
+  return mainClass === undefined || startCommandsOf(layout).some(([firstWord]) => firstWord === mainClass);
+}
+
+/** Whether the command loads code, and loads all of it from the packaging's class path. */
+function hasSameClasspath(candidate: Candidate, { classpath }: JavaCommand, files: NodeFiles): boolean {
+  const workingDirectory = candidate.command?.directory ?? "/";
+  const entries = classpath
+    .filter((entry) => entry !== "")
+    .map((entry) => normalize(absolutePath(entry, workingDirectory)));
+
+  // The configuration directory can differ, because mesosc generates the packaging's own.
+  const ignored = configurationDirectories(candidate, files);
+  const libraries = entries.filter((entry) => !ignored.includes(entry));
+
+  const patterns = (candidate.layout.classpath ?? []).map((pattern) => normalize(fillPath(pattern, candidate)));
+  const isPackaged = (library: string): boolean => patterns.some((pattern) => isLike(library, pattern));
+  return libraries.length > 0 && libraries.every(isPackaged);
+}
+
+/** The directories with the daemon's properties files, both on this host and in the packaging's layout. */
+function configurationDirectories(candidate: Candidate, files: NodeFiles): readonly string[] {
+  const directories = candidate.layout.files
+    .filter(({ reader }) => reader === "properties")
+    .flatMap((file) => [locateFile(file, candidate, files), fillPath(file.path, candidate)])
+    .map((path) => normalize(`${path}/..`));
+  const fromEnvironment = candidate.environment.get("ZOOCFGDIR");
+  return fromEnvironment === undefined ? directories : [...directories, fromEnvironment];
+}
+
+/** Whether the packaging's start script is on the host, and can replace the Java command without changing the daemon. */
+function canUseStartScript(candidate: Candidate, { classpath }: JavaCommand, files: NodeFiles): boolean {
+  const { layout, command } = candidate;
+  const script = layout.service.command
+    .map((word) => fillPath(word, candidate))
+    .find((word) => word.startsWith("/") && !isGeneratedFile(word, candidate));
+  if (script === undefined) return true;
+
+  // Only the collector's list of a running daemon's scripts proves that one is missing. Backups and older archives rarely
+  // contain any scripts.
+  const collectedScripts = installationOf(command?.file, files)?.scripts;
+  const isFound = collectedScripts?.includes(script) === true || files.resolve(script) !== undefined;
+  if (!isFound && collectedScripts !== undefined) return false;
+
+  // A package installs its scripts together with the libraries that the class path has already shown.
+  if (isSystemPackage(candidate)) return true;
+  const wasStartedByScript = classpath.some((entry) => relativeToScript.test(entry));
+  if (wasStartedByScript) return true;
+
+  // The daemon was started without the script, so any JVM option that the script adds would be a change.
+  const addsJvmOptions = layout.startWords !== undefined;
+  return isFound && !addsJvmOptions;
 }
