@@ -12,7 +12,13 @@ export const untestable: Readonly<Record<string, string>> = {
 };
 
 /** Commands that are the tests themselves. They can have variables and arguments. */
-export const testSuites: readonly string[] = ["npm test", "npm run test:integration", "npm run scenarios", ".ci/full"];
+export const testSuites: readonly string[] = [
+  "npm test",
+  "npm run docs",
+  "npm run test:integration",
+  "npm run scenarios",
+  ".ci/full",
+];
 
 /** Commands whose text is in `.ci/run`. */
 export const runByCi: readonly string[] = ["README.md#quick-start: npm ci"];
