@@ -746,7 +746,7 @@ export const regressions: readonly Regression[] = [
   {
     fix: "stopped_import",
     scenarios: [
-      "backup, imported, servers: 2 stay, 1 join, 1 leave / plan with apply / leader 12 / files-hang at the start / power-fails before the gather on s1 / stale-checkout",
+      "backup, imported, servers: 2 stay, 1 join, 1 leave / plan with apply / leader 12 / s1 crashes at the start / s2 crashes at the start / repeat",
     ],
   },
   // A colleague's revert opened the firewall for a former master before it removed the successor.
@@ -939,6 +939,12 @@ export const regressions: readonly Regression[] = [
     fix: "lost_leader",
     scenarios: [
       "servers: s1 s2 p1 d1 / no-state with apply / leader 11 / s1 serves-foreign-data before the probe on p1 in the restart of zookeeper on s2 / stale-revert",
+    ],
+  },
+  // The simulation gave the defect of the new files to the predecessors too, so their rollback failed.
+  {
+    scenarios: [
+      "imported, servers: 2 stay, 1 join, 1 leave / plan with apply / leader 12 / files-hang at the start / revert",
     ],
   },
 ];

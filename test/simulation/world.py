@@ -88,7 +88,11 @@ class World:
         return bool(self.defect) and files is not None and files.digest not in self.proven
 
     def defect_of(self, service: Service) -> str:
-        return self.defect if service.process and self.is_defective(service.process.files) else ""
+        """A predecessor runs with its own files, which no rollout has written."""
+        process, predecessor = service.process, service.predecessor
+        if process is None or (process.is_manual and predecessor and process.files.digest == predecessor.files.digest):
+            return ""
+        return self.defect if self.is_defective(process.files) else ""
 
     def elected(self, service: Service) -> None:
         self.log(f"{service.name} on {service.host.name} is elected")
