@@ -670,6 +670,7 @@ class Shell:
     def do_change(self, owner: str) -> Waiting[None]:
         service = self.service
         yield from self.open_records()
+        self.refuse_replaced_data()
         service.undo = None
         self.require_space(4)
         if not (service.attempt and service.attempt.is_saved):
@@ -725,6 +726,13 @@ class Shell:
     def restart_cleanly(self, service: Service) -> bool:
         """Doesn't start the service while another process has its port."""
         return not (service.process and service.process.is_manual) and service.start()
+
+    def refuse_replaced_data(self) -> None:
+        service, probed_id = self.service, self.variables.get("probed_id")
+        found = service.data.id if service.data and self.host.is_mounted else ""
+        if probed_id and self.files.directories and found != probed_id:
+            problem = f"The data of {service.name} was replaced or lost after the health checks."
+            raise ExitError(2, f"{problem} Nothing was changed here.")
 
     def refuse(self, attempt: Attempt) -> Waiting[None]:
         service = self.service

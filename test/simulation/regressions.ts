@@ -947,6 +947,17 @@ export const regressions: readonly Regression[] = [
       "imported, servers: 2 stay, 1 join, 1 leave / plan with apply / leader 12 / files-hang at the start / revert",
     ],
   },
+  // A restart stored the cluster's ID with data that had been replaced since the probe, and later runs trusted that ID.
+  {
+    fix: "replaced_data",
+    scenarios: [
+      "a setting: 3 stay, 0 join, 0 leave / plan / leader 0 / s3 serves-foreign-data after the probe on s3 in the restart of zookeeper / revert",
+    ],
+    variants: [
+      "a setting: 3 stay, 0 join, 0 leave / plan / leader 0 / s3 has-foreign-data after the probe on s3 in the restart of zookeeper / repeat",
+      "a new CA: 5 servers / plan / leader 2 / s3 serves-foreign-data after the probe on s3 in the restart of zookeeper in the 2nd run / check",
+    ],
+  },
 ];
 
 export const restoreRegressions: readonly Regression[] = [

@@ -61,6 +61,8 @@ def _all_of(*parts: Disable) -> Disable:
     return disable
 
 
+_ACCEPTS_REPLACED_DATA = _edited(step_tasks._change, "permit.probed_id", '""')
+
 FIXES: dict[str, Disable] = {
     "missed_phase": _edited(gate._advice_to_start, "is_waiting and turn.step.files"),
     "unreachable_changed_member": _edited(backups.BackupSurvey._begun.func, "not members <= self.cluster.facts.keys()"),
@@ -158,7 +160,8 @@ FIXES: dict[str, Disable] = {
     "earlier_leader": _edited(checkpoint._require_one_leader, "group.members if any", "probed if any"),
     "expired_partner": _edited(gate._required_peers, '== "later"', '!= "each"'),
     "deposed_leader": returning(gate, "_deposed_leader"),
-    "lost_leader": returning(gate, "_lost_leader"),
+    "lost_leader": _all_of(returning(gate, "_lost_leader"), _ACCEPTS_REPLACED_DATA),
+    "replaced_data": _ACCEPTS_REPLACED_DATA,
     "later_epoch": returning(DataOrder, "is_ahead", False),
 }
 """By the name that regressions.ts uses."""

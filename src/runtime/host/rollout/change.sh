@@ -13,7 +13,7 @@
 #   emptied         a new member's earlier data was moved aside, so any data there now is its own
 #
 # After the change, the directory is renamed to SERVICE.undo until the end of the run, and also holds the previous records.
-#: environment backup_id drain_seconds fresh imported probed resync undrained
+#: environment backup_id drain_seconds fresh imported probed probed_id resync undrained
 #: reads before began data directories identity_file load_image may_lack_flock owner probed program reached records rewritten service services stopped
 #: reads switched_off user work
 #: sets before began down_since former fresh outcome problem resumed retired service since stopped who work
@@ -27,6 +27,7 @@ change() {
   trap '' HUP PIPE
   open_records
   ! is_held_for_restore || refuse_restore "A restore of $service was interrupted on this host. Run it again to finish it."
+  refuse_replaced_data
   [ ! -e "$work/former.tar" ] || resumed=yes
   problem=$(begin 2>&1) || give_up
   read_beginning
@@ -88,6 +89,13 @@ read_beginning() {
   { read -r began; read -r before; read -r who; read -r joined; } <"$work/began"
   # An agent that was retired doesn't get its ID back.
   if [ -n "${drain_seconds-}" ]; then who=; elif [ -n "$who" ]; then who=$(bare_identity "$who"); fi
+}
+
+# The change would store the cluster's ID with the data, so no later run could detect that the data is foreign.
+refuse_replaced_data() {
+  if [ -z "${probed_id-}" ] || [ -z "$data" ] || [ "$(read_data_id "$(data_directories)")" = "$probed_id" ]; then return; fi
+  echo "The data of $service was replaced or lost after the health checks. Nothing was changed here."
+  exit 2
 }
 
 # Refuses to discard the data of a running service. A resumed change has already passed this check.

@@ -67,6 +67,7 @@
 #   backup_id=…        `change` takes a backup while the service is stopped (backup.sh)
 #   last_quorum=2      for `stop`: the quorum of a group that ends, or 0 if other members keep the data
 #   data_id=…          the ID to store with its data
+#   probed_id=…        the ID that its data had at the health check; `change` refuses if the data no longer has it
 #
 # `change` and `revert` print messages for the operator, and a report if they succeed. Their exit status is:
 #

@@ -58,6 +58,17 @@ load_image=a:2 holder=one ${permit(thisBoot, 600)} bash /programs/a.sh change 'c
     expect(await printedBy(steps)).toMatch(/This run has lost its lock.*\n\.\/quorum$/s);
   });
 
+  test.each([
+    ["is unchanged", "true", "0 ./port ours"],
+    ["has another ID", "echo other >/srv/a/log/mesosc.id", "2 ./quorum other"],
+    ["has no ID", "rm /srv/a/log/mesosc.id", "2 ./quorum"],
+  ])("only changes a service whose data still has the probed ID: the data %s", async (_, change, expected) => {
+    const steps = `data='log *'; directories=/srv/a; export data_id=ours; mkdir -p /srv/a/log; echo 1 >/srv/a/log/x; roll a quorum
+directories=/srv/b; pack a port; export probed_id=$(bash /programs/a.sh probe a | sed -n 's/^report a data-id //p'); ${change}
+roll a port; echo $? $(now) $(cat /srv/[ab]/log/mesosc.id 2>/dev/null)`;
+    expect(await printedBy(steps)).toBe(expected);
+  });
+
   test("flushes new and removed files to the disk before it reports success", async () => {
     const steps = `roll a quorum; echo 'echo $(ls /etc/t) >/flushed' >>/usr/local/sbin/sync
 roll a port; cat /flushed; bash /node.sh stop 'c 1' a; echo "[$(cat /flushed)]"`;

@@ -43,6 +43,8 @@ class Permit:
     is_stray: bool = False
     expiry: str = ""
     """The likely cause and its remedy if the service doesn't become healthy. Empty unless a peer's certificate has expired."""
+    probed_id: str = ""
+    """The ID of the data on that host, if the group has voters."""
 
 
 @dataclass(frozen=True)
@@ -175,7 +177,8 @@ def permit(turn: Turn, host: str) -> Permit:
     is_group_down = bool(turn.group.voters) and not turn.healthy(turn.group.voters)
     data_id = turn.order.current_id or turn.first_data_id
     expiry = _describe_expiry(turn, host)
-    return Permit((boot, uptime + seconds), data_id, is_group_down, report.status, report.is_stray, expiry)
+    probed_id = report.data_id if turn.group.voters else ""
+    return Permit((boot, uptime + seconds), data_id, is_group_down, report.status, report.is_stray, expiry, probed_id)
 
 
 def refusal_by(rules: Sequence[Callable[[Turn], str | None]], turn: Turn) -> str | None:

@@ -148,6 +148,7 @@ def _change(task: Task, batch: Batch, permit: gate.Permit) -> Outcome:
     owner, timeout, is_rollback = run.cluster.ownership.owner, run.options.timeout, step.kind.undoes
     variables = {
         "probed": permit.status,
+        "probed_id": permit.probed_id,
         "tries": str(timeout),
         "expects": "runs" if step.wait == "later" or (is_rollback and permit.is_group_down) else "works",
         "fresh": "kept" if host.name in step.returning else str(step.is_fresh(host.name)),
