@@ -21,7 +21,7 @@ const read = (page: string): string => readFileSync(join(root, page), "utf8");
 
 const daemons = [...linkedBuiltinTargets().daemons.values()];
 const tables = {
-  figures: readmeFigures(daemons),
+  figures: readmeFigures(daemons, read("docs/reference/performance.md")),
   settings: settingsTable(),
   contracts: contractsTable(daemons),
   uniform: uniformOptions(daemons),
