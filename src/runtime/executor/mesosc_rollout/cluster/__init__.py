@@ -1,1 +1,1 @@
-"""One picture of the cluster: its members, and the order of their data."""
+"""The cluster model: its members, and the order of their data."""

@@ -1,1 +1,1 @@
-"""Pure functions of that picture: which steps remain, and whether an action is safe now."""
+"""Pure functions of the cluster model: which steps remain, and whether an action is safe now."""
