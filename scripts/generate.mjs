@@ -9,6 +9,7 @@ import { formatFiles } from "./formats.mjs";
 import { grammarFiles } from "./grammar.mjs";
 import { loadClassFiles } from "./load-class.mjs";
 import { schemasIn } from "./schemas.mjs";
+import { settingsValidatorFiles } from "./settings-validator.mjs";
 import { readYaml, wrappedSchemas } from "./targets.mjs";
 
 const root = join(import.meta.dirname, "..");
@@ -44,6 +45,7 @@ const lists = {
   ...formatFiles,
   ...grammarFiles,
   ...loadClassFiles,
+  ...settingsValidatorFiles,
 
   "src/compiler/checks/list.generated.ts": (list) => {
     const checks = declared.filter(({ isCheck }) => isCheck);

@@ -7,7 +7,7 @@ const root = join(import.meta.dirname, "..");
 
 const config = { ...DEFAULT_CONFIG, topRef: false, sortProps: false };
 
-/** What src/compiler/targets/validate/schema-errors.ts adds to JSON Schema. Other programs read the schemas of the output, and don't know these. */
+/** What src/compiler/targets/validate/validate-json.ts adds to JSON Schema. Other programs read the schemas of the output, and don't know these. */
 const ownKeywords = ["expects", "refersTo", "keysReferTo"];
 
 const forOutput = { expose: "none", additionalProperties: true, extraTags: ["open"] };

@@ -3,11 +3,11 @@ import { diagnose, type Severity } from "../diagnostics/code.ts";
 import { nearest } from "../diagnostics/nearest.ts";
 import { didYouMean } from "../diagnostics/wording.ts";
 import { parseJson, spanAt, type ParsedJson } from "../targets/parse-json.ts";
-import { validateJson } from "../targets/validate/schema-errors.ts";
+import { describeErrors } from "../targets/validate/schema-errors.ts";
 import type { Source } from "../text/source.ts";
 import { settingsInvalid } from "./codes.ts";
-import settingsSchema from "./settings.schema.json" with { type: "json" };
 import type { Settings } from "./settings.ts";
+import { validateSettings } from "./validator.generated.ts";
 
 type Codes = ReadonlyMap<string, { readonly severity: Severity }>;
 
@@ -18,7 +18,8 @@ export function readSettings(source: Source, codes: Codes): Settings {
     const { span, problem } = json;
     return { severities: new Map(), exclude: [], diagnostics: [diagnose(settingsInvalid, span, { problem })] };
   }
-  const diagnostics = validateJson(settingsSchema, json).errors.map(
+  validateSettings(json.value);
+  const diagnostics = describeErrors(validateSettings.errors ?? [], json).map(
     ({ span, data: { problem, label, nearest: near } }) => {
       const help = near === undefined ? undefined : `did you mean ${JSON.stringify(near)}?`;
       return diagnose(settingsInvalid, span, { problem, label, help });

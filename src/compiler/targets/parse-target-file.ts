@@ -11,7 +11,7 @@ import type { Source } from "../text/source.ts";
 import { targetInvalid, type TargetInvalid } from "./codes.ts";
 import { parsedInCurrentForm } from "./legacy-format.ts";
 import { parseJson, spanAt, type JsonPath, type ParsedJson } from "./parse-json.ts";
-import { validateJson, type SchemaReference } from "./validate/schema-errors.ts";
+import { validateJson, type SchemaReference } from "./validate/validate-json.ts";
 import type { SchemaTypes } from "./target-files.ts";
 
 const schemas: Readonly<Record<keyof SchemaTypes, object>> = {

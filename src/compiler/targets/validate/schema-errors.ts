@@ -1,67 +1,19 @@
-// Validates JSON against a schema and describes each error in a sentence. This is the only module that uses ajv.
-import { Ajv, type ErrorObject } from "ajv";
+// Describes each error of a schema validation in a sentence.
+import type { ErrorObject } from "ajv";
 import { listOf } from "../../catalog/condition.ts";
 import { nearest } from "../../diagnostics/nearest.ts";
-import { memoize } from "../../../support/memoize.ts";
 import type { TargetInvalid } from "../codes.ts";
 import { listText, pathText, spanAt, type JsonPath, type ParsedJson } from "../parse-json.ts";
 
-/** A string that is or contains a reference, as declared by `refersTo` or `keysReferTo` in the schema. */
-export interface SchemaReference {
-  readonly to: string;
-  readonly text: string;
-  readonly path: JsonPath;
-  readonly part: "key" | "value";
-}
-
-/** Keyed by part and JSON pointer, because several branches of an `anyOf` can find the same reference. */
-type Found = Map<string, SchemaReference>;
-
-const validatorOf = memoize((schema: object) => {
-  // With `verbose`, an error includes its schema, whose `expects` describes the valid values.
-  const settings = { allErrors: true, verbose: true, strict: true, strictTypes: false, allowUnionTypes: true };
-  const ajv = new Ajv({ ...settings, passContext: true });
-  ajv.addKeyword({ keyword: "expects", schemaType: "string" });
-  ajv.addKeyword({
-    keyword: "refersTo",
-    schemaType: "string",
-    validate(this: Found, to: string, text: string, _schema, place) {
-      const { instancePath = "", rootData } = place ?? {};
-      this.set(`value ${instancePath}`, { to, text, part: "value", path: pathOf(instancePath, rootData) });
-      return true;
-    },
-  });
-  ajv.addKeyword({
-    keyword: "keysReferTo",
-    type: "object",
-    schemaType: "string",
-    validate(this: Found, to: string, value: object, _schema, place) {
-      const { instancePath = "", rootData } = place ?? {};
-      for (const text of Object.keys(value)) {
-        const path = [...pathOf(instancePath, rootData), text];
-        this.set(`key ${instancePath}/${text}`, { to, text, part: "key", path });
-      }
-      return true;
-    },
-  });
-  return ajv.compile(schema);
-});
-
-/** Returns at most one error for each path, or the references if there are no errors. */
-export function validateJson(schema: object, json: ParsedJson) {
-  const validate = validatorOf(schema);
-  const references: Found = new Map();
-  if (validate.call(references, json.value)) return { errors: [], references: [...references.values()] };
+/** Returns at most one error for each path. */
+export function describeErrors(errors: readonly ErrorObject[], json: ParsedJson) {
   const found = new Map<string, PathError>();
-  for (const error of withoutOtherBranches(validate.errors ?? [])) {
+  for (const error of withoutOtherBranches(errors)) {
     const explained = explain(error, pathOf(error.instancePath, json.value));
     const key = explained === undefined ? "" : `${explained.part} ${pathText(explained.path)}`;
     if (explained !== undefined && !found.has(key)) found.set(key, explained);
   }
-  return {
-    errors: [...found.values()].map(({ path, part, data }) => ({ span: spanAt(json, path, part), data })),
-    references: [],
-  };
+  return [...found.values()].map(({ path, part, data }) => ({ span: spanAt(json, path, part), data }));
 }
 
 /**
@@ -86,7 +38,7 @@ function withoutOtherBranches(errors: readonly ErrorObject[]): readonly ErrorObj
 }
 
 /** A JSON pointer as a path, with numbers for indices. */
-function pathOf(pointer: string, root: unknown): JsonPath {
+export function pathOf(pointer: string, root: unknown): JsonPath {
   const path: (string | number)[] = [];
   let value = root;
   for (const step of pointer.split("/").slice(1)) {
