@@ -123,7 +123,6 @@ export const UnterminatedString = quoted("UnterminatedString", lexeme(scan.scanU
 /** `'…'` or `“…”`, which isn't valid but is meant as a string. */
 export const OtherQuoted = createToken({
   name: "OtherQuoted",
-  // The bundle has to be ASCII, and esbuild escapes nothing in regular expressions.
   pattern:
     /'[^'\n\r]*'|[\u2018\u2019][^\u2018\u2019'\n\r]*[\u2018\u2019']|[\u201c-\u201e][^\u201c\u201d"\n\r]*[\u201c\u201d"]/,
   start_chars_hint: [..."'‘’“”„"],

@@ -1,6 +1,5 @@
 // Builds the package into dist/: the command line with V8's code cache, the library for Node.js and for browsers, and the schemas.
-// In `check`, compiling YAML to JSON and V8's code cache each save about 270 ms, and minification, the separate bundle and lazy imports
-// 10 to 20 ms each. Precompiled templates save 90 ms in `compile`.
+// docs/internals/development.md lists what each optimization saves.
 import { execFile } from "node:child_process";
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
@@ -25,62 +24,6 @@ const shared = {
   logLevel: "warning",
 };
 
-/** The synchronous functions that mesosc calls in modules that are slow to load and that most runs don't need. */
-const lazyFunctions = {
-  "fast-glob": ["sync"],
-  "tar-stream": ["pack", "extract"],
-  "node:child_process": ["spawn", "spawnSync"],
-  "node:os": ["homedir", "tmpdir"],
-  "node:zlib": ["createGunzip", "gzipSync"],
-  "node:module": ["createRequire"],
-  "certificate-issuer.ts": ["issuerKeyOf"],
-};
-
-/** Loads each of these modules on the first call. */
-const lazyModules = {
-  name: "lazy modules",
-  setup({ onResolve, onLoad }) {
-    const filter = new RegExp(`(^|/)(${Object.keys(lazyFunctions).join("|")})$`);
-    onResolve({ filter }, ({ path, namespace, resolveDir }) =>
-      namespace === "lazy" ? undefined : { path, namespace: "lazy", pluginData: resolveDir },
-    );
-    onLoad({ filter: /./, namespace: "lazy" }, ({ path, pluginData: resolveDir }) => ({
-      contents: lazyFunctions[basename(path)]
-        .map((name) => `exports.${name} = (...values) => require("${path}").${name}(...values);`)
-        .join("\n"),
-      resolveDir,
-    }));
-  },
-};
-
-/** Equivalent code for two slow parts of Chevrotain's start, by file. */
-const chevrotainEdits = {
-  // Computes an entry when it is needed, instead of a table of 65,536.
-  "lexer.js": [
-    ["initCharCodeToOptimizedIndexMap();", ""],
-    ["charCodeToOptimizedIdxMap[charCode]", "255 + ~~(charCode / 255)"],
-  ],
-  // Recording the grammar adds and deletes 89 properties. After `toFastProperties`, each of these changes rebuilds the object.
-  "parser.js": [
-    ["toFastProperties(this);", ""],
-    ["this.disableRecording();", "this.disableRecording(); toFastProperties(this);"],
-  ],
-};
-
-const fasterChevrotain = {
-  name: "faster Chevrotain",
-  setup({ onLoad }) {
-    onLoad({ filter: /[\\/]chevrotain[\\/]lib[\\/].*[\\/](lexer|parser)\.js$/ }, ({ path }) => {
-      let contents = readFileSync(path, "utf8");
-      for (const [before, after] of chevrotainEdits[basename(path)]) {
-        if (contents.split(before).length !== 2) throw new Error(`${path} has changed: review \`chevrotainEdits\``);
-        contents = contents.replace(before, after);
-      }
-      return { contents };
-    });
-  },
-};
-
 /** Editors and Git hooks run `check` on every change, and it starts faster without the other commands and `--fix`. */
 const onlyCheck = {
   name: "only check",
@@ -98,7 +41,7 @@ async function bundleCommands(name, ...plugins) {
     minify: true,
     entryPoints: ["src/surfaces/cli/mesosc.ts"],
     format: "cjs",
-    plugins: [...plugins, lazyModules, fasterChevrotain, compiledTargets, precompiledTemplates],
+    plugins: [...plugins, compiledTargets, precompiledTemplates],
     define: { "import.meta.dirname": "__dirname" },
     // The wrapper that Node puts around a CommonJS module, for the launcher.
     banner: { js: "(function (exports, require, module, __filename, __dirname) {" },
@@ -112,18 +55,23 @@ async function buildProgram() {
   const metafiles = await Promise.all([bundleCommands("program"), bundleCommands("check", onlyCheck)]);
   writeFileSync(join(dist, "package.json"), '{ "type": "commonjs" }\n');
   copy("scripts/launcher.cjs", "mesosc.js", 0o755);
-  // Without the walkthrough's settings, the cluster has diagnostics, so the caches include the code that prints them.
-  copy("fixtures/walkthrough/cluster.mesos", "cluster.mesos");
-  await Promise.all([writeCodeCache("compile"), writeCodeCache("check")]);
-  for (const name of ["cluster.mesos", "out"]) rmSync(join(dist, name), { recursive: true });
+  await writeCodeCaches();
   return metafiles;
 }
 
-/** Runs a command once, so that the bundle's cache has the functions that it calls. */
-function writeCodeCache(command) {
+/** Runs each bundle once, so that its cache has the functions that a typical command calls. */
+async function writeCodeCaches() {
+  const sample = join(dist, "sample");
+  mkdirSync(sample);
+  // These settings leave some diagnostics on, so the caches include the code that prints them.
+  writeFileSync(join(sample, "mesosc.json"), '{ "severities": { "framework-single": "off" }, "exclude": ["old/**"] }');
+  copy("fixtures/walkthrough/cluster.mesos", "sample/cluster.mesos");
   const code = `const { script, cache } = require("./dist/mesosc.js");
     process.once("exit", () => require("fs").writeFileSync(cache, script.createCachedData()));`;
-  return node("-e", code, "mesosc", command, "dist/cluster.mesos");
+  await Promise.all(
+    ["compile", "check"].map((command) => node("-e", code, "mesosc", command, "dist/sample/cluster.mesos")),
+  );
+  rmSync(sample, { recursive: true });
 }
 
 async function buildLibrary() {

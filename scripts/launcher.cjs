@@ -20,7 +20,7 @@ const filename = `${__dirname}/${bundle}.cjs`;
 const nodeBuild = `${process.version}-${process.arch}-${statSync(process.execPath, { throwIfNoEntry: false })?.size}`;
 const cache = `${__dirname}/${bundle}.${nodeBuild}.cache`;
 const cachedData = existsSync(cache) ? readFileSync(cache) : undefined;
-const script = new Script(readFileSync(filename, "latin1"), { filename, cachedData });
+const script = new Script(readFileSync(filename, "utf8"), { filename, cachedData });
 // The build creates the cache from these exports.
 module.exports = { script, cache };
 script.runInThisContext()(exports, require, module, filename, __dirname);

@@ -10,7 +10,7 @@ import { withClients } from "./client-records.ts";
 import { peerCredentialsIn } from "./peer-credentials.ts";
 import type { ClusterRecord, NodeRecord, RecordValue, ServiceRecord } from "./record.ts";
 import { serverLineOf } from "./server-line.ts";
-import { contentValue, impliedValue, settingValue } from "./value.ts";
+import { contentValue, settingValue } from "./value.ts";
 import type { LayoutFacts } from "../targets/target.ts";
 import { memoize } from "../../support/memoize.ts";
 import { trustedCas } from "./tls-stores.ts";
@@ -99,12 +99,6 @@ function passedOptions({ settings, role }: Member): readonly (readonly [string, 
     passed.push([role.target.options.has(systemProperty) ? systemProperty : name, settingValue(setting)]);
   }
   return passed;
-}
-
-/** A member's effective value for an option: its own setting, or the default. */
-export function optionValue({ role, version, settings }: Member, name: string): RecordValue | undefined {
-  const setting = settings.get(name);
-  return setting === undefined ? impliedValue(role.target, version, name) : settingValue(setting);
 }
 
 function ensembleServers({ role }: Member): readonly (readonly [string, RecordValue])[] {

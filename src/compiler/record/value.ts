@@ -5,7 +5,7 @@ import { printValue, readText } from "../catalog/types.ts";
 import type { Value } from "../catalog/value.ts";
 import { findCounterpart, findOption } from "../link/roles/option-lookup.ts";
 import { memoize, memoizeByText } from "../../support/memoize.ts";
-import type { Setting } from "../model/cluster.ts";
+import type { Member, Setting } from "../model/cluster.ts";
 import { passedText } from "../model/secret-settings.ts";
 import { isKnown, mapText, Secret, SecretDigest, type Text } from "../../support/secret.ts";
 import type { DaemonTarget } from "../targets/target.ts";
@@ -16,6 +16,12 @@ import { parseServerLine, suffixOf } from "./server-line.ts";
 export const settingValue = memoize((setting: Setting): RecordValue => {
   return valueOf(setting.value, setting.option, passedText(setting));
 });
+
+/** A member's effective value for an option: its own setting, or the default. */
+export function optionValue({ role, version, settings }: Member, name: string): RecordValue | undefined {
+  const setting = settings.get(name);
+  return setting === undefined ? impliedValue(role.target, version, name) : settingValue(setting);
+}
 
 /** The value that a daemon reads from an argument, or from the file that the option refers to. */
 export function parseOptionValue(text: string, option: Option, from: "argument" | "file"): RecordValue {

@@ -31,12 +31,6 @@ test("every example of every code gives the same diagnostics", async () => {
   expect(built(words, folder)).toEqual({ results, messages });
 });
 
-// The launcher reads the bundle as Latin-1, which is faster. esbuild escapes non-ASCII characters, except in regular
-// expressions.
-test("the bundle is plain ASCII", () => {
-  expect(readFileSync(join(root, "dist/program.cjs"), "utf8").match(/[^\0-\x7F].{0,40}/g)).toBeNull();
-});
-
 test("a cluster with every kind of service compiles to the same bytes", async () => {
   const walkthrough = readFileSync(join(root, "fixtures/walkthrough/cluster.mesos"), "utf8");
   for (const os of ["centos6", "debian12"]) {

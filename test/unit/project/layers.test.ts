@@ -91,7 +91,7 @@ const allowedImports: readonly { readonly name: RegExp; readonly may: RegExp; re
   {
     name: /^@peculiar\/asn1-/,
     may: /^src\/support\/certificate-issuer\.ts$/,
-    why: "the build loads this module on demand, so that the X.509 parser doesn't slow down every command",
+    why: "only the ID of an issuer's key needs an X.509 parser that also runs in browsers",
   },
   { name: /^commander$/, may: /^src\/\w+\/cli\//, why: "only the CLI parses arguments" },
   {

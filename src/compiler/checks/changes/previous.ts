@@ -3,9 +3,8 @@ import { memoize } from "../../../support/memoize.ts";
 import type { Cluster, Ensemble, Member, Node } from "../../model/cluster.ts";
 import { layoutOf } from "../../model/layout-of.ts";
 import { normalizePath } from "../../model/state-directories.ts";
-import { optionValue } from "../../record/record-of.ts";
 import type { ClusterRecord, NodeRecord, RecordValue, ServiceRecord } from "../../record/record.ts";
-import { impliedValue, isServerList, isUnknownText, printRecordValue } from "../../record/value.ts";
+import { impliedValue, isServerList, isUnknownText, optionValue, printRecordValue } from "../../record/value.ts";
 
 /** Indexes nodes by name and also by address, because a host keeps its address when its node is renamed. */
 const lookup = memoize(({ nodes }: ClusterRecord) => ({

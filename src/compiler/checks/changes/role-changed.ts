@@ -6,9 +6,8 @@ import { settingOf } from "../../model/cluster.ts";
 import { layoutOf } from "../../model/layout-of.ts";
 import { daemonTitle, nodeNames, roleTitle } from "../../model/role-title.ts";
 import { settingSpan } from "../../model/spans.ts";
-import { optionValue } from "../../record/record-of.ts";
 import type { RecordValue } from "../../record/record.ts";
-import { isSecret, isUnknownText, printRecordValue } from "../../record/value.ts";
+import { isSecret, isUnknownText, optionValue, printRecordValue } from "../../record/value.ts";
 import { declareChangeCheck } from "../check.ts";
 import { movedState, previousService, previousValue } from "./previous.ts";
 

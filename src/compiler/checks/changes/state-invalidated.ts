@@ -10,9 +10,8 @@ import { optionsWith } from "../../model/option-relations.ts";
 import { roleTitle } from "../../model/role-title.ts";
 import { serviceUser } from "../../model/service-settings.ts";
 import { settingSpan } from "../../model/spans.ts";
-import { optionValue } from "../../record/record-of.ts";
 import type { ClusterRecord, RecordValue, ServiceRecord } from "../../record/record.ts";
-import { defaultOf, isSecret, printRecordValue } from "../../record/value.ts";
+import { defaultOf, isSecret, optionValue, printRecordValue } from "../../record/value.ts";
 import { declareChangeCheck, findingsOn, mergeNodes, type Finding } from "../check.ts";
 import { previousService, previousValue, movedState } from "./previous.ts";
 
