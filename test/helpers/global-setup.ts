@@ -1,16 +1,19 @@
 // Sets up and cleans up a test run. A killed run can't clean up, so each run first removes earlier leftovers.
 import type { TestProject } from "vitest/node";
+import { build, usesBuild } from "./build.ts";
 import { seed } from "./fuzz.ts";
 import { sweep } from "./leftovers.ts";
 import { linkPrograms } from "./suites.ts";
 import { beginRun, endRun, missingIn } from "./test-run.ts";
 
-export default function setup({ vite: { config } }: TestProject): void {
+export default function setup({ vite: { config }, vitest }: TestProject): void {
   // This variable triples Node's startup time, because Node parses all root certificates. Only `npm install` needs it.
   process.env["REGISTRY_CA_CERTS"] = process.env["NODE_EXTRA_CA_CERTS"] ?? "";
   delete process.env["NODE_EXTRA_CA_CERTS"];
   // Tests compare file modes, and some run programs as other users.
   process.umask(0o022);
+  // The commands for the other modes always build first.
+  if (config.mode === "basic" && usesBuild(vitest.state.getPaths())) build();
   sweep();
   const run = beginRun({ withGroups: config.mode !== "basic" });
   linkPrograms(run);
