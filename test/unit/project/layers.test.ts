@@ -56,7 +56,11 @@ const allowedImports: readonly { readonly name: RegExp; readonly may: RegExp; re
     may: /^(grammar|src\/compiler\/syntax)\//,
     why: "only the parser may depend on the parser library",
   },
-  { name: /^ajv(\/|$)/, may: /^src\/\w+\/targets\//, why: "manifests are validated where they are loaded" },
+  {
+    name: /^ajv(\/|$)/,
+    may: /^src\/\w+\/(targets\/|settings\/validator\.generated\.ts)/,
+    why: "manifests and settings are validated where they are loaded",
+  },
   {
     name: /^fast-glob$/,
     may: /^src\/\w+\/workspace\/glob\.ts/,
