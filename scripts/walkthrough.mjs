@@ -24,4 +24,4 @@ Try:  node dist/mesosc.js why master1:zoo.cfg ${cluster}
 
 The example is a cluster of 2015, which isn't safe to deploy today. The
 mesosc.json next to it turns off the notices about that. To start your own
-cluster, run \`mesosc init\`.`);
+cluster, run \`mesosc init -o cluster.mesos\`.`);
