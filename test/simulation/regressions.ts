@@ -961,6 +961,12 @@ export const regressions: readonly Regression[] = [
 ];
 
 export const restoreRegressions: readonly Regression[] = [
+  // The restore succeeded although its last health check had failed.
+  {
+    scenarios: [
+      "restore: more servers / plan / leader 12 / j1 dies at the start / power-fails before the 7th probe of zookeeper on j2 in the restore task in the 2nd run / rollout",
+    ],
+  },
   // Removing a former server after the restore needs no software on the others.
   {
     scenarios: [

@@ -215,7 +215,10 @@ def _start(task: Task, restore: Restore, expects: str = "runs") -> list[str]:
 
 def _finish(task: Task, restore: Restore) -> list[str]:
     lines = [*_start(task, restore, "works"), *on_server(task, restore, "restore_finish")]
-    final_reports(task.run).put(task.host.probe(restore.plan.services[task.host.name]), task.host.name)
+    report = task.host.probe(restore.plan.services[task.host.name])
+    final_reports(task.run).put(report, task.host.name)
+    if report.is_serving is False or report.status == "unreachable":
+        raise RolloutError(f"The data is restored, but {report.describe(task.host.name)}.")
     return lines
 
 

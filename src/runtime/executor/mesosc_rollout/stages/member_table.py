@@ -59,9 +59,10 @@ def _table(run: Run, group: Group) -> list[str]:
         run.cluster.ownership.owner, group, {host: each or Report(UNKNOWN) for host, each in seen.items()}
     )
     members = run.cluster.members(group, seen)
-    rows = [
-        Row(each.host, _voters(each), _data(order, each.host), _state(order.reports[each.host])) for each in members
-    ]
+    # A restore replaces the files without updating the members' records.
+    is_outdated = run.scope.is_restore and run.may_have_changed.get()
+    voters = {each.host: UNKNOWN if is_outdated else _voters(each) for each in members}
+    rows = [Row(host, own, _data(order, host), _state(order.reports[host])) for host, own in voters.items()]
     # A member that has yet to join isn't expected to run, and one that leaves may not have been probed.
     expected = [seen[each.host] for each in members if each.has_joined or each.files != "new"]
     is_healthy = all(each.is_serving for each in expected if each)
