@@ -46,8 +46,11 @@ class Campaign:
             return simulation
 
         simulation = play()
+        # A fault that had nothing to act on must not take the place of an omitted one in the replay.
+        missed = tuple(each for each in scenario.faults if each not in simulation.happened)
         # An interruption is a signal to the run itself, which can always observe it.
-        judge(simulation, [each for each in simulation.happened if each.kind != INTERRUPTION], play)
+        suspects = [each for each in simulation.happened if each.kind != INTERRUPTION]
+        judge(simulation, suspects, lambda omitted: play((*omitted, *missed)))
         return simulation
 
     def deploy(self, scenario: Scenario) -> None:
