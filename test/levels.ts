@@ -35,7 +35,7 @@ const campaigns = tests("simulation", "rollout mesos-rollout membership restore 
 
 const slowSimulations = tests(
   "simulation",
-  "masters-with-tls mesos-goal mutations relocation reverted-fixes rollout-answers ssh-adapter state-readers unknown-health",
+  "masters-with-tls mesos-goal mutations relocation reverted-fixes rollout-answers ssh-adapter state-readers step-search unknown-health",
 );
 
 /** They kill processes, build huge inputs, or generate many keys. */
