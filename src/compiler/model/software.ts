@@ -47,6 +47,11 @@ export function withoutSuffix(version: string): string {
   return version.replace(/[^\d.].*/, "");
 }
 
+/** Every release of ClusterD reports 1.11.0, which neither confirms nor contradicts a version such as `1.11.0-0.9.0`. */
+export function lacksSuffixOf(reported: string | undefined, version = ""): boolean {
+  return reported !== version && reported === withoutSuffix(version);
+}
+
 export function namedPackages(member: Member): readonly string[] {
   return textOf(member, "packages").split(",").filter(Boolean);
 }

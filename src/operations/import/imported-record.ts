@@ -5,6 +5,7 @@ import { daemonRecord } from "../hosts/daemon-record.ts";
 import { resolveOption } from "../hosts/given-option.ts";
 import { findOption } from "../../compiler/link/roles/option-lookup.ts";
 import { isWildcard } from "../../compiler/model/network/loopback.ts";
+import { lacksSuffixOf } from "../../compiler/model/software.ts";
 import { isSameService, isSameValue, withHosts, type HostName } from "../../compiler/record/compare.ts";
 import type { ClusterRecord, NodeRecord, RecordValue, ServiceRecord } from "../../compiler/record/record.ts";
 import { isAddress, isServerList } from "../../compiler/record/value.ts";
@@ -89,7 +90,9 @@ function runningRecord(
   // ZooKeeper ignores the list if it has only one server.
   const writtenServers = serversIn(written?.options ?? {});
   if (writtenServers.length === 1 && serversIn(configured).length < 2) options.push(...writtenServers);
-  return withUnknownKeys({ ...record, role: written?.role, options: Object.fromEntries(options) }, daemon, written);
+  const release = lacksSuffixOf(record.release, written?.release) ? undefined : record.release;
+  const running = { ...record, release, role: written?.role, options: Object.fromEntries(options) };
+  return withUnknownKeys(running, daemon, written);
 }
 
 /** An agent that has looked up its own host name is in sync with a cluster file that doesn't set one. */

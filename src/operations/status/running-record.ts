@@ -1,5 +1,5 @@
 // Builds the record of a running service from its probe. An unreported setting is assumed to be in sync, and is listed as unknown.
-import { withoutSuffix } from "../../compiler/model/software.ts";
+import { lacksSuffixOf } from "../../compiler/model/software.ts";
 import { normalHost } from "../../compiler/checks/inherited/compare-with-base.ts";
 import type { Option } from "../../compiler/catalog/option.ts";
 import { entryForVersion, type Version } from "../../compiler/catalog/version.ts";
@@ -33,8 +33,7 @@ export function runningService(service: LiveService, probe: ProbeResult): Runnin
   // `1.11.0` in `1.11.0-b5ea6dd, built on …`.
   const { release: built } = probe.facts;
   const named = typeof built === "string" ? /\d+(?:\.\d+)+/.exec(built)?.[0] : undefined;
-  // Every release of ClusterD reports 1.11.0, which neither confirms nor contradicts the declared one.
-  const version = named !== desired.release && named === withoutSuffix(desired.release ?? "") ? undefined : named;
+  const version = lacksSuffixOf(named, desired.release) ? undefined : named;
   const known = new Map(probe.options.flatMap((reported) => optionsIn(reported, service, version)));
 
   const options = new Map(Object.entries(desired.options));

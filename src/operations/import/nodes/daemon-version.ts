@@ -1,6 +1,7 @@
 // Detects the installed version of a daemon, and maps it to a supported version.
 import { compareVersions, entryForVersion, type Version } from "../../../compiler/catalog/version.ts";
 import type { Launch } from "../../../compiler/model/launch.ts";
+import { lacksSuffixOf } from "../../../compiler/model/software.ts";
 import { productVersions } from "../../../compiler/targets/facts/product-versions.ts";
 import type { DaemonTarget } from "../../../compiler/targets/target.ts";
 import { memoize, memoizeByText } from "../../../support/memoize.ts";
@@ -49,10 +50,11 @@ export function versionOf(
   platformVersion: string | undefined,
 ): string | undefined {
   const { container, layout } = daemon;
-  if (container !== undefined) return loadedVersion(daemon, files) ?? container.version;
+  const loaded = loadedVersion(daemon, files);
+  if (container !== undefined) return loaded ?? container.version;
+  if (lacksSuffixOf(loaded, installed)) return installed;
   const ofPlatform = layout.ofPlatform === true ? platformVersion : undefined;
-  const found =
-    loadedVersion(daemon, files) ?? installed ?? libraryVersion(daemon, files) ?? unpackedVersion(daemon, files);
+  const found = loaded ?? installed ?? libraryVersion(daemon, files) ?? unpackedVersion(daemon, files);
   return found ?? ofPlatform ?? runningVersion(daemon, files);
 }
 

@@ -3,6 +3,7 @@ import { describe, expect, test } from "vitest";
 import { storeOf } from "../../../../src/operations/hosts/files/node-files.ts";
 import { importCluster } from "../../../../src/operations/import/import-cluster.ts";
 import { readNode, type NodeSource } from "../../../../src/operations/import/nodes/imported-node.ts";
+import { readHosts } from "../../../../src/operations/status/read-hosts.ts";
 import { analysisOf } from "../../../helpers/analyze.ts";
 import { importAgain } from "../../../helpers/import-again.ts";
 import { targets } from "../../../helpers/init.ts";
@@ -205,4 +206,29 @@ test("a secret in a custom start script stays out of the imported cluster file",
   );
   if (checked === undefined) throw new Error("the cluster has errors");
   expect((await importAgain(checked)).text).toMatch(/A = secret\(/);
+});
+
+describe("ClusterD, whose daemons report 1.11.0 in every release,", () => {
+  const master = "/usr/sbin/mesos-master --work_dir=/var/lib/mesos";
+  const found = ["version 1.11.0"];
+
+  test.each([
+    ["1.11.0-0.9.0.debian12", "1.11.0-0.9.0"],
+    ["1.10.0-2.0.1.debian9", "1.11.0"],
+  ])("with the package %s is imported as %s", (installed, version) => {
+    expect(daemonOf(master, { found, files: { "/mesosc/packages": `mesos ${installed}\n` } }).version).toBe(version);
+  });
+
+  test.each([
+    ["1.11.0-0.9.0", undefined],
+    ["1.10.0", "1.11.0"],
+  ])("without a package, and declared as %s, has the version %s", async (declared, release) => {
+    const text = `cluster c { os = debian12 }\nnode z1 at 10.0.0.1\nensemble main on z1\nmasters on z1 { version = ${declared} }`;
+    const hosts = await readHosts(
+      [hostWith(master, { found })],
+      analysisOf(text).checked ?? expect.unreachable(),
+      targets,
+    );
+    expect("record" in hosts && hosts.record.nodes[0]?.services.map((each) => each.release)).toEqual([release]);
+  });
 });
