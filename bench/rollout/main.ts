@@ -6,7 +6,7 @@ import { previousRelease } from "../release.mjs";
 import { median, printRatio, printRow } from "../measure.mjs";
 import { applyDriver, playbookDriver, type Driver } from "./controller.ts";
 import { hostCount, measurePreflight, type Times } from "./preflight.ts";
-import { measureRestarts, slowRoundTrip, type Round } from "./restart.ts";
+import { measureRestarts, slowRoundTrip, type Restart, type Round } from "./restart.ts";
 import { agentCount, measureUnchangedApply, measureUnchangedPlaybook } from "./unchanged-agents.ts";
 
 const project = join(import.meta.dirname, "../..");
@@ -18,19 +18,32 @@ function printAmount(name: string, amount: number, limit: number, unit = ""): vo
   printRow(name, `${amount.toFixed(0)}${unit}`, "", `≤ ${limit}${unit}`, amount > limit ? "MISSED" : "");
 }
 
-function printRounds(name: string, rounds: readonly Round[], limit?: number): void {
-  const ratio = median(rounds.map(({ rollout, loop }) => rollout / loop));
-  printRatio(name, inSeconds(median(rounds.map(({ rollout }) => rollout))), ratio, limit);
-  printRow("  SSH loop", inSeconds(median(rounds.map(({ loop }) => loop))));
+function printRounds(name: string, rounds: readonly Round[], figure: keyof Restart, limit?: number): void {
+  const seconds = (kind: keyof Round): string => `${median(rounds.map((round) => round[kind][figure])).toFixed(2)} s`;
+  const ratio = median(rounds.map(({ rollout, loop }) => rollout[figure] / loop[figure]));
+  printRatio(name, seconds("rollout"), ratio, limit);
+  printRow("  SSH loop", seconds("loop"));
 }
 
-async function printRestart(name: "apply" | "playbook", driver: Driver, limit: number): Promise<void> {
+/** The restart has to take no longer than with the previous release. */
+async function printPreviousRestart(rounds: readonly Round[]): Promise<void> {
+  const { program, version } = previousRelease();
+  const previous = await measureRestarts(applyDriver(program), false);
+  const duration = (all: readonly Round[]): number => median(all.map(({ rollout }) => rollout.duration));
+  const [now, before] = [duration(rounds), duration(previous.rounds)];
+  printRatio("apply: duration of the restart", inSeconds(now), now / before, 1);
+  printRow(`  mesosc ${version}`, inSeconds(before));
+}
+
+async function printRestart(name: "apply" | "playbook", driver: Driver, limits: Partial<Restart>): Promise<void> {
   const { rounds, network } = await measureRestarts(driver, name === "apply");
-  printRounds(`${name}: rolling restart of 3 servers`, rounds, limit);
+  printRounds(`${name}: rolling restart of 3 servers`, rounds, "duration", limits.duration);
+  printRounds(`${name}: longest pause between two writes`, rounds, "pause", limits.pause);
   if (network === undefined) return;
-  printAmount("  uploaded", network.bytes / 1000, 800, " KB");
+  await printPreviousRestart(rounds);
+  printAmount("apply: uploaded in the restart", network.bytes / 1000, 800, " KB");
   printAmount("  round trips", network.roundTrips, 36);
-  printRounds(`the same, with a round trip of ${slowRoundTrip} ms`, network.slowRounds);
+  printRounds(`the same, with a round trip of ${slowRoundTrip} ms`, network.slowRounds, "duration");
 }
 
 async function printApplyAgents(): Promise<void> {
@@ -67,9 +80,9 @@ async function printPreflight(): Promise<void> {
 }
 
 const parts = {
-  "apply-restart": () => printRestart("apply", applyDriver(current), 1.25),
+  "apply-restart": () => printRestart("apply", applyDriver(current), { pause: 1 }),
   "apply-agents": printApplyAgents,
-  restart: () => printRestart("playbook", playbookDriver(current), 2),
+  restart: () => printRestart("playbook", playbookDriver(current), { duration: 2 }),
   agents: printAgents,
   preflight: printPreflight,
 };

@@ -5,12 +5,19 @@ import { mainProcess } from "../../test/e2e/boot/services.ts";
 import { serveSsh } from "../../test/e2e/boot/ssh.ts";
 import { blankTrees } from "../../test/e2e/boot/trees.ts";
 import { untilModes } from "../../test/e2e/boot/zookeeper.ts";
+import { startWorkload } from "../../test/scenarios/harness/workload.ts";
 import { measureTraffic, onSlowLink, openController, roundCount, type Driver, type Traffic } from "./controller.ts";
 
-/** The durations of one round, in seconds. */
+/** In seconds. */
+export interface Restart {
+  readonly duration: number;
+  /** The longest time between two acknowledged writes of a client that writes ten times per second. */
+  readonly pause: number;
+}
+
 export interface Round {
-  readonly rollout: number;
-  readonly loop: number;
+  readonly rollout: Restart;
+  readonly loop: Restart;
 }
 
 export interface RestartResults {
@@ -47,12 +54,16 @@ export async function measureRestarts(driver: Driver, withNetwork: boolean): Pro
   await controller.deploy(driver, clusterFile);
   const pids = (): Promise<string[]> => Promise.all(hosts.map((host) => mainProcess(host, "zookeeper")));
 
-  async function timeRestart(script: string): Promise<number> {
+  async function timeRestart(script: string): Promise<Restart> {
     await untilModes(lab, hosts, ["leader", "follower", "follower"]);
     const before = await pids();
-    const seconds = await controller.time(script);
+    const workload = startWorkload(lab, hosts);
+    await workload.writes(3);
+    const duration = await controller.time(script);
+    const { outageSeconds: pause, lost } = await workload.finish(hosts);
+    if (lost !== 0) throw new Error(`${script}\nlost writes`);
     if ((await pids()).some((pid, index) => pid === before[index])) throw new Error(`${script}\nskipped a server`);
-    return seconds;
+    return { duration, pause };
   }
 
   async function timeRounds(wrap: (script: string) => string): Promise<Round[]> {
