@@ -30,7 +30,9 @@ scenario(
     await run.workload.writes(200);
     assert.notInclude((await status()).output, "logging errors");
 
-    await lab.run("bash", "-c", `for each in {1..30}; do exec {fd}<>/dev/tcp/${hosts.z1.address}/2181; done; sleep 2`);
+    // The server logs a burst of rejections only once, which doesn't count in its first minute. A real client keeps trying.
+    const connect = `exec {fd}<>/dev/tcp/${hosts.z1.address}/2181`;
+    await lab.run("bash", "-c", `for each in {1..30}; do ${connect}; sleep 0.2; done`);
     await expectStatus(/on z1, running, but logging errors: .*Too many connections.*maxClientCnxns/, 0);
 
     await lab.run(
