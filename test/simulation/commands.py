@@ -359,8 +359,15 @@ class Shell:
                 self.lines.append(f"deployed {service.deployed.line if service.deployed else ''}")
             if service.attempt and service.attempt.is_saved:
                 self.lines.append(f"pending {service.attempt.pending.line}")
+                self.list_placed_voters(service)
             if name in wanted and service.deployed:
                 self.report(service, (yield from self.state(service)), service.deployed)
+
+    def list_placed_voters(self, service: Service) -> None:
+        for name, value in service.placed.options.items() if service.placed else ():
+            if name == "quorum" or name.startswith("server."):
+                text = value if name == "quorum" else f"{value['host']}:{value['ports']}"
+                self.lines.append(f"placed {service.name} {name}={text}")
 
     # bundles.sh
 

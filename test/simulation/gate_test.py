@@ -13,6 +13,7 @@ from mesosc_rollout.decisions import gate
 from mesosc_rollout.decisions.backups import BackupSurvey
 from mesosc_rollout.decisions.gate import Turn, current_data_remains, membership_change_reaches_all
 from mesosc_rollout.decisions.remaining_steps import Survey
+from mesosc_rollout.facts.placed_files import with_placed_voters
 from mesosc_rollout.facts.report import Report, parse_report
 from mesosc_rollout.inputs.plan import Group, Step
 from mesosc_rollout.inputs.records import Record
@@ -274,3 +275,45 @@ class StoppedServerBesideHalfOfTheVoters(unittest.TestCase):
 
     def test_is_restarted_with_the_same_list_because_votes_can_have_weights(self) -> None:
         self.assertIsNone(refusal_to_restart_stopped_server())
+
+
+class InterruptedChange(unittest.TestCase):
+    three, lines = server(1, *["2888:3888"] * 3), [f"server.{n}=s{n}:2888:3888:participant;2181" for n in (1, 2, 3)]
+
+    def test_keeps_its_record_if_a_record_has_the_voters_in_place(self) -> None:
+        two = server(1, *["2888:3888"] * 2)
+        self.assertIs(with_placed_voters(two, self.three, self.lines), two)
+        self.assertIs(with_placed_voters(self.three, two, self.lines), self.three)
+
+    def test_gets_the_servers_in_place(self) -> None:
+        options = with_placed_voters(self.three, None, [self.lines[0], "server.4=[::4]:2888:3888:observer"]).options
+        observer = {"host": "::4", "ports": "2888:3888:observer"}
+        self.assertEqual(options, {"server.1": self.three.options["server.1"], "server.4": observer})
+
+    def test_gets_the_quorum_in_place(self) -> None:
+        master = Record({}, {"options": {"quorum": "2", "port": "5050"}})
+        self.assertEqual(with_placed_voters(master, master, ["quorum=3"]).options, {"quorum": "3", "port": "5050"})
+
+
+def advice_beside_a_leaver(stopped_id: str) -> list[str]:
+    reports = {"s1": Report("stopped", data="present", data_id=stopped_id), "leaver": Report("working")}
+    group = Group("masters", service="mesos-master", voters=("s1",), members=("s1",), is_registrar=True)
+    step, present = Step("stop", service=group.service), Membership(tuple(reports))
+    turn = turn_with(owner="c", step=step, group=group, reports=reports, leaving=["leaver"], present=present)
+    return gate._advice_to_start(turn, ["s1"])
+
+
+class StoppedMasterBesideLeaver(unittest.TestCase):
+    def test_is_not_started_if_only_its_data_has_an_id_because_that_may_be_foreign(self) -> None:
+        self.assertIn("Postpone", advice_beside_a_leaver("other")[0])
+        self.assertIn("[[Start", advice_beside_a_leaver("")[0])
+
+
+class MasterThatLeavesLater(unittest.TestCase):
+    def test_reports_the_id_of_its_data_if_no_master_stays(self) -> None:
+        for voters, reports_data in ((("j1",), True), (("s1", "j1"), False)):
+            group, host = Group("masters", voters=voters, members=voters), Mock()
+            batch = Mock(step=Step("start", service="mesos-master", joins=True), group=group, hosts=("j1",))
+            batch.joining, batch.identity_variables.return_value, host.name = {"j1"}, {}, "l1"
+            Batch.probe(batch, host)
+            self.assertEqual(host.probe.call_args.kwargs["retained"], reports_data)

@@ -975,6 +975,13 @@ export const regressions: readonly Regression[] = [
       "masters: 1 stay, 0 join, 1 leave / down / leader 0 / l1 is-reinstalled at the start / l1 dies at the start / repeat",
     ],
   },
+  // A second interruption replaced the record of the list that a server ran with, so a revert permitted two quorums.
+  {
+    fix: "placed_voters",
+    scenarios: [
+      "new ID, servers: 2 stay, 1 join, 1 leave / plan with apply / leader 0 / s2 reboots during the change on s2 (files placed) in the 2nd restart of zookeeper / s2 reboots during the change on s2 (files saved) in the restart of zookeeper in the reaction / revert",
+    ],
+  },
 ];
 
 export const restoreRegressions: readonly Regression[] = [

@@ -52,6 +52,7 @@ as_deployed() {
 #   disabled SERVICE                its files are in sync, but it doesn't start at boot (boot.sh)
 #   deployed JSON                   its deployed configuration, if that differs from the cluster file
 #   pending JSON                    the configuration of an interrupted change
+#   placed SERVICE NAME=VALUE       after such a change: a `server.N` line or the `quorum` in the files that it would start with
 #   record SERVICE OWNER            it was rolled out here; early versions of mesosc stored no owner
 #   bundle BUNDLE STATE OWNER       a bundle on this host: `same` as in the cluster file, `changed`, or `drifted` (bundles.sh)
 #   bundle-record JSON              its deployed settings
@@ -163,7 +164,7 @@ list_services() {
     [ -e "$file" ] || continue
     service=${file%.program}
     [[ $same == *" $service "* ]] || as_deployed print_record deployed
-    [ ! -e "$service.change/former.tar" ] || with_facts "$service.change/facts" print_record pending
+    [ ! -e "$service.change/former.tar" ] || { with_facts "$service.change/facts" print_record pending && list_placed_voters; }
     [ "${with_storage-}" != True ] || with_facts "$service.facts" list_volatile_data
     if [[ $wanted == *" $service "* ]] && [ -e "$service.facts" ]; then as_deployed report current_state; fi
   done
@@ -172,6 +173,14 @@ list_services() {
 
 print_record() {
   echo "$1 ${record-}"
+}
+
+# Some packages read each option from a file with its name.
+list_placed_voters() {
+  local path
+  print "$service.files" "$service.change/tried" | sort -u | while IFS= read -r path; do
+    case $path in */quorum) echo "quorum=$(cat "/$path")" ;; *) cat "/$path" ;; esac
+  done 2>/dev/null | grep -aoE '^server\.[0-9]+=.*|quorum=[0-9]+' | sed "s/^/placed $service /"
 }
 
 list_hosts() {

@@ -47,6 +47,21 @@ describe.skipIf(lacks("namespaces", "iproute2"))("the files of a service", () =>
   });
 
   test.each([
+    ["zoo.cfg", "server.1=[::%s]:2888:3888;2181", "server.1=[::2]:2888:3888;2181"],
+    ["quorum", "%s", "quorum=2"],
+    ["unit", "ExecStart=mesos-master --quorum=%s --port=5050", "quorum=2"],
+  ])("report the voters in %s after a second interruption has replaced their record", async (file, format, line) => {
+    // The first interruption follows the swap of the files, and the second one precedes it.
+    const steps = `deploy() { content=$(printf '${format}' $1) release=$1.0.0; pack a ${file}
+  bash -c 'echo $$ >/pid; exec bash /programs/a.sh change "c 1"' >/dev/null; }
+kill='kill -KILL $(cat /pid) $PPID'
+deploy 1
+{ sed -i "s|start)|start) $kill;|" /usr/local/sbin/service; deploy 2; echo "$kill" >>/usr/local/sbin/sync; deploy 3; } 2>/dev/null
+bash /node.sh gather a digest '' '' '' | grep -E '^(pending|placed) '`;
+    expect(await printedBy(steps)).toBe(`pending {"release":"3.0.0"}\nplaced a ${line}`);
+  });
+
+  test.each([
     ["nothing changed", "true", "same a"],
     ["a line was changed", "echo 2 >/etc/t/port", "changed a"],
     ["the mode was changed", "chmod 600 /etc/t/port", "changed a"],

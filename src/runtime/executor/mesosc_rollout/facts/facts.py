@@ -15,6 +15,7 @@ from ..inputs.deployment import Deployment
 from ..inputs.records import NewerFormatError, Record
 from .drift import FileDrift
 from .lock import Lock
+from .placed_files import with_placed_voters
 from .report import Report, parse_report, words_after
 
 HOST_LISTS = ("machine ", "intended ")
@@ -158,7 +159,7 @@ class Facts:
     records: Mapping[str, Record] = field(default_factory=dict)
     """The deployed configuration of each service, unless it equals the project's."""
     pending: Mapping[str, Record] = field(default_factory=dict)
-    """The configuration that an interrupted change was deploying, by service."""
+    """The configuration that an interrupted change was deploying, by service. The voters in place are in this or in `records`."""
     bundles: Mapping[str, DeployedBundle] = field(default_factory=dict)
     ended: Mapping[str, int | None] = field(default_factory=dict)
     """The services that a rollout has removed from this host.
@@ -287,10 +288,14 @@ def parse_backups(host: str, lines: Sequence[str]) -> list[Backup]:
 
 def _stored_records(output: _Output) -> Facts:
     """The facts that need validation, because the host prints them from files that may be damaged. Raises ValueError."""
+    records = _records(output, "deployed")
     return Facts(
         deployments=tuple(map(Deployment.parse, output.values("history"))),
-        records=_records(output, "deployed"),
-        pending=_records(output, "pending"),
+        records=records,
+        pending={
+            name: with_placed_voters(each, records.get(name), output.values(f"placed {name}"))
+            for name, each in _records(output, "pending").items()
+        },
         bundles=_bundles(output),
         restores={service: RestoreProgress.parse(service, fields) for service, *fields in output.rows("restore")},
         marks=_marks(output),

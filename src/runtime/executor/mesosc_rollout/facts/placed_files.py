@@ -1,0 +1,39 @@
+"""Corrects the record of an interrupted change with the files that are in place.
+
+A run replaces that record before it replaces the files. If it is interrupted in between, the service keeps the files of an
+earlier interrupted change, which no record describes.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping, Sequence
+
+from ..inputs.records import Record
+
+SERVER_LINE = re.compile(r"(server\.\d+)=(?:\[(.*?)\]|([^:]*)):(\d+:\d+)(.*)")
+
+
+def with_placed_voters(pending: Record, deployed: Record | None, lines: Sequence[str]) -> Record:
+    """`lines` are the `server.N` lines of a ZooKeeper server, or the `quorum` of a master. Other services have none."""
+    placed = dict(map(_option, lines))
+    if not placed or any(each and _voting(each.options) == placed for each in (pending, deployed)):
+        return pending
+    known = _voting(pending.options)
+    kept = {name: value for name, value in pending.options.items() if known.get(name) == placed.get(name)}
+    return pending.with_service(options={**placed, **kept})
+
+
+def _option(line: str) -> tuple[str, object]:
+    if server := SERVER_LINE.match(line):
+        name, ipv6, host, ports, rest = server.groups()
+        return name, {"host": ipv6 or host, "ports": ports + (":observer" if ":observer" in rest else "")}
+    name, _, value = line.partition("=")
+    return name, value
+
+
+def _voting(options: Mapping[str, object]) -> dict[str, object]:
+    """The options that decide who votes, without the further addresses of servers."""
+    servers = {name: each for name, each in options.items() if name.startswith("server.") and isinstance(each, dict)}
+    quorum = {"quorum": options["quorum"]} if "quorum" in options else {}
+    return {**quorum, **{name: {"host": each["host"], "ports": each["ports"]} for name, each in servers.items()}}
