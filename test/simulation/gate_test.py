@@ -13,7 +13,7 @@ from mesosc_rollout.decisions import gate
 from mesosc_rollout.decisions.backups import BackupSurvey
 from mesosc_rollout.decisions.gate import Turn, current_data_remains, membership_change_reaches_all
 from mesosc_rollout.decisions.remaining_steps import Survey
-from mesosc_rollout.facts.placed_files import with_placed_voters
+from mesosc_rollout.facts.placed_files import record_in_place
 from mesosc_rollout.facts.report import Report, parse_report
 from mesosc_rollout.inputs.plan import Group, Step
 from mesosc_rollout.inputs.records import Record
@@ -280,19 +280,19 @@ class StoppedServerBesideHalfOfTheVoters(unittest.TestCase):
 class InterruptedChange(unittest.TestCase):
     three, lines = server(1, *["2888:3888"] * 3), [f"server.{n}=s{n}:2888:3888:participant;2181" for n in (1, 2, 3)]
 
-    def test_keeps_its_record_if_a_record_has_the_voters_in_place(self) -> None:
+    def test_has_the_record_whose_voters_are_in_place(self) -> None:
         two = server(1, *["2888:3888"] * 2)
-        self.assertIs(with_placed_voters(two, self.three, self.lines), two)
-        self.assertIs(with_placed_voters(self.three, two, self.lines), self.three)
+        self.assertIs(record_in_place(two, self.three, self.lines), self.three)
+        self.assertIs(record_in_place(self.three, two, self.lines), self.three)
 
     def test_gets_the_servers_in_place(self) -> None:
-        options = with_placed_voters(self.three, None, [self.lines[0], "server.4=[::4]:2888:3888:observer"]).options
+        options = record_in_place(self.three, None, [self.lines[0], "server.4=[::4]:2888:3888:observer"]).options
         observer = {"host": "::4", "ports": "2888:3888:observer"}
         self.assertEqual(options, {"server.1": self.three.options["server.1"], "server.4": observer})
 
     def test_gets_the_quorum_in_place(self) -> None:
         master = Record({}, {"options": {"quorum": "2", "port": "5050"}})
-        self.assertEqual(with_placed_voters(master, master, ["quorum=3"]).options, {"quorum": "3", "port": "5050"})
+        self.assertEqual(record_in_place(master, master, ["quorum=3"]).options, {"quorum": "3", "port": "5050"})
 
 
 def advice_beside_a_leaver(stopped_id: str) -> list[str]:
@@ -317,3 +317,18 @@ class MasterThatLeavesLater(unittest.TestCase):
             batch.joining, batch.identity_variables.return_value, host.name = {"j1"}, {}, "l1"
             Batch.probe(batch, host)
             self.assertEqual(host.probe.call_args.kwargs["retained"], reports_data)
+
+
+def refusal_to_remove_fourth_voter(s1_voters: int) -> str | None:
+    """The plan expects s1 and s2 to list three voters."""
+    sizes = {"s1": (1, s1_voters), "s2": (2, 3), "s4": (4, 4)}
+    in_place = {host: server(own, *[""] * size) for host, (own, size) in sizes.items()}
+    step, group = Step("stop", needs_of=("s1", "s2"), needs_count=2), Group("main", voters=("s1", "s2", "s3"))
+    facts = {"reports": dict.fromkeys(sizes, CURRENT), "in_place": in_place, "present": Membership()}
+    return gate.quorum_remains(turn_with(owner="c", step=step, group=group, hosts=("s4",), **facts))
+
+
+class VoterOfAnInterruptedChange(unittest.TestCase):
+    def test_stays_if_the_list_in_place_on_a_member_needs_its_vote(self) -> None:
+        self.assertIn("no quorum without s4", refusal_to_remove_fourth_voter(4))
+        self.assertIsNone(refusal_to_remove_fourth_voter(3))

@@ -219,6 +219,12 @@ class Member:
         return self.cluster.deployed.get(f"{self.host} {self.group.service}") or self.recorded
 
     @property
+    def in_place(self) -> Record | None:
+        """The configuration that the member would start with. Unlike `record`, it can be that of an interrupted change."""
+        service = self.group.service
+        return self.cluster.deployed.get(f"{self.host} {service}") or self.facts.placed.get(service) or self.record
+
+    @property
     def pending(self) -> Record | None:
         """The configuration that an interrupted change was deploying."""
         return self.facts.pending.get(self.group.service)

@@ -85,6 +85,19 @@ def quorum_in(record: Record | None) -> int:
     return int(quorum) if quorum.isdecimal() else 0
 
 
+def has_quorum(members: Collection[Record]) -> bool:
+    """Whether some of these members could serve. Each of them needs the votes that its own configuration requires."""
+    satisfied = [each for each in members if _has_enough_votes(each, members)]
+    return bool(members) if len(satisfied) == len(members) else has_quorum(satisfied)
+
+
+def _has_enough_votes(own: Record, members: Collection[Record]) -> bool:
+    if not own.voters:
+        return len(members) >= quorum_in(own)
+    votes = own.voters.keys() & {each.server_key for each in members}
+    return own.server_key in votes and 2 * len(votes) > len(own.voters)
+
+
 def _role_in(listing: Record | None, member: Record | None) -> Literal["voter", "observer", "absent", "unknown"]:
     """The role that one server's list of servers gives to a member. Masters and standalone servers have no such list."""
     if member is None or listing is None or not listing.voters:

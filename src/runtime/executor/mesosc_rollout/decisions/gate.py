@@ -15,9 +15,10 @@ from ..base.errors import RolloutError
 from ..base.wording import listed
 from ..cluster import lost_majority
 from ..cluster.data_order import DataOrder
-from ..cluster.membership import Membership
+from ..cluster.membership import Membership, has_quorum
 from ..facts.report import NOT_RUNNING, Report
 from ..inputs.plan import Group, Step
+from ..inputs.records import Record
 
 RENEW = "renew the certificates (with `tls = true`: `mesosc certs`, plus --new-ca for an expired CA)"
 FINISH_FIRST = "If an interrupted membership change has left no quorum, finish it with its own cluster file first."
@@ -87,6 +88,8 @@ class Turn:
     planned_quorum: int
     """For masters: the `quorum` setting in the files that this step deploys."""
     present: Membership
+    in_place: Mapping[str, Record]
+    """The configuration that each probed member runs with. Empty unless a change of one of them was interrupted."""
     owner: str
     first_data_id: str
     """The ID that the group's data gets if no probe shows one."""
@@ -470,7 +473,25 @@ def quorum_remains(turn: Turn) -> str | None:
             f"{problem} With no healthy member, a rolling restart can't help. "
             f"To restart all members at once, add {offer('full_restart', step.service)}"
         )
-    return _premature_election(turn) or _too_few_followers(turn)
+    return _needed_vote(turn) or _premature_election(turn) or _too_few_followers(turn)
+
+
+def _needed_vote(turn: Turn) -> str | None:
+    """Refuses to stop a member without which the configurations in place have no quorum.
+
+    The plan counts votes by the hosts' records, but a member can run with the voters of an interrupted change.
+    """
+    step = turn.step
+    has_downtime = not step.ends_healthy or step.may_end_quorum or step.needs_count < turn.group.quorum
+    if not turn.in_place or has_downtime or not turn.healthy(turn.hosts):
+        return None
+    running = [host for host in turn.in_place if turn.report(host).is_serving or turn.are_waiting([host])]
+    if has_quorum([turn.in_place[host] for host in running if host not in turn.hosts]):
+        return None
+    return (
+        f"{step.service} would have no quorum without {listed(turn.hosts)}, because an interrupted membership change has "
+        "left its members with different voters. Finish that change with its own cluster file first."
+    )
 
 
 def _too_few_followers(turn: Turn) -> str | None:

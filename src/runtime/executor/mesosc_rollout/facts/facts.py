@@ -15,7 +15,7 @@ from ..inputs.deployment import Deployment
 from ..inputs.records import NewerFormatError, Record
 from .drift import FileDrift
 from .lock import Lock
-from .placed_files import with_placed_voters
+from .placed_files import record_in_place
 from .report import Report, parse_report, words_after
 
 HOST_LISTS = ("machine ", "intended ")
@@ -159,7 +159,9 @@ class Facts:
     records: Mapping[str, Record] = field(default_factory=dict)
     """The deployed configuration of each service, unless it equals the project's."""
     pending: Mapping[str, Record] = field(default_factory=dict)
-    """The configuration that an interrupted change was deploying, by service. The voters in place are in this or in `records`."""
+    """The configuration that an interrupted change was deploying, by service, or that of an earlier one if it is still in place."""
+    placed: Mapping[str, Record] = field(default_factory=dict)
+    """For the same services: the configuration whose voters are in place, which is in `pending` or in `records`."""
     bundles: Mapping[str, DeployedBundle] = field(default_factory=dict)
     ended: Mapping[str, int | None] = field(default_factory=dict)
     """The services that a rollout has removed from this host.
@@ -288,14 +290,16 @@ def parse_backups(host: str, lines: Sequence[str]) -> list[Backup]:
 
 def _stored_records(output: _Output) -> Facts:
     """The facts that need validation, because the host prints them from files that may be damaged. Raises ValueError."""
-    records = _records(output, "deployed")
+    records, pending = _records(output, "deployed"), _records(output, "pending")
+    placed = {
+        name: record_in_place(each, records.get(name), output.values(f"placed {name}"))
+        for name, each in pending.items()
+    }
     return Facts(
         deployments=tuple(map(Deployment.parse, output.values("history"))),
         records=records,
-        pending={
-            name: with_placed_voters(each, records.get(name), output.values(f"placed {name}"))
-            for name, each in _records(output, "pending").items()
-        },
+        pending={name: pending[name] if each is records.get(name) else each for name, each in placed.items()},
+        placed=placed,
         bundles=_bundles(output),
         restores={service: RestoreProgress.parse(service, fields) for service, *fields in output.rows("restore")},
         marks=_marks(output),

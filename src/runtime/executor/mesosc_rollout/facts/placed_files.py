@@ -1,6 +1,6 @@
-"""Corrects the record of an interrupted change with the files that are in place.
+"""Determines the configuration that is in place after an interrupted change.
 
-A run replaces that record before it replaces the files. If it is interrupted in between, the service keeps the files of an
+A run replaces the record of that change before it replaces the files. If it is interrupted in between, the service keeps the files of an
 earlier interrupted change, which no record describes.
 """
 
@@ -14,11 +14,13 @@ from ..inputs.records import Record
 SERVER_LINE = re.compile(r"(server\.\d+)=(?:\[(.*?)\]|([^:]*)):(\d+:\d+)(.*)")
 
 
-def with_placed_voters(pending: Record, deployed: Record | None, lines: Sequence[str]) -> Record:
-    """`lines` are the `server.N` lines of a ZooKeeper server, or the `quorum` of a master. Other services have none."""
+def record_in_place(pending: Record, deployed: Record | None, lines: Sequence[str]) -> Record:
+    """`lines` are the `server.N` lines of a ZooKeeper server, or the `quorum` of a master. Without any, `pending` is assumed."""
     placed = dict(map(_option, lines))
-    if not placed or any(each and _voting(each.options) == placed for each in (pending, deployed)):
+    if not placed or _voting(pending.options) == placed:
         return pending
+    if deployed and _voting(deployed.options) == placed:
+        return deployed
     known = _voting(pending.options)
     kept = {name: value for name, value in pending.options.items() if known.get(name) == placed.get(name)}
     return pending.with_service(options={**placed, **kept})

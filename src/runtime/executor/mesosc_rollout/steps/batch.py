@@ -11,6 +11,7 @@ from ..decisions import gate
 from ..decisions.gate import Turn, is_known_relapse
 from ..facts.report import Report
 from ..inputs.plan import Step
+from ..inputs.records import Record
 from ..mesos import app_health, reelection, registration
 from ..run import schedule, software
 from ..run.host import Host
@@ -149,6 +150,7 @@ class Batch:
             imported=[each.host for each in voters if each.presence == "imported"],
             planned_quorum=quorum_in(run.project.record(host, step.service, step.files)) if voters else 0,
             present=self._present(reports),
+            in_place=self._in_place(reports),
             owner=run.cluster.ownership.owner,
             first_data_id=self._first_data_id(reports),
             forks=run.scope.forks,
@@ -237,6 +239,11 @@ class Batch:
         waiting = [each.host for each in members if reports.get(each.host, each.report).status == "starting"]
         waiting += [each.host for each in members if each.pending and not each.recorded]
         return Membership.of({each.host: each.record for each in members}, waiting, self.run.plan.node)
+
+    def _in_place(self, reports: dict[str, Report]) -> dict[str, Record]:
+        members = self.run.cluster.members(self.group, reports if self.group.voters else ())
+        is_interrupted = any(each.pending for each in members)
+        return {each.host: record for each in members if is_interrupted and (record := each.in_place)}
 
     def _missing(self) -> list[str]:
         # The later steps of a membership change count too, so that a change that can't be finished doesn't begin.

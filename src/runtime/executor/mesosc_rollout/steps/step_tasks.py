@@ -13,6 +13,7 @@ from ..decisions import gate
 from ..facts.report import HEALTHY, NOT_RUNNING, parse_report, words_after
 from ..inputs.kinds import TaskName
 from ..inputs.scripts import ANY_SERVICE
+from ..inputs.records import Record
 from ..mesos import registration
 from ..run import preflight, removals, schedule
 from ..run.connection import Command, Reply
@@ -79,6 +80,8 @@ def act(task: Task) -> Result:
     if step.kind.starts:
         record = run.project.record(host, step.service, step.files)
         run.cluster.note_deployed(host, step.service, None if step.kind.undoes else record)
+    elif step.record:
+        run.cluster.note_deployed(host, step.service, Record.parse(step.record))
     lines = task.host.note_replaced(step.service, lines)
     for number, warning in enumerate(words_after("Warning:", lines)):
         run.warnings.put(f"On {host}, {warning}", f"{host} {task.step} {number}")
