@@ -155,10 +155,11 @@ async function recovered(master: Server): Promise<number | undefined> {
 }
 
 async function untilRecovered(testbed: Testbed, master: Server, value = 1): Promise<void> {
-  await testbed.until(
-    `recovered = ${String(value)} on ${master.name}`,
-    async () => (await recovered(master)) === value,
-  );
+  await testbed.until(`recovered = ${String(value)} on ${master.name}`, async () => {
+    // A master can abort if a quorum of its peers is recovering too. The init system would restart it.
+    if (master.ended() !== undefined && master.output().includes("highestNackProposal >= proposal")) master.start();
+    return (await recovered(master)) === value;
+  });
 }
 
 async function stopAll(masters: readonly Server[]): Promise<void> {
