@@ -223,8 +223,7 @@ class Agents:
     - An agent keeps its ID in a restart, is inactive meanwhile, and kills its tasks after SIGUSR1 ("keeps its ID").
     - A silent agent stays active until it has missed its pings ("while it hangs"), and then loses its tasks ("missed pings").
     - A new leader only lists the agents that register again (master.test.ts, "its successor recovers the agents").
-    - An agent is healthy even if the leader rejects it for a lack of credentials ("reports itself"). The model differs
-      from Mesos in two cases: a real agent is unhealthy while no master is elected, and healthy with a leader without a quorum.
+    - An agent is healthy while a master is elected, even one that rejects it or has no quorum ("reports itself").
     - A master with TLS rejects an agent without it, unless it supports a downgrade ("without TLS").
     """
 
@@ -352,7 +351,7 @@ class Agents:
         return [service for service in services if service and service.is_up]
 
     def status(self, service: Service) -> str:
-        return "starting" if service.process.registered is None else "working"
+        return "working" if self.world.masters.elected else "starting"
 
     def probed(self, service: Service) -> None:
         pass
