@@ -89,6 +89,12 @@ export const releaseCheck: readonly Part[] = [
     isSeeded: true,
   },
   {
+    name: "search",
+    contents: "every state of six membership changes, after any interruptions and reverts",
+    include: tests("simulation", "state-search"),
+    environment: { SIMULATE: "all" },
+  },
+  {
     name: "mesos-tls",
     contents: "TLS and stalled elections on the real Mesos",
     ...scenarios("mesos-tls"),

@@ -11,6 +11,7 @@ import threading
 import traceback
 from dataclasses import asdict, fields
 from functools import cache, lru_cache
+from math import inf
 from pathlib import Path
 from types import SimpleNamespace
 from typing import Any
@@ -35,6 +36,7 @@ from .restore_scenario import RestoreCampaign, RestoreSimulation
 from .reverted_fixes import FIXES, violations_without
 from .scenario import Change, Scenario
 from .sequence_player import run_sequences
+from .state_search import Search
 from .table import Case, read_state_file
 
 Request = dict[str, Any]
@@ -94,6 +96,13 @@ def revert(request: Request) -> object:
     """For each pair of a fix and a scenario, the invariants that fail without the fix."""
     campaign = _campaign(request)
     return [violations_without(fix, campaign, Scenario.parse(scenario)) for fix, scenario in request["cases"]]
+
+
+def search(request: Request) -> object:
+    campaign = _campaign(request)
+    (change,) = campaign.changes.values()
+    instance = Search(campaign.folder, change, checks_copies=request.get("checksCopies", False))
+    return asdict(instance.run(request.get("seconds", inf), request.get("states", inf)))
 
 
 def fixes(_: Request) -> object:
@@ -158,6 +167,6 @@ findings.json = SimpleNamespace(loads=lru_cache(maxsize=500)(json.loads))
 gc.set_threshold(50_000)
 
 received = ask_parent({"ready": True})
-scenario_functions = (run, trace, events, summaries, mutate, revert, fixes, record, run_sequences)
+scenario_functions = (run, trace, events, summaries, mutate, revert, search, fixes, record, run_sequences)
 functions = {each.__name__: each for each in (*scenario_functions, run_cases, read, contract, contract_gaps)}
 ask_parent({"result": functions[received["do"]](received)})

@@ -33,6 +33,7 @@ interface Request extends Readonly<Record<string, unknown>> {
     | "summaries"
     | "mutate"
     | "revert"
+    | "search"
     | "fixes"
     | "record"
     | "run_cases"
