@@ -12,8 +12,8 @@ from ..base.wording import listed
 from ..decisions import gate
 from ..facts.report import HEALTHY, NOT_RUNNING, parse_report, words_after
 from ..inputs.kinds import TaskName
-from ..inputs.scripts import ANY_SERVICE
 from ..inputs.records import Record
+from ..inputs.scripts import ANY_SERVICE
 from ..mesos import registration
 from ..run import preflight, removals, schedule
 from ..run.connection import Command, Reply
