@@ -709,9 +709,10 @@ messages:
   - text: shutting down with exit code 104
     since: 1.6.549
     status: 104
-    cause: Marathon was elected but couldn't assume leadership, or the election itself failed
+    cause: Marathon was elected but couldn't assume leadership, or the election failed, for example without ZooKeeper
     help: The preceding exception gives the reason
     general: true
+    exitsAfter: outage
 
   - text: shutting down with exit code 105
     since: 1.6.549

@@ -740,6 +740,14 @@ messages:
     codes: [secret-exposed]
     help: To deny access to other users, run `chmod o= FILE`
 
+  - text: "Socket … zk retcode=…, errno=…: server refused to accept the client"
+    cause: the agent can't connect to this ZooKeeper server, usually because the server isn't running
+    help: Start the server, and open its client port to the agents
+
+  - text: "Socket … zk retcode=…, errno=…: connection to … timed out (exceeded timeout by …ms)"
+    cause: this ZooKeeper server doesn't respond in time
+    help: Check whether the server is overloaded, or a firewall is dropping its packets
+
   - text: "Failed to detect a master: …"
     cause: the agent can't read the current leader from ZooKeeper
     codes: [zk-mismatch]

@@ -94,7 +94,7 @@ it.skipIf(daemonsRoot === undefined || contractVersions.mesos !== clusterdVersio
     await waitFor("the master's exit", async () => (await exits("mesos-master")) > 0);
     assertSucceeded(await checkout.run(`mesosc start zookeeper --yes ${ssh}`));
     await untilLeading();
-    expect.soft(await status()).not.toContain("crash");
+    expect.soft(await status()).not.toMatch(/crash|logging errors/);
     expect.soft((await status("--format json")).match(/"expectedExits": ?[1-9]/g)).toHaveLength(2);
     expect.soft(runningTasks([z1])).toMatchObject([{ pid }]);
 
@@ -114,7 +114,7 @@ it.skipIf(daemonsRoot === undefined || contractVersions.mesos !== clusterdVersio
     // The loops can slow the host down so much that it doesn't answer in time.
     let looping = "";
     await within(120, async () => (looping = await status()).includes("crashes in 24 hours"));
-    expect.soft(looping).toMatch(/\d+ crashes in 24 hours\n.*cannot get dvdcli/);
+    expect.soft(looping).toMatch(/\d+ crashes in 24 hours\n +error .*(\n {10}.*)*cannot get dvdcli/);
     expect.soft(looping).toMatch(/\d+ crashes in 24 hours\n +error +[EF]\d{4,8} .*Failed to bind/);
   },
 );

@@ -41,7 +41,7 @@ export function historyIn(reports: Reports, cluster: string): readonly HistoryEn
 /** A period in which mesosc has restarted or stopped services, in seconds since 1970. */
 export interface Disruption {
   readonly from: number;
-  /** The end of the run itself. */
+  /** The end of the run itself, or of the start that has ended a stop. */
   readonly ended: number;
   /** The end of its consequences. */
   readonly until: number;
@@ -64,7 +64,8 @@ export function disruptionsIn(history: readonly HistoryEntry[]): readonly Disrup
     const start = history
       .slice(index)
       .find((later) => later.command === "start" && (later.services?.some((name) => services.includes(name)) ?? true));
-    return { ...period, until: start === undefined ? Infinity : endOf(start) + aftermathSeconds };
+    if (start === undefined) return { ...period, until: Infinity };
+    return { ...period, ended: endOf(start), until: endOf(start) + aftermathSeconds };
   });
 }
 

@@ -75,6 +75,7 @@ test("exits by design are a crash loop if they keep recurring, unless a run on t
 
 test.each([
   ["marathon", series("status 100")],
+  ["marathon", series("status 104")],
   ["mesos-master", series("signal ABRT", noQuorum)],
   ["chronos", series("status 1", "SEVERE Error trying to talk to zookeeper. Exiting.")],
 ])("an exit of %s in an outage is only expected between `mesosc stop` and `mesosc start`", (name, ends) => {
@@ -90,6 +91,13 @@ test.each<[string, ...End]>([
   ["mesos-master", 60, "status 1", "Failed to load unknown flag 'x'"],
 ])("a fault of %s is a crash during a run too: %s s ago, %s", (name, ...end) => {
   expect(diagnose(name, [end], [run(100, 10, `mesos-master ${name}`)]).crashes).toBe(1);
+});
+
+test("the errors between `mesosc stop` and the end of `mesosc start` belong to the stop", () => {
+  const runs = [run(200, 190, "zookeeper", "stop"), run(100, 50, "zookeeper", "start")];
+  const report = parseReport([...runs, `now ${now}`].join("\n"));
+  const [stop] = typeof report === "string" ? [] : disruptionsIn(historyIn(new Map([["m1", report]]), "c"));
+  expect(stop).toMatchObject({ from: now - 200, ended: now - 50 });
 });
 
 test("a crash keeps its own evidence after a later expected exit", () => {
