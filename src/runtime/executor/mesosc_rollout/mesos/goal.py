@@ -219,7 +219,10 @@ class _Requirements:
         if self.is_last:
             # An earlier run may have locked agents out. Their own health check only shows that they have found a master.
             finished = [each for each in schedule.finished_groups(run) if each.registers and self._can_register(each)]
-            agents.update(_healthy_agents(run, finished, frozenset(run.rollout.selected)))
+            # Without a leader, no agent passes that check, so the waiting ones count too.
+            facts = map(run.cluster.facts_of, run.plan.masters.members)
+            was_led = any(each.reports.get(run.plan.masters.service, Report("unknown")).is_leader for each in facts)
+            agents.update(_healthy_agents(run, finished, frozenset(run.rollout.selected), or_waiting=not was_led))
         return agents, count
 
     def _agents_before(self, groups: Sequence[Group]) -> tuple[dict[str, str], int]:
@@ -301,15 +304,18 @@ def _is_active(group: Group, roster: Roster, before: Roster | None) -> bool:
     return is_listed(roster) or roster.hidden_frameworks >= required
 
 
-def _healthy_agents(run: Run, groups: Sequence[Group], hosts: frozenset[str]) -> dict[str, str]:
-    """The hosts of the cluster file's healthy agents, by ID."""
+def _healthy_agents(
+    run: Run, groups: Sequence[Group], hosts: frozenset[str], *, or_waiting: bool = False
+) -> dict[str, str]:
+    """The hosts of the cluster file's healthy agents, by ID. `or_waiting` adds those that haven't found a master."""
     agents = {}
     for group in groups:
         reports = {host: run.cluster.probed(host, group.service) for host in group.members if host in hosts}
         for index in [index for index, step in enumerate(run.rollout.steps) if step.group == group.name]:
             reports.update({host: done.report for host, done in run.done(index).all().items()})
-        healthy = {host: each for host, each in reports.items() if each and each.is_serving}
-        agents.update({each.identity: host for host, each in healthy.items() if each.identity})
+        for host, report in reports.items():
+            if report and report.identity and (report.is_serving or (or_waiting and report.status == "starting")):
+                agents[report.identity] = host
     return agents
 
 
