@@ -576,7 +576,7 @@ messages:
 
   - text: "Multiple election participants have the same id: …. This is not allowed."
     since: 1.6.322
-    cause: two instances have the same `hostname` and port
+    cause: the session of the previous process is still open, or two instances have the same `hostname` and port
     codes: [hostname-duplicate]
     help: >-
       Set a unique `hostname` for each instance. After a crash, the error resolves when ZooKeeper expires the previous
