@@ -86,7 +86,8 @@ is_settling() {
 # A service that its package has started under another name is stopped by the change.
 report_intruder() {
   local other
-  is_port_taken && ! is_running || return 0
+  # In a crash loop, the service's own process can exit after the first check.
+  is_port_taken && ! is_running && is_port_taken || return 0
   for other in ${switched_off-}; do ! service=$other is_running || return 0; done
   report_fact intruder "$(describe_port_holder)"
 }

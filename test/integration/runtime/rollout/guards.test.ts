@@ -6,7 +6,7 @@ import { mesosc } from "../../../helpers/cli.ts";
 import { temporaryFolder } from "../../../helpers/folder.ts";
 import { run } from "../../../helpers/installed.ts";
 import { lacks } from "../../../helpers/needs.ts";
-import { printedBy } from "./host-scripts.ts";
+import { joinedScripts, printedBy } from "./host-scripts.ts";
 
 const take = (holder: string, replaces = ""): string =>
   `holder=${holder} replaces=${replaces} bash /node.sh gather | grep -E '^(locked|problem)' | cut -d ' ' -f 1,3`;
@@ -114,6 +114,15 @@ pack a port; bash /programs/a.sh probe a | grep -E 'status|intruder'; roll a por
     expect(await printedBy(steps)).toMatch(
       /^report a status unknown\nreport a intruder port 8098 is held by PID \d+ \(python3\)\n3$/,
     );
+  });
+
+  test("doesn't report the service's own process as unmanaged if it exits during the check", async () => {
+    const script = joinedScripts
+      .replace("is_port_taken() {", "$& [ -e /listening ]; return;")
+      .replace("\nis_running() {", '$& [ "${FUNCNAME[1]}" != report_intruder ] || rm -f /listening;');
+    const steps =
+      "port=8098; pack a port; touch /listening; bash /programs/a.sh probe a | grep -c intruder; ls /listening 2>&-";
+    expect(await printedBy(steps, "", script)).toBe("0");
   });
 
   test("shows the first errors since the restart, without the health checks", async () => {
