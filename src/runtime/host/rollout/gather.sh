@@ -179,8 +179,8 @@ print_record() {
 list_placed_voters() {
   local path
   print "$service.files" "$service.change/tried" | sort -u | while IFS= read -r path; do
-    case $path in */quorum) echo "quorum=$(cat "/$path")" ;; *) cat "/$path" ;; esac
-  done 2>/dev/null | grep -aoE '^server\.[0-9]+=.*|quorum=[0-9]+' | sed "s/^/placed $service /"
+    case $path in */quorum) echo "--quorum=$(cat "/$path")" ;; *) cat "/$path" ;; esac
+  done 2>/dev/null | grep -aoE '^server\.[0-9]+=.*|--quorum=[0-9]+' | sed "s/^-*/placed $service /"
 }
 
 list_hosts() {
