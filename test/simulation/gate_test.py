@@ -319,16 +319,24 @@ class MasterThatLeavesLater(unittest.TestCase):
             self.assertEqual(host.probe.call_args.kwargs["retained"], reports_data)
 
 
-def refusal_to_remove_fourth_voter(s1_voters: int) -> str | None:
+def refusal_of_fourth_voter(s1_voters: int, action: str = "stop", leader: str = "s1") -> str | None:
     """The plan expects s1 and s2 to list three voters."""
     sizes = {"s1": (1, s1_voters), "s2": (2, 3), "s4": (4, 4)}
     in_place = {host: server(own, *[""] * size) for host, (own, size) in sizes.items()}
-    step, group = Step("stop", needs_of=("s1", "s2"), needs_count=2), Group("main", voters=("s1", "s2", "s3"))
-    facts = {"reports": dict.fromkeys(sizes, CURRENT), "in_place": in_place, "present": Membership()}
+    step, group = Step(action, needs_of=("s1", "s2"), needs_count=2), Group("main", voters=("s1", "s2", "s3"))
+    reports = {**dict.fromkeys(sizes, CURRENT), leader: Report("leading", data="present", data_id="a")}
+    facts = {"reports": reports, "in_place": in_place, "present": Membership()}
     return gate.quorum_remains(turn_with(owner="c", step=step, group=group, hosts=("s4",), **facts))
 
 
 class VoterOfAnInterruptedChange(unittest.TestCase):
     def test_stays_if_the_list_in_place_on_a_member_needs_its_vote(self) -> None:
-        self.assertIn("no quorum without s4", refusal_to_remove_fourth_voter(4))
-        self.assertIsNone(refusal_to_remove_fourth_voter(3))
+        self.assertIn("no quorum without s4", refusal_of_fourth_voter(4))
+        self.assertIsNone(refusal_of_fourth_voter(3))
+
+    def test_leaves_if_that_member_follows_a_leader_with_enough_votes(self) -> None:
+        self.assertIsNone(refusal_of_fourth_voter(4, leader="s2"))
+
+    def test_only_has_to_give_up_its_vote_in_an_election_if_it_leads(self) -> None:
+        self.assertIsNone(refusal_of_fourth_voter(4, "yield"))
+        self.assertIn("no quorum without s4", refusal_of_fourth_voter(4, "yield", leader="s4"))

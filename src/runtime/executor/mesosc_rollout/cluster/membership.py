@@ -85,13 +85,13 @@ def quorum_in(record: Record | None) -> int:
     return int(quorum) if quorum.isdecimal() else 0
 
 
-def has_quorum(members: Collection[Record]) -> bool:
-    """Whether some of these members could serve. Each of them needs the votes that its own configuration requires."""
-    satisfied = [each for each in members if _has_enough_votes(each, members)]
-    return bool(members) if len(satisfied) == len(members) else has_quorum(satisfied)
+def can_elect(members: Collection[Record]) -> bool:
+    """Whether some of these members could elect a leader. Each of them needs the votes that its own configuration requires."""
+    satisfied = [each for each in members if has_enough_votes(each, members)]
+    return bool(members) if len(satisfied) == len(members) else can_elect(satisfied)
 
 
-def _has_enough_votes(own: Record, members: Collection[Record]) -> bool:
+def has_enough_votes(own: Record, members: Collection[Record]) -> bool:
     if not own.voters:
         return len(members) >= quorum_in(own)
     votes = own.voters.keys() & {each.server_key for each in members}

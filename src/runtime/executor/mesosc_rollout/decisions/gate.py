@@ -15,7 +15,7 @@ from ..base.errors import RolloutError
 from ..base.wording import listed
 from ..cluster import lost_majority
 from ..cluster.data_order import DataOrder
-from ..cluster.membership import Membership, has_quorum
+from ..cluster.membership import Membership, can_elect, has_enough_votes
 from ..facts.report import NOT_RUNNING, Report
 from ..inputs.plan import Group, Step
 from ..inputs.records import Record
@@ -483,10 +483,15 @@ def _needed_vote(turn: Turn) -> str | None:
     """
     step = turn.step
     has_downtime = not step.ends_healthy or step.may_end_quorum or step.needs_count < turn.group.quorum
-    if not turn.in_place or has_downtime or not turn.healthy(turn.hosts):
+    stops = [host for host in turn.healthy(turn.hosts) if step.kind.task != "step_down" or turn.may_lead(host)]
+    if not turn.in_place or has_downtime or not stops:
         return None
-    running = [host for host in turn.in_place if turn.report(host).is_serving or turn.are_waiting([host])]
-    if has_quorum([turn.in_place[host] for host in running if host not in turn.hosts]):
+    others = {host: each for host, each in turn.in_place.items() if host not in turn.hosts}
+    serving = [others[host] for host in turn.healthy([*others])]
+    waiting = [each for host, each in others.items() if turn.are_waiting([host])]
+    # A follower keeps its leader, even if its own list would prevent another election.
+    keeps_leader = any(turn.report(host).is_leader and has_enough_votes(each, serving) for host, each in others.items())
+    if keeps_leader or can_elect([*serving, *waiting]):
         return None
     return (
         f"{step.service} would have no quorum without {listed(turn.hosts)}, because an interrupted membership change has "
