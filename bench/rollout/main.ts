@@ -18,32 +18,35 @@ function printAmount(name: string, amount: number, limit: number, unit = ""): vo
   printRow(name, `${amount.toFixed(0)}${unit}`, "", `≤ ${limit}${unit}`, amount > limit ? "MISSED" : "");
 }
 
-function printRounds(name: string, rounds: readonly Round[], figure: keyof Restart, limit?: number): void {
+function printRounds(
+  name: string,
+  rounds: readonly Round[],
+  figure: keyof Restart,
+  limit?: number,
+  peer = "SSH loop",
+): void {
   const seconds = (kind: keyof Round): string => `${median(rounds.map((round) => round[kind][figure])).toFixed(2)} s`;
-  const ratio = median(rounds.map(({ rollout, loop }) => rollout[figure] / loop[figure]));
+  const ratio = median(rounds.map(({ rollout, baseline }) => rollout[figure] / baseline[figure]));
   printRatio(name, seconds("rollout"), ratio, limit);
-  printRow("  SSH loop", seconds("loop"));
-}
-
-/** The restart has to take no longer than with the previous release. */
-async function printPreviousRestart(rounds: readonly Round[]): Promise<void> {
-  const { program, version } = previousRelease();
-  const previous = await measureRestarts(applyDriver(program), false);
-  const duration = (all: readonly Round[]): number => median(all.map(({ rollout }) => rollout.duration));
-  const [now, before] = [duration(rounds), duration(previous.rounds)];
-  printRatio("apply: duration of the restart", inSeconds(now), now / before, 1);
-  printRow(`  mesosc ${version}`, inSeconds(before));
+  printRow(`  ${peer}`, seconds("baseline"));
 }
 
 async function printRestart(name: "apply" | "playbook", driver: Driver, limits: Partial<Restart>): Promise<void> {
-  const { rounds, network } = await measureRestarts(driver, name === "apply");
+  const previous = name === "apply" ? previousRelease() : undefined;
+  const { rounds, network } = await measureRestarts(driver, previous && applyDriver(previous.program));
   printRounds(`${name}: rolling restart of 3 servers`, rounds, "duration", limits.duration);
   printRounds(`${name}: longest pause between two writes`, rounds, "pause", limits.pause);
   if (network === undefined) return;
-  await printPreviousRestart(rounds);
+  printRounds(
+    "apply: duration, against the last release",
+    network.releaseRounds,
+    "duration",
+    1,
+    `mesosc ${previous?.version}`,
+  );
+  printRounds(`apply: duration with a round trip of ${slowRoundTrip} ms`, network.slowRounds, "duration");
   printAmount("apply: uploaded in the restart", network.bytes / 1000, 800, " KB");
   printAmount("  round trips", network.roundTrips, 36);
-  printRounds(`the same, with a round trip of ${slowRoundTrip} ms`, network.slowRounds, "duration");
 }
 
 async function printApplyAgents(): Promise<void> {

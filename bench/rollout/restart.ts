@@ -17,13 +17,14 @@ export interface Restart {
 
 export interface Round {
   readonly rollout: Restart;
-  readonly loop: Restart;
+  /** The SSH loop, or the previous release. */
+  readonly baseline: Restart;
 }
 
 export interface RestartResults {
   readonly rounds: readonly Round[];
   /** Only measured for `apply`. */
-  readonly network?: Traffic & { readonly slowRounds: readonly Round[] };
+  readonly network?: Traffic & { readonly slowRounds: readonly Round[]; readonly releaseRounds: readonly Round[] };
 }
 
 /** In milliseconds. */
@@ -45,7 +46,8 @@ for host in $followers $leader; do
   until mode $host; do sleep 1; done
 done`;
 
-export async function measureRestarts(driver: Driver, withNetwork: boolean): Promise<RestartResults> {
+/** `previous` is `apply` in the previous release. */
+export async function measureRestarts(driver: Driver, previous?: Driver): Promise<RestartResults> {
   const lab = await openLab("10.82.0.254");
   const hosts = Object.values(await makeNodes(lab, blankTrees(lab, Object.keys(addresses)), addresses));
   const controller = openController(lab);
@@ -66,17 +68,19 @@ export async function measureRestarts(driver: Driver, withNetwork: boolean): Pro
     return { duration, pause };
   }
 
-  async function timeRounds(wrap: (script: string) => string): Promise<Round[]> {
+  async function timeRounds(baseline: string, rollout = driver.restart): Promise<Round[]> {
     const rounds: Round[] = [];
     while (rounds.length < roundCount)
-      rounds.push({ loop: await timeRestart(wrap(sshLoop)), rollout: await timeRestart(wrap(driver.restart)) });
+      rounds.push({ baseline: await timeRestart(baseline), rollout: await timeRestart(rollout) });
     return rounds;
   }
 
-  const rounds = await timeRounds((script) => script);
-  const network = withNetwork && {
-    slowRounds: await timeRounds((script) => onSlowLink(controller, slowRoundTrip, script)),
+  const slowly = (script: string): string => onSlowLink(controller, slowRoundTrip, script);
+  const rounds = await timeRounds(sshLoop);
+  const network = previous && {
+    slowRounds: await timeRounds(slowly(sshLoop), slowly(driver.restart)),
     ...(await measureTraffic(controller, driver.restart)),
+    releaseRounds: await timeRounds(previous.restart),
   };
   await closeLabs();
   return { rounds, ...(network && { network }) };
