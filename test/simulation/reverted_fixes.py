@@ -127,7 +127,9 @@ FIXES: dict[str, Disable] = {
     "whole_removal": _edited(gate._missing_leavers, "turn.step.hosts", "turn.hosts"),
     "interrupted_peers": returning(step_tasks, "_interrupted_peers"),
     "unjoined_data": _edited(gate.members_share_one_history, 'report.status == "starting"'),
-    "pending_voters": _edited(Survey._needing_all_votes, "each.may_lack_spare_vote"),
+    "pending_voters": _all_of(
+        _edited(Survey._needing_all_votes, "each.may_lack_spare_vote"), returning(gate, "_needed_vote")
+    ),
     "too_few_logs": _edited(gate._advice_to_start, "turn.step.joins and turn.group.is_registrar"),
     "join_before_resync": _edited(Survey._before_resync, 'each.files == "same"'),
     "imported_owner": _edited(ownership.stored_owner, "host in plan.imported"),
