@@ -7,6 +7,7 @@ from dataclasses import fields
 from unittest.mock import Mock, patch
 
 from mesosc_rollout.base.store import MemoryStore
+from mesosc_rollout.cluster.cluster import Member
 from mesosc_rollout.cluster.data_order import first_data_id
 from mesosc_rollout.cluster.membership import Membership
 from mesosc_rollout.decisions import gate
@@ -285,6 +286,12 @@ class InterruptedChange(unittest.TestCase):
         self.assertIs(record_in_place(two, self.three, self.lines), self.three)
         self.assertIs(record_in_place(self.three, two, self.lines), self.three)
 
+    def test_may_have_either_record_if_its_files_show_no_voters(self) -> None:
+        two = server(1, *["2888:3888"] * 2)
+        self.assertIsNone(record_in_place(two, self.three, []))
+        member = Mock(cluster=Mock(deployed={}), facts=Mock(placed={}), pending=two, possible_records=[self.three, two])
+        self.assertEqual(Member.in_place.fget(member), [self.three, two])
+
     def test_gets_the_servers_in_place(self) -> None:
         options = record_in_place(self.three, None, [self.lines[0], "server.4=[::4]:2888:3888:observer"]).options
         observer = {"host": "::4", "ports": "2888:3888:observer"}
@@ -319,10 +326,10 @@ class MasterThatLeavesLater(unittest.TestCase):
             self.assertEqual(host.probe.call_args.kwargs["retained"], reports_data)
 
 
-def refusal_of_fourth_voter(s1_voters: int, action: str = "stop", leader: str = "s1") -> str | None:
-    """The plan expects s1 and s2 to list three voters."""
-    sizes = {"s1": (1, s1_voters), "s2": (2, 3), "s4": (4, 4)}
-    in_place = {host: server(own, *[""] * size) for host, (own, size) in sizes.items()}
+def refusal_of_fourth_voter(*s1_voters: int, action: str = "stop", leader: str = "s1") -> str | None:
+    """The plan expects s1 and s2 to list three voters. `s1_voters` has the size of each list that s1 may be running with."""
+    sizes = {"s1": (1, *s1_voters), "s2": (2, 3), "s4": (4, 4)}
+    in_place = {host: [server(own, *[""] * size) for size in each] for host, (own, *each) in sizes.items()}
     step, group = Step(action, needs_of=("s1", "s2"), needs_count=2), Group("main", voters=("s1", "s2", "s3"))
     reports = {**dict.fromkeys(sizes, CURRENT), leader: Report("leading", data="present", data_id="a")}
     facts = {"reports": reports, "in_place": in_place, "present": Membership()}
@@ -334,9 +341,14 @@ class VoterOfAnInterruptedChange(unittest.TestCase):
         self.assertIn("no quorum without s4", refusal_of_fourth_voter(4))
         self.assertIsNone(refusal_of_fourth_voter(3))
 
+    def test_stays_if_any_list_that_may_be_in_place_needs_its_vote(self) -> None:
+        self.assertIn("no quorum without s4", refusal_of_fourth_voter(4, 3))
+        self.assertIn("no quorum without s4", refusal_of_fourth_voter(3, 4))
+        self.assertIsNone(refusal_of_fourth_voter(2, 3))
+
     def test_leaves_if_that_member_follows_a_leader_with_enough_votes(self) -> None:
         self.assertIsNone(refusal_of_fourth_voter(4, leader="s2"))
 
     def test_only_has_to_give_up_its_vote_in_an_election_if_it_leads(self) -> None:
-        self.assertIsNone(refusal_of_fourth_voter(4, "yield"))
-        self.assertIn("no quorum without s4", refusal_of_fourth_voter(4, "yield", leader="s4"))
+        self.assertIsNone(refusal_of_fourth_voter(4, action="yield"))
+        self.assertIn("no quorum without s4", refusal_of_fourth_voter(4, action="yield", leader="s4"))

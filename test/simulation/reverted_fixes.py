@@ -17,7 +17,7 @@ from mesosc_rollout.decisions import backups, former_voters, gate
 from mesosc_rollout.decisions.election import Election
 from mesosc_rollout.decisions.remaining_steps import Survey
 from mesosc_rollout.decisions.returning_data import ReturningData
-from mesosc_rollout.facts.placed_files import record_in_place
+from mesosc_rollout.facts import facts
 from mesosc_rollout.mesos import registration, skipped
 from mesosc_rollout.rollout import host_records, rollout_survey
 from mesosc_rollout.run import state_sync
@@ -162,7 +162,7 @@ FIXES: dict[str, Disable] = {
     "lost_leader": _all_of(returning(gate, "_lost_leader"), _ACCEPTS_REPLACED_DATA),
     "replaced_data": _ACCEPTS_REPLACED_DATA,
     "election": returning(Election, "_is_due", False),
-    "placed_voters": _edited(record_in_place, "not placed", "True"),
+    "placed_voters": returning(facts, "record_in_place"),
     "later_epoch": returning(DataOrder, "is_ahead", False),
 }
 """By the name that regressions.ts uses."""

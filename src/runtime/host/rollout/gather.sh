@@ -175,12 +175,13 @@ print_record() {
   echo "$1 ${record-}"
 }
 
-# Some packages read each option from a file with its name.
+# Some packages read each option from a file with its name. A custom target can use any spelling that the daemon accepts.
 list_placed_voters() {
   local path
   print "$service.files" "$service.change/tried" | sort -u | while IFS= read -r path; do
-    case $path in */quorum) echo "--quorum=$(cat "/$path")" ;; *) cat "/$path" ;; esac
-  done 2>/dev/null | grep -aoE '^server\.[0-9]+=.*|--quorum=[0-9]+' | sed "s/^-*/placed $service /"
+    case $path in */quorum) echo "--quorum=$(cat "/$path")" ;; *) cat "/$path" && echo ;; esac
+  done 2>/dev/null | LC_ALL=C sed -nE -e '/^\s*#/d' -e "s/^\s*(server\.[0-9]+)\s*[=:]\s*/placed $service \1=/p" \
+    -e "s/.*(--quorum|MESOS_QUORUM)[=:] ?[\"']?([0-9]+).*/placed $service quorum=\2/p"
 }
 
 list_hosts() {

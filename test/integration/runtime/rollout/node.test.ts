@@ -48,7 +48,9 @@ describe.skipIf(lacks("namespaces", "iproute2"))("the files of a service", () =>
 
   test.each([
     ["zoo.cfg", "server.1=[::%s]:2888:3888;2181", "server.1=[::2]:2888:3888;2181"],
+    ["custom.cfg", "  server.1 = s%s:2888:3888", "server.1=s2:2888:3888"],
     ["quorum", "%s", "quorum=2"],
+    ["defaults", '# --quorum=9\\nexport MESOS_QUORUM="%s"', "quorum=2"],
     ["unit", "ExecStart=mesos-master --quorum=%s --port=5050", "quorum=2"],
   ])("report the voters in %s after a second interruption has replaced their record", async (file, format, line) => {
     // The first interruption follows the swap of the files, and the second one precedes it.

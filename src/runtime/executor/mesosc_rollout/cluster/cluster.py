@@ -19,7 +19,7 @@ from ..inputs.project import Project
 from ..inputs.records import Record
 from .data_order import DataOrder
 from .lost_majority import advice_without_quorum
-from .membership import quorum_in
+from .membership import quorum_in, votes_needed
 from .ownership import Ownership
 
 Reports = Mapping[tuple[str, str], Report]
@@ -219,10 +219,13 @@ class Member:
         return self.cluster.deployed.get(f"{self.host} {self.group.service}") or self.recorded
 
     @property
-    def in_place(self) -> Record | None:
-        """The configuration that the member would start with. Unlike `record`, it can be that of an interrupted change."""
+    def in_place(self) -> list[Record]:
+        """The configuration that the member would start with, or each possible one if its files show no voters after an interruption."""
         service = self.group.service
-        return self.cluster.deployed.get(f"{self.host} {service}") or self.facts.placed.get(service) or self.record
+        known = self.cluster.deployed.get(f"{self.host} {service}") or self.facts.placed.get(service)
+        if not known and self.pending:
+            return self.possible_records
+        return [record] if (record := known or self.record) else []
 
     @property
     def pending(self) -> Record | None:
@@ -238,10 +241,12 @@ class Member:
     @property
     def may_lack_spare_vote(self) -> bool:
         """Whether an interrupted change may have left the member with a quorum that it can only reach if every planned voter is up."""
+        if self.pending is None:
+            return False
         if self.group.is_registrar:
-            return self.has_pending_membership and quorum_in(self.pending) >= len(self.group.voters)
-        pending, planned = (each.voters.keys() if each else set() for each in (self.pending, self.planned))
-        return bool(pending - planned) and len(pending & planned) <= len(pending) // 2 + 1
+            return self.has_pending_membership and len(self.group.voters) <= votes_needed(self.pending)
+        listed, planned = self.pending.voters.keys(), self.planned.voters.keys() if self.planned else set()
+        return bool(listed - planned) and len(listed & planned) <= votes_needed(self.pending)
 
     @property
     def possible_records(self) -> list[Record]:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Mapping
+from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Literal
 
@@ -54,7 +54,7 @@ class Membership:
             elif role != "absent":
                 voters.append(node_of(host))
         idle = tuple(host for host in waiting if node_of(host) in observers)
-        quorum = max((quorum_in(each) or len(each.voters) // 2 + 1 for each in records.values() if each), default=0)
+        quorum = max((votes_needed(each) for each in records.values() if each), default=0)
         short = tuple(host for host, each in records.items() if each and 0 < len(each.voters) < len(voters))
         return Membership(tuple(voters), tuple(observers), tuple(stranded), idle, quorum, short)
 
@@ -85,17 +85,26 @@ def quorum_in(record: Record | None) -> int:
     return int(quorum) if quorum.isdecimal() else 0
 
 
-def can_elect(members: Collection[Record]) -> bool:
-    """Whether some of these members could elect a leader. Each of them needs the votes that its own configuration requires."""
+def votes_needed(record: Record) -> int:
+    return quorum_in(record) or len(record.voters) // 2 + 1
+
+
+def can_elect(members: Collection[Sequence[Record]]) -> bool:
+    """Whether some of these members could elect a leader. Each is given as the configurations that it may be running with."""
     satisfied = [each for each in members if has_enough_votes(each, members)]
     return bool(members) if len(satisfied) == len(members) else can_elect(satisfied)
 
 
-def has_enough_votes(own: Record, members: Collection[Record]) -> bool:
+def has_enough_votes(own: Sequence[Record], members: Collection[Sequence[Record]]) -> bool:
+    """Whether a member gets the votes that it needs, whichever of its possible configurations it runs with."""
+    return all(_votes(each, members) >= votes_needed(each) for each in own)
+
+
+def _votes(own: Record, members: Collection[Sequence[Record]]) -> int:
     if not own.voters:
-        return len(members) >= quorum_in(own)
-    votes = own.voters.keys() & {each.server_key for each in members}
-    return own.server_key in votes and 2 * len(votes) > len(own.voters)
+        return len(members)
+    votes = own.voters.keys() & {each[0].server_key for each in members}
+    return len(votes) if own.server_key in votes else 0
 
 
 def _role_in(listing: Record | None, member: Record | None) -> Literal["voter", "observer", "absent", "unknown"]:

@@ -88,8 +88,8 @@ class Turn:
     planned_quorum: int
     """For masters: the `quorum` setting in the files that this step deploys."""
     present: Membership
-    in_place: Mapping[str, Record]
-    """The configuration that each probed member runs with. Empty unless a change of one of them was interrupted."""
+    in_place: Mapping[str, Sequence[Record]]
+    """The configurations that each probed member may be running with. Empty unless a change of one of them was interrupted."""
     owner: str
     first_data_id: str
     """The ID that the group's data gets if no probe shows one."""
@@ -494,7 +494,7 @@ def _needed_vote(turn: Turn) -> str | None:
     if keeps_leader or can_elect([*serving, *waiting]):
         return None
     return (
-        f"{step.service} would have no quorum without {listed(turn.hosts)}, because an interrupted membership change has "
+        f"{step.service} might have no quorum without {listed(turn.hosts)}, because an interrupted membership change has "
         "left its members with different voters. Finish that change with its own cluster file first."
     )
 

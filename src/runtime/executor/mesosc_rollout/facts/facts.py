@@ -161,7 +161,7 @@ class Facts:
     pending: Mapping[str, Record] = field(default_factory=dict)
     """The configuration that an interrupted change was deploying, by service, or that of an earlier one if it is still in place."""
     placed: Mapping[str, Record] = field(default_factory=dict)
-    """For the same services: the configuration whose voters are in place, which is in `pending` or in `records`."""
+    """For the same services, if their files show voters: the configuration in `pending` or in `records` that has those."""
     bundles: Mapping[str, DeployedBundle] = field(default_factory=dict)
     ended: Mapping[str, int | None] = field(default_factory=dict)
     """The services that a rollout has removed from this host.
@@ -292,13 +292,14 @@ def _stored_records(output: _Output) -> Facts:
     """The facts that need validation, because the host prints them from files that may be damaged. Raises ValueError."""
     records, pending = _records(output, "deployed"), _records(output, "pending")
     placed = {
-        name: record_in_place(each, records.get(name), output.values(f"placed {name}"))
+        name: record
         for name, each in pending.items()
+        if (record := record_in_place(each, records.get(name), output.values(f"placed {name}")))
     }
     return Facts(
         deployments=tuple(map(Deployment.parse, output.values("history"))),
         records=records,
-        pending={name: pending[name] if each is records.get(name) else each for name, each in placed.items()},
+        pending={**pending, **{name: each for name, each in placed.items() if each is not records.get(name)}},
         placed=placed,
         bundles=_bundles(output),
         restores={service: RestoreProgress.parse(service, fields) for service, *fields in output.rows("restore")},

@@ -14,10 +14,12 @@ from ..inputs.records import Record
 SERVER_LINE = re.compile(r"(server\.\d+)=(?:\[(.*?)\]|([^:]*)):(\d+:\d+)(.*)")
 
 
-def record_in_place(pending: Record, deployed: Record | None, lines: Sequence[str]) -> Record:
-    """`lines` are the `server.N` lines of a ZooKeeper server, or the `quorum` of a master. Without any, `pending` is assumed."""
+def record_in_place(pending: Record, deployed: Record | None, lines: Sequence[str]) -> Record | None:
+    """`lines` are the `server.N` lines of a ZooKeeper server, or the `quorum` of a master. Without any, the record is unknown."""
     placed = dict(map(_option, lines))
-    if not placed or _voting(pending.options) == placed:
+    if not placed:
+        return None
+    if _voting(pending.options) == placed:
         return pending
     if deployed and _voting(deployed.options) == placed:
         return deployed

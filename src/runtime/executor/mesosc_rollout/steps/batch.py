@@ -240,10 +240,10 @@ class Batch:
         waiting += [each.host for each in members if each.pending and not each.recorded]
         return Membership.of({each.host: each.record for each in members}, waiting, self.run.plan.node)
 
-    def _in_place(self, reports: dict[str, Report]) -> dict[str, Record]:
+    def _in_place(self, reports: dict[str, Report]) -> dict[str, list[Record]]:
         members = self.run.cluster.members(self.group, reports if self.group.voters else ())
         is_interrupted = any(each.pending for each in members)
-        return {each.host: record for each in members if is_interrupted and (record := each.in_place)}
+        return {each.host: records for each in members if is_interrupted and (records := each.in_place)}
 
     def _missing(self) -> list[str]:
         # The later steps of a membership change count too, so that a change that can't be finished doesn't begin.
