@@ -75,7 +75,7 @@ async function completeLifeCycle(run: Run): Promise<void> {
   run.edit("every = 1h", "every = 2h");
   run.edit("purgeInterval = 24h", "purgeInterval = 12h");
   assertSucceeded(await operator.mesosc("apply"));
-  expect(await inspect(run, "status --ssh")).toMatch(/certificate expiry .* in sync/);
+  expect(await inspect(run, "status --ssh")).toMatch(/certificate expiry [\d-]+,?\s+in sync/);
   expect(await workload.finish(servers)).toMatchObject({ lost: 0 });
 
   const [, archive] = /Saved and verified (\S+\.tar)/.exec(await inspect(run, "backups --take")) ?? [];

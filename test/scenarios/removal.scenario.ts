@@ -25,8 +25,9 @@ async function countArchives(host: Node): Promise<number> {
   return Number(await shell(host, "{ ls /backup 2>/dev/null || true; } | { grep -c manual.tar || true; }"));
 }
 
+/** The advice is a flag to add, or a whole command that ends with that flag. */
 function advisedFlag({ output }: Result): string {
-  return /add ((?:--confirm|--set|-e) [\w=]+)/.exec(output)?.[1] ?? "";
+  return /(?:add|^ +mesosc apply .*) ((?:--confirm|--set|-e) [\w=]+)/m.exec(output)?.[1] ?? "";
 }
 
 /** The plan warns, the first run refuses, and the second one has the flag that the refusal printed. */

@@ -75,6 +75,7 @@ export function readmeCluster(): string {
   const [, source = ""] = /```mesos\n([^]*?)```/.exec(readme) ?? [];
   assert.ok(source.includes(`mesos = ${readmeVersions.mesos}`));
   return source
+    .replaceAll(/ *#.*/g, "")
     .replace(/node m\[.*/, `node m[1..3] at ${network}.[1..3]`)
     .replace(/node a\[.*/, `node a[1..2] at ${network}.[4..5]`);
 }
