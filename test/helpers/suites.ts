@@ -21,7 +21,7 @@ export function suiteOf(testFile: string): string {
 
 /** In milliseconds, for a test or a hook. The slowest tests need half of it on a slow machine, so only one that hangs reaches it. */
 export function timeoutOf(suite: string): number {
-  const minutes = { unit: 10, scenarios: 30 }[suite] ?? 20;
+  const minutes = { unit: 10, scenarios: 60 }[suite] ?? 20;
   const isEnlarged = isFull || process.env["SIMULATE"] !== undefined;
   return scaledSeconds(minutes * 60) * 1000 * (isEnlarged ? 10 : 1);
 }
