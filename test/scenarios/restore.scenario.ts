@@ -141,7 +141,9 @@ describe.skipIf(lacks(...rollouts) || nextVersion === undefined)("a restore", ()
     await untilServing(run, servers.slice(1));
     const { output } = await run.checkout.rollOut(file);
     expect(output).toContain(`the data on ${down.name} is from before the last restore`);
-    expect(output).toContain(`resync=${first.name}`);
+    // After two faults, the manual's "No advice helps" applies: a majority is serving, so the lost data needs a resync.
+    expect(output).toMatch(new RegExp(`^ +${first.name} .* lost +stopped$`, "m"));
+    expect(output).not.toContain("mesosc restore");
     assertSucceeded(await run.checkout.rollOut(file, `--set resync=${first.name}`));
     await assertRestored(run, servers, backup, kept);
     await assertInSync(run, servers, file);

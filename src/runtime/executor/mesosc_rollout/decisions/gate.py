@@ -201,7 +201,8 @@ def refusal_by(rules: Sequence[Callable[[Turn], str | None]], turn: Turn) -> str
         reports = {host: turn.report(host) for host in members}
         # A member that rejects the health check's credentials is running, so only its data can be in doubt.
         running = [host for host, each in reports.items() if each.is_serving or each.status == "refused"]
-        suspects = [host for host in members if host in turn.damaged or host not in running]
+        unusable = set(turn.damaged).difference(turn.all_copies.caught_up)
+        suspects = [host for host in members if host in unusable or host not in running]
         if members and 2 * len(suspects) >= len(members):
             refusal += f"\n{lost_majority.advice_without_quorum(turn.group, reports, turn.departed, turn.damaged)}"
         lost_logs = lost_majority.lost_logs(turn.group, reports, turn.departed)
