@@ -60,6 +60,7 @@ describe.skipIf(lacks("python3"))("unknown health", () => {
     from mesosc_rollout.decisions import gate
     group = Fake(voters=["z1"], is_registrar=False, is_ensemble=True, service="zookeeper")
     turn = Fake(group=group, step=Fake(needs_of=()), joining=(), damaged=(), departed=(), present=None, report=lambda _: report)
+    turn.all_copies = Fake(caught_up=())
     return "[[restore]]" in gate.refusal_by([lambda _: "No."], turn)`;
     const never = { working: false, stopped: false, unknown: false, refused: false };
     expect(await outcomes(decide("present"))).toEqual(never);
