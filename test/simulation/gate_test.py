@@ -67,6 +67,23 @@ class RestartOfMaster(unittest.TestCase):
         self.assertIsNone(membership_change_reaches_all(restart_beside_a_stopped_leaver("stopped")))
 
 
+def refusal_after_loss_of_s1(caught_up: list[str]) -> str | None:
+    """s2 serves, but has missed a restore."""
+    reports = {"s1": Report("stopped", data="lost"), "s2": CURRENT, "s3": CURRENT}
+    group = Group("main", voters=tuple(reports))
+    turn = turn_with(owner="c", step=Step("restart"), group=group, reports=reports, present=Membership(group.voters))
+    with patch.multiple(Turn, damaged=["s1", "s2"], all_copies=Mock(caught_up=caught_up)):
+        return gate.refusal_by([lambda _: "No."], turn)
+
+
+class AdviceToRestore(unittest.TestCase):
+    def test_is_given_if_a_majority_has_unusable_data(self) -> None:
+        self.assertIn("[[restore]]", refusal_after_loss_of_s1([]))
+
+    def test_is_left_out_if_a_damaged_server_has_caught_up(self) -> None:
+        self.assertEqual(refusal_after_loss_of_s1(["s2"]), "No.")
+
+
 def refusal_of_full_restart(imported: list[str]) -> str | None:
     reports = {"s1": Report("starting", data="present"), "s2": CURRENT, "s3": CURRENT}
     step, group = Step("restart", wait="together"), Group("main", voters=tuple(reports))
