@@ -265,7 +265,9 @@ class Invocation:
             # The simulated operator overrides no safety check, so the refusals that would follow an override don't apply.
             further = account.needs.lines if (account := summaries(run).get()) else ()
             first = "\n".join(line for line in result["msg"] if line not in further)
-            self.advice = [_parse(match, run.options) for match in _PLACEHOLDER.finditer(first)]
+            advice = [_parse(match, run.options) for match in _PLACEHOLDER.finditer(first)]
+            # The summary can leave it to the operator to fill in a host, which a simulated one can't do.
+            self.advice = [each for each in advice if "HOST" not in each.value]
         elif result.get("failed"):
             raise NotImplementedError("Only the last task may fail.")
         return result

@@ -163,8 +163,6 @@ class Operator:
             each for each in run.advice if each.term in PROCEDURES or (each.term == "set" and each.argument in REPAIRS)
         ]
         remedies += _remedies_for_blockers(run)
-        # The summary can leave it to the operator to fill in a host.
-        remedies = [each for each in remedies if "HOST" not in each.value]
         tried = self._tried.setdefault(tuple(each[:2] for each in remedies), [])
         choice = min(remedies, key=tried.count, default=Advice("", "", ""))
         tried.append(choice)

@@ -38,6 +38,8 @@ const regressions: readonly string[] = [
   "sequence: 3 servers / leader 0 / z1 dies / replace z1 by z4 with a new ID / remove / replace z4 by z5 / z1 returns / restore",
   // `stop` asked for a rollout that had nothing to do while a server that had missed the restore was down.
   "sequence: 3 servers with backups / leader 1 / remove / z1 dies / restore / stop",
+  // The operator passed the placeholder in `resync=HOST:zookeeper` as a name, instead of first comparing the data.
+  "sequence: 3 servers / leader 1 / z3 dies / restore / z3 returns / stop / z1 dies / start",
 ];
 
 /** `run_sequences` in sequence_player.py describes the request. */
