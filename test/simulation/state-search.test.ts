@@ -36,7 +36,7 @@ function search(change: string, limits: object): Promise<Result> {
 
 function summaryOf({ states, is_complete: isComplete, seconds, finished, stopped }: Result): string {
   const left = new Set(finished.map(({ state }) => state.join()));
-  const extent = `${states} states in ${seconds} s, ${isComplete ? "complete" : "INCOMPLETE"}`;
+  const extent = `${states} states in ${seconds} s of CPU time, ${isComplete ? "complete" : "INCOMPLETE"}`;
   return `${extent}; ${finished.length} runs finish, ${stopped.length} stop, and both stop in ${states - left.size} states`;
 }
 

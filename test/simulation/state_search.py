@@ -67,17 +67,17 @@ class Search:
         self.result = Result()
 
     def run(self, seconds: float, states: float) -> Result:
-        """Stops at either limit."""
-        began, result = time.monotonic(), self.result
+        """Stops at either limit. `seconds` is CPU time, so that the result doesn't depend on the machine's load."""
+        began, result = time.process_time(), self.result
         world, _ = deployed_world(self.folder, self.change, 0)
         for leader in [each.host for each in world.services() if each.name == self.change.service and each.process]:
             self._add(State(*deployed_world(self.folder, self.change, leader.index), (f"leader {leader.index}",)))
-        while self.queue and time.monotonic() - began < seconds and result.states < states:
+        while self.queue and time.process_time() - began < seconds and result.states < states:
             state = self.queue.popleft()
             result.states += 1
             for goal in self.sources:
                 self._expand(state, goal)
-        result.is_complete, result.seconds = not self.queue, round(time.monotonic() - began)
+        result.is_complete, result.seconds = not self.queue, round(time.process_time() - began)
         return result
 
     def _expand(self, state: State, goal: str) -> None:
