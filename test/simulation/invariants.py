@@ -95,13 +95,17 @@ class Watch:
         service.stop()
         self.has_disrupted = True
         for each in quorums:
-            if each not in self.responsible or not each.has_quorum():
+            if not each.has_quorum() or not (each in self.responsible or self._has_failing_leader(each)):
                 self.responsible[each] = self.action()
         is_removed = not any(group.service == service.name for group in self.run.compiled.plan.groups)
         session.has_ended_quorum = model in quorums and not model.has_quorum()
         if session.has_ended_quorum and not (announces_downtime(step) or is_removed):
             message = f"stopping {subject} took away the quorum, in: {step.text}"
             violate("unannounced downtime", message, None if self._has_stale_facts(step) else self.action())
+
+    def _has_failing_leader(self, model: Quorum) -> bool:
+        """Such a leader is about to exit, whatever the run does."""
+        return any(each.process.leader is each and self.world.defect_of(each) == "lead" for each in model.members())
 
     def _has_stale_facts(self, step: Step) -> bool:
         times = [self.healthy_at.get(self.run.host(node), self.clock.now) for node in step.needs_of]
