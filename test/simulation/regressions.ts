@@ -982,6 +982,16 @@ export const regressions: readonly Regression[] = [
       "new ID, servers: 2 stay, 1 join, 1 leave / plan with apply / leader 0 / s2 reboots during the change on s2 (files placed) in the 2nd restart of zookeeper / s2 reboots during the change on s2 (files saved) in the restart of zookeeper in the reaction / revert",
     ],
   },
+  // A full restart stopped a serving server that couldn't start again, because another one was down or didn't answer.
+  {
+    fix: "unready_full_restart",
+    scenarios: [
+      "resync, servers: 3 stay, 0 join, 0 leave / full-restart / leader 10 / s2 lacks-software at the start / all-are-overloaded at the start / check",
+      "a setting: 3 stay, 0 join, 0 leave / full-restart / leader 0 / s3 lacks-software at the start / s1 is-stopped at the start / repeat",
+    ],
+  },
+  // The simulation blamed a run for the exit of a leader that an earlier run had given defective files.
+  { scenarios: ["a data move: s1 s2 d1 n1 / plan with apply / leader 3 / files-fail-in-leader at the start / check"] },
 ];
 
 export const restoreRegressions: readonly Regression[] = [

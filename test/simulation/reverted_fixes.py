@@ -22,6 +22,7 @@ from mesosc_rollout.mesos import registration, skipped
 from mesosc_rollout.rollout import host_records, rollout_survey
 from mesosc_rollout.run import state_sync
 from mesosc_rollout.run.host import Host
+from mesosc_rollout.run.preflight import Preflight
 from mesosc_rollout.run.run import Scope, _is_reversible
 from mesosc_rollout.run.task import Result
 from mesosc_rollout.steps import checkpoint, drain, prepare, step_tasks
@@ -164,6 +165,7 @@ FIXES: dict[str, Disable] = {
     "election": returning(Election, "_is_due", False),
     "placed_voters": returning(facts, "record_in_place"),
     "later_epoch": returning(DataOrder, "is_ahead", False),
+    "unready_full_restart": returning(Preflight, "_breaks", False),
 }
 """By the name that regressions.ts uses."""
 

@@ -45,14 +45,14 @@ class Preflight:
         """Why the run must not begin. A run that can repair a service does begin, and stops at the first host that isn't ready."""
         blockers = self.found("blocks")
         can_repair = any(not self._errors(step, host) for step in self._steps.values() for host in self._repairs(step))
-        # A finding that cuts off clients always refuses the run, because no later check would stop the change of the firewall.
-        is_refused = not can_repair or any(each.cuts_clients for _, each in blockers)
-        return _explained("Preflight failed", blockers) if blockers and is_refused else []
+        # No later check would stop a change of the firewall, or a full restart.
+        is_harmful = any(each.cuts_clients for _, each in blockers) or any(map(self._breaks, self._steps.values()))
+        return _explained("Preflight failed", blockers) if blockers and (is_harmful or not can_repair) else []
 
     def blockers(self, step: Step, host: str) -> Found:
         """The findings that keep a host from taking a step.
 
-        A full restart is exempt, because the other members can form a quorum without it.
+        A full restart is exempt, because it only begins if the hosts with findings are down.
         """
         is_exempt = not step.kind.starts or step.kind.undoes or step.is_full_restart
         return [] if is_exempt else self._errors(step, host)
@@ -122,10 +122,18 @@ class Preflight:
         """The hosts on which the step restarts a service that is down. One agent that is down is not an outage."""
         if not step.kind.restarts_in_place or self.run.plan.group(step.group).is_batched:
             return []
+        serving = self._serving(step)
+        return [host for host, each in serving.items() if each is False or (each is None and step.is_full_restart)]
+
+    def _breaks(self, step: Step) -> bool:
+        """Whether the step is a full restart of a member that may be serving, and couldn't start again."""
+        serving = self._serving(step) if step.is_full_restart else {}
+        return any(self._errors(step, host) for host, each in serving.items() if each is not False)
+
+    def _serving(self, step: Step) -> dict[str, bool | None]:
         hosts = [host for host in step.hosts if host in self.rollout.selected]
         reports = {host: self.run.cluster.probed(host, step.service) for host in hosts}
-        serving = {host: report.is_serving for host, report in reports.items() if report}
-        return [host for host, each in serving.items() if each is False or (each is None and step.is_full_restart)]
+        return {host: report.is_serving for host, report in reports.items() if report}
 
 
 def record(task: Task, results: Results) -> None:
