@@ -71,6 +71,16 @@ scenario("a full restart requires a resync of a waiting server whose data has no
   await assertFinishes(run, clusterFile(), "--set full_restart=zookeeper --set resync=z1");
 });
 
+scenario("a full restart doesn't stop a serving server that couldn't start again", {}, async (run) => {
+  const { z1, z2, z3 } = run.hosts;
+  await shell(z1, "systemctl stop zookeeper");
+  await untilServing(run, [z2, z3]);
+  await shell(z2, "mv /usr/share/zookeeper/bin/zkServer.sh /root/hidden");
+  await assertRefuses(run, clusterFile(), [z2, z3], "--set full_restart=zookeeper");
+  await shell(z2, "mv /root/hidden /usr/share/zookeeper/bin/zkServer.sh");
+  await assertFinishes(run, clusterFile(), "--set full_restart=zookeeper");
+});
+
 /** The workload must not write to that server, so its client port is closed. */
 async function makeStandalone(host: Node): Promise<void> {
   const chain = "type filter hook input priority 0; iif != lo tcp dport 2181 reject with tcp reset;";
