@@ -41,9 +41,9 @@ export function evenCountAdvice(
   instead: string,
 ): { readonly label: string; readonly help: string } {
   const others = (other: number): string => `${other} ${what} tolerate ${toleratedFailures(other)}`;
-  if (count === 2) return { label: others(2), help: `add a third: ${others(3)}` };
+  if (count === 2) return { label: `${others(2)}, because a majority needs both`, help: `add a third: ${others(3)}` };
   return {
-    label: `${count} ${what} tolerate only ${toleratedFailures(count)}, like ${count - 1}`,
+    label: `${count} ${what} tolerate only ${toleratedFailures(count)}, the same as ${count - 1}`,
     help: `${instead}, or add one: ${others(count + 1)}`,
   };
 }

@@ -1,7 +1,7 @@
 // zk-mismatch: a ZooKeeper URL that differs from the URL that other services use.
 import { replaceText, type Fix } from "../../diagnostics/code.ts";
 import type { Cluster, Ensemble, Role, Setting } from "../../model/cluster.ts";
-import { roleTitle } from "../../model/role-title.ts";
+import { nodeNames, roleTitle } from "../../model/role-title.ts";
 import type { ExistingFiles } from "../../text/existing-files.ts";
 import { type Span, partOf, spanText } from "../../text/source.ts";
 import { type Finding, declareCheck } from "../check.ts";
@@ -11,6 +11,7 @@ import { resolveAliases, sameHost, zkUses, type SameHost, type ZkUse } from "../
 import type { HostPort } from "../../catalog/value.ts";
 import { groupBy } from "../../../support/group-by.ts";
 import { existingFilesAt } from "../../diagnostics/spell.ts";
+import { formatList } from "../../diagnostics/wording.ts";
 
 export default declareCheck({
   code: "zk-mismatch",
@@ -57,19 +58,19 @@ agents on a* { master = zk://10.0.0.1:2181,10.0.0.2:2181,10.0.0.3:2181/meso }
           return { against: roleTitle(ensemble), differences: [...servers, ...path], instead, expected };
         }
       }
-      if (path.length > 0)
-        return { against: "the other members", differences: path, instead, expected: { path: peers?.path } };
+      const against = "the URL on the other nodes";
+      if (path.length > 0) return { against, differences: path, instead, expected: { path: peers?.path } };
       // Each URL matches an ensemble, but the members use different ones.
       if (use.servers === undefined || peers?.servers === undefined || peers.key !== use.key) return undefined;
       const differences = serverDifferences(use.servers, peers.servers.map(required), same);
       const isOther = differences.some(({ label }) => label === undefined);
       const expected = { servers: addressesOf(peers.servers) };
-      return isOther ? { against: "the other members", differences, expected } : undefined;
+      return isOther ? { against, differences, expected } : undefined;
     }
 
     function compareToMasters(use: ZkUse, reference: ZkUse | undefined): Comparison | undefined {
       if (reference?.servers === undefined) return undefined;
-      const against = `the masters' ${existingFilesAt(use.role) ? "URL" : reference.key}`;
+      const against = "the masters' URL";
       if (use.servers === undefined) return { against, differences: directMasterAddress(use.setting, reference.role) };
       // If only the masters' own URL is wrong, it is already reported there.
       const ensemble = findEnsemble(use.servers);
@@ -92,7 +93,7 @@ function addressesOf(servers: readonly HostPort[]): readonly string[] {
 interface Comparison {
   /** The parts of the correct URL. The others can stay as they are. */
   readonly expected?: { readonly servers?: readonly string[] | undefined; readonly path?: string | undefined };
-  /** The reference for the comparison: `ensemble main`, `the masters' zk`, `the other members`. */
+  /** The reference for the comparison: `ensemble main`, `the masters' URL`, `the URL on the other nodes`. */
   readonly against: string;
   readonly differences: readonly Difference[];
   /** The suggested replacement. Undefined if the setting should be removed. */
@@ -109,29 +110,43 @@ function directMasterAddress({ value, text }: Setting, { members }: Role): reado
 /** The maximum number of differences that a message lists. */
 const maxListed = 4;
 
-function report({ setting, role }: ZkUse, { against, differences, instead, expected }: Comparison): Finding {
+function report(use: ZkUse, { against, differences, instead, expected }: Comparison): Finding {
+  const { setting, role } = use;
   const [first, second] = differences;
   const isMixed = second?.wrong !== undefined;
   const listed = differences.slice(0, maxListed).map(({ message }) => message);
   if (differences.length > maxListed) listed.push(`and ${differences.length - maxListed} more`);
   const span = wrongPart(settingSpan(setting, role), differences);
   const label = isMixed ? `differs from ${against}` : (first?.label ?? `not in ${against}`);
-  const predicate = `differs from ${against}: ${listed.join(", ")}`;
   const files = existingFilesAt(span);
-  if (files !== undefined) {
-    const message = `the ZooKeeper URL of ${role.target.title} on ${files.host} ${predicate}`;
-    return { span, message, label, ...correctUrl(files, setting, expected) };
-  }
+  const message = `${summarize(use, nameServices(use, files), against, expected?.path)}: ${listed.join(", ")}`;
+  if (files !== undefined) return { span, message, label, ...correctUrl(files, setting, expected) };
   return {
     span,
-    message: `${writtenKey(setting)} of ${roleTitle(role)} ${predicate}`,
+    message,
     label,
     help:
       instead === undefined
-        ? "remove it, and mesosc generates the same URL on every node"
+        ? `remove the \`${writtenKey(setting)}\` setting, and mesosc generates the correct URL for every node`
         : `write \`${instead}\` to use the servers of the ensemble; declare external servers with \`ensemble NAME { servers = [...] }\`, and with \`alias_of\` if they are other addresses of the same ensemble`,
     fix: fixFor(setting, instead),
   };
+}
+
+/** A different path always separates the services. A different list of servers may still lead to the same ensemble. */
+function summarize(use: ZkUse, services: string, against: string, expectedPath: string | undefined): string {
+  if (use.purpose === "masters" && use.servers === undefined)
+    return `${services} can't follow the leading master without a ZooKeeper URL`;
+  if (use.purpose === "masters" && pathDifference(use.path, expectedPath).length > 0)
+    return `${services} can't find the masters, because their ZooKeeper URLs differ`;
+  return `the ZooKeeper URL of ${services} doesn't match ${against}`;
+}
+
+/** `the agents`, `framework marathon`, or `the Mesos agent on a2` if the URL doesn't apply to the whole role. */
+function nameServices({ role, members }: ZkUse, files: ExistingFiles | undefined): string {
+  const article = role.kind === "masters" || role.kind === "agents" ? "the " : "";
+  if (files === undefined && members.length === role.members.length) return article + roleTitle(role);
+  return `${article}${role.target.title} on ${files?.host ?? formatList(nodeNames(members))}`;
 }
 
 /** Existing files spell out the URL on each host. */

@@ -19,7 +19,7 @@ In addition, a new log is initialized only when 2 × quorum - 1 replicas respond
   bad: `
 node m[1..4] at 10.0.0.[1..4]
 masters on m[1..4]
-           ^^^^^^^ 4 masters tolerate only 1 failure, like 3`,
+           ^^^^^^^ 4 masters tolerate only 1 failure, the same as 3`,
   good: "masters on m[1..3]",
   *run({ masters }) {
     const count = masters?.members.length ?? 0;

@@ -21,7 +21,7 @@ Each additional voter also makes writes slightly slower. If the extra host shoul
   bad: `
 node m[1..4] at 10.0.0.[1..4]
 ensemble main on m[1..4]
-                 ^^^^^^^ 4 voters tolerate only 1 failure, like 3`,
+                 ^^^^^^^ 4 voters tolerate only 1 failure, the same as 3`,
   good: ["on m[1..4]", "on m[1..3] { observers = m4 }"],
   *checkEnsemble(ensemble) {
     const voters = votersOf(ensemble).length;
@@ -34,7 +34,7 @@ ensemble main on m[1..4]
     const likeliest = voters === ensemble.servers.length ? exceptAdvice(ensemble) : observerAdvice(ensemble);
     yield {
       span: selectorSpan(ensemble),
-      message: `${roleTitle(ensemble)} has an even number of voters: ${formatList(votersOf(ensemble).map(nameOf))}`,
+      message: `${roleTitle(ensemble)} has an even number of voting servers: ${formatList(votersOf(ensemble).map(nameOf))}`,
       label,
       help: existingFilesAt(ensemble) ? adviceForLists(ensemble, voters) : either([likeliest, help], ";\notherwise, "),
     };

@@ -34,15 +34,16 @@ ensemble main on m[1..3] { ids = { m3: 2 } }
         const span = idSpan(second);
         const { id } = second;
         const both = `${nameOf(first)} and ${nameOf(second)}`;
+        const origin = first.idOrigin.kind === "written" ? "here" : "from its position in this list";
         yield {
           span,
           message:
             first.id === id
-              ? `${both} have the same server ID, ${id}`
+              ? `${both} have the same ZooKeeper server ID, ${id}, so only one of them can join the ensemble`
               : `${both} can issue the same session IDs, because their server IDs, ${first.id} and ${id}, have the same low byte`,
           label: `${first.id === id ? "already used by" : "same low byte as"} ${nameOf(first)}`,
-          help: `${free} is free; members without an entry in \`ids\` get their position in the selector`,
-          related: [{ span: idSpan(first), message: `ID ${first.id} of ${nameOf(first)}` }],
+          help: `give one of them an unused ID in \`ids\`, such as ${free}`,
+          related: [{ span: idSpan(first), message: `${nameOf(first)} gets ID ${first.id} ${origin}` }],
           fix: spanText(span) === String(id) ? replaceText(span, String(free)) : undefined,
         };
       }

@@ -45,7 +45,7 @@ function* duplicateIds(same: readonly [WrittenId, ...WrittenId[]], { ids }: Ense
     // Both services can get the variable from one anchor.
     const isShared = span.source === holder.span.source && span.start === holder.span.start;
     yield finding(myidDuplicate, span, {
-      message: `${first} and ${nameOf(server)} have the same server ID, ${String(server.daemon.id)}`,
+      message: `${first} and ${nameOf(server)} have the same ZooKeeper server ID, ${String(server.daemon.id)}, so only one of them can join the ensemble`,
       label: `already used by ${first}`,
       help:
         free === undefined

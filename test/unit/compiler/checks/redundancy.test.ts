@@ -15,12 +15,12 @@ testMarks("ensemble-even", {
   "five voters": nodes("ensemble main on m[1..5]"),
   "two voters tolerate fewer failures than one": `
 ensemble main on m[1..2]
-                 ^^^^^^^ 2 voters tolerate no failures`,
+                 ^^^^^^^ 2 voters tolerate no failures, because a majority needs both`,
   "three voters and one observer": nodes("ensemble main on m[1..3] { observers = m4 }"),
   "four voters and one observer": nodes(`ensemble main on m[1..4] { observers = m5 }
-                 ^^^^^^^ 4 voters tolerate only 1 failure, like 3`),
+                 ^^^^^^^ 4 voters tolerate only 1 failure, the same as 3`),
   "a selector with `except` is underlined completely": nodes(`ensemble main on m[1..5] except m2
-                 ^^^^^^^^^^^^^^^^^ 4 voters tolerate only 1 failure, like 3`),
+                 ^^^^^^^^^^^^^^^^^ 4 voters tolerate only 1 failure, the same as 3`),
   "external ensembles are not checked": 'ensemble shared { servers = ["a:2181", "b:2181"] }',
 });
 

@@ -38,7 +38,7 @@ describe("a value that differs on every host", () => {
     ["slave2", "slave1"],
   ])("is reported only on %s, whose URL is wrong", async (wrong, right) => {
     const output = await outputOf({ ...cluster, [`${wrong}/etc/mesos/zk`]: "zk://localhost:2181/mesos\n" });
-    expect(output).toContain(`the ZooKeeper URL of Mesos agent on ${wrong} differs`);
+    expect(output).toContain(`the ZooKeeper URL of the Mesos agent on ${wrong} doesn't match`);
     expect(output).toContain(`${wrong}/etc/mesos/zk:1`);
     expect(output).not.toContain(right);
   });

@@ -13,7 +13,7 @@ masters on m[1..3] { zk = main/mesos }
 framework marathon on m1 { zk = other/marathon }`;
   expect(messages(code, text)).toEqual([]);
   expect(messages(code, text.replace("other/marathon", "zk://10.0.0.1:2182/marathon"))).toEqual([
-    "zk of framework marathon differs from ensemble other: 10.0.0.2:2182 is missing, 10.0.0.3:2182 is missing",
+    "the ZooKeeper URL of framework marathon doesn't match ensemble other: 10.0.0.2:2182 is missing, 10.0.0.3:2182 is missing",
   ]);
 });
 
@@ -29,7 +29,9 @@ ensemble main on m[1..${count + 1}]
 masters on m[1..3]
 framework marathon on m1 { zk = zk://10.0.0.1:2181/marathon }`;
   const start = "10.0.0.2:2181 is missing, 10.0.0.3:2181 is missing, 10.0.0.4:2181 is missing";
-  expect(messages(code, text)).toEqual([`zk of framework marathon differs from ensemble main: ${start}, ${end}`]);
+  expect(messages(code, text)).toEqual([
+    `the ZooKeeper URL of framework marathon doesn't match ensemble main: ${start}, ${end}`,
+  ]);
 });
 
 describe("comparing agents with masters", () => {
@@ -43,7 +45,7 @@ agents on a1 { master = main/meso }
                             ^^^^^ should be /mesos`,
     "only the server that the masters do not use is underlined": `
 agents on a1 { master = zk://10.0.0.1:2181,10.0.0.2:2181,10.0.0.9:2181/mesos }
-                                                         ^^^^^^^^^^^^^ not in the masters' zk`,
+                                                         ^^^^^^^^^^^^^ not in the masters' URL`,
     "the address of a single master stops working after an election": `
 agents on a1 { master = "10.0.0.1:5050" }
                          ^^^^^^^^^^^^^ only one of 3 masters`,
@@ -62,12 +64,12 @@ framework marathon on m1`,
   testMessages(code, {
     "the message lists several kinds of differences": [
       "agents on a1 { master = zk://10.0.0.1:2182,10.0.0.9:2181/meso }",
-      "master of agents differs from the masters' zk: the port of 10.0.0.1:2182 should be 2181, 10.0.0.9:2181 is not one of its servers, 10.0.0.2:2181 is missing, 10.0.0.3:2181 is missing, and 1 more",
+      "the agents can't find the masters, because their ZooKeeper URLs differ: the port of 10.0.0.1:2182 should be 2181, 10.0.0.9:2181 is not one of its servers, 10.0.0.2:2181 is missing, 10.0.0.3:2181 is missing, and 1 more",
     ],
     "a correct URL is not reported if only the masters' URL is wrong": [
       `masters on m[1..3] { zk = zk://10.0.0.1:2181,10.0.0.2:2181,10.0.0.9:2181/mesos }
 agents on a1 { master = zk://${zk}/mesos }`,
-      "zk of masters differs from ensemble main: 10.0.0.9:2181 is not one of its servers, 10.0.0.3:2181 is missing",
+      "the ZooKeeper URL of the masters doesn't match ensemble main: 10.0.0.9:2181 is not one of its servers, 10.0.0.3:2181 is missing",
     ],
   });
 });
@@ -85,7 +87,7 @@ masters on m[1..3] { zk = zk://m1:2181,m2:2181,m3:2181/mesos }`,
     "external ensembles are compared too": [
       `ensemble shared { servers = ["a:2181", "b:2181", "c:2181"] }
 masters on m[1..3] { zk = zk://a:2181,b:2181,d:2181/mesos }`,
-      "zk of masters differs from ensemble shared: d:2181 is not one of its servers, c:2181 is missing",
+      "the ZooKeeper URL of the masters doesn't match ensemble shared: d:2181 is not one of its servers, c:2181 is missing",
     ],
     "the URL is compared with the ensemble that has most of its hosts": [
       `cluster c
@@ -95,11 +97,11 @@ ensemble main on m[1..3]
 ensemble other on s[1..3]
 masters on m[1..3] { zk = main/mesos }
 framework marathon on m1 { zk = zk://10.0.1.1:2181,10.0.1.2:2181,10.0.0.3:2181/marathon }`,
-      "zk of framework marathon differs from ensemble other: 10.0.0.3:2181 is not one of its servers, 10.0.1.3:2181 is missing",
+      "the ZooKeeper URL of framework marathon doesn't match ensemble other: 10.0.0.3:2181 is not one of its servers, 10.0.1.3:2181 is missing",
     ],
     "the server list of Chronos, which has no path": [
       'framework chronos on m1 { zk_hosts = "10.0.0.1:2181,10.0.0.2:2181,10.0.0.4:2181" }',
-      "zk_hosts of framework chronos differs from ensemble main: 10.0.0.4:2181 is not one of its servers, 10.0.0.3:2181 is missing",
+      "the ZooKeeper URL of framework chronos doesn't match ensemble main: 10.0.0.4:2181 is not one of its servers, 10.0.0.3:2181 is missing",
     ],
   });
 
@@ -155,7 +157,7 @@ masters on m[1..3] { zk = "zk://2001:db8::1:2181,2001:db8::2:2181,2001:db8::3:21
 testMessages(code, {
   "instances of one Marathon with different paths": [
     "framework marathon on m[1..3] { on m2 { zk = main/other } }",
-    "zk of framework marathon differs from the other members: the path is /other, not /marathon",
+    "the ZooKeeper URL of Marathon on m2 doesn't match the URL on the other nodes: the path is /other, not /marathon",
   ],
   "frameworks that list only one of several masters": [
     `framework marathon on m[1..2] { master = "10.0.0.1:5050" }

@@ -18,7 +18,9 @@ ensemble main on zk[1..3] { ids = { zk1: 3 } }
 
 test("the IDs of observers count too", () => {
   const text = `${nodes}ensemble main on zk[1..3] { observers = zk[4..5]  ids = { zk3: 4 } }\n`;
-  expect(messages("myid-duplicate", text)).toEqual(["zk4 and zk3 have the same server ID, 4"]);
+  expect(messages("myid-duplicate", text)).toEqual([
+    "zk4 and zk3 have the same ZooKeeper server ID, 4, so only one of them can join the ensemble",
+  ]);
 });
 
 test.each([
@@ -26,7 +28,7 @@ test.each([
   ["zk[1,2,4] { ids = { zk4: 2 } }", 4],
   ["zk[1..3] { ids = { zk1: 254, zk2: 254 } }", 1],
 ])("the help for %s suggests no ID that a retired server may have", (ensemble, id) => {
-  expect(help("myid-duplicate", `${nodes}ensemble main on ${ensemble}\n`)).toContain(`${id} is free`);
+  expect(help("myid-duplicate", `${nodes}ensemble main on ${ensemble}\n`)).toContain(`such as ${id}`);
 });
 
 test("the fixes for three members with the same ID use different IDs", () => {
