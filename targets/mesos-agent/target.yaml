@@ -154,9 +154,7 @@ derived:
   systemd_enable_support: has-cgroups-v1
   executor_environment_variables: { from: tls-variables, since: 1.0.0 }
   work_dir: { value: "/var/lib/mesos{instance}" }
-  log_dir:
-    value: "/var/log/mesos{instance}"
-    otherwise: Mesos logs only to standard error, and its web interface can't show the log
+  log_dir: { value: "/var/log/mesos{instance}" }
   runtime_dir: { value: "/var/run/mesos{instance}", for: further-instances, with: http_executor_domain_sockets }
   cgroups_root: { value: "mesos{instance}", for: further-instances }
   docker_kill_orphans: { value: false, since: 1.0.0, for: further-instances }

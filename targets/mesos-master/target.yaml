@@ -151,9 +151,7 @@ derived:
   hostname: { from: node-address, unless: [hostname_lookup] }
   webui_dir: { value: /usr/share/mesos/webui, since: 1.11.0-0.4.0, until: 1.11.0-0.7.0 }
   work_dir: { value: /var/lib/mesos }
-  log_dir:
-    value: /var/log/mesos
-    otherwise: Mesos logs only to standard error, and its web interface can't show the log
+  log_dir: { value: /var/log/mesos }
 
 leaks:
   - since: 0.23.0

@@ -1,5 +1,8 @@
 // Agents without root, roles that old masters keep, old versions of Mesos-DNS, and log directories.
-import { expect, test } from "vitest";
+import { assert, expect, test } from "vitest";
+import { helpText } from "../../../../../src/compiler/diagnostics/advice.ts";
+import { helpOf } from "../../../../../src/compiler/diagnostics/describe.ts";
+import { applyEdits } from "../../../../../src/compiler/diagnostics/fixes.ts";
 import { noSettings } from "../../../../../src/compiler/settings/settings.ts";
 import { diagnosticsOf } from "../../../../helpers/analyze.ts";
 import { completeCluster, messages, testMessages } from "../../../../helpers/findings.ts";
@@ -56,3 +59,22 @@ testMessages(
   },
   { settings: noSettings },
 );
+
+const suggestions = (text: string) =>
+  diagnosticsOf(text, { settings: noSettings }).filter(({ code }) => code.rank === "suggestion");
+
+test("the fix of logs-unpruned covers all roles, and causes no other suggestion", () => {
+  const [notice] = suggestions(completeCluster("masters on m[1..3]\nagents on a[1..2] { port = 5052 }"));
+  assert(notice?.code.code === "logs-unpruned" && notice.fix !== undefined);
+  expect(suggestions(applyEdits(notice.span.source, notice.fix.edits))).toEqual([]);
+});
+
+test.each([
+  ['log_dir = "/logs"', /^set `log_dir = unset` for masters/],
+  ["quiet = true", /^remove `quiet`, and set `log_dir = unset`/],
+])("logs-unpruned offers no edit that overrides %s", (setting, help) => {
+  const [notice] = suggestions(completeCluster(`masters on m[1..3] { ${setting} }`));
+  assert(notice !== undefined);
+  expect(helpText(helpOf(notice))).toMatch(help);
+  expect(notice.fix).toBeUndefined();
+});
