@@ -80,4 +80,16 @@ let g:found = map(filter(getqflist(), 'v:val.valid'), '[bufname(v:val.bufnr), v:
       ["cluster.mesos", 13, 12, "e", "a quorum of 1 is not a majority of 3 masters"],
     ]);
   });
+
+  test(":make lists a notice at its location", () => {
+    const folder = temporaryFolder({
+      "cluster.mesos":
+        "cluster c\nnode z[1..3] at 10.0.0.[1..3]\nensemble main on z* { packaging = tarball  version = 3.9.7 }\n",
+    });
+    const script = `edit cluster.mesos
+compiler mesosc
+silent make!
+let g:found = map(filter(getqflist(), 'v:val.valid'), '[bufname(v:val.bufnr), v:val.lnum, v:val.type]')`;
+    expect(runVim(editor, folder, script)).toEqual([["cluster.mesos", 3, "i"]]);
+  });
 });

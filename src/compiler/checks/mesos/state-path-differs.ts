@@ -7,13 +7,12 @@ import { declareRoleCheck } from "../check.ts";
 export default declareRoleCheck({
   code: "state-path-differs",
   severity: "information",
-  rank: "suggestion",
   // The problem is in how mesosc installs the daemon or writes its files.
   existingFiles: false,
   title: "state path that differs from the daemon's default",
   why: `mesosc stores a framework's state under the framework's name, such as /chronos, while Chronos itself defaults to /chronos/state. If you describe a running Chronos by hand and leave out \`zk\`, it restarts without its jobs. \`mesosc import\` writes the path that is in use.
 
-Setting \`zk\` to either path removes this diagnostic. Only \`mesosc check\` and editors show it, and it never fails \`--strict\`.`,
+Setting \`zk\` to either path removes this diagnostic. It never fails \`--strict\`.`,
   bad: `
 framework chronos on m[1..2] { jvm { version = 8 } }
 ^^^^^^^^^^^^^^^^^ no \`zk\``,

@@ -1,4 +1,4 @@
-// Prints diagnostics for terminals: the message, the source line with carets, and help.
+// Prints diagnostics for terminals. Errors and warnings have a frame with source lines and help; information takes one line.
 import { groupBy } from "../../../support/group-by.ts";
 import { memoize } from "../../../support/memoize.ts";
 import { position } from "../../text/line-column.ts";
@@ -22,13 +22,27 @@ export function printInOrder(sorted: readonly Diagnostic[], palette: Palette): s
   const counts = countDiagnostics(sorted);
   const shown = sorted.filter(({ allowed }) => allowed === undefined);
   if (shown.length + counts.allowedErrors === 0) return "";
-  // Hide secrets in every snippet, even if it is shown for a different diagnostic.
-  const secrets = [...new Set(sorted.map(({ redact }) => redact))].flat();
-  const printed = shown.map((diagnostic) => printDiagnostic(diagnostic, palette, secrets));
-  return [...printed, `${palette.strong(summarize(counts))}\n`].join("\n");
+  const secrets = collectSecrets(sorted);
+  const problems = shown.filter(({ code }) => code.severity !== "information");
+  const notices = shown.filter(({ code }) => code.severity === "information");
+  const paragraphs = problems.map((problem) => printDiagnostic(problem, palette, secrets));
+  if (notices.length > 0) paragraphs.push(notices.map((notice) => printNotice(notice, palette)).join(""));
+  const hint = notices.length > 0 ? "; for details, run `mesosc explain CODE FILE`" : "";
+  return [...paragraphs, `${palette.strong(summarize(counts))}${hint}\n`].join("\n");
 }
 
-/** One diagnostic; ends in a newline. */
+/** The text that every snippet must hide, even a snippet of a different diagnostic. */
+export function collectSecrets(diagnostics: readonly Diagnostic[]): readonly Span[] {
+  return [...new Set(diagnostics.map(({ redact }) => redact))].flat();
+}
+
+function printNotice(notice: Diagnostic, palette: Palette): string {
+  const { code, severity, message } = describe(notice);
+  const place = palette.frame(`(${startOf(notice.span)})`);
+  return `${palette[severity](`${severity}[${code}]`)}: ${visible(message)} ${place}\n`;
+}
+
+/** One diagnostic in its frame; ends in a newline. */
 export function printDiagnostic(
   diagnostic: Diagnostic,
   palette: Palette = plain,

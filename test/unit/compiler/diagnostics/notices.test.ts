@@ -33,6 +33,7 @@ describe("the ranking", () => {
     expect([exitCode, ...headings(messages)]).toEqual([
       0,
       "information[tasks-unrestricted]",
+      "information[state-path-differs]",
       "information[framework-single]",
       `note: the cluster runs ${versions}; run \`mesosc check\` for details`,
     ]);
@@ -40,9 +41,9 @@ describe("the ranking", () => {
 
   test("the picture has the same findings", async () => {
     const { results } = await run("graph", walkthrough);
-    expect(results).toContain("3 findings");
+    expect(results).toContain("4 findings");
     expect(results).toContain("1, information: anyone who can connect");
-    expect(results).toContain(`3, information: the cluster runs ${versions}`);
+    expect(results).toContain(`4, information: the cluster runs ${versions}`);
   });
 
   test("security comes first, wherever it is in the file, and in a plan too", async () => {
@@ -135,5 +136,36 @@ describe("a setting that changes nothing", () => {
     expect((await run("check --strict", servers("version = 3.9.7"), severities)).exitCode).toBe(1);
     const { exitCode, results } = await run("check --strict", servers("version = 3.9.7  user = root"), severities);
     expect([exitCode, ...headings(results)]).toEqual([0, "information[runs-as-root]"]);
+  });
+});
+
+describe("in text", () => {
+  const withWarning = `${walkthrough}\nlet spare = 1\n`;
+
+  test("each notice takes one line, after the frames of the warnings", async () => {
+    const [frame = "", notices = "", summary] = (await run("check", withWarning)).results.split("\n\n");
+    expect(frame).toMatch(/^warning\[.*\n.*┌─ cluster.mesos/);
+    expect(notices.split("\n")).toHaveLength(7);
+    for (const line of notices.split("\n"))
+      expect(line).toMatch(/^information\[[a-z-]+\]: .* \(cluster.mesos:\d+:\d+\)$/);
+    expect(summary).toBe("1 warning, 7 informational; for details, run `mesosc explain CODE FILE`\n");
+  });
+
+  test("`explain` shows the source line and the help for a cluster file", async () => {
+    const { results } = await run("explain state-path-differs cluster.mesos", walkthrough);
+    expect(results).toMatch(
+      /In cluster.mesos:\n\n.*\n.*\n21│ framework chronos.*\n.*\n.*set `zk = main\/chronos\/state`/,
+    );
+    expect((await run("explain quorum-wrong cluster.mesos", walkthrough)).results).toContain(
+      "doesn't report quorum-wrong",
+    );
+  });
+
+  test("`explain` does the same for a zoo.cfg", async () => {
+    const folder = temporaryFolder({
+      "zoo.cfg": "dataDir=/var/lib/zookeeper\nclientPort=2181\nreconfigEnabled=true\n",
+    });
+    const [, code = ""] = /^information\[(.*?)\]/m.exec((await mesosc(["check", "zoo.cfg"], { folder })).results) ?? [];
+    expect((await mesosc(["explain", code, "zoo.cfg"], { folder })).results).toMatch(/In zoo.cfg:[^]*┌─ zoo.cfg/);
   });
 });

@@ -20,13 +20,14 @@ import {
 } from "../../daemon-lookup.ts";
 import { describeDefault } from "../../../../compiler/targets/defaults.ts";
 import { messageJson, messagePage } from "./message-page.ts";
+import { printOccurrences } from "./occurrences.ts";
 import { optionList, optionPage } from "./option-page.ts";
 import { loadTargets } from "../../load-targets.ts";
 import { messagesLike, messagesOf, preferring } from "./log-messages.ts";
 import { UsageError, unknownName, type ExitCode, type Shell } from "../../../../compiler/shell.ts";
 import { alignColumns } from "../../../../compiler/text/columns.ts";
 import { wordDocs, wordPage, type WordDocs } from "./word-page.ts";
-import { formatFlag, sharedFlag, single, type Flags } from "../../flags.ts";
+import { formatFlag, single, withClusterFlags, type Flags } from "../../flags.ts";
 import type { ClientFacts, DaemonTarget, Targets } from "../../../../compiler/targets/target.ts";
 import type { Version } from "../../../../compiler/catalog/version.ts";
 import { readOptionOrVariable } from "../../../../compiler/record/setting-name.ts";
@@ -38,15 +39,16 @@ export const explain: CliCommand = {
   configure(command) {
     command
       .argument("[name]", "diagnostic code (quorum-wrong), daemon (mesos-master), option or log message")
-      .argument("[option]", "option of the daemon")
+      .argument("[option]", "option of the daemon, or file in which to find the code")
       // Accepts an unquoted log line.
       .allowExcessArguments()
       .addOption(new Option("--version <version>", "show only this version of the daemon"))
       .addOption(new Option("--full", "print complete cluster files in the examples of a code"))
-      .addOption(formatFlag("text", "json"))
-      .addOption(sharedFlag("--targets <dir>"));
+      .addOption(formatFlag("text", "json"));
+    withClusterFlags(command);
     withExamples(command, {
       "mesosc explain quorum-wrong": "explain a diagnostic code",
+      "mesosc explain logs-unpruned cluster.mesos": "also show where a file has it, and what to do there",
       "mesosc explain": "list all codes",
       "mesosc explain mesos-master quorum": "describe an option of a daemon",
       "mesosc explain marathon --version 1.5.0": "list the options of one version",
@@ -71,8 +73,8 @@ async function answerFor(words: readonly string[], flags: Flags, shell: Shell): 
   const [first, second] = words;
   if (first === undefined) return allCodes(shell);
   const version = single(flags, "version");
-  const code = second === undefined && version === undefined ? codeNamed(first) : undefined;
-  if (code !== undefined) return codeAnswer(code, flags, shell);
+  const code = version === undefined ? codeNamed(first) : undefined;
+  if (code !== undefined) return codeAnswer(code, words.slice(1), flags, shell);
   const context = { targets: await loadTargets(flags, shell), version, flags, shell };
   if (second === undefined || words.length > 2) return answerForName(words.join(" "), context);
   return answerForPair(first, second, context);
@@ -199,12 +201,13 @@ mesosc client-config cluster.mesos --for ${name}
 
 const maxMessages = 8;
 
-async function codeAnswer(code: PageCode, flags: Flags, shell: Shell): Promise<Answer> {
+async function codeAnswer(code: PageCode, paths: readonly string[], flags: Flags, shell: Shell): Promise<Answer> {
   const { daemons, clients } = await loadTargets(flags, shell);
   const messages = messagesOf(code.code, daemons.values(), clients.values());
   const full = flags["full"] === true;
+  const occurrences = paths.length === 0 ? "" : `\n${await printOccurrences(code.code, paths, flags, shell)}`;
   return {
-    text: () => codePage(code, messages, shell.results.palette, { full }),
+    text: () => codePage(code, messages, shell.results.palette, { full }) + occurrences,
     json: () => codeJson(code, messages),
   };
 }

@@ -193,7 +193,9 @@ test("the last line counts the diagnostics by severity", () => {
     sample(spanOf(text, "c"), {}, "warning"),
     sample(spanOf(text, "d"), {}, "information"),
   ];
-  expect(printText(diagnostics).split("\n").at(-2)).toBe("2 errors, 1 warning, 1 informational");
+  expect(printText(diagnostics).split("\n").at(-2)).toBe(
+    "2 errors, 1 warning, 1 informational; for details, run `mesosc explain CODE FILE`",
+  );
 });
 
 test("without diagnostics, nothing is printed", () => {

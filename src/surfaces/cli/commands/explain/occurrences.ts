@@ -1,0 +1,35 @@
+// Shows where the user's files have a diagnostic, with the source lines and the help that `check` omits for information.
+import type { Diagnostic } from "../../../../compiler/diagnostics/code.ts";
+import { collectSecrets, printDiagnostic } from "../../../../compiler/diagnostics/formats/text.ts";
+import { sortDiagnostics } from "../../../../compiler/diagnostics/sort.ts";
+import { visible } from "../../../../compiler/diagnostics/visible.ts";
+import { formatList } from "../../../../compiler/diagnostics/wording.ts";
+import type { Shell } from "../../../../compiler/shell.ts";
+import { alreadyRead, analyzeFiles } from "../../analyze-files.ts";
+import { checkOperands } from "../../check-operands.ts";
+import type { Flags } from "../../flags.ts";
+
+export async function printOccurrences(
+  wanted: string,
+  paths: readonly string[],
+  flags: Flags,
+  shell: Shell,
+): Promise<string> {
+  const { palette } = shell.results;
+  const all = await checkPaths(paths, flags, shell);
+  const found = sortDiagnostics(all.filter(({ code, allowed }) => code.code === wanted && allowed === undefined));
+  const place = visible(formatList(paths));
+  if (found.length === 0) return `\`mesosc check\` doesn't report ${wanted} for ${place}.\n`;
+  const secrets = collectSecrets(all);
+  const frames = found.map((diagnostic) => printDiagnostic(diagnostic, palette, secrets));
+  return [`${palette.strong(`In ${place}:`)}\n`, ...frames].join("\n");
+}
+
+async function checkPaths(paths: readonly string[], flags: Flags, shell: Shell): Promise<readonly Diagnostic[]> {
+  const { clusterFiles, others, texts } = await checkOperands(paths, shell);
+  const analyses = await analyzeFiles(shell, clusterFiles, flags, { disk: alreadyRead(texts, shell) });
+  const inClusterFiles = analyses.flatMap(({ diagnostics, allowed }) => [...diagnostics, ...allowed]);
+  if (others.length === 0) return inClusterFiles;
+  const { checkPlainFiles } = await import("../../check-plain-files.ts");
+  return [...inClusterFiles, ...(await checkPlainFiles(others, texts, shell, flags)).diagnostics];
+}
