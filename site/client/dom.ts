@@ -14,6 +14,16 @@ export function paragraph(...parts: readonly (Node | string)[]): HTMLElement {
   return element;
 }
 
+/** Converts text with backticks to text and `code` elements. */
+export function withCode(text: string): (Node | string)[] {
+  return text.split(/`([^`]+)`/).map((piece, index) => {
+    if (index % 2 === 0) return piece;
+    const code = document.createElement("code");
+    code.textContent = piece;
+    return code;
+  });
+}
+
 export function part(element: HTMLElement, selector: string): HTMLElement {
   const found = element.querySelector<HTMLElement>(selector);
   if (found === null) throw new Error(`the page has no ${selector}`);

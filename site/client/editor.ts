@@ -7,6 +7,7 @@ import { classHighlighter } from "@lezer/highlight";
 import { basicSetup } from "codemirror";
 import type * as lsp from "vscode-languageserver-protocol";
 import { annotate, annotations } from "./annotations.ts";
+import { paragraph, withCode } from "./dom.ts";
 import { isDaemonFile } from "./file-name.ts";
 import { mesos } from "./language.ts";
 import { offsetOf, wholeText } from "./positions.ts";
@@ -72,7 +73,7 @@ export function createEditor({ client, parent, name, uri, text, changed }: Edito
   });
 }
 
-/** Underlines the diagnostics of a file, and returns them with their fixes. */
+/** Underlines the diagnostics of a file, and returns them with their fixes, errors first. */
 export async function showDiagnostics(
   view: EditorView,
   diagnostics: readonly lsp.Diagnostic[],
@@ -86,7 +87,9 @@ export async function showDiagnostics(
     range: wholeText(doc),
     context: { diagnostics: [], only: ["quickfix"] },
   });
-  const problems = diagnostics.map((diagnostic): Problem => {
+  const mostSevereFirst = diagnostics.toSorted((left, right) => (left.severity ?? 1) - (right.severity ?? 1));
+  const problems = mostSevereFirst.map((diagnostic): Problem => {
+    const message = typeof diagnostic.message === "string" ? diagnostic.message : diagnostic.message.value;
     const own = actions.filter((action) => action.diagnostics?.some((each) => isSame(each, diagnostic)));
     return {
       from: offsetOf(view.state.doc, diagnostic.range.start),
@@ -94,7 +97,8 @@ export async function showDiagnostics(
       line: diagnostic.range.start.line + 1,
       code: String(diagnostic.code),
       severity: diagnostic.severity === 1 ? "error" : diagnostic.severity === 2 ? "warning" : "info",
-      message: typeof diagnostic.message === "string" ? diagnostic.message : diagnostic.message.value,
+      message,
+      renderMessage: () => paragraph(...withCode(message)),
       actions: own.flatMap(({ title, edit }) =>
         edit?.changes === undefined ? [] : [{ name: title.replaceAll("`", ""), apply: () => apply(edit, client) }],
       ),

@@ -2,7 +2,7 @@
 import type { LSPClient } from "@codemirror/lsp-client";
 import type { EditorView } from "@codemirror/view";
 import { annotate } from "./annotations.ts";
-import { button, paragraph, part } from "./dom.ts";
+import { button, paragraph, part, withCode } from "./dom.ts";
 import { createEditor, showDiagnostics, type Problem } from "./editor.ts";
 import { isDaemonFile } from "./file-name.ts";
 import { connect, type Published } from "./language-client.ts";
@@ -90,7 +90,11 @@ export function createSource(element: HTMLElement, worker: Worker, changed: () =
         view.focus();
       });
       const fixes = actions.map(({ name, apply }) => button(name, () => apply(view, from, to)));
-      item.append(paragraph(first, " ", about), paragraph(more.join("\n")), paragraph(jump, ...fixes));
+      item.append(
+        paragraph(...withCode(first), " ", about),
+        paragraph(...withCode(more.join("\n"))),
+        paragraph(jump, ...fixes),
+      );
       return item;
     });
     list.replaceChildren(...items);

@@ -2,7 +2,7 @@
 import { formatList, pluralize } from "../../compiler/diagnostics/wording.ts";
 import type { DrawCard } from "./picture.ts";
 import type { Hosts, Rack, DrawnService, Stack } from "./hosts.ts";
-import type { Verdict } from "./fault-tolerance.ts";
+import { unknownUntilFixed, type Verdict } from "./fault-tolerance.ts";
 import { badges, badgesWidth, verdictLine } from "./marks.ts";
 import { nodeNames, serviceName, shortList } from "./short-names.ts";
 import { column, element, fonts, textLine, type Drawing } from "./svg.ts";
@@ -55,8 +55,9 @@ function grid<Item>(
   return column(rows, gap);
 }
 
-function rackVerdict({ names, stops, unplaced }: Rack, domain: string): Verdict {
+function rackVerdict({ names, stops, unplaced, hasErrors }: Rack, domain: string): Verdict {
   if (stops.length > 0) return { isTolerated: false, text: `single point of failure for ${formatList(stops)}` };
+  if (hasErrors) return unknownUntilFixed;
   if (unplaced.length > 0)
     return { isTolerated: undefined, text: `fault tolerance unknown: no ${domain} for ${nodeNames(unplaced)}` };
   return {

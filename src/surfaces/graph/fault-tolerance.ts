@@ -1,6 +1,7 @@
 // Describes the fault tolerance of a role.
 import type { Cluster } from "../../compiler/model/cluster.ts";
 import { countDomains, failureDomains } from "../../compiler/model/failure-domains.ts";
+import { majority } from "../../compiler/model/voters.ts";
 import type { FaultTolerance } from "../../operations/status/fault-tolerance.ts";
 import { nodeNames } from "./short-names.ts";
 
@@ -10,13 +11,19 @@ export interface Verdict {
   readonly text: string;
 }
 
+/** Takes the place of a check mark, because a cluster with errors may not run at all. */
+export const unknownUntilFixed: Verdict = { isTolerated: undefined, text: "fix the errors to see its fault tolerance" };
+
 /** `tolerates losing 1 of master1–3`, `tolerates losing any one zone`, `fails if rack r1 is lost`. */
-export function verdictsOf(tolerance: FaultTolerance, cluster: Cluster): readonly Verdict[] {
-  const { nodes, tolerated } = tolerance;
+export function verdictsOf(tolerance: FaultTolerance, cluster: Cluster, hasErrors: boolean): readonly Verdict[] {
+  const { nodes, tolerated, quorum } = tolerance;
   const names = nodeNames(nodes);
+  if (quorum !== undefined && quorum < majority(nodes.length))
+    return [{ isTolerated: false, text: "not a majority, so a partition can lose data" }];
   if (tolerated === 0) {
     return [{ isTolerated: false, text: `fails if ${nodes.length === 1 ? names : `any of ${names}`} is lost` }];
   }
+  if (hasErrors) return [unknownUntilFixed];
   return [
     { isTolerated: true, text: `tolerates losing ${tolerated} of ${names}` },
     ...failureDomains.flatMap((key) => domainVerdicts(tolerance, cluster, key)),

@@ -21,6 +21,8 @@ export interface Rack {
   readonly stops: readonly string[];
   /** Nodes without a rack. If they were in this rack, losing it would stop a service. */
   readonly unplaced: readonly Node[];
+  /** Whether the cluster has errors, which make its fault tolerance unknown. */
+  readonly hasErrors: boolean;
   readonly stacks: readonly Stack[];
 }
 
@@ -59,6 +61,7 @@ export function hostsOf(cluster: Cluster, findings: readonly Finding[]): Hosts {
     racks: collapseEquivalent(racks).map((group) => ({
       names: group.map(({ name }) => name),
       ...lossOf(group[0]?.own.map(({ node }) => node) ?? [], domain, cluster),
+      hasErrors: findings.some(({ severity }) => severity === "error"),
       stacks: collapseEquivalent(group.flatMap(({ own }) => own)).flatMap(([first, ...others]) =>
         first === undefined ? [] : [{ ...first, nodes: [first.node, ...others.map(({ node }) => node)] }],
       ),

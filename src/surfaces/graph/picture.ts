@@ -44,14 +44,17 @@ export function pictureOf(analysis: Analysis): Picture | undefined {
   const roles = cluster.roles.filter((role) => role.kind !== "ensemble" || role.aliasOf === undefined);
   const arrows = arrowsOf(cluster, roles);
   const outgoing = groupBy(arrows, ({ from }) => from);
+  const errors = findings.filter(({ severity }) => severity === "error");
   return {
     cluster,
     roles: roles.map((role) => {
       const tolerance = faultToleranceOf(role);
+      // An error without a role, such as a duplicate address, can affect every role.
+      const hasErrors = errors.some((error) => error.role === role || error.role === undefined);
       return {
         role,
         tolerance,
-        verdicts: tolerance === undefined ? [] : verdictsOf(tolerance, cluster),
+        verdicts: tolerance === undefined ? [] : verdictsOf(tolerance, cluster, hasErrors),
         connectsTo: (outgoing.get(role) ?? []).map(({ to }) => to),
         findings: findings.filter((finding) => finding.role === role),
       };

@@ -85,8 +85,20 @@ describe("findings", () => {
 
   test("don't prevent the rest from being drawn", () => {
     const texts = textsOf(draw(`${small}agents on\n`));
-    expect(texts).toContain("tolerates losing 1 of m1–3");
+    expect(texts).toContain("quorum 2 of 3");
     expect(texts.some((text) => text.startsWith("error: "))).toBe(true);
+  });
+
+  const fiveMasters = "cluster c\nnode m[1..5] at 10.0.0.[1..5]\nensemble main on m[1..3]\nmasters on";
+  test.each([
+    ["m* { quorum = 2 }", "not a majority, so a partition can lose data"],
+    ["m* { quorum = 4 }", "fix the errors to see its fault tolerance"],
+    ["m[1..4]", "fix the errors to see its fault tolerance"],
+  ])("take the check mark from masters on %s", (masters, verdict) => {
+    const svg = draw(`${fiveMasters} ${masters}\n`);
+    expect(textsOf(svg).join(" ")).toContain(verdict);
+    // The ensemble keeps its own.
+    expect(svg.match(/class="to-good"/g)).toHaveLength(1);
   });
 
   test("without a cluster, there is no diagram", () => {
