@@ -8,7 +8,7 @@ import { drawRoles } from "./draw-roles.ts";
 import type { Finding } from "./findings.ts";
 import { badges } from "./marks.ts";
 import { styleSheet, type Theme } from "./style.ts";
-import { column, element, escapeText, fonts, labeled, textLine, type Drawing } from "./svg.ts";
+import { column, element, escapeText, fonts, formatCode, labeled, textLine, type Drawing } from "./svg.ts";
 import { wrapText } from "./text-width.ts";
 
 export interface DrawOptions {
@@ -95,7 +95,9 @@ function drawFinding(finding: Finding, width: number, card: DrawCard): Drawing {
         // Makes the space between the lines respond to the pointer too.
         element("rect", { class: "area", x, y, width, height }),
         badges([finding], x, y + 9),
-        ...lines.map((line, index) => textLine(line, "text", x + indent, y + 13 + index * lineHeight)),
+        ...formatCode(lines).map((line, index) =>
+          element("text", { class: "text", x: x + indent, y: y + 13 + index * lineHeight }, line),
+        ),
         textLine(place, "code", x + indent, y + 12 + lines.length * lineHeight, { width: width - indent }),
       ),
   };

@@ -86,3 +86,15 @@ export function textLine(
   const shown = fitText(visible(text), width, fonts[style]);
   return element("text", { class: className, x, y, "text-anchor": anchor }, escapeText(shown));
 }
+
+/** Converts the lines of a wrapped sentence to markup, with the text between backticks as code. Code can span lines. */
+export function formatCode(lines: readonly string[]): readonly string[] {
+  let isCode = false;
+  return lines.map((line) => {
+    const pieces = line.split("`").map((piece, index) => {
+      if (index > 0) isCode = !isCode;
+      return isCode ? element("tspan", { class: "code" }, escapeText(piece)) : escapeText(piece);
+    });
+    return pieces.join("");
+  });
+}

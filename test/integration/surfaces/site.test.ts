@@ -62,6 +62,19 @@ describe.skipIf(lacks("chromium"))("the website", () => {
     expect(await textIn(page)).not.toContain("quorum = 1");
   });
 
+  it("lists errors before warnings, and formats the code in their messages", async () => {
+    const page = await openPlayground();
+    await page.locator(".cm-line", { hasText: "masters on" }).click();
+    await page.keyboard.press("End");
+    await page.keyboard.type(" quorum = 1");
+    await page.keyboard.press("Control+Home");
+    await page.keyboard.insertText("let spare = 1\n");
+    await page.locator(".problems li.warning").waitFor();
+    expect(await page.locator(".problems li").first().getAttribute("class")).toBe("error");
+    expect(await page.locator(".problems code").allInnerTexts()).toContain("spare");
+    expect(await page.locator(".problems").innerText()).not.toContain("`");
+  });
+
   it("copies a code block, and only the commands of a transcript", async () => {
     const copy = async (path: string, selector: string): Promise<{ shown: string; copied: string }> => {
       const page = await open(path, (blank) => blank.context().grantPermissions(["clipboard-read", "clipboard-write"]));

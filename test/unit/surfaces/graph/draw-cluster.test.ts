@@ -22,7 +22,7 @@ function draw(clusterFile: string): string {
 
 /** The visible text of each element. */
 function textsOf(svg: string): string[] {
-  return [...svg.matchAll(/<text[^>]*>([^<]*)<\/text>/g)].map(([, text = ""]) => text);
+  return [...svg.matchAll(/<text[^>]*>(.*?)<\/text>/gs)].map(([, text = ""]) => text.replaceAll(/<.*?>|\n/g, ""));
 }
 
 /** The labels for screen readers and tooltips. */
@@ -81,6 +81,10 @@ describe("findings", () => {
     expect(texts.some((text) => text.startsWith("error: port 5050 on m2 is used by both"))).toBe(true);
     // In the list, at the framework, and at its service on m2.
     expect(texts.filter((text) => text === "1")).toHaveLength(3);
+  });
+
+  test("show code without backticks", () => {
+    expect(draw(`${small}let spare = 1\n`)).toContain('unused variable <tspan class="code">spare</tspan>');
   });
 
   test("don't prevent the rest from being drawn", () => {
