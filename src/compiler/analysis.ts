@@ -54,6 +54,8 @@ export interface Analysis extends Linked {
   readonly definitions: CompilerHost["definitions"];
   /** For `plan`, which also reads the certificates that were replaced. */
   readonly host: CompilerHost;
+  /** For verifying a fix, which analyzes the edited files. */
+  readonly input: AnalysisInput;
 }
 
 /** Never throws for invalid input. */
@@ -78,6 +80,7 @@ export function analyze(input: AnalysisInput): Analysis {
     settings,
     definitions: host.definitions,
     host,
+    input,
   };
 }
 

@@ -353,7 +353,7 @@ contracts:
     authentication:
       - needs:
           - { option: credential }
-        example: 'credential = { principal: "NAME", secret: secret("env:NAME") }'
+        example: 'credential = { principal: …, secret: secret("env:MESOS_SECRET") }'
     the Docker containerizer:
       - since: 0.20.0
         needs:

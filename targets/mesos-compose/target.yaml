@@ -44,7 +44,7 @@ contracts:
           - { option: MESOS_USERNAME }
           - { option: MESOS_PASSWORD }
           - { option: MESOS_PRINCIPAL }
-        example: MESOS_USERNAME = NAME  MESOS_PASSWORD = secret("env:NAME")  MESOS_PRINCIPAL = NAME
+        example: MESOS_USERNAME = …  MESOS_PASSWORD = secret("env:MESOS_SECRET")  MESOS_PRINCIPAL = …
     client certificates: []
     user other than root:
       - needs:

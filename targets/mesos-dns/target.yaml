@@ -85,7 +85,7 @@ contracts:
     authentication for reading:
       - needs:
           - { option: mesosAuthentication }
-        example: 'mesosAuthentication = basic  mesosCredentials = { principal: NAME, secret: secret("env:NAME") }'
+        example: 'mesosAuthentication = basic  mesosCredentials = { principal: …, secret: secret("env:MESOS_SECRET") }'
     client certificates:
       - needs:
           - { option: certFile }

@@ -33,7 +33,7 @@ definitions:
     name: JVMFLAGS
     instead: jvm { options = […] }
     when: { section: jvm }
-  - &reserved-log4j-prop { name: ZOO_LOG4J_PROP, instead: logging_level = DEBUG }
+  - &reserved-log4j-prop { name: ZOO_LOG4J_PROP, instead: logging_level }
   - &reserved-root-logger
     name: -Dzookeeper.root.logger
     instead: logging_level

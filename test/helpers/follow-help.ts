@@ -31,6 +31,7 @@ export function followHelp(
   // Help uses these names for the secrets that the user has to provide.
   const environment = {
     NAME: "Xk7Qm2pLw9",
+    MESOS_SECRET: "Xk7Qm2pLw9",
     PASSWORD: "Xk7Qm2pLw9",
     USER_AND_PASSWORD: "admin:Xk7Qm2pLw9",
     ...context.environment,
@@ -79,8 +80,8 @@ function withOwnCredentials(remedy: Remedy, files: Texts): Remedy {
   return remedy.map((change) => ({
     ...change,
     value: change.value
-      ?.replace('secret("env:NAME")', (same) => secret ?? same)
-      .replace(/(?<!env:)"?\bNAME\b"?/, (same) => principal ?? own ?? same),
+      ?.replace('secret("env:MESOS_SECRET")', (same) => secret ?? same)
+      .replace("…", () => principal ?? own ?? "someone"),
   }));
 }
 

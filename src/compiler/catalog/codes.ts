@@ -39,7 +39,7 @@ agents on a* { attributes = "rack:r1,disk:ssd" }
   message: ({ name }) =>
     `the agent doesn't split attributes at commas, so they become part of the value of \`${name}\``,
   label: () => "separate attributes with `;`",
-  help: ({ meant }) => `write \`${meant}\`; to keep a single attribute, write \`attributes { NAME = "VALUE" }\``,
+  help: ({ meant }) => `write \`${meant}\`; to keep a single attribute, write \`attributes { NAME = … }\``,
 });
 
 export const attributesMalformed = declareError<{

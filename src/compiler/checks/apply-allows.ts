@@ -78,7 +78,7 @@ function validateComment({ instead, code, reason }: Allow, codes: Codes): Words 
   return {
     message: `the allow comment for \`${code}\` has no reason`,
     label: "add a reason",
-    help: "write the reason after the code: `# mesosc: allow CODE reason`",
+    help: `after \`${code}\`, write why the problem is acceptable here`,
   };
 }
 

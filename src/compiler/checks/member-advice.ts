@@ -89,7 +89,9 @@ export function suggestVersion(
     works(withRelease(member, version)) && [member, ...peers].every((each) => keepsOptions(each, version));
   const later = releases.slice(releases.indexOf(member.version));
   const newer = recommendedVersion([member], later.filter(isWorking));
-  const best = newer ?? recommendedVersion([member], releases.slice(0, -later.length).filter(isWorking).reverse());
+  // `--as` asks what a version requires, and an older version is no answer to that.
+  const earlier = member.versionOrigin.kind === "derived" ? [] : releases.slice(0, -later.length);
+  const best = newer ?? recommendedVersion([member], earlier.filter(isWorking).reverse());
   if (best === undefined) return undefined;
   const allWork = newer !== undefined && later.slice(later.indexOf(newer.version)).every(isWorking);
   return versionAdvice(cluster, [member], best.version, { qualifier: allWork ? " or newer" : "", remark: best.remark });

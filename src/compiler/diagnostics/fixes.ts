@@ -21,8 +21,8 @@ export function applyEdits(source: Source, edits: readonly Edit[]): string {
   return result + source.text.slice(done);
 }
 
-/** Inserts an allow comment above a line. In an editor, the user fills in the reason. */
-export function allowFix({ code, span }: Diagnostic, reason = "REASON"): Fix | undefined {
+/** Inserts an allow comment above a line. Without a reason, the comment is an error until the user has written one. */
+export function allowFix({ code, span }: Diagnostic, reason = ""): Fix | undefined {
   if (code.allowable === false) return undefined;
   const { source } = span;
   const start = lineStart(source, position(source, span.start).line);

@@ -137,7 +137,7 @@ function isOtherFormat(source: Source): boolean {
 function adviceOnData(name: string): string {
   if (/\.(?:json|tfstate)$/i.test(name)) return `to use its addresses, write \`node PATTERN at json("PATH#/KEY")\``;
   if (/\.(?:env|sh|tfvars)$/i.test(name))
-    return "declare variables with `let NAME = VALUE`, and override them with `-D NAME=VALUE`";
+    return "declare variables with `let NAME = …`, and override them with `-D NAME=VALUE`";
   if (/\.(?:cfg|properties)$/i.test(name))
     return "`mesosc import` converts the configuration of existing hosts to a cluster file";
   const command = /\.(?:tf|hcl)$/i.test(name)

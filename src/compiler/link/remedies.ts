@@ -204,7 +204,7 @@ function assignedSection(diagnostic: Diagnostic, item: Item): Diagnostic | undef
   const isError = diagnostic.code.severity === "error";
   if (isError && describe(diagnostic).help !== undefined) return undefined;
   const keys = isBuiltInSection(section) ? `; its keys are ${[...sectionOptions[section].keys()].join(", ")}` : "";
-  const help = `write \`${section} { KEY = VALUE }\`${keys}`;
+  const help = `write \`${section} { KEY = … }\`${keys}`;
   const message = `\`${section}\` is a section, so its value must be a block or a map`;
   return reword(diagnostic, isError ? { message, label: "takes a block", help } : { help });
 }
@@ -273,6 +273,11 @@ const intervals: ReadonlyMap<string, string> = new Map([
   ["weekly", "7d"],
 ]);
 
+const copyCommands: ReadonlyMap<string, string> = new Map([
+  ["s3", "aws s3 cp"],
+  ["gs", "gcloud storage cp"],
+]);
+
 /** The digits of `2_000`, `2e3`, `0x10` or `4*1024`. */
 function plainNumber(text: string): string | undefined {
   if (!/^(?:\d+(?:_\d{3})+|\d+e\d+|0x[\da-f]+|\d+(?:\*\d+)+)$/i.test(text)) return undefined;
@@ -315,17 +320,11 @@ function foreignValue(diagnostic: Diagnostic, item: Item): Diagnostic | undefine
   }
   if (key === "backup.to" && /^(?!file:)[\w.@+-]+:/.test(text)) {
     const [, scheme] = /^([\w+]+):\/\//.exec(text) ?? [];
-    const copy =
-      scheme === "s3"
-        ? "aws s3 cp"
-        : scheme === "gs"
-          ? "gcloud storage cp"
-          : scheme === undefined
-            ? "rsync"
-            : "COMMAND";
-    const target = text.includes("@") || !/^[\w:/.-]+$/.test(text) ? "DESTINATION" : `${text.replace(/\/$/, "")}/`;
+    const copy = scheme === undefined ? "rsync" : copyCommands.get(scheme);
+    // A destination with a user can also have a password.
+    const after = copy !== undefined && /^[\w:/.-]+$/.test(text) ? `"${copy} $1 ${text.replace(/\/$/, "")}/"` : "…";
     return advise(
-      `\`to\` is a directory on each server; to copy the archives elsewhere, write \`to = "/backup/zookeeper"  after = "${copy} $1 ${target}"\``,
+      `\`to\` is a directory on each server; to copy the archives elsewhere, write \`to = "/backup/zookeeper"  after = ${after}\`${after === "…" ? " with a command that copies `$1`" : ""}`,
     );
   }
   if (diagnostic.fix !== undefined) return undefined;

@@ -164,10 +164,10 @@ export abstract class Reader extends GrammarParser<Parts> {
   }
 
   /** Reports that `what` is missing. Does nothing if the preceding part is missing too, which is already reported. */
-  missing(what: string, after: Token | Syntax | undefined): void {
+  missing(what: string, after: Token | Syntax | undefined, fix?: Fix): void {
     if (after === undefined) return;
     const span = "span" in after ? after.span : this.spanOf(after);
-    this.report(this.spanAfter(span.end), problems.expected(what, spanText(span)));
+    this.report(this.spanAfter(span.end), problems.expected(what, spanText(span)), fix);
   }
 
   /** Reports an unexpected construct. Underlines only the opening bracket of a block or list, which may be long. */

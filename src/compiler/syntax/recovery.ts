@@ -297,7 +297,10 @@ function listWithoutBrackets(reader: Reader, key: string, items: readonly ValueS
 function commas(reader: Reader, expected: string, leadingComma: "report" | "tolerate") {
   return {
     beforeItem({ previous, items }: Parts): void {
-      if (previous === "item") reader.missing("`,`", items.at(-1) as Syntax);
+      if (previous !== "item") return;
+      const last = items.at(-1) as Syntax;
+      const edits = [{ span: { ...last.span, start: last.span.end }, text: "," }];
+      reader.missing("`,`", last, { title: "Add a comma", edits });
     },
     afterItem(parts: Parts): void {
       if (reader.consumedComma()) parts.previous = "comma";

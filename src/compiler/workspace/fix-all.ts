@@ -1,10 +1,11 @@
 // Applies all safe fixes in memory, for `mesosc check --fix` and the editor's fix-all.
 import { firstOfEach, groupBy } from "../../support/group-by.ts";
-import { analyze, type Analysis, type AnalysisInput } from "../analysis.ts";
+import type { Analysis, AnalysisInput } from "../analysis.ts";
 import type { Diagnostic, Edit } from "../diagnostics/code.ts";
 import { applyEdits } from "../diagnostics/fixes.ts";
-import type { FindFiles, FoundFile } from "../link/includes.ts";
+import type { FoundFile } from "../link/includes.ts";
 import { spanText, type Source } from "../text/source.ts";
+import { analyzeThrough, findFailures, listDiagnostics, maxVerifications } from "./verify-fixes.ts";
 
 /** The new texts of files, by their identity. */
 export type Texts = ReadonlyMap<string, string>;
@@ -40,20 +41,23 @@ export function fixAll({ clusters, others, accepts }: FixRequest): FixResult {
   let texts: Texts = new Map();
   let current = inputs.map((input) => analyzeEdited(input, texts));
   const applied: AppliedFix[] = [];
+  let remainingFailures = maxVerifications;
 
   function tryToApply(fixes: readonly AppliedFix[]): boolean {
+    if (fixes.length === 0 || remainingFailures === 0) return false;
     const edited = new Map(texts);
     for (const [identity, own] of groupBy(fixes, (fix) => fix.identity)) {
       const edits = own.flatMap((fix) => fix.edits);
       edited.set(identity, applyEdits(own[0].edits[0].span.source, edits));
     }
-    const keys = new Set(fixes.map(keyOf));
     const next: EditedAnalysis[] = [];
     for (const before of current) {
       const after = analyzeEdited(before.input, edited);
-      // The fix of an error can expose more errors, in a cluster that didn't compile anyway.
-      const isRepaired = safeFixes(before).some((fix) => isBlocking(fix.diagnostic) && keys.has(keyOf(fix)));
-      if (!isRepaired && !keepsMeaning(before.analysis, after.analysis)) return false;
+      const wrong = findWrongFixes(fixes, before, after);
+      if (wrong.size > 0) {
+        remainingFailures -= 1;
+        return tryToApply(fixes.filter((fix) => !wrong.has(fix)));
+      }
       next.push(after);
     }
     [texts, current] = [edited, next];
@@ -85,11 +89,7 @@ export function analyzeEdited(input: AnalysisInput, texts: Texts): EditedAnalysi
     identities.set(edited, identity);
     return { identity, source: edited };
   };
-  const find: FindFiles = (pattern, from) => {
-    const found = input.find(pattern, from);
-    return "reason" in found ? found : found.map(edit);
-  };
-  return { input, analysis: analyze({ ...input, main: edit(input.main), find }), identities };
+  return { input, analysis: analyzeThrough(input, edit), identities };
 }
 
 /** Excludes fixes of anything other than one cluster file, such as a `-D` value. */
@@ -141,8 +141,26 @@ function isBlocking({ code }: Diagnostic): boolean {
   return code.allowable === false;
 }
 
-function keepsMeaning(before: Analysis, after: Analysis): boolean {
-  return addedErrors(before, after).length === 0 && settingsText(before) === settingsText(after);
+/** The fixes that fail verification in one cluster, or all of them if they change its settings. */
+function findWrongFixes(
+  fixes: readonly AppliedFix[],
+  before: EditedAnalysis,
+  after: EditedAnalysis,
+): ReadonlySet<AppliedFix> {
+  // A fix may come from another cluster, which has its own diagnostic and its own name for a shared file.
+  const diagnostics = new Map(safeFixes(before).map((fix) => [keyOf(fix), fix.diagnostic]));
+  const sources = new Map([...before.identities].map(([source, identity]) => [identity, source]));
+  const attempts = fixes.flatMap((fix) => {
+    const source = sources.get(fix.identity);
+    if (source === undefined) return [];
+    const edits = fix.edits.map(({ span, text }) => ({ span: { ...span, source }, text }));
+    return { fix, edits, diagnostic: diagnostics.get(keyOf(fix)) };
+  });
+  const failures = findFailures(listDiagnostics(before.analysis), listDiagnostics(after.analysis), attempts);
+  if (failures.length > 0) return new Set(failures.map(({ fix }) => fix));
+  // A cluster that didn't compile had no settings to preserve.
+  const isRepaired = attempts.some(({ diagnostic }) => diagnostic !== undefined && isBlocking(diagnostic));
+  return new Set(isRepaired || settingsText(before.analysis) === settingsText(after.analysis) ? [] : fixes);
 }
 
 function settingsText({ cluster }: Analysis): string {

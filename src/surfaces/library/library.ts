@@ -16,6 +16,7 @@ import type { ClusterTrees, NodeTree as Tree } from "../../compiler/generate/tre
 import { format as formatSource } from "../../compiler/syntax/format.ts";
 import { readMain } from "../../compiler/workspace/cluster-files.ts";
 import { isClusterSource } from "../../compiler/workspace/cluster-source.ts";
+import { keepVerifiedFixes } from "../../compiler/workspace/verify-fixes.ts";
 import { analyzeOnDisk, type AnalysisRequest } from "../../compiler/workspace/workspace.ts";
 
 /** A cluster file and its context. */
@@ -120,8 +121,9 @@ export async function checkInput(input: CompleteInput, disk: Disk): Promise<Chec
   return checkResult(await analyzeOnDisk({ ...request, disk: { ...disk, textOfAny: () => text } }));
 }
 
-function checkResult({ diagnostics: active, allowed, checked, missingSecrets }: Analysis): CheckResult {
-  const { diagnostics, suppressed } = diagnosticsJson([...active, ...allowed]);
+function checkResult(analysis: Analysis): CheckResult {
+  const { checked, missingSecrets } = analysis;
+  const { diagnostics, suppressed } = diagnosticsJson(keepVerifiedFixes(analysis));
   const missing = [...new Set(missingSecrets.map(({ name }) => name))];
   return { diagnostics, suppressed, ...(missing.length > 0 && { missingSecrets: missing }), ok: checked !== undefined };
 }
@@ -138,12 +140,13 @@ export class ClusterError extends Error {
 }
 
 /** Throws `ClusterError`, so that a test can't pass with an empty result. */
-export function requireChecked({ checked, diagnostics }: Analysis): CheckedCluster {
+export function requireChecked(analysis: Analysis): CheckedCluster {
+  const { checked, diagnostics } = analysis;
   if (checked !== undefined) return checked;
   const errors = diagnostics.filter(({ code }) => code.severity === "error");
   throw new ClusterError(
     `the cluster file has errors\n\n${printText(errors, plain)}`,
-    diagnosticsJson(diagnostics).diagnostics,
+    diagnosticsJson(keepVerifiedFixes(analysis)).diagnostics,
   );
 }
 

@@ -46,7 +46,7 @@ options:
         unless: { option: mesos_authentication_secret_file }
         why: "{role} has a principal, but {release} does not authenticate without a secret file"
         label: requires mesos_authentication_secret_file
-        help: add `mesos_authentication_secret_file = secret("env:NAME")`
+        help: add `mesos_authentication_secret_file = secret("env:MESOS_SECRET")`
     since: 2.3.3
 
   - name: mesos_authentication_secret_file
@@ -62,7 +62,7 @@ options:
           - { option: mesos_authentication_principal }
         why: "{role} has a secret without a principal, so it doesn't authenticate to the masters"
         label: requires mesos_authentication_principal
-        help: add `mesos_authentication_principal = NAME`
+        help: add `mesos_authentication_principal = …`
     file: true
     since: 2.3.3
     notes:

@@ -20,7 +20,7 @@ options:
       - unless: { option: AUTH_USERNAME, like: ".", means: is not empty }
         why: "{role} has AUTH_PASSWORD without AUTH_USERNAME, so anyone can use the API"
         label: requires AUTH_USERNAME
-        help: add `AUTH_USERNAME = NAME`
+        help: add `AUTH_USERNAME = …`
         sources:
           - "m3scluster/m3s: api/api.go (CheckAuth)"
 
@@ -32,7 +32,7 @@ options:
       - unless: { option: AUTH_PASSWORD, like: ".", means: is not empty }
         why: "{role} has AUTH_USERNAME without AUTH_PASSWORD, so anyone can use the API"
         label: requires AUTH_PASSWORD
-        help: add `AUTH_PASSWORD = secret("env:NAME")`
+        help: add `AUTH_PASSWORD = secret("env:AUTH_PASSWORD")`
         sources:
           - "m3scluster/m3s: api/api.go (CheckAuth)"
 
@@ -617,7 +617,7 @@ options:
       - unless: { option: MESOS_USERNAME, like: ".", means: is not empty }
         why: "{role} has MESOS_PASSWORD without MESOS_USERNAME, so it can't authenticate to the masters"
         label: requires MESOS_USERNAME
-        help: add `MESOS_USERNAME = NAME`
+        help: add `MESOS_USERNAME = …`
         sources:
           - "m3scluster/m3s: init.go"
 
@@ -643,7 +643,7 @@ options:
       - unless: { option: MESOS_PASSWORD, like: ".", means: is not empty }
         why: "{role} has MESOS_USERNAME without MESOS_PASSWORD, so it can't authenticate to the masters"
         label: requires MESOS_PASSWORD
-        help: add `MESOS_PASSWORD = secret("env:NAME")`
+        help: add `MESOS_PASSWORD = secret("env:MESOS_SECRET")`
         sources:
           - "m3scluster/m3s: init.go"
 
@@ -744,7 +744,7 @@ options:
       - unless: { option: SSL_KEY_BASE64, like: ".", means: is not empty }
         why: "{role} has SSL_CRT_BASE64 without SSL_KEY_BASE64, so the API uses plain HTTP"
         label: requires SSL_KEY_BASE64
-        help: add `SSL_KEY_BASE64 = secret("env:NAME")`
+        help: add `SSL_KEY_BASE64 = secret("env:SSL_KEY_BASE64")`
         sources:
           - "m3scluster/m3s: app.go"
 
@@ -757,7 +757,7 @@ options:
       - unless: { option: SSL_CRT_BASE64, like: ".", means: is not empty }
         why: "{role} has SSL_KEY_BASE64 without SSL_CRT_BASE64, so the API uses plain HTTP"
         label: requires SSL_CRT_BASE64
-        help: add `SSL_CRT_BASE64 = "…"`
+        help: add `SSL_CRT_BASE64 = …`
         sources:
           - "m3scluster/m3s: app.go"
 

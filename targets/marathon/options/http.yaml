@@ -339,7 +339,7 @@ options:
         unless: { option: ssl_keystore_password }
         why: ssl_keystore_path of {role} has no password, so HTTPS is disabled
         label: requires ssl_keystore_password
-        help: add `ssl_keystore_password = secret("env:NAME")`
+        help: add `ssl_keystore_password = secret("env:SSL_KEYSTORE_PASSWORD")`
     file: true
     certificates: { format: JKS, passwords: [ssl_keystore_password] }
     requires:

@@ -29,7 +29,7 @@ definitions:
       - { option: mesos_authentication }
     why: "{role} has a secret without a principal, so it doesn't authenticate to the masters"
     label: requires mesos_authentication_principal
-    help: add `mesos_authentication_principal = NAME`
+    help: add `mesos_authentication_principal = …`
 
 options:
   - name: checkpoint

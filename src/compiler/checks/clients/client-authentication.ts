@@ -117,7 +117,11 @@ function invalidUser({ value: user, span }: Written<string>, session: Session, c
   }
   const message = `ensemble ${ensemble.name} has no user \`${user}\``;
   if (access.login === undefined) {
-    const added = assignment(ensemble, ["users", user], 'secret("env:PASSWORD")');
+    const added = assignment(
+      ensemble,
+      ["users", user],
+      `secret("env:${user.replaceAll(/\W/g, "_").toUpperCase()}_PASSWORD")`,
+    );
     // Users make authentication mandatory, which Mesos doesn't support.
     const isShared = cluster.roles.some((role) => role !== ensemble && usesEnsemble(role, ensemble, cluster));
     const help = either([!isShared && advise`add ${added} to the ensemble`, removal(ownerOf(client), "user")]);

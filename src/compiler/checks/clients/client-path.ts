@@ -101,7 +101,7 @@ function* describeOverlap(outer: Subtree, inner: Subtree): Iterable<Finding> {
       ? `${outer.owner} and ${inner.owner} use the same ZooKeeper path, ${outer.path}`
       : `the ZooKeeper path of ${inner.owner}, ${inner.path}, is inside that of ${outer.owner}, ${outer.path}`,
     label: isShared ? `already used by ${other.owner}` : `overlaps with ${other.owner}`,
-    help: advise`use a separate path, such as ${assignment(ownerOf(client), "zk", zk.ensemble + path)}; if the overlap is intended, add \`# mesosc: allow client-path REASON\``,
+    help: advise`use a separate path, such as ${assignment(ownerOf(client), "zk", zk.ensemble + path)}; if the overlap is intended, add \`# mesosc: allow client-path\`, followed by your reason`,
     related: [
       { span: other.span, message: other.session?.zk.path === "" ? `creates ${other.path}` : `path of ${other.owner}` },
     ],

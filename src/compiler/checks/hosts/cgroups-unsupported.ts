@@ -114,8 +114,10 @@ function remedies(
   const boot = otherCgroups(limit, member);
   const declare =
     boot && !existingFilesAt(member.role) ? advise` and set ${assignment(clusterOwner, "cgroups", boot.cgroups)}` : "";
+  const needsNewerSystem = boot === undefined && works(limit, { ...member, node: { ...member.node, cgroups: "v2" } });
   return either([
     version && advise`use version ${version}`,
+    needsNewerSystem && "move to an operating system with cgroups v2",
     boot && advise`boot with the kernel options \`${boot.kernelOptions}\`${declare}`,
     remove,
   ]);

@@ -59,7 +59,7 @@ function* sourceProblems(member: Member): Iterable<Finding> {
           ? `mesosc doesn't choose a container runtime for ${daemonTitle(member)}`
           : `${node.platform.title} has no package of ${daemonTitle(member)} for \`packaging = ${member.packaging}\``,
       label: "not installed by mesosc",
-      help: 'add `software { packages = [NAME] }` or `software { command = "…" }`; if you install it yourself, add the comment `# mesosc: allow install-incomplete REASON`',
+      help: "add `software { packages = […] }` or `software { command = … }`; if you install it yourself, add the comment `# mesosc: allow install-incomplete`, followed by your reason",
     };
   }
 }

@@ -54,7 +54,7 @@ function versionOutOfRange(member: Member): Finding | undefined {
   // An operating system's own package runs on its default Java.
   if (runtime.source === "platform" && layoutOf(member)?.ofPlatform === true) return undefined;
   const range = formatJavaRange(supported);
-  const install = `install ${range} and set \`jvm { home = "…" }\` to its directory`;
+  const install = `install ${range} and set \`jvm { home = … }\` to its directory`;
   const example = assignment(member.role, ["jvm", "version"], String(supported.newest ?? supported.oldest));
   const alternative = {
     platform: advise`; if the host's \`java\` is already a supported version, declare it: ${example}`,

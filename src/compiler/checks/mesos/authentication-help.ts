@@ -29,7 +29,7 @@ export function addCredentials(member: Member, master: Member): Advice {
   const name = publicPrincipal(settingOf(member, credential ?? principal ?? ""));
   const holders = credential === undefined ? secrets : [credential];
   const secret = holders.map((key) => secretReference(settingOf(member, key))).find((each) => each !== undefined);
-  const value = `[{ principal: ${name ?? "NAME"}, secret: ${secret ?? 'secret("env:NAME")'} }]`;
+  const value = `[{ principal: ${name ?? "…"}, secret: ${secret ?? exampleSecret} }]`;
   return advise`add ${assignment(master.role, "credentials", value)} to the masters`;
 }
 
@@ -50,8 +50,10 @@ function secretReference(setting: Setting | undefined): string | undefined {
   return setting?.valueSpan && environmentSecret.exec(spanText(setting.valueSpan))?.[1];
 }
 
-/** An example of the masters' `credentials`, which matches the other examples. */
-export const exampleCredentials = '[{ principal: NAME, secret: secret("env:NAME") }]';
+const exampleSecret = 'secret("env:MESOS_SECRET")';
+
+/** An example of the masters' `credentials`. Unlike a word, `…` doesn't compile until the user has replaced it. */
+export const exampleCredentials = `[{ principal: …, secret: ${exampleSecret} }]`;
 
 export function authenticationSettings(member: Member): Advice | undefined {
   const { principal, secrets = [], checkedIf } = member.role.target.contracts.registration ?? {};
@@ -61,9 +63,9 @@ export function authenticationSettings(member: Member): Advice | undefined {
 
   const flags = (lack?.unmet ?? []).filter(({ option }) => option !== principal && !secrets.includes(option));
   const settings = flags.map(({ option, is }): [string, string] => [option, listOf(is)[0] ?? "…"]);
-  if (!isNameSet(member, principal)) settings.push([principal, "NAME"]);
+  if (!isNameSet(member, principal)) settings.push([principal, "…"]);
   const secret = missingSecretOption(member);
-  if (secret !== undefined) settings.push([secret, 'secret("env:NAME")']);
+  if (secret !== undefined) settings.push([secret, exampleSecret]);
   return settings.length === 0 ? undefined : assignments(member.role, settings);
 }
 

@@ -1,10 +1,11 @@
 // port-clash: two services on a node that use the same port.
-import { advise, assignment, either } from "../../diagnostics/advice.ts";
+import { advise, assignment, either, helpText, type Help } from "../../diagnostics/advice.ts";
 import { replaceText, type Fix } from "../../diagnostics/code.ts";
 import { formatList } from "../../diagnostics/wording.ts";
 import { memoize } from "../../../support/memoize.ts";
 import { type Cluster, type Node, type Role, membersOn } from "../../model/cluster.ts";
 import { nodeNames, roleTitle } from "../../model/role-title.ts";
+import { moveToOverride } from "../../syntax/edits.ts";
 import { declareCheck, mergeNodes, type Finding } from "../check.ts";
 import { addSetting } from "../fixes.ts";
 import { groupBy, groupsOfSeveral } from "../../../support/group-by.ts";
@@ -54,19 +55,35 @@ framework marathon on m[1..2] { http_port = 5050 }
       const owner = existingFilesAt(role) ? `for ${role.target.title}` : `in ${roleTitle(role)}`;
       const advice = either([advise`use a free port, for example ${example} ${owner}`]) ?? "use a free port";
       const isSameDaemon = first.member !== second.member && other.target === role.target && !existingFilesAt(role);
+      const help = isSameDaemon ? advise`${advice}, or select ${formatList(nodes)} in only one of them` : advice;
+      // Whoever wants a second agent on a node has usually chosen its port.
+      const isOverride = isSameDaemon && role.kind === "agents" && second.origin !== "written";
+      const remedy = isOverride ? adviseOverride(role, other, nodes, advice) : { help, fix: move(second, free) };
       yield {
         span: second.span,
         nodes,
         message: `port ${port} on ${formatList(nodes)} is used by both ${formatUse(first)} and ${formatUse(second)}`,
         label: role === other ? `already used for ${first.purpose}` : `already used by ${roleTitle(other)}`,
-        help: isSameDaemon ? advise`${advice}, or select ${formatList(nodes)} in only one of them` : advice,
         related: [{ span: first.span, message: `port ${port} of ${formatUse(first)}` }],
-        fix: move(second, free),
+        ...remedy,
       };
     }
     for (const role of cluster.roles) yield* clashesWithSystem(role);
   },
 });
+
+/** For `agents big on a4` after `agents on a*`. The help is a string, so that editors don't offer to add an agent. */
+function adviseOverride(role: Role, other: Role, nodes: readonly string[], portAdvice: Help): Partial<Finding> {
+  const [narrow, wide] = role.members.length <= other.members.length ? [role, other] : [other, role];
+  const isSubset = narrow.members.length === nodes.length;
+  const single = isSubset
+    ? `move the settings of ${roleTitle(narrow)} into an \`on\` block of ${roleTitle(wide)}`
+    : `select ${formatList(nodes)} in only one of them`;
+  return {
+    help: `for one agent on each node, ${single}; for a second agent, ${helpText(portAdvice)}`,
+    fix: isSubset ? moveToOverride(narrow.syntax, wide.syntax) : undefined,
+  };
+}
 
 /** These are warnings, because the cluster file doesn't show whether a system service has been disabled. */
 function* clashesWithSystem({ members, target, span }: Role): Generator<Finding> {

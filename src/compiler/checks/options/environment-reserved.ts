@@ -4,6 +4,7 @@ import { nearest } from "../../diagnostics/nearest.ts";
 import type { EnvironmentVariable, Member } from "../../model/cluster.ts";
 import { applies } from "../../model/conditions.ts";
 import { layoutOf } from "../../model/layout-of.ts";
+import { optionOf } from "../../model/member-settings.ts";
 import { daemonTitle } from "../../model/role-title.ts";
 import { isKnown, matches } from "../../../support/secret.ts";
 import type { DaemonTarget } from "../../targets/target.ts";
@@ -60,7 +61,10 @@ function problemWith({ name, text }: EnvironmentVariable, member: Member): Probl
   const isOwn = own !== undefined && applies(own, member);
   if (isOwn || layout?.scriptVariables?.includes(name) === true) {
     const message = `\`${name}\` is reserved by the start script of ${daemon}`;
-    return { message, label: isOwn && own.instead !== undefined ? writeInstead(own.instead) : "reserved" };
+    return {
+      message,
+      label: isOwn && own.instead !== undefined ? writeInstead(own.instead, text, member) : "reserved",
+    };
   }
   const prefix = target.environmentPrefix;
   // Start scripts find these variables with `env | grep ^PREFIX_`.
@@ -74,7 +78,7 @@ function problemWith({ name, text }: EnvironmentVariable, member: Member): Probl
   const known = optionsIn(target, member.version);
   const instead = known.find((each) => each.toLowerCase().replaceAll(/[^a-z0-9_]/g, "_") === option);
   const message = `${daemon} reads \`${name}\` as option \`${instead ?? option}\``;
-  if (instead !== undefined) return { message, label: writeInstead(instead), help: useBlock };
+  if (instead !== undefined) return { message, label: writeInstead(instead, text, member), help: useBlock };
   const near = nearest(option, known);
   return {
     message: `${message}, which does not exist`,
@@ -83,8 +87,13 @@ function problemWith({ name, text }: EnvironmentVariable, member: Member): Probl
   };
 }
 
-function writeInstead(instead: string): string {
-  return `write \`${/^[\w.]+$/.test(instead) ? `${instead} = …` : instead}\``;
+/** Repeats the user's value only if it is one of the option's choices, because any other text can be a password. */
+function writeInstead(instead: string, text: EnvironmentVariable["text"], member: Member): string {
+  if (!/^[\w.]+$/.test(instead)) return `write \`${instead}\``;
+  const words = typeof text === "string" ? text.toLowerCase().split(/[\s,]+/) : [];
+  const [choice = "…", other] =
+    optionOf(member, instead)?.values?.filter((each) => words.includes(each.toLowerCase())) ?? [];
+  return `write \`${instead} = ${other === undefined ? choice : "…"}\``;
 }
 
 function isFree(name: string, { freeVariables }: DaemonTarget): boolean {

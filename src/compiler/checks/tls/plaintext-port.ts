@@ -43,7 +43,7 @@ ensemble main on m[1..3] { tls = true }
       help: either(
         [
           isRestricted ? "the firewall restricts the port" : firewall && advise`to restrict the port, ${firewall}`,
-          "to accept it, add `# mesosc: allow plaintext-port REASON`",
+          "to accept it, add `# mesosc: allow plaintext-port`, followed by your reason",
         ],
         "; ",
       ),

@@ -78,7 +78,7 @@ function writtenUses({ settings }: Block, context: ClientContext): readonly Clie
 const otherKeys: readonly (readonly [pattern: RegExp, advice: string])[] = [
   [/^(?:path|chroot|ensemble|zookeeper)$/, "write `zk = ENSEMBLE/PATH`"],
   [/^(?:at|address(?:es)?|hosts?|networks?)$/, "write addresses before the block: `client NAME at 10.30.0.0/24 { … }`"],
-  [/^password$/, "passwords belong in the ensemble's `users`; select one with `user = NAME`"],
+  [/^password$/, "passwords belong in the ensemble's `users`; select one with `user = …`"],
   // The products' own properties, such as `zookeeper.session.timeout.ms`, `hbase.zookeeper.quorum` and `zkHost`.
   [
     /(?:session|zk|zk.?client).?timeout.+|.session.?timeout|^zk.?(?:client.?)?timeout$/i,

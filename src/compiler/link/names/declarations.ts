@@ -57,14 +57,14 @@ export function groupDeclarations(files: readonly FileSyntax[], targets: Targets
         report(diagnose(amendInvalid, span, { message: `expected a declaration after \`${keyword}\``, help }));
         continue;
       }
-      const near =
+      const meant =
         nearestDeclaration(keyword) ?? nearest(keyword, modifierWords) ?? declarationOfDaemon(keyword, targets);
+      const lacksName = meant === "ensemble" && /^\S+\s+(?:on\s|\{)/.test(spanText(declaration.span));
+      const near = lacksName ? "ensemble main" : meant;
       const isSection = sectionWords.some((word) => word === keyword);
       const advice = isSection ? whereToWrite(keyword, targets) : adviceOn(keyword, near);
       const data = { keyword, nearest: near, known: declarationWords, advice };
-      // Another keyword doesn't repair `variable "x" { … }`.
-      const isOtherForm = near === "let" && /^\S+\s*(?:"[^"]*"\s*)?[{:]/.test(spanText(declaration.span));
-      report(diagnose(unknownDeclaration, span, data, isOtherForm ? { fix: undefined } : {}));
+      report(diagnose(unknownDeclaration, span, data));
       continue;
     }
     const name = nameOf(declaration);
@@ -108,7 +108,7 @@ function adviceOn(keyword: string, near: string | undefined): string | undefined
     return "there are no loops: declare several nodes with a pattern, such as `node zk[1..3]`";
   if (["if", "else", "when"].includes(keyword))
     return "there are no conditions: put each variant in its own file, which includes this one and uses `amend`";
-  return near === "let" ? "declare each variable with `let NAME = VALUE`, and refer to it as `$NAME`" : undefined;
+  return near === "let" ? "declare each variable with `let NAME = …`, and refer to it as `$NAME`" : undefined;
 }
 
 function nodeKeysIn(declarations: readonly DeclarationSyntax[]): ReadonlySet<string> {

@@ -5,7 +5,7 @@ import { rejectValue } from "../../catalog/types/text.ts";
 import type { Report } from "../../catalog/value-type.ts";
 import { maxNodes } from "../../../support/limits.ts";
 import { memoize } from "../../../support/memoize.ts";
-import { diagnose, type Diagnostic } from "../../diagnostics/code.ts";
+import { diagnose, replaceText, type Diagnostic } from "../../diagnostics/code.ts";
 import { formatList } from "../../diagnostics/wording.ts";
 import { excerpt } from "../../syntax/problem.ts";
 import type { NodeSyntax } from "../../syntax/syntax.ts";
@@ -146,18 +146,22 @@ function reportCount(syntax: NodeSyntax, nodes: number, texts: readonly AddressT
   const span =
     first === undefined || last === undefined ? syntax.span : partOf(first.span, 0, last.span.end - first.span.start);
   const pattern = syntax.pattern?.text ?? "";
-  const range = bracketRange(pattern, addresses) ?? bracketRange(spanText(span), nodes);
+  const [nameRange, addressRange] = [bracketRange(pattern, addresses), bracketRange(spanText(span), nodes)];
+  const resized = resizedAddresses(span, nodes);
   const listed = texts.find(isFromJson);
   const data = {
     pattern,
     nodes,
     addresses,
-    range,
-    resized: resizedAddresses(span, nodes),
+    range: nameRange ?? addressRange,
+    resized,
     isFromJson: listed !== undefined,
   };
   const related = listed && [{ span: listed.span, message: "the list starts here" }];
-  report(diagnose(addressCount, span, data, { related }));
+  const [wrong, right] = nameRange === undefined ? [span, addressRange ?? resized] : [syntax.pattern?.span, nameRange];
+  const fix =
+    listed !== undefined || wrong === undefined || right === undefined ? undefined : replaceText(wrong, right);
+  report(diagnose(addressCount, span, data, { related, fix }));
   return invalid;
 }
 

@@ -133,7 +133,7 @@ function isReserved(target: DaemonTarget, key: string): boolean {
 /** Advice for keys that have a different name here, or no equivalent. */
 function foreignAdvice(target: DaemonTarget, key: string): string | undefined {
   const { role, packagings } = target;
-  if (key === "backup" && role === "ensemble") return '`backup` is a section: write `backup { to = "…" }`';
+  if (key === "backup" && role === "ensemble") return "`backup` is a section: write `backup { to = … }`";
   const image = Object.keys(packagings).find((name) => packagings[name]?.some(({ isImage }) => isImage));
   if (image !== undefined && /^(?:docker|container|image)$/.test(key)) return `write \`packaging = ${image}\``;
   if (key === "ssl" && Object.hasOwn(target.features, "tls")) return "write `tls = true`";

@@ -54,7 +54,7 @@ export function createZkDefaults(
     ofMasters(role: RoleDraft, zk: ZkOrigin | undefined, masters: Masters | undefined): ZkOrigin | undefined {
       if (zk === undefined && masters?.members.some(({ unsetOptions }) => unsetOptions.has("zk")) === true) {
         const message = `${roleWithVerb(role.title, "need")} the master's address, because the master doesn't use ZooKeeper`;
-        const help = 'set `master = "HOST:5050"`';
+        const help = "set `master` to the host and port of a master";
         report(diagnose(mastersMissing, role.span, { message, label: "requires `master`", help }));
       }
       if (declarations.masters !== undefined) return zk;

@@ -36,7 +36,7 @@ export function reportReplaced(outer: Entries, inner: Entries, report: Report): 
   const words = {
     message: `this \`${key}\` replaces the inherited one as a whole, so ${list} ${lost.length === 1 ? "is" : "are"} no longer set`,
     label: `drops ${list}`,
-    help: `to merge the entries, write both as sections: \`${key} { NAME = VALUE }\``,
+    help: `to merge the entries, write both as sections: \`${key} { NAME = … }\``,
   };
   report(diagnose(sectionReplaced, inner.keySpan, words, { related: [{ span: outer.keySpan, message: "replaced" }] }));
 }

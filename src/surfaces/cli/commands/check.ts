@@ -10,6 +10,7 @@ import type { Source, Span } from "../../../compiler/text/source.ts";
 import type { Analysis } from "../../../compiler/analysis.ts";
 import { visible } from "../../../compiler/diagnostics/visible.ts";
 import { formatList } from "../../../compiler/diagnostics/wording.ts";
+import { keepVerifiedFixes, listDiagnostics } from "../../../compiler/workspace/verify-fixes.ts";
 import { alreadyRead, analyzeFiles } from "../analyze-files.ts";
 import { withExamples, withSection, type CliCommand } from "../command.ts";
 import { checkOperands, daemonOperands } from "../check-operands.ts";
@@ -78,16 +79,15 @@ export const check: CliCommand = {
         ? undefined
         : await (await import("../check-plain-files.ts")).checkPlainFiles(plainOperands, texts, shell, flags);
     const analyses = withoutIncludedFiles(all, shell.folder);
-    const found = analyses.flatMap(({ diagnostics: active, allowed }) =>
-      flags["omitAllowed"] === true ? active : [...active, ...allowed],
-    );
+    const format = single(flags, "format") ?? "text";
+    const printsFixes = ["json", "sarif"].includes(format);
+    const found = analyses.flatMap(printsFixes ? keepVerifiedFixes : listDiagnostics);
     // Standard output has the fixed source.
     const results = fixes && operands.includes("-") ? shell.messages : shell.results;
-    const shared = [...compareClusters(analyses), ...(plain?.diagnostics ?? [])].filter(
+    const shared = [...compareClusters(analyses), ...(plain?.diagnostics ?? [])];
+    const diagnostics = [...settingsErrors, ...found, ...shared].filter(
       ({ allowed }) => !allowed || flags["omitAllowed"] !== true,
     );
-    const diagnostics = [...settingsErrors, ...found, ...shared];
-    const format = single(flags, "format") ?? "text";
     const needsRepositoryPaths = ["github", "gitlab", "sarif"].includes(format);
     const print = await formats.get(format)?.();
     const missing = [...new Set(analyses.flatMap(({ missingSecrets }) => missingSecrets.map(({ name }) => name)))];

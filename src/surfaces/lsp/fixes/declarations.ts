@@ -33,13 +33,14 @@ export function removeUnused({ code, span }: Diagnostic, files: readonly Analyze
   return { title, edits: [{ span: { source, start, end }, text: "" }] };
 }
 
-/** Declares an unknown variable above the declaration that refers to it. */
+/** Declares an unknown variable that is named like an environment variable. Only the user has the value of any other. */
 export function declareVariable({ code, span }: Diagnostic, { file, analysis }: AnalyzedFile): Fix | undefined {
   const use = code.code === unknownName.code ? syntaxAt(file, span.start + 1).at(-1) : undefined;
   const name = use?.kind === "let-reference" ? use.name : use?.kind === "interpolation" ? use.path : "";
   const declaration = lastBefore(span.start, file.declarations);
-  if (!/^[A-Za-z_][\w-]*$/.test(name) || declaration === undefined) return undefined;
-  return { title: `Declare variable \`${name}\``, edits: [letAbove(declaration, name, "CHANGE_ME", analysis)] };
+  if (!/^[A-Z][A-Z\d_]*$/.test(name) || declaration === undefined) return undefined;
+  const value = `secret("env:${name}")`;
+  return { title: `Declare \`let ${name} = ${value}\``, edits: [letAbove(declaration, name, value, analysis)] };
 }
 
 /** Inserts a `let` above a declaration and its comment. */

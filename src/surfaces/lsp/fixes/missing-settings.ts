@@ -1,10 +1,9 @@
-// Finds the required settings that a role lacks, each with a value for the user to review.
+// Finds the required settings that a role lacks, each with its usual value.
 import { listOf } from "../../../compiler/catalog/condition.ts";
 import type { Option } from "../../../compiler/catalog/option.ts";
 import type { Change } from "../../../compiler/diagnostics/advice.ts";
 import { requiredSettings } from "../../../compiler/link/values/language-settings.ts";
 import type { Member, Role } from "../../../compiler/model/cluster.ts";
-import { launchOf, launchSections } from "../../../compiler/model/launch.ts";
 import { effectiveValue, optionOf, wordsOf } from "../../../compiler/model/member-settings.ts";
 import { optionsWith, relationsOf } from "../../../compiler/model/option-relations.ts";
 import { hasValue, isSet } from "../../../compiler/model/option-values.ts";
@@ -27,8 +26,7 @@ function* missingOptions(role: Role): Iterable<Missing> {
   for (const { name: key } of optionsWith(role.target, "required")) {
     for (const member of role.members) {
       const option = optionOf(member, key);
-      if (option?.required === true && isMissing(option, member))
-        yield { section: undefined, key, value: placeholder(option) };
+      if (option?.required === true && isMissing(option, member)) yield* withUsualValue(key, option);
     }
   }
   // Several settings can each require an item of the same list.
@@ -39,7 +37,7 @@ function* missingOptions(role: Role): Iterable<Missing> {
     const [wanted] = listOf(has);
     if (option === undefined) continue;
     if (wanted === undefined) {
-      if (isMissing(option, member)) yield { section: undefined, key, value: placeholder(option) };
+      if (isMissing(option, member)) yield* withUsualValue(key, option);
     } else if (listOf(has).every((each) => hasValue(member, key, each) === false)) {
       if (option.type !== "list") yield { section: undefined, key, value: written(wanted) };
       else lists.set(key, (lists.get(key) ?? new Set(wordsOf(effectiveValue(member, key)))).add(wanted));
@@ -48,17 +46,12 @@ function* missingOptions(role: Role): Iterable<Missing> {
   for (const [key, items] of lists) yield { section: undefined, key, value: `[${[...items].map(written).join(", ")}]` };
 }
 
-function* missingInSections({ syntax, members }: Role): Iterable<Missing> {
+function* missingInSections({ syntax }: Role): Iterable<Missing> {
   for (const item of itemsIn(syntax)) {
     const section = item.kind === "section" ? areaOf(item) : undefined;
     const present = itemsIn(item).map(keyOf);
     for (const [key, example] of Object.entries((section && requiredSettings[section]) ?? {}))
-      if (!present.includes(key)) yield { section, key, value: written(example) };
-  }
-  for (const { executable, classpath, jar } of members.flatMap((member) => launchOf(member) ?? [])) {
-    if (executable === "") yield { section: launchSections.executable, key: "executable", value: '"/CHANGE_ME"' };
-    if (classpath === "" && jar === "")
-      yield { section: launchSections.classpath, key: "classpath", value: '["/CHANGE_ME/*"]' };
+      if (!present.includes(key) && !example.includes("EXAMPLE")) yield { section, key, value: written(example) };
   }
 }
 
@@ -66,15 +59,11 @@ function written(text: string): string {
   return writeValue(valueOf(text));
 }
 
-/** A usual value if the data has one, and otherwise one that is evidently to be replaced. */
-function placeholder({ name, type, values, facts }: Option): string {
-  const secret = `secret("env:${name.replaceAll(/\W/g, "_").toUpperCase()}")`;
-  if (type === "credentials") {
-    const credential = `{ principal: CHANGE_ME, secret: ${secret} }`;
-    return name.endsWith("s") ? `[${credential}]` : credential;
-  }
-  if (type === "path" && facts.file !== true) return '"/CHANGE_ME"';
-  if (facts.sensitive === true) return secret;
+/** Nothing if only the user has the value, because a placeholder would compile. */
+function* withUsualValue(key: string, { name, type, values, facts }: Option): Iterable<Missing> {
+  if (type === "credentials" || (type === "path" && facts.file !== true)) return;
   const usual = facts.suggestions?.[0]?.name ?? values?.[0];
-  return usual === undefined ? (type === "path" ? '"/CHANGE_ME"' : "CHANGE_ME") : written(usual);
+  const variable = name.replaceAll(/\W/g, "_").toUpperCase();
+  if (facts.sensitive === true) yield { section: undefined, key, value: `secret("env:${variable}")` };
+  else if (usual !== undefined) yield { section: undefined, key, value: written(usual) };
 }

@@ -4,9 +4,8 @@ import type { Change, Owner, Remedy } from "../../../compiler/diagnostics/advice
 import type { Edit, Fix } from "../../../compiler/diagnostics/code.ts";
 import { subjectOf } from "../../../compiler/link/amend/heads.ts";
 import { keyOf } from "../../../compiler/link/amend/merge.ts";
-import { removeItem } from "../../../compiler/syntax/edits.ts";
-import type { BlockItemSyntax, BlockSyntax, DeclarationSyntax } from "../../../compiler/syntax/syntax.ts";
-import { partOf, spanText, type Span } from "../../../compiler/text/source.ts";
+import { appendItems, removeItem } from "../../../compiler/syntax/edits.ts";
+import type { BlockItemSyntax, DeclarationSyntax } from "../../../compiler/syntax/syntax.ts";
 import { groupBy } from "../../../support/group-by.ts";
 import { roleTitle } from "../../../compiler/model/role-title.ts";
 import { historyOf, itemsIn } from "../amended-items.ts";
@@ -67,7 +66,7 @@ function editsIn(holder: Holder, changes: readonly Change[]): readonly Edit[] | 
     for (const item of items) edits.push(value === undefined ? removeItem(item) : replaceValue(item, key, value));
     if (value !== undefined && !itemsIn(holder).some((item) => keyOf(item) === key)) added.push(`${key} = ${value}`);
   }
-  return added.length === 0 ? edits : [...edits, append(holder, added)];
+  return added.length === 0 ? edits : [...edits, appendItems(holder, added)];
 }
 
 /** Includes the items in overrides. */
@@ -80,20 +79,4 @@ function itemsNamed(holder: Holder, key: string): readonly BlockItemSyntax[] {
 function replaceValue(item: BlockItemSyntax, key: string, value: string): Edit {
   const span = item.kind === "setting" ? item.value?.span : undefined;
   return span === undefined ? { span: item.span, text: `${key} = ${value}` } : { span, text: value };
-}
-
-/** Adds items at the end of a block, in its layout. Creates the block if there is none. */
-function append(
-  { span, block }: { readonly span: Span; readonly block?: BlockSyntax | undefined },
-  items: readonly string[],
-): Edit {
-  if (block === undefined) return { span: { ...span, start: span.end }, text: ` { ${items.join("  ")} }` };
-  const text = spanText(block.span);
-  const [closing = ""] = /(?<!\s)\s*\}?$/.exec(text) ?? [];
-  const end = text.length - closing.length;
-  const [lineStart] = /\r?\n[ \t]*(?=\}$)/.exec(closing) ?? [];
-  if (lineStart !== undefined)
-    return { span: partOf(block.span, end, end), text: items.map((item) => `${lineStart}  ${item}`).join("") };
-  const [before, after] = [end === 1 ? " " : "  ", closing === "}" ? " " : ""];
-  return { span: partOf(block.span, end, end), text: before + items.join("  ") + after };
 }

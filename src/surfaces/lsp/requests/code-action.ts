@@ -6,14 +6,15 @@ import {
   type CodeAction,
   type CodeActionParams,
 } from "vscode-languageserver";
-import { allowFix, applyEdits } from "../../../compiler/diagnostics/fixes.ts";
+import { allowFix } from "../../../compiler/diagnostics/fixes.ts";
 import type { Diagnostic, Edit, Fix } from "../../../compiler/diagnostics/code.ts";
 import { sortDiagnostics } from "../../../compiler/diagnostics/sort.ts";
 import { remediesOf } from "../../../compiler/diagnostics/advice.ts";
 import { helpOf } from "../../../compiler/diagnostics/describe.ts";
 import { formatList } from "../../../compiler/diagnostics/wording.ts";
 import { lastBefore, type Source, type Span } from "../../../compiler/text/source.ts";
-import { addedErrors, analyzeEdited, fixAll } from "../../../compiler/workspace/fix-all.ts";
+import { fixAll } from "../../../compiler/workspace/fix-all.ts";
+import { maxVerifications, verifyFix } from "../../../compiler/workspace/verify-fixes.ts";
 import { firstOfEach, groupBy } from "../../../support/group-by.ts";
 import { roleOf } from "../block-context.ts";
 import { commandNames } from "../commands.ts";
@@ -73,13 +74,15 @@ function quickFixes(
     return [{ title: fix.title, kind: CodeActionKind.QuickFix, diagnostics, ...preference, edit }];
   };
   const files = session.analyzedFiles(file.source.uri);
-  const offered = here.flatMap((each) => [
-    ...actions(each, each.fix, each.fix?.safe),
-    ...actions(each, each.otherFix),
-    ...editorFixes(each, files).flatMap((fix) => actions(each, fix)),
-    ...actions(each, ifValid(useSecret(each, files), files, session)),
-  ]);
-  const fixes = firstOfEach(offered, ({ edit }) => JSON.stringify(edit));
+  const candidates = here.flatMap((diagnostic) =>
+    [diagnostic.fix, diagnostic.otherFix, ...editorFixes(diagnostic, files), useSecret(diagnostic, files)]
+      .filter((fix) => fix !== undefined)
+      .map((fix) => ({ diagnostic, fix })),
+  );
+  const fixes = firstOfEach(candidates, ({ fix }) => JSON.stringify(workspaceEdit(fix.edits, session)))
+    .slice(0, maxVerifications)
+    .filter(({ diagnostic, fix }) => verifyInClusters(fix, files, diagnostic))
+    .flatMap(({ diagnostic, fix }) => actions(diagnostic, fix, fix.safe));
   const suppressions = here.flatMap((each) => actions(each, allowFix(each)));
   const explained = session.client.opens === "nothing" ? [] : groupBy(here, ({ code }) => code.code);
   const pages = [...explained].map(([code, same]): CodeAction => ({
@@ -93,19 +96,18 @@ function quickFixes(
 
 function extractActions(selection: Span, session: Session): readonly CodeAction[] {
   const files = session.analyzedFiles(selection.source.uri);
-  const fix = ifValid(extractVariable(selection, files), files, session);
-  if (fix === undefined) return [];
+  const fix = extractVariable(selection, files);
+  if (fix === undefined || !verifyInClusters(fix, files)) return [];
   return [{ title: fix.title, kind: CodeActionKind.RefactorExtract, edit: workspaceEdit(fix.edits, session) }];
 }
 
-/** Undefined if a fix of one file adds an error to any cluster that includes the file. */
-function ifValid(fix: Fix | undefined, files: readonly AnalyzedFile[], session: Session): Fix | undefined {
-  if (fix === undefined) return undefined;
-  const isValid = files.every(({ clusterFile, analysis, source }) => {
-    const texts = new Map([[session.identityOf(source.uri), applyEdits(source, fix.edits)]]);
-    return addedErrors(analysis, analyzeEdited(clusterFile, texts).analysis).length === 0;
-  });
-  return isValid ? fix : undefined;
+/** Verifies a fix in every cluster that includes the file, whether or not that cluster has the diagnostic. */
+function verifyInClusters(fix: Fix, files: readonly AnalyzedFile[], diagnostic?: Diagnostic): boolean {
+  const isSame = ({ code, span }: Diagnostic): boolean =>
+    code.code === diagnostic?.code.code &&
+    span.start === diagnostic.span.start &&
+    span.source.uri === diagnostic.span.source.uri;
+  return files.every(({ analysis }) => verifyFix(analysis, analysis.diagnostics.find(isSame), fix));
 }
 
 /** The diagnostics that a missing setting can cause. */

@@ -114,7 +114,7 @@ test("a cluster file stays one under any name", async () => {
 
 test.each([
   [`${zooCfg()}maxClientCnxn=10\n`, "maxClient", "maxClientCnxns"],
-  [even, "z2", "# mesosc: allow ensemble-even REASON\n"],
+  [even, "z2", "# mesosc: allow ensemble-even \n"],
 ])("a quick fix corrects a name, or allows the finding (%#)", async (text, word, newText) => {
   const editor = await open("zoo.cfg", text);
   const [uri, start] = [editor.uri("zoo.cfg"), placeOf(text, word)];

@@ -40,18 +40,6 @@ test.each([
     'ensemble main on z* {\n  backup {\n    keep = 3 # days\n    to = "/backup/zookeeper"\n  }\n}',
   ],
   [
-    "ensemble main on z* { packaging = custom }",
-    'ensemble main on z* { packaging = custom  jvm { classpath = ["/CHANGE_ME/*"] } }',
-  ],
-  [
-    `${mesos}framework marathon on z1 { metrics_statsd = true }`,
-    `${mesos}framework marathon on z1 { metrics_statsd = true  metrics_statsd_host = CHANGE_ME  metrics_statsd_port = 8125 }`,
-  ],
-  [
-    "ensemble main on z*\nmasters on z* { authenticate_http_readwrite = true }",
-    'ensemble main on z*\nmasters on z* { authenticate_http_readwrite = true  credentials = [{ principal: CHANGE_ME, secret: secret("env:CREDENTIALS") }] }',
-  ],
-  [
     `${mesos}agents on z1 { image_providers = docker }`,
     `${mesos}agents on z1 { image_providers = docker  isolation = ["posix/cpu", "posix/mem", "filesystem/linux", "docker/runtime"] }`,
   ],
@@ -59,9 +47,26 @@ test.each([
   expect(await fix(body, /^Add required/)).toEqual({ text, errors: [] });
 });
 
-test("all required settings of a section are added at once", async () => {
-  const fixed = await fix("ensemble main on z* { kerberos {} }", /^Add required settings `principal` and `keytab`$/);
-  expect(fixed?.text).toMatch(/kerberos \{ principal = ".*" {2}keytab = ".*" \}/);
+test.each([
+  "ensemble main on z* { packaging = custom }",
+  "ensemble main on z* { kerberos {} }",
+  'ensemble main on z* { dataDir = "/${disk}" }',
+  `${mesos}framework marathon on z1 { metrics_statsd = true  metrics_statsd_port = 8125 }`,
+  "ensemble main on z*\nmasters on z* { authenticate_http_readwrite = true }",
+])("no fix invents a value that only the user has: %s", async (body) => {
+  expect(await fix(body, /^(?:Add|Set|Declare) /)).toBeUndefined();
+});
+
+test("an allow comment is an error until it has a reason", async () => {
+  expect(await fix("ensemble main on z1", /^Allow ensemble-single/)).toEqual({
+    text: "# mesosc: allow ensemble-single \nensemble main on z1",
+    errors: ["allow-malformed"],
+  });
+});
+
+test("a fix that adds an error is not offered", async () => {
+  const body = "ensemble main on z* { maxClientCnxn = 100  maxClientCnxns = 200 }";
+  expect(await fix(body, /^Write/)).toBeUndefined();
 });
 
 test.each([
@@ -80,9 +85,12 @@ test("a variable that another environment uses is not removed", async () => {
   ).toBeUndefined();
 });
 
-test("an unknown variable is declared", async () => {
-  const ensemble = '# Servers.\nensemble main on z* { dataDir = "/${disk}" }';
-  expect(await fix(ensemble, /^Declare/)).toEqual({ text: `let disk = CHANGE_ME\n${ensemble}`, errors: [] });
+test("a variable that is named like an environment variable is declared as a secret", async () => {
+  const framework = '# Scheduler.\nframework marathon on z1 { http_credentials = "admin:${PASSWORD}" }';
+  expect(await fix(mesos + framework, /^Declare/)).toEqual({
+    text: `${mesos}let PASSWORD = secret("env:PASSWORD")\n${framework}`,
+    errors: [],
+  });
 });
 
 test("the changes that a help recommends are fixes, even in another declaration", async () => {

@@ -602,7 +602,7 @@ test("an allow comment uses the line endings of the file", async () => {
   };
   const actions = await editor.request<CodeAction[]>("textDocument/codeAction", params);
   const silence = actions.find(({ title }) => title === "Allow unused-declaration here");
-  expect(JSON.stringify(silence?.edit)).toContain("REASON\\r\\n");
+  expect(JSON.stringify(silence?.edit)).toContain(" \\r\\n");
 });
 
 test("a declaration that several cluster files include is one symbol", async () => {

@@ -23,9 +23,7 @@ test("examples show the relevant lines, or whole cluster files with --full", asy
 });
 
 test("the page of a warning shows how to suppress it", async () => {
-  expect((await mesosc(["explain", "masters-single"])).results).toContain(
-    "\n    # mesosc: allow masters-single REASON\n",
-  );
+  expect((await mesosc(["explain", "masters-single"])).results).toContain("\n    # mesosc: allow masters-single\n");
 });
 
 test.each([
