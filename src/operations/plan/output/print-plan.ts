@@ -21,12 +21,19 @@ export const planFormats = ["text", "json", "markdown"] as const;
 
 type Lines = readonly string[];
 
-export function printPlan(plan: Plan, format: (typeof planFormats)[number]): string {
+const unchanged = ["no changes: the configuration of every service is unchanged"];
+
+const unchangedSinceCompile = [
+  "no changes since the last compile, but no deployment of this cluster is recorded",
+  "If the hosts don't have the compiled files yet, deploy them with `mesosc apply`.",
+];
+
+/** Set `isLastCompile` if the plan compares with an output directory that has no state file. */
+export function printPlan(plan: Plan, format: (typeof planFormats)[number], { isLastCompile = false } = {}): string {
   if (format === "json") return `${JSON.stringify(planJson(plan), undefined, 2)}\n`;
   if (countChanges(plan) > 0) return format === "markdown" ? printMarkdown(plan) : printText(plan);
   const clients = format === "markdown" ? markdownClients(plan) : textClients(plan);
-  if (plan.notCompared.length === 0)
-    return paragraphs([["no changes: the configuration of every service is unchanged"], clients]);
+  if (plan.notCompared.length === 0) return paragraphs([isLastCompile ? unchangedSinceCompile : unchanged, clients]);
   const verdict = "possible changes: some secrets or file contents could not be compared; everything else is unchanged";
   return paragraphs(
     format === "markdown" ? [[verdict], ...markdownNotes(plan), clients] : [[verdict, ...notes(plan)], clients],

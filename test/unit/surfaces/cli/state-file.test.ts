@@ -91,7 +91,7 @@ test.each<readonly [string, (path: string) => void]>([
 
 test("an empty state file counts as missing, but one whose services were all removed doesn't", async () => {
   const { folder, run, statePath } = await project("");
-  expect((await run("plan", "c.mesos")).results).toMatch(/^no changes/);
+  expect((await run("plan", "c.mesos")).results).toMatch(/^no changes since the last compile/);
   writeFileSync(statePath, rolledOut(folder).replaceAll('{"node"', '{"ended":"2026-12-26","node"'));
   expect((await run("plan", "c.mesos")).results).toContain("3 nodes to add");
 });

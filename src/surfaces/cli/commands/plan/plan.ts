@@ -105,7 +105,10 @@ export const plan: CliCommand = {
     const format = planFormats.find((each) => each === flags["format"]) ?? "text";
     const isComment = since !== undefined && format === "markdown";
     const [exposed] = isComment ? without(outsideFiles(analysis, file, shell.folder), baseline.outside ?? []) : [];
-    shell.results.write(exposed === undefined ? printPlan(change, format) : printPlanWithoutValues(change, exposed));
+    const isLastCompile = baseline.isRecorded === true && state === undefined;
+    shell.results.write(
+      exposed === undefined ? printPlan(change, format, { isLastCompile }) : printPlanWithoutValues(change, exposed),
+    );
     if (flags["check"] !== true) return 0;
     // In collected files, a different library may also be a manual edit.
     const updates = baseline.isRecorded ? change.bundles.filter(({ isOwnCode }) => isOwnCode).length : 0;

@@ -42,7 +42,8 @@ async function steps(service: string, before: string, after: string): Promise<re
 test("an edit that affects no service is not a change", async () => {
   const text = cluster("m[1..3]");
   expect(await planned(text, `# a comment\n${text.replace("m[1..5] at", "m[1..5]   at")}`)).toBe(
-    "no changes: the configuration of every service is unchanged\n",
+    "no changes since the last compile, but no deployment of this cluster is recorded\n" +
+      "If the hosts don't have the compiled files yet, deploy them with `mesosc apply`.\n",
   );
 });
 
