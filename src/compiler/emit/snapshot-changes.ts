@@ -1,125 +1,131 @@
 // Describes the differences between the entries of two snapshots, with real values instead of a snapshot's variables.
 import { groupBy } from "../../support/group-by.ts";
 import { visible } from "../diagnostics/visible.ts";
-import { collapseRanges, compareNames, joinNames } from "../link/names/collapse-ranges.ts";
-import { escapeText, generalize, unescapeText, type Host } from "./snapshot-lines.ts";
+import { joinNames } from "../link/names/collapse-ranges.ts";
+import { escapeText, generalize, unescapeText } from "./snapshot-lines.ts";
+import { findPlacements, pairNodes, type Kept, type Placement, type SnapshotNode } from "./snapshot-nodes.ts";
+import { summarize } from "./snapshot-summary.ts";
 import type { Entry } from "./snapshot.ts";
 import { hunkLines } from "./unified.ts";
 
-/** A node and its entries, by kind and name. */
-interface SnapshotNode {
-  readonly host: Host;
-  readonly entries: ReadonlyMap<string, Entry>;
-}
-
-/** A node that both snapshots have. */
-interface Kept {
-  readonly before: SnapshotNode;
-  readonly after: SnapshotNode;
-}
-
-/** A changed entry of one node. The first line is a heading, and the others are a diff. */
-interface Change extends Kept {
+/** One part of the change of a file on one node. */
+interface Hunk extends Kept {
+  /** `changed file /etc/mesos/zk` */
+  readonly heading: string;
+  /** `@@ -9 +9 @@`, or nothing for a file's mode. Equal hunks can be at different positions. */
+  readonly position: readonly string[];
   readonly lines: readonly string[];
 }
 
+/** A summary, followed by the changes of files that the summary doesn't imply. */
 export function printChanges(before: readonly Entry[], after: readonly Entry[]): string {
-  const [old, fresh] = [nodesOf(before), nodesOf(after)];
-  const kept = [...fresh].flatMap(([name, node]) => {
-    const earlier = old.get(name);
-    return earlier === undefined ? [] : [{ before: earlier, after: node }];
-  });
-  const lines = [
-    ...describeNodes(
-      "removed",
-      [...old.values()].filter(({ host }) => !fresh.has(host.name)),
-    ),
-    ...describeNodes(
-      "added",
-      [...fresh.values()].filter(({ host }) => !old.has(host.name)),
-    ),
-    ...describeAddresses(kept),
-    ...describeChanges(kept.flatMap(changesOf)),
-  ];
-  return lines.map((line) => `${showInvisible(line)}\n`).join("");
+  const pairing = pairNodes(before, after);
+  const placements = findPlacements(pairing);
+  const summary = summarize(pairing);
+  const details = describeHunks(pairing.kept.flatMap((node) => findHunks(node, placements)));
+  const gap = summary.length > 0 && details.length > 0 ? [""] : [];
+  return [...summary, ...gap, ...details].map((line) => `${showInvisible(line)}\n`).join("");
 }
 
-/** Sorted by name. */
-function nodesOf(all: readonly Entry[]): ReadonlyMap<string, SnapshotNode> {
-  const groups = [...groupBy(all, ({ host }) => host.name)].sort(([left], [right]) => compareNames(left, right));
-  return new Map(
-    groups.map(([name, own]) => {
-      const entries = own.filter(({ kind }) => kind !== "node");
-      const byKey = new Map(entries.map((entry) => [`${entry.kind} ${unescapeText(entry.name)}`, entry]));
-      return [name, { host: own[0].host, entries: byKey }];
-    }),
-  );
-}
-
-/** `a[4..5]: added nodes at 10.0.0.[24..25] (debian12), with mesos-agent 1.11.0`. Their files aren't listed. */
-function describeNodes(verb: "added" | "removed", nodes: readonly SnapshotNode[]): readonly string[] {
-  const groups = groupBy(nodes, (node) => `${node.host.address === undefined} ${softwareOf(node)}`);
-  return [...groups.values()].flatMap((same) => {
-    const rows = same.map(({ host: { name, address } }) => (address === undefined ? [name] : [name, address]));
-    return collapseRanges(rows).map(([names = "", addresses]) => {
-      const noun = names.includes("[") ? "nodes" : "node";
-      return `${names}: ${verb} ${noun}${addresses === undefined ? "" : ` at ${addresses}`}${softwareOf(same[0])}`;
-    });
-  });
-}
-
-function softwareOf({ entries }: SnapshotNode): string {
-  const all = [...entries.values()];
-  const os = all.find(({ kind }) => kind === "os");
-  const services = all.filter(({ kind }) => kind === "service").map(({ name, details }) => `${name} ${details}`);
-  return os === undefined ? "" : ` (${os.name}), with ${services.sort().join(", ") || "no services"}`;
-}
-
-function describeAddresses(nodes: readonly Kept[]): readonly string[] {
-  const rows = nodes
-    .filter(({ before, after }) => before.host.address !== after.host.address)
-    .map(({ before, after }) => [after.host.name, before.host.address ?? "none", after.host.address ?? "none"]);
-  return collapseRanges(rows).map(([names, from, to]) => `${names}: changed address from ${from} to ${to}`);
-}
-
-function changesOf({ before, after }: Kept): readonly Change[] {
-  return [...new Map([...before.entries, ...after.entries])].flatMap(([key, { name }]) => {
-    const [from, to] = [before.entries.get(key), after.entries.get(key)];
+function findHunks(node: Kept, placements: readonly Placement[]): readonly Hunk[] {
+  const [old, { files }] = [expectFiles(node, placements), node.after];
+  const hasNewService = placements.some(({ joined }) => joined.includes(node.after));
+  return [...new Map([...old, ...files])].flatMap(([key, { name }]): readonly Hunk[] => {
+    const [from, to] = [old.get(key), files.get(key)];
     if (from?.details === to?.details && from?.content === to?.content) return [];
-    const verb = from === undefined ? "added" : to === undefined ? "removed" : "changed";
-    const details = from?.details === to?.details ? [] : [`-${from?.details ?? ""}`, `+${to?.details ?? ""}`];
-    const hunks = to === undefined ? [] : hunkLines(name, from?.content ?? "", to.content, 0);
-    const diff = [...details.filter((line) => line.length > 1).map(unescapeText), ...hunks];
-    return { before, after, lines: [`${verb} ${key}`, ...diff.map((line) => line.replace(/^[+-](?=.)/s, "$& "))] };
+    const heading = `${from === undefined ? "added" : to === undefined ? "removed" : "changed"} ${key}`;
+    const mode = from?.details === to?.details ? [] : [`-${from?.details ?? ""}`, `+${to?.details ?? ""}`];
+    // A new service can also have files that aren't named after it. A single line may be another service's option.
+    const isOmitted = to === undefined || (from === undefined && hasNewService && /\n./.test(to.content));
+    const diff = [
+      ...mode.filter((line) => line.length > 1).map(unescapeText),
+      ...(isOmitted ? [] : hunkLines(name, from?.content ?? "", to.content, 0)),
+    ].map((line) => line.replace(/^[+-](?=.)/s, "$& "));
+    if (from === undefined || to === undefined) return [{ ...node, heading, position: [], lines: diff }];
+    return splitHunks(diff).map((hunk) => ({ ...node, heading, ...hunk }));
   });
 }
 
-/** Prints a change once for all nodes that have it, even if each has its own name or address in it. */
-function describeChanges(changes: readonly Change[]): readonly string[] {
-  const byLine = groupBy(
-    changes.flatMap(({ after, lines }) => lines.map((line) => ({ line, after }))),
-    ({ line }) => line,
-  );
+function splitHunks(diff: readonly string[]): readonly Pick<Hunk, "position" | "lines">[] {
+  const hunks: { position: string[]; lines: string[] }[] = [{ position: [], lines: [] }];
+  for (const line of diff) {
+    if (line.startsWith("@@")) hunks.push({ position: [line], lines: [] });
+    else hunks.at(-1)?.lines.push(line);
+  }
+  return hunks.filter(({ lines }) => lines.length > 0);
+}
+
+/**
+ * The files that a node would have if only the placement of services had changed. A moved service brings the files of its
+ * previous node, so a setting that changes along with the move still appears.
+ */
+function expectFiles({ before, after }: Kept, placements: readonly Placement[]): ReadonlyMap<string, Entry> {
+  const files = new Map(before.files);
+  const names = [...before.services.keys(), ...after.services.keys()];
+  for (const { service, left, joined } of placements) {
+    if (!left.includes(before) && !joined.includes(after)) continue;
+    const origin = left[joined.indexOf(after)] ?? after;
+    // Of the files that stay on the node, only the one that defines or disables the service is its own.
+    const isOwn = (key: string): boolean =>
+      before.files.has(key) && after.files.has(key)
+        ? key.replace(/\.\w+$/, "").endsWith(`/${service}`)
+        : findOwner(key, [...names, ...origin.services.keys()]) === service;
+    for (const key of [...files.keys()].filter(isOwn)) files.delete(key);
+    for (const [key, entry] of origin.files) if (isOwn(key)) files.set(key, moveFile(entry, after, key));
+  }
+  return files;
+}
+
+/** A snapshot doesn't state a file's service, but most paths name it. The longest name wins: `zookeeper-kafka`. */
+function findOwner(path: string, services: readonly string[]): string | undefined {
+  return services.filter((name) => path.includes(`/${name}`)).sort((left, right) => right.length - left.length)[0];
+}
+
+/** Replaces the lines that differ on the new node only in the node's own name or address. */
+function moveFile(entry: Entry, { host, files }: SnapshotNode, key: string): Entry {
+  const lines = files.get(key)?.content.split("\n") ?? [];
+  const byPattern = new Map(lines.map((line) => [generalize(line, host), line]));
+  const moved = entry.content
+    .split("\n")
+    .map((line) => (lines.includes(line) ? line : (byPattern.get(generalize(line, entry.host)) ?? line)));
+  return { ...entry, content: moved.join("\n") };
+}
+
+/** Prints each hunk once, below the headings of all nodes and files that have it. */
+function describeHunks(hunks: readonly Hunk[]): readonly string[] {
+  const toPattern = createGeneralizer(hunks);
+  const distinct = groupBy(hunks, (hunk) => hunk.lines.map((line) => toPattern(line, hunk)).join("\n") || hunk.heading);
+  const sections = Array.from(distinct.values(), (same) => {
+    const [{ after, position, lines }] = same;
+    const isUniform = same.every((other) => other.lines.every((line, index) => line === lines[index]));
+    const headings = Array.from(groupBy(same, (hunk) => toPattern(hunk.heading, hunk)).values(), (file) => {
+      const isSamePath = file.every(({ heading }) => heading === file[0].heading);
+      const shown = isUniform ? file[0].after : after;
+      const note =
+        isUniform && isSamePath ? "" : ` (shown for ${shown.host.name}; each node has its own name or address)`;
+      return `${joinNames([...new Set(file.map((hunk) => hunk.after.host.name))])}: ${file[0].heading}${note}`;
+    });
+    return { headings, body: [...position, ...lines] };
+  });
+  return [...groupBy(sections, ({ headings }) => headings.join("\n")).values()].flatMap((same) => [
+    ...same[0].headings,
+    ...same.flatMap(({ body }) => body),
+  ]);
+}
+
+/** Returns a function that makes lines equal if they differ only in each node's own name or address. */
+function createGeneralizer(hunks: readonly Hunk[]): (line: string, node: Kept) => string {
+  const uses = hunks.flatMap(({ after, heading, lines }) => [heading, ...lines].map((line) => ({ line, after })));
   // A line that other nodes have too, such as a server list, isn't specific to the node that it names.
   const shared = new Set(
-    [...byLine].flatMap(([line, uses]) => (uses.some(({ after }) => after !== uses[0].after) ? line : [])),
+    [...groupBy(uses, ({ line }) => line)].flatMap(([line, same]) =>
+      same.some(({ after }) => after !== same[0].after) ? line : [],
+    ),
   );
-  const groups = groupBy(changes, ({ before, after, lines }) =>
-    lines
-      .map((line) =>
-        shared.has(line)
-          ? escapeText(line)
-          : generalize(escapeText(line), (line.startsWith("-") ? before : after).host),
-      )
-      .join("\n"),
-  );
-  return [...groups.values()].flatMap((same) => {
-    const [{ after, lines }] = same;
-    const [heading = "", ...diff] = lines;
-    const isUniform = same.every((other) => other.lines.every((line, index) => line === lines[index]));
-    const note = isUniform ? "" : ` (shown for ${after.host.name}; each node has its own name or address)`;
-    return [`${joinNames(same.map((each) => each.after.host.name))}: ${heading}${note}`, ...diff];
-  });
+  return (line, { before, after }) => {
+    const { host } = line.startsWith("-") ? before : after;
+    return shared.has(line) ? escapeText(line) : generalize(escapeText(line), host);
+  };
 }
 
 /** A change of a control character or a trailing blank would otherwise look like no change. */

@@ -270,6 +270,57 @@ describe("the difference between two snapshots", () => {
     ]);
   });
 
+  const mesos = (roles: string, cluster: string): Promise<string> =>
+    snapshot({
+      source: {
+        text: `cluster ${cluster}\nnode m[1..3] at 10.0.0.[1..3]\nensemble main on m*\nmasters on m*\n${roles}`,
+      },
+    });
+
+  test.each(["c", "marathon"])("starts with a move, and prints each firewall rule of cluster %s once", async (name) => {
+    const on = (node: string): Promise<string> =>
+      mesos(
+        `framework marathon on ${node}\nclient ops at 10.9.0.0/24 { uses = [masters, marathon] }`,
+        `${name} { os = debian12  firewall = nftables }`,
+      );
+    const lines = linesBetween(await on("m1"), await on("m3"));
+    expect(lines.slice(0, 2)).toEqual([
+      "marathon: moved from m1 to m3",
+      `m[1..3]: changed file /etc/mesosc/${name}-firewall.nft`,
+    ]);
+    expect(lines.filter((line) => !/firewall|dport|Before=/.test(line))).toHaveLength(1);
+    expect(new Set(lines).size).toBe(lines.length);
+  });
+
+  test.each(["debian12", "centos7", "ubuntu14.04"])(
+    "omits the files of a service that comes or goes on %s",
+    async (os) => {
+      const cluster = `c { os = ${os} }`;
+      const [before, after] = [await mesos("agents on m1", cluster), await mesos("agents on m[1..2]", cluster)];
+      expect(linesBetween(before, after)).toEqual([expect.stringMatching(/^mesos-slave: added on m2, with version /)]);
+      expect(linesBetween(after, before)).toEqual(["mesos-slave: removed from m2"]);
+    },
+  );
+
+  test("shows a setting that changes along with a move", async () => {
+    const cluster = "c { os = debian12 }";
+    const before = await mesos("framework marathon on m1", cluster);
+    expect(linesBetween(before, await mesos("framework marathon on m3 { http_port = 8081 }", cluster))).toEqual([
+      "marathon: moved from m1 to m3",
+      "m3: changed file /etc/default/marathon",
+      '+ MARATHON_HTTP_PORT="8081"',
+    ]);
+  });
+
+  test("names a new version and renamed nodes", async () => {
+    const before = await servers("packaging = tarball  version = 3.8.4");
+    const after = await servers("packaging = tarball  version = 3.9.3", "zk[4..6] at 10.0.0.[1..3]");
+    expect(linesBetween(before, after).slice(0, 2)).toEqual([
+      "zk[1..3]: renamed to zk[4..6]",
+      "zookeeper: changed version from 3.8.4 to 3.9.3 on zk[4..6]",
+    ]);
+  });
+
   test("shows only the name of a renamed cluster, and lists the nodes if the snapshot is empty", async () => {
     const text = await servers("");
     expect(linesBetween(text.replace("cluster c", "cluster old"), text)).toEqual(["renamed cluster", "- old", "+ c"]);
@@ -302,7 +353,7 @@ describe("the difference between two snapshots", () => {
         const before = lines.toSpliced(index, 1, ...edited).join("\n");
         if (before !== text)
           expect(snapshotDifference("c.snap", before, text), line).toMatch(
-            /^[+-](?![+-]{2} )|: added|: changed address/m,
+            /^[+-](?![+-]{2} )|: added|: changed (?:address |version )?from/m,
           );
       }
     }
