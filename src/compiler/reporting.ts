@@ -91,6 +91,11 @@ function skippedCodes({ previous, host }: Options): ReadonlySet<string> {
 /** Codes that compare with the deployed state, so they can't occur in a first compile. */
 const comparingCodes = checks.flatMap(({ code, comparesCompiles }) => (comparesCompiles === true ? [code] : []));
 
+/** Whether the diagnostic comes from a comparison with the earlier state. */
+export function comparesStates({ code }: Diagnostic): boolean {
+  return comparingCodes.includes(code.code);
+}
+
 /** Codes that require a certificate reader. */
 const certificateCodes = checks.flatMap(({ code, readsCertificates }) => (readsCertificates === true ? [code] : []));
 

@@ -8,15 +8,20 @@ import { textDifference } from "./unified.ts";
 
 /** Empty if the snapshots are equal. `path` names `before`, which is empty for a snapshot that hasn't been written yet. */
 export function snapshotDifference(path: string, before: string, after: string): string {
-  const [old, fresh] = [readEntries(before), readEntries(after)];
+  const old = before === "" ? [] : readIntactEntries(before);
   const cluster = clusterOfSnapshot(after) ?? "";
   const oldCluster = clusterOfSnapshot(before) ?? cluster;
-  const isIntact = before === "" || printEntries(oldCluster, old) === before;
   const renamed = oldCluster === cluster ? "" : `renamed cluster\n- ${visible(oldCluster)}\n+ ${cluster}\n`;
-  const changes = isIntact ? renamed + printChanges(old, fresh) : "";
+  const changes = old === undefined ? "" : renamed + printChanges(old, readEntries(after));
   if (changes !== "" || before === after) return changes;
   const problem = `${path} was edited or has a merge conflict, so its lines are compared instead of its nodes`;
   return `${problem}\n${textDifference(path, before, after, 0)}`;
+}
+
+/** Undefined if the snapshot was edited in a way that makes its entries unreliable, as a merge conflict does. */
+export function readIntactEntries(snapshot: string): readonly Entry[] | undefined {
+  const entries = readEntries(snapshot);
+  return printEntries(clusterOfSnapshot(snapshot) ?? "", entries) === snapshot ? entries : undefined;
 }
 
 /** The inverse of `printEntries`. Skips or misreads text that it didn't print. */

@@ -1,5 +1,8 @@
 // The public API for Node.js: `import { check, compile, format } from "mesosc"`.
 import { resolve } from "node:path";
+import { analyze, type AnalysisInput } from "../../compiler/analysis.ts";
+import { describe } from "../../compiler/diagnostics/describe.ts";
+import { comparesStates, isError } from "../../compiler/reporting.ts";
 import { OutputError } from "../../compiler/emit/problem.ts";
 import type { ClusterRecord } from "../../compiler/record/record.ts";
 import { tarOutput } from "../../compiler/emit/tar.ts";
@@ -11,6 +14,7 @@ import {
   checkInput,
   compileResult,
   differenceFrom,
+  readInput,
   requireChecked,
   type CheckResult,
   type Compiled,
@@ -32,7 +36,8 @@ export type { Counts as WriteCounts } from "../../compiler/emit/write.ts";
 export interface CompileResult<Node = NodePlan> extends Compiled<Node> {
   /**
    * Writes all nodes and a manifest to a directory. Rejects with a `WriteError`, and leaves the directory unchanged, if the
-   * cluster has errors, if files that mesosc did not create would be overwritten or deleted, or if writing fails.
+   * cluster has errors, if it renumbers the directory's servers, if files that mesosc did not create would be overwritten or
+   * deleted, or if writing fails.
    */
   write(directory: string, options?: WriteOptions): Promise<Counts>;
 }
@@ -82,7 +87,8 @@ export async function compile(input: Input & { readonly output?: string }): Prom
   const complete = withDefaults(input);
   const { folder } = complete;
   const previous = input.output === undefined ? undefined : await previousIn(resolve(folder, input.output));
-  const { result, trees } = compileResult(await analyzeInput(complete, realDisk, { previous, needsSecrets: true }));
+  const request = await readInput(complete, realDisk, { previous, needsSecrets: true });
+  const { result, trees } = compileResult(analyze(request));
   return {
     ...result,
     nodes: () => nodePlans(result.nodes()),
@@ -92,6 +98,7 @@ export async function compile(input: Input & { readonly output?: string }): Prom
           { code: "errors", message: "the cluster file has errors, so nothing was written", help: undefined },
         ]);
       }
+      await rejectUnsafeChanges(request, resolve(folder, directory));
       const output = format === "tar" ? tarOutput(trees) : treeOutput(trees);
       const options = { version, force, nodes: nodes && new Set(nodes) };
       const { result, problems } = await writeOutput(output, resolve(folder, directory), options);
@@ -111,15 +118,33 @@ export async function snapshot(input: Input): Promise<string> {
 
 /**
  * The diff that `mesosc compile --format snapshot --check` prints, or an empty string if the `saved` snapshot is up to date.
+ * Starts with the diagnostics of changes that are unsafe for a running cluster, such as `myid-changed`.
  * Reads no secrets. Rejects with a `ClusterError` if the cluster file has errors.
  */
 export async function snapshotDiff(input: Input, saved: string): Promise<string> {
-  return differenceFrom(saved, await analyzeInput(withDefaults(input), realDisk, { withholdsSecrets: true }));
+  return differenceFrom(saved, withDefaults(input), realDisk);
 }
 
 /** The data of `mesosc export`. Reads no secrets. Rejects with a `ClusterError` if the cluster file has errors. */
 export async function exportCluster(input: Input): Promise<ExportJson> {
   return exportJson(requireChecked(await analyzeInput(withDefaults(input), realDisk, { withholdsSecrets: true })));
+}
+
+/** The directory that is written may not be the `output` that the cluster was compared with. */
+async function rejectUnsafeChanges(request: AnalysisInput, directory: string): Promise<void> {
+  // The writer reports a damaged directory, or replaces it.
+  const previous = await previousIn(directory).catch(() => undefined);
+  if (previous === undefined) return;
+  const errors = analyze({ ...request, previous })
+    .diagnostics.filter(comparesStates)
+    .filter(isError);
+  if (errors.length === 0) return;
+  throw new WriteError(
+    errors.map((error) => {
+      const { message, help } = describe(error);
+      return { code: error.code.code, message, help };
+    }),
+  );
 }
 
 async function previousIn(output: string): Promise<ClusterRecord | undefined> {

@@ -41,10 +41,11 @@ export async function snapshot(input: Input & Files): Promise<string> {
 
 /**
  * The diff that `mesosc compile --format snapshot --check` prints, or an empty string if the `saved` snapshot is up to date.
+ * Starts with the diagnostics of changes that are unsafe for a running cluster, such as `myid-changed`.
  * Reads no secrets. Rejects with a `ClusterError` if the cluster file has errors.
  */
 export async function snapshotDiff(input: Input & Files, saved: string): Promise<string> {
-  return differenceFrom(saved, await analyzeFiles(input, { withholdsSecrets: true }));
+  return differenceFrom(saved, ...inMemory(input));
 }
 
 /** The data of `mesosc export`. Reads no secrets. Rejects with a `ClusterError` if the cluster file has errors. */

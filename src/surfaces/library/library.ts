@@ -1,5 +1,5 @@
 // The parts of the library that Node.js and browsers share.
-import { type Analysis } from "../../compiler/analysis.ts";
+import { analyze, type Analysis, type AnalysisInput } from "../../compiler/analysis.ts";
 import type { Skipped } from "../../compiler/diagnostics/format.ts";
 import { diagnosticsJson, type DiagnosticJson, type SuppressedJson } from "../../compiler/diagnostics/formats/json.ts";
 import { printText } from "../../compiler/diagnostics/formats/text.ts";
@@ -7,7 +7,7 @@ import { plain } from "../../compiler/diagnostics/palette.ts";
 import type { CheckedCluster } from "../../compiler/model/cluster.ts";
 import type { Disk } from "../../support/disk.ts";
 import { generate } from "../../compiler/generate/generate.ts";
-import { printSnapshot } from "../../compiler/emit/snapshot.ts";
+import { isSnapshot, printSnapshot } from "../../compiler/emit/snapshot.ts";
 import { snapshotDifference } from "../../compiler/emit/snapshot-diff.ts";
 import { maskAsVersion07 } from "../../compiler/emit/snapshot-masks.ts";
 import { withUnixLines } from "../../compiler/text/decode.ts";
@@ -17,7 +17,7 @@ import { format as formatSource } from "../../compiler/syntax/format.ts";
 import { readMain } from "../../compiler/workspace/cluster-files.ts";
 import { isClusterSource } from "../../compiler/workspace/cluster-source.ts";
 import { keepVerifiedFixes } from "../../compiler/workspace/verify-fixes.ts";
-import { analyzeOnDisk, type AnalysisRequest } from "../../compiler/workspace/workspace.ts";
+import { analyzeOnDisk, inputOnDisk, type AnalysisRequest } from "../../compiler/workspace/workspace.ts";
 
 /** A cluster file and its context. */
 export interface Input {
@@ -102,12 +102,14 @@ function toRequest(
   };
 }
 
-export function analyzeInput(
-  input: CompleteInput,
-  disk: Disk,
-  more: Pick<AnalysisRequest, "previous" | "needsSecrets" | "withholdsSecrets"> = {},
-): Promise<Analysis> {
-  return analyzeOnDisk({ ...toRequest(input, disk), ...more });
+type ExtraRequest = Pick<AnalysisRequest, "previous" | "needsSecrets" | "withholdsSecrets">;
+
+export function readInput(input: CompleteInput, disk: Disk, more: ExtraRequest): Promise<AnalysisInput> {
+  return inputOnDisk({ ...toRequest(input, disk), ...more });
+}
+
+export async function analyzeInput(input: CompleteInput, disk: Disk, more: ExtraRequest = {}): Promise<Analysis> {
+  return analyze(await readInput(input, disk, more));
 }
 
 /** Recognizes a daemon's own file by its content, as `mesosc check` does. */
@@ -150,14 +152,26 @@ export function requireChecked(analysis: Analysis): CheckedCluster {
   );
 }
 
-/** Like `compile --check`, accepts Windows line endings, and the masks of mesosc 0.6 and 0.7. */
-export function differenceFrom(saved: string, analysis: Analysis): string {
+/** Like `compile --check`, accepts Windows line endings, and the masks of mesosc 0.6 and 0.7. Unsafe changes come first. */
+export async function differenceFrom(saved: string, input: CompleteInput, disk: Disk): Promise<string> {
   if (typeof saved !== "string")
     throw new TypeError('the snapshot must be a string: read its file with the encoding "utf8"');
-  const trees = generate(requireChecked(analysis));
+  const request = await readInput(input, disk, { withholdsSecrets: true });
+  const cluster = requireChecked(analyze(request));
+  const trees = generate(cluster);
   const [before, after] = [withUnixLines(saved), printSnapshot(trees)];
   if (before === after || before === printSnapshot(trees, undefined, maskAsVersion07)) return "";
-  return snapshotDifference("snapshot", before, after);
+  const difference = snapshotDifference("snapshot", before, after);
+  if (!isSnapshot(before)) return difference;
+  const { checkAgainstSnapshot } = await import("../../readers/hosts/stores/snapshot-state.ts");
+  const { diagnostics, skipped } = await checkAgainstSnapshot({
+    saved: before,
+    cluster,
+    targets: request.targets,
+    analyzeWith: async (previous) => analyze({ ...request, previous }),
+  });
+  const warnings = skipped.map((each) => `warning: ${each}\n`).join("");
+  return [printText(diagnostics, plain), warnings, difference].filter(Boolean).join("\n");
 }
 
 /** The result, and the trees if there are no errors. */

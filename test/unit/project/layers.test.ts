@@ -208,10 +208,11 @@ describe("the compiler's commands", () => {
     expect(operationsReachedFrom(command)).toEqual([]);
   });
 
-  test("compile.ts loads the operations on demand, for a playbook or an output directory of mesosc 0.1.0", () => {
+  test("compile.ts loads the operations on demand, for a playbook, an output directory of mesosc 0.1.0 or an outdated snapshot", () => {
     expect(operationsReachedFrom("compile.ts")).toEqual([
       "dynamic import of src/operations/output/compile-playbook.ts",
       "dynamic import of src/readers/hosts/stores/deployed-state.ts",
+      "dynamic import of src/readers/hosts/stores/snapshot-state.ts",
     ]);
   });
 });

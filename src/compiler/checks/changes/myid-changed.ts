@@ -15,7 +15,7 @@ export default declareChangeCheck({
   title: "changed ensemble server ID",
   why: `By default, server IDs follow the order of the selector, so adding or removing a node changes the IDs of all nodes after it. This breaks a running ensemble. Members that still have the old files treat a member with a new ID as a different server at the wrong address. During the rollout, two members have the same ID, and the new one exits or keeps running without serving requests. Members with different server lists can even elect two leaders that both accept writes. Each member also stores its votes in its data directory.
 
-mesosc therefore compares the IDs with those in the output directory. Set \`ids\` to pin them. The suggested setting gives each new server an unused ID, which is safe whether the server that it replaces is healthy or dead.`,
+mesosc therefore compares the IDs with those in the output directory or the snapshot. Set \`ids\` to pin them. The suggested setting gives each new server an unused ID, which is safe whether the server that it replaces is healthy or dead.`,
   bad: {
     before: `
 node m[1..5] at 10.0.0.[1..5]

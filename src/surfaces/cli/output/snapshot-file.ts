@@ -1,6 +1,10 @@
 // `mesosc compile --format snapshot`: prints a snapshot, writes it to a file, or compares it with that file.
 import { mkdirSync, statSync } from "node:fs";
 import { dirname, join, relative, resolve } from "node:path";
+import type { Analysis } from "../../../compiler/analysis.ts";
+import { formatList } from "../../../compiler/diagnostics/wording.ts";
+import type { ClusterRecord } from "../../../compiler/record/record.ts";
+import { hideInformationIfErrors, isError } from "../../../compiler/reporting.ts";
 import { visible } from "../../../compiler/diagnostics/visible.ts";
 import { clusterOfSnapshot, isSnapshot, printSnapshot } from "../../../compiler/emit/snapshot.ts";
 import { snapshotDifference } from "../../../compiler/emit/snapshot-diff.ts";
@@ -10,7 +14,7 @@ import { generate } from "../../../compiler/generate/generate.ts";
 import { withUnixLines } from "../../../compiler/text/decode.ts";
 import { textOnDisk } from "../../../compiler/workspace/cluster-files.ts";
 import { realDisk } from "../../../compiler/workspace/real-disk.ts";
-import { analyzeFile } from "../analyze-files.ts";
+import { analyzeFile, unchangingDisk } from "../analyze-files.ts";
 import { printDiagnostics } from "../../../compiler/output/print-diagnostics.ts";
 import { repeated, single, type Flags } from "../flags.ts";
 import { selectedNodes } from "../node-selection.ts";
@@ -29,43 +33,93 @@ export async function compileSnapshot(shell: Shell, file: string, flags: Flags):
     throw new UsageError("--check requires a snapshot to compare with", "name its file: -o cluster.snap");
   const existing = output === undefined ? undefined : readSnapshot(shell, output, flags["force"] === true && !isCheck);
 
-  const analysis = await analyzeFile(shell, file, flags, { withholdsSecrets: true });
-  printDiagnostics(shell, analysis, [], { withVersions: true });
-  if (analysis.checked === undefined) {
+  const disk = unchangingDisk();
+  const analyzeWith = (previous?: ClusterRecord): Promise<Analysis> =>
+    analyzeFile(shell, file, flags, { disk, previous, withholdsSecrets: true });
+  const analysis = await analyzeWith();
+  const { checked: cluster, targets } = analysis;
+  if (cluster === undefined) {
+    printFindings(shell, analysis);
     shell.messages.write(`nothing was ${isCheck ? "compared" : "written"}\n`);
     return 1;
   }
-  const [trees, nodes] = [generate(analysis.checked), selectedNodes(repeated(flags, "node"), analysis)];
-  const text = printSnapshot(trees, nodes);
+  const [trees, selected] = [generate(cluster), selectedNodes(repeated(flags, "node"), analysis)];
+  const text = printSnapshot(trees, selected);
   if (output === undefined) {
+    printFindings(shell, analysis);
     shell.results.write(text);
     return 0;
   }
   const [name, path] = [visible(output), resolve(shell.folder, output)];
   if (text === existing) {
+    printFindings(shell, analysis);
     shell.messages.write(`${name} is up to date\n`);
     return 0;
   }
-  if (isCheck && existing === printSnapshot(trees, nodes, maskAsVersion07)) {
+  if (isCheck && existing === printSnapshot(trees, selected, maskAsVersion07)) {
+    printFindings(shell, analysis);
     const problem = "mesosc 0.6 or 0.7 wrote it, and the values that it masks as passwords weren't compared";
     shell.messages.write(`${name} matches, but ${problem}; to update it, repeat the command without --check\n`);
     return 0;
   }
+  if (!isCheck && flags["force"] !== true) requireSameCluster(name, existing ?? text, text);
+
+  const findings =
+    existing !== undefined && isSnapshot(existing)
+      ? await (
+          await loadChecker()
+        )({ saved: existing, cluster, targets, selected, analyzeWith })
+      : noFindings;
+  printFindings(shell, analysis, findings);
   if (isCheck) {
     if (existing !== undefined) shell.results.write(snapshotDifference(relative(shell.folder, path), existing, text));
-    const [problem, remedy] = existing === undefined ? ["does not exist", "create"] : ["is out of date", "update"];
-    shell.messages.write(`${name} ${problem}; to ${remedy} it, repeat the command without --check\n`);
+    shell.messages.write(`${name} ${existing === undefined ? missingVerdict : describeOutdated(findings)}\n`);
     return 1;
   }
-  const owner = clusterOfSnapshot(existing ?? text);
-  if (owner !== undefined && owner !== clusterOfSnapshot(text) && flags["force"] !== true) {
-    const help = "give each cluster its own snapshot; after a rename, add --force";
-    throw new UsageError(`-o ${name}: the file is the snapshot of cluster ${visible(owner)}`, help);
+  if (findings.diagnostics.some(isError)) {
+    shell.messages.write("nothing was written\n");
+    return 1;
   }
   mkdirSync(dirname(path), { recursive: true });
   replaceFile(path, text);
   shell.messages.write(`wrote ${name}\n`);
   return 0;
+}
+
+// The readers are loaded only for a snapshot that is out of date.
+const loadChecker = async () => (await import("../../../readers/hosts/stores/snapshot-state.ts")).checkAgainstSnapshot;
+
+interface Findings extends Pick<Analysis, "diagnostics" | "allowed"> {
+  readonly skipped: readonly string[];
+}
+
+const noFindings: Findings = { diagnostics: [], allowed: [], skipped: [] };
+
+function printFindings(shell: Shell, analysis: Analysis, findings = noFindings): void {
+  const diagnostics = hideInformationIfErrors([...analysis.diagnostics, ...findings.diagnostics]);
+  printDiagnostics(shell, { ...analysis, diagnostics }, findings.allowed, { withVersions: true });
+  for (const each of findings.skipped)
+    shell.messages.write(`${shell.messages.palette.warning("warning")}: ${visible(each)}\n`);
+}
+
+const missingVerdict = "does not exist; to create it, repeat the command without --check";
+
+/** An update removes the earlier state, and with it the diagnostics. */
+function describeOutdated({ diagnostics, skipped }: Findings): string {
+  if (diagnostics.length === 0 && skipped.length === 0)
+    return "is out of date; to update it, repeat the command without --check";
+  const codes = formatList([...new Set(diagnostics.map(({ code }) => code.code))]);
+  if (diagnostics.length === 0) return "is out of date; before you update it, review the values that weren't compared";
+  if (diagnostics.every(({ code }) => code.severity === "information"))
+    return `is out of date, and the change needs care on a running cluster; before you update it, read ${codes} above`;
+  return `differs by a change that is unsafe for a running cluster; follow the help for ${codes} above`;
+}
+
+function requireSameCluster(name: string, existing: string, text: string): void {
+  const owner = clusterOfSnapshot(existing);
+  if (owner === undefined || owner === clusterOfSnapshot(text)) return;
+  const help = "give each cluster its own snapshot; after a rename, add --force";
+  throw new UsageError(`-o ${name}: the file is the snapshot of cluster ${visible(owner)}`, help);
 }
 
 /** Undefined if the file doesn't exist. Throws `UsageError` if the path is in use for something else. */

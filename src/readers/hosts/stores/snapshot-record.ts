@@ -1,0 +1,134 @@
+// Recovers the record of a cluster from the files in its snapshot, as import does from the files of hosts.
+import type { Entry } from "../../../compiler/emit/snapshot.ts";
+import { unescapeText } from "../../../compiler/emit/snapshot-lines.ts";
+import type { ClusterRecord, NodeRecord, RecordValue, ServiceRecord } from "../../../compiler/record/record.ts";
+import { isSameService } from "../../../compiler/record/compare.ts";
+import { parseServerId } from "../../../compiler/record/server-line.ts";
+import { isAddress, isServerList, printRecordValue } from "../../../compiler/record/value.ts";
+import type { Targets } from "../../../compiler/targets/target.ts";
+import { groupBy } from "../../../support/group-by.ts";
+import { Secret } from "../../../support/secret.ts";
+import { daemonRecord } from "../daemon-record.ts";
+import { createNodeFiles, storeOf } from "../files/node-files.ts";
+import { readDaemons } from "../read-daemons.ts";
+
+/** A mask has blanks and parentheses, which would change how a script is parsed. This word replaces it. */
+const masked = "masked7f3c9a1e";
+
+const unknown = Secret.missing("value in the snapshot");
+
+/**
+ * `current` supplies only what a snapshot doesn't state: the names of ensembles, and the daemons of services whose files
+ * can't be read. The `omitted` nodes are outside the snapshot. The settings of both kinds of services are unknown.
+ */
+export function recoverRecord(
+  entries: readonly Entry[],
+  current: ClusterRecord,
+  omitted: readonly NodeRecord[],
+  targets: Targets,
+): ClusterRecord {
+  const known = new Map(current.nodes.flatMap(({ services }) => services.map((each) => [each.name, each])));
+  const read = Array.from(groupBy(entries, ({ host }) => host.name).values(), (own) => readNode(own, known, targets));
+  const nodes = nameEnsembles(read, current);
+  const others = omitted
+    .filter(({ name }) => !nodes.some((node) => node.name === name))
+    .map((node) => ({
+      ...node,
+      services: node.services.flatMap((service) => describeOmitted(service, node, nodes, targets)),
+    }));
+  return { cluster: current.cluster, nodes: [...nodes, ...others] };
+}
+
+function readNode(
+  entries: readonly [Entry, ...Entry[]],
+  known: ReadonlyMap<string, ServiceRecord>,
+  targets: Targets,
+): NodeRecord {
+  const { name, address } = entries[0].host;
+  const releases = new Map(entries.filter(({ kind }) => kind === "service").map((each) => [each.name, each.details]));
+  const files = entries.flatMap(({ kind, name: path, content }) =>
+    kind === "file" || kind === "link" ? { kind, path: unescapeText(path), content: replaceMasks(content) } : [],
+  );
+  // A custom framework can have the same files as the built-in one that it was copied from.
+  const programs = new Set([...releases.keys()].map((service) => known.get(service)?.program));
+  const likeliest = new Map([...[...targets.daemons].filter(([program]) => programs.has(program)), ...targets.daemons]);
+  const daemons = readDaemons(createNodeFiles(storeOf(files)), { ...targets, daemons: likeliest }, (_, service) =>
+    releases.get(service),
+  );
+  const services = [...releases].flatMap(([service, release]) => {
+    const daemon = daemons.find((each) => each.service === service);
+    if (daemon !== undefined) return forgetMasked(daemonRecord(daemon, release, address));
+    const namesake = known.get(service);
+    return namesake === undefined ? [] : { ...forgetSettings(namesake, targets), release };
+  });
+  return { name, address, services };
+}
+
+function replaceMasks(content: string): string {
+  // The credentials in a URL are a user and a password.
+  return content.replaceAll(/(:\/\/)?\(secret[^)]*\)(@)?/g, (_, start = "", end = "") =>
+    start && end ? `${start}${masked}:${masked}${end}` : `${start}${masked}${end}`,
+  );
+}
+
+function forgetMasked(service: ServiceRecord): ServiceRecord {
+  // A path in ZooKeeper is known even if the credentials before it aren't.
+  const isMasked = (value: RecordValue): boolean =>
+    printRecordValue(isServerList(value) ? { ...value, login: undefined } : value).includes(masked);
+  const options = Object.entries(service.options).map(
+    ([name, value]) => [name, isMasked(value) ? unknown : value] as const,
+  );
+  return { ...service, options: Object.fromEntries(options) };
+}
+
+/** An absent option would have its default, so each one is marked as unknown. */
+function forgetSettings({ name, program, role, instance }: ServiceRecord, { daemons }: Targets): ServiceRecord {
+  const options = Array.from(daemons.get(program)?.options.keys() ?? [], (option) => [option, unknown] as const);
+  return { name, program, role, instance, options: Object.fromEntries(options), environment: {}, jvm: [] };
+}
+
+/** The other servers list the ID of an omitted server. If they don't list its host, the server is new. */
+function describeOmitted(
+  service: ServiceRecord,
+  { name, address = name }: NodeRecord,
+  nodes: readonly NodeRecord[],
+  targets: Targets,
+): readonly ServiceRecord[] {
+  const peers = nodes.flatMap(({ services }) => services.filter(({ role }) => role === service.role));
+  const servers = peers.flatMap(listPeers);
+  const id = servers.find(({ host }) => host === address)?.id;
+  return servers.length > 0 && id === undefined ? [] : [{ ...forgetSettings(service, targets), id }];
+}
+
+function listPeers({ options }: ServiceRecord): readonly { id: number | undefined; host: string; ports: string }[] {
+  return Object.entries(options).flatMap(([key, value]) =>
+    isAddress(value) ? { ...value, id: parseServerId(key) } : [],
+  );
+}
+
+/** Servers with the same list of servers are one ensemble. It is named after the current ensemble that has most of them. */
+function nameEnsembles(nodes: readonly NodeRecord[], current: ClusterRecord): readonly NodeRecord[] {
+  const byHost = new Map(current.nodes.map((node) => [node.address ?? node.name, node]));
+  const byName = new Map(current.nodes.map((node) => [node.name, node]));
+  const servers = nodes.flatMap(({ name, address, services }) => {
+    const now = byHost.get(address ?? name) ?? byName.get(name);
+    return services
+      .filter(({ id }) => id !== undefined)
+      .map((service) => ({ service, role: now?.services.find((each) => isSameService(each, service))?.role }));
+  });
+  // A standalone server has no list.
+  const ensembles = groupBy(servers, ({ service }) =>
+    listPeers(service).length === 0 ? service : JSON.stringify(listPeers(service)),
+  );
+  const names = new Map<ServiceRecord, string>();
+  for (const [index, members] of [...ensembles.values()].entries()) {
+    const taken = new Set(names.values());
+    const roles = members.flatMap(({ role }) => (role === undefined || taken.has(role) ? [] : role));
+    const [commonest] = [...groupBy(roles, (role) => role).values()].sort((left, right) => right.length - left.length);
+    for (const { service } of members) names.set(service, service.instance ?? commonest?.[0] ?? `#${index}`);
+  }
+  return nodes.map((node) => ({
+    ...node,
+    services: node.services.map((service) => ({ ...service, role: names.get(service) })),
+  }));
+}
