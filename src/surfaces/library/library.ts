@@ -168,7 +168,7 @@ export async function differenceFrom(saved: string, input: CompleteInput, disk: 
     saved: before,
     cluster,
     targets: request.targets,
-    analyzeWith: async (previous) => analyze({ ...request, previous }),
+    analyzeWith: (previous) => analyze({ ...request, previous }),
   });
   const warnings = skipped.map((each) => `warning: ${each}\n`).join("");
   return [printText(diagnostics, plain), warnings, difference].filter(Boolean).join("\n");

@@ -56,7 +56,8 @@ function readNode(
     releases.get(service),
   );
   const services = [...releases].flatMap(([service, release]) => {
-    const daemon = daemons.find((each) => each.service === service);
+    // A custom target can keep all options in a format that has no reader.
+    const daemon = daemons.find((each) => each.service === service && each.options.size > 0);
     if (daemon !== undefined) return forgetMasked(daemonRecord(daemon, release, address));
     const namesake = known.get(service);
     return namesake === undefined ? [] : { ...forgetSettings(namesake, targets), release };

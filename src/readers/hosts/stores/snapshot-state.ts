@@ -22,7 +22,7 @@ export interface SnapshotRequest {
   /** The nodes of a partial snapshot. */
   readonly selected?: ReadonlySet<string> | undefined;
   /** Analyzes the cluster file again. */
-  readonly analyzeWith: (previous: ClusterRecord) => Promise<Analysis>;
+  readonly analyzeWith: (previous: ClusterRecord) => Analysis | Promise<Analysis>;
 }
 
 export interface SnapshotFindings extends Pick<Analysis, "diagnostics" | "allowed"> {

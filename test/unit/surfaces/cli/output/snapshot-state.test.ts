@@ -115,6 +115,13 @@ test("a snapshot with a merge conflict is reported as not compared", async () =>
   expect(messages).not.toContain("without --check");
 });
 
+test("a service whose files can't be read is neither new nor unchanged", async () => {
+  const withoutFiles = (text: string): string => text.replaceAll(/\n(?:file|link) .*\n(?: .*\n)*/g, "");
+  const { messages } = await (await commit(servers("1..3"), withoutFiles)).run(servers("2..4"), "--check");
+  expect(messages).toMatch(/the server ID, `dataDir`.* of zookeeper on z\[1\.\.3\] can't be read/);
+  expect(messages).not.toMatch(/majority-new|without --check/);
+});
+
 test("a masked value is reported as not compared, but the path after masked credentials is compared", async () => {
   const cluster = (path: string): string => `${servers("1..3")}masters on z*
 let password = secret("env:P")
