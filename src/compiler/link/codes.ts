@@ -384,7 +384,7 @@ export const labelUnused = declare<Words>({
   title: "unused node label",
   why: `Any setting in a node's block that mesosc doesn't define is a label. A label has an effect only if a value refers to it, as in \`"\${node.disk}"\`, or if it names a failure domain: \`rack\`, \`zone\`, \`datacenter\`, \`region\` or \`domain\`.
 
-Options of a daemon belong in the block of its role. In a node's block they are ignored, so ZooKeeper would keep its data in the default directory. With a different name for a failure domain, such as \`az\`, mesosc doesn't check whether a quorum survives the loss of that domain. Labels that only document a node, such as \`owner\` or \`site\`, aren't reported.`,
+Options of a daemon belong in the block of its role. In a node's block they are ignored, so ZooKeeper would keep its data in the default directory, and \`observer = true\` would leave a server voting. With a different name for a failure domain, such as \`az\`, mesosc doesn't check whether a quorum survives the loss of that domain. Labels that only document a node, such as \`owner\` or \`site\`, aren't reported.`,
   bad: `
 node m[1..3] at 10.0.0.[1..3] { az = a }
                                 ^^ did you mean \`zone\`?`,
@@ -856,6 +856,21 @@ masters on m[1..3] { work_dir = "/data/master" }`,
   ...fromWords,
 });
 
+export const settingOverridden = declare<Words>({
+  code: "setting-overridden",
+  severity: "warning",
+  title: "setting that is overridden for every service",
+  why: `A version in a role's block takes precedence over one in a node's block, which takes precedence over the cluster block. If every service has an inner value, the outer one has no effect: after you raise it to install a security fix, the hosts keep running the old version.
+
+The same order applies to \`packaging\`, \`init\`, \`user\` and \`prefix\`. For these settings, and for a version that node blocks or \`on\` blocks override, as in a staged upgrade, the message is only informational. It isn't shown if the values are equal, or if they are in different files.`,
+  bad: `
+cluster c { versions { zookeeper = 3.8.7 } }
+                       ^^^^^^^^^ no service uses this value
+ensemble main on m[1..3] { packaging = tarball  version = 3.8.4 }`,
+  good: ["  version = 3.8.4", ""],
+  ...fromWords,
+});
+
 export const unknownDeclaration = declareError<{
   readonly keyword: string;
   readonly nearest: string | undefined;
@@ -945,7 +960,9 @@ export const unusedDeclaration = declare<Words & { readonly what: string }>({
   code: "unused-declaration",
   severity: "warning",
   title: "unused declaration",
-  why: `An unused declaration is either a leftover or a sign that a selector matches the wrong nodes. mesosc generates no files for a node without a role, so its agent is missing from the cluster, and no host reports an error.`,
+  why: `An unused declaration is either a leftover or a sign that a selector matches the wrong nodes. mesosc generates no files for a node without a role, so its agent is missing from the cluster, and no host reports an error.
+
+To keep a node declared without a role, such as a host that is being repaired, leave it out with \`except\`.`,
   bad: `
 node m[1..3] at 10.0.0.[1..3]
 node spare   at 10.0.0.9

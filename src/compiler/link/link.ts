@@ -23,7 +23,8 @@ import { deriveConsumerOptions } from "./roles/consumer-options.ts";
 import { checkUnusedDeploymentSettings } from "./roles/deployment.ts";
 import { deriveFeatureVariables } from "./roles/feature-variables.ts";
 import { linkRoles } from "./roles/link-roles.ts";
-import { collectUses, reportUnused } from "./unused.ts";
+import { reportOverridden } from "./roles/overridden.ts";
+import { collectUses, findIdleNodes, reportUnused } from "./unused.ts";
 import { withAmbiguities } from "./values/ambiguous.ts";
 import { createCertificateReader } from "./values/certificate-files.ts";
 import type { MissingSecret, SecretUse } from "./values/functions.ts";
@@ -103,6 +104,7 @@ export function link(
     resolvePath: (path, from) => host.resolvePath?.(path, from) ?? path,
     cluster: declared,
     versions: host.versions ?? new Map(),
+    precedence: new Map(),
   };
   const { selected, knownEnsembles, ...roles } = linkRoles(declarations, context);
   const { clients, hosts } = linkClients({
@@ -113,13 +115,9 @@ export function link(
     ensembles: knownEnsembles,
   });
 
-  reportUnused(
-    declarations,
-    nodes,
-    { ...roles, selected: new Set([...selected, ...hosts]) },
-    findings,
-    selectors.selections,
-  );
+  const idleNodes = findIdleNodes(nodes, new Set([...selected, ...hosts]), selectors.selections);
+  reportUnused(declarations, nodes, roles, idleNodes, findings);
+  reportOverridden(context);
   // Validate settings and declarations even if they are unused.
   const nodeBlocks = new Set([...nodes.drafts.values()].map(({ block }) => block));
   for (const block of [clusterBlock, ...nodeBlocks]) {
@@ -136,6 +134,7 @@ export function link(
     name: clusterName,
     span: clusterSpan,
     nodes: [...nodes.drafts.values()].map(({ node }) => node),
+    idleNodes,
     ...roles,
     clients,
     install: readInstall(clusterBlock, resolver, report),

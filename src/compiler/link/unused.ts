@@ -3,7 +3,7 @@ import { diagnose } from "../diagnostics/code.ts";
 import { formatList } from "../diagnostics/wording.ts";
 import { groupBy } from "../../support/group-by.ts";
 import { memoize } from "../../support/memoize.ts";
-import type { Role } from "../model/cluster.ts";
+import type { Node, Role } from "../model/cluster.ts";
 import { roleTitle } from "../model/role-title.ts";
 import type { FileSyntax, WordSyntax } from "../syntax/syntax.ts";
 import { visit } from "../syntax/walk.ts";
@@ -11,6 +11,7 @@ import { spanText, type Span } from "../text/source.ts";
 import { unusedDeclaration } from "./codes.ts";
 import type { Declarations } from "./names/declarations.ts";
 import { type Findings, nameIn } from "./names/findings.ts";
+import { isGlob } from "./names/glob.ts";
 import type { NodeDraft, Nodes } from "./nodes/nodes.ts";
 import type { Selectors } from "./nodes/selectors.ts";
 import type { LinkedRoles } from "./roles/link-roles.ts";
@@ -44,13 +45,34 @@ function add(uses: Map<string, Span[]>, name: string, spans: readonly Span[]): v
   for (const span of spans) others.push(span);
 }
 
+/** The nodes that are neither `used` nor set aside. Empty after an invalid term, which may have been meant to match them. */
+export function findIdleNodes(
+  { drafts }: Nodes,
+  used: ReadonlySet<NodeDraft>,
+  selections: Selectors["selections"],
+): ReadonlySet<Node> {
+  if ([...selections].some(([{ kind }, { isValid }]) => !isValid && kind !== "selector")) return new Set();
+  const idle = new Set([...drafts.values()].filter((draft) => !used.has(draft)));
+  const select = (term: WordSyntax) => selections.get(term)?.nodes.map(({ draft }) => draft) ?? [];
+  for (const selector of selections.keys()) {
+    if (selector.kind !== "selector" || selector.except.length === 0 || idle.size === 0) continue;
+    const included = new Set(selector.terms.flatMap(select));
+    // `agents on * except m*` divides the nodes among the roles, so an m4 without a role is still an oversight.
+    const settingAside = selector.except.filter(
+      (term) => !isGlob(term.text) || !select(term).some((each) => used.has(each)),
+    );
+    for (const draft of settingAside.flatMap(select)) if (included.has(draft)) idle.delete(draft);
+  }
+  return new Set(Array.from(idle, ({ node }) => node));
+}
+
 /** Reports variables, groups and ensembles that nothing refers to, and nodes without a role. */
 export function reportUnused(
   declarations: Declarations,
   { drafts }: Nodes,
-  { ensembles, roles, selected }: Omit<LinkedRoles, "knownEnsembles">,
+  { ensembles, roles }: Pick<LinkedRoles, "ensembles" | "roles">,
+  idleNodes: ReadonlySet<Node>,
   { references, report }: Findings,
-  selections: Selectors["selections"],
 ): void {
   const unused = ({ text, span }: WordSyntax, what: "let" | "group" | "ensemble"): void => {
     const message = `unused ${what === "let" ? "variable" : what} \`${text}\``;
@@ -72,11 +94,8 @@ export function reportUnused(
       if (syntax.name && !used.includes(syntax.name.span)) unused(syntax.name, "ensemble");
     }
   }
-  // An invalid selector term may have been intended to match the remaining nodes.
-  const isKnown = [...selections].every(([{ kind }, { isValid }]) => isValid || kind === "selector");
-  if (!isKnown) return;
   for (const [{ pattern }, declared] of groupBy([...drafts.values()], ({ syntax }) => syntax)) {
-    const withoutRole = declared.filter((draft) => !selected.has(draft)).map(({ node }) => node.name);
+    const withoutRole = declared.filter(({ node }) => idleNodes.has(node)).map(({ node }) => node.name);
     if (pattern === undefined || withoutRole.length === 0) continue;
     const node = `node \`${pattern.text}\``;
     const [message, label] =

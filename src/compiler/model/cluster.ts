@@ -17,6 +17,8 @@ export interface Cluster {
   readonly span: Span;
   /** In the order of the file, patterns expanded. */
   readonly nodes: readonly Node[];
+  /** The nodes without a role, other than the hosts of clients and the nodes that `except` sets aside. */
+  readonly idleNodes?: ReadonlySet<Node>;
   readonly ensembles: readonly Ensemble[];
   readonly masters: Masters | undefined;
   readonly agents: readonly Agents[];

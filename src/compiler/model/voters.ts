@@ -1,7 +1,7 @@
 // Voters and quorums: majorities, weighted groups, and the number of failures that they tolerate.
 import { pluralize } from "../diagnostics/wording.ts";
-import { settingsOf, type Ensemble, type EnsembleServer, type Role } from "./cluster.ts";
-import { spanText, type Span } from "../text/source.ts";
+import { settingsOf, type Ensemble, type EnsembleServer } from "./cluster.ts";
+import type { Span } from "../text/source.ts";
 import { existingFilesAt } from "../diagnostics/spell.ts";
 
 /** The voting servers; none for an external ensemble, whose observers are unknown. */
@@ -34,30 +34,11 @@ export function toleratedFailures(voters: number): string {
   return failures === 0 ? "no failures" : pluralize(failures, "failure");
 }
 
-/** The label and help for an even number of `voters` or `masters`. `instead` explains how to reduce the number. */
-export function evenCountAdvice(
-  count: number,
-  what: string,
-  instead: string,
-): { readonly label: string; readonly help: string } {
-  const others = (other: number): string => `${other} ${what} tolerate ${toleratedFailures(other)}`;
-  if (count === 2) return { label: `${others(2)}, because a majority needs both`, help: `add a third: ${others(3)}` };
-  return {
-    label: `${count} ${what} tolerate only ${toleratedFailures(count)}, the same as ${count - 1}`,
-    help: `${instead}, or add one: ${others(count + 1)}`,
-  };
-}
-
-/** The advice to exclude a node that a wildcard probably matches by accident, such as monitor1 for `m*`. */
-export function exceptAdvice({ syntax: { selector }, members }: Role): string | undefined {
-  const names = members.map(({ node }) => node.name);
-  const stem = (name: string): string => name.replace(/\d+$/, "");
-  const [stray, other] = names.filter((name) => names.filter((each) => stem(each) === stem(name)).length === 1);
-  if (selector === undefined || stray === undefined || other !== undefined) return undefined;
-  if (!selector.terms.some(({ text }) => text.includes("*")) || selector.terms.some(({ text }) => text === stray))
-    return undefined;
-  const narrowed = `${spanText(selector.span)}${selector.except.length === 0 ? " except" : ","} ${stray}`;
-  return `if the wildcard shouldn't match ${stray}, write \`on ${narrowed}\``;
+/** The label for an even number of `voters` or `masters`. */
+export function describeEvenCount(count: number, what: string): string {
+  return count === 2
+    ? `2 ${what} tolerate no failures, because a majority needs both`
+    : `${count} ${what} tolerate only ${toleratedFailures(count)}, the same as ${count - 1}`;
 }
 
 /**

@@ -32,7 +32,7 @@ export function appendItems({ span, block }: BlockOwner, items: readonly string[
 }
 
 /** Removes an item with the spaces before it, and its line if nothing else is on it. */
-export function removeItem({ span }: BlockItemSyntax | RoleSyntax): Edit {
+export function removeItem({ span }: Pick<BlockItemSyntax, "span">): Edit {
   const { source, end } = span;
   let { start } = span;
   while (/[\t ]/.test(source.text.charAt(start - 1))) start -= 1;

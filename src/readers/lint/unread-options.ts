@@ -15,6 +15,7 @@ import { findInvalidKeys } from "../import/plain/server-lines.ts";
 import type { Assumptions } from "./assumptions.ts";
 import { possibleVersionsOf } from "./failing-versions.ts";
 import { finding } from "./finding.ts";
+import { removeLine } from "./line-fixes.ts";
 import { locateAll, locateOptionOrDaemon, type Subject } from "./locate.ts";
 import { newestOption, suggestOption } from "./options.ts";
 import { invalidValues } from "./values.ts";
@@ -132,6 +133,8 @@ function* repeatedOptions(subject: Subject): Iterable<Diagnostic> {
         : `\`${name}\` is set twice, with different values`,
       label: "only this line counts",
       help: isServer ? "give each server its own number" : "remove one of the lines",
+      fix: isServer ? undefined : removeLine(earlier, "Remove the ignored line"),
+      otherFix: isServer ? undefined : removeLine(last, "Remove this line"),
       related: [{ span: earlier.name, message: "ignored" }],
       severity: isServer ? "error" : "warning",
     });

@@ -4,7 +4,7 @@ import { isIPv4, isIPv6 } from "../../compiler/catalog/ip-address.ts";
 import type { Option } from "../../compiler/catalog/option.ts";
 import { readText } from "../../compiler/catalog/types.ts";
 import { inVersionRange, type Version } from "../../compiler/catalog/version.ts";
-import { replaceText, type Diagnostic } from "../../compiler/diagnostics/code.ts";
+import { replaceText, type Diagnostic, type Fix } from "../../compiler/diagnostics/code.ts";
 import { findOption } from "../../compiler/link/roles/option-lookup.ts";
 import { listServers } from "../../compiler/record/server-line.ts";
 import type { DaemonTarget } from "../../compiler/targets/target.ts";
@@ -16,7 +16,8 @@ import type { ImportedDaemon } from "../import/nodes/imported-node.ts";
 import type { Assumptions } from "./assumptions.ts";
 import { judgeVersions } from "./failing-versions.ts";
 import { finding } from "./finding.ts";
-import { locateOptionOrDaemon, locateOptionPart, type Subject } from "./locate.ts";
+import { moveComment } from "./line-fixes.ts";
+import { locateOptionOrDaemon, locateOptionPart, type Place, type Subject } from "./locate.ts";
 import { isParsedKey, isSystemProperty, optionNamed } from "./options.ts";
 import { convertAmount, howToSet, spellName } from "./spelling.ts";
 
@@ -45,6 +46,10 @@ function respelled(text: string, usual: string): Reading | undefined {
 
 function read(text: string, option: Option, target: DaemonTarget): Reading | undefined {
   const isProperties = target.propertyPrefix !== undefined;
+  // Free text, such as a password, can contain what looks like a comment.
+  const hasFixedForm = option.type === "host" || (option.values ?? option.facts.suggestions) !== undefined;
+  if (isProperties && hasFixedForm && trailingComment.test(text))
+    return { kind: "invalid", expected: "a value without a comment" };
   switch (option.type) {
     case "boolean":
       return isProperties ? readJavaBoolean(text) : undefined;
@@ -152,7 +157,7 @@ function readMesosAmount(text: string, { type }: Option): Reading | undefined {
   return { kind: "invalid", expected: "a number with `ms`, `secs`, `mins`, `hrs`, `days` or `weeks`" };
 }
 
-const trailingComment = /(?<!\s)\s+(?:#|\/\/).*$|#(?<=^\w+#).*$/s;
+const trailingComment = /(?<!\s)\s+(?:#|\/\/|;\s).*$|#(?<=^\w+#).*$/s;
 
 /** Removes what other formats allow around a value: a comment, a semicolon and quotes. */
 export function withoutDecoration(text: string): string {
@@ -182,21 +187,31 @@ export function* invalidValues(subject: Subject, assumptions: Assumptions): Iter
       message: `\`${spellName(subject, name)}\` is ${found}, so ${effect}`,
       label: hasComment ? "the comment is part of the value" : labelFor(text, reading.expected),
       help: hasComment ? "remove the comment, or move it to a line of its own" : remedy,
-      fix:
-        meant !== undefined && !hasComment && spanText(place.value) === text
-          ? replaceText(place.value, meant)
-          : undefined,
+      fix: part?.fix ?? correctValue(place, text, meant),
       severity: failure?.severity ?? "warning",
     });
   }
 }
 
+/** Replaces the value `text` with `meant`, and keeps a comment where the file has a place for one. */
+export function correctValue(place: Place, text: string, meant: string | undefined): Fix | undefined {
+  if (spanText(place.value) !== text) return undefined;
+  const [comment] = trailingComment.exec(text) ?? [];
+  const moved = comment === undefined ? undefined : moveComment(place, comment, meant ?? withoutDecoration(text));
+  return moved ?? (meant === undefined ? undefined : replaceText(place.value, meant));
+}
+
 /** For resources that are put together from variables, or from the files of a directory. */
-function locateSizeWithUnit(subject: Subject, name: string, text: string): { span: Span; remedy: string } | undefined {
+function locateSizeWithUnit(
+  subject: Subject,
+  name: string,
+  text: string,
+): { span: Span; remedy: string; fix: Fix } | undefined {
   const [size] = text.matchAll(sizeWithUnit);
   if (size === undefined) return undefined;
   const span = locateOptionPart(subject, name, { start: size.index, end: size.index + size[0].length });
-  return span && { span, remedy: `use ${inMegabytes(`mem:${size[0]}`).slice("mem:".length)}` };
+  const megabytes = inMegabytes(`mem:${size[0]}`).slice("mem:".length);
+  return span && { span, remedy: `use ${megabytes}`, fix: replaceText(span, megabytes) };
 }
 
 function labelFor(text: string, expected: string): string {

@@ -1,9 +1,11 @@
 // Resolves `--node` selectors to nodes.
 import type { Analysis } from "../../compiler/analysis.ts";
 import { visible } from "../../compiler/diagnostics/visible.ts";
+import { didYouMean } from "../../compiler/diagnostics/wording.ts";
 import { compileGlob, isGlob } from "../../compiler/link/names/glob.ts";
+import { nearestPattern } from "../../compiler/link/names/nearest-pattern.ts";
 import { expandPattern } from "../../compiler/link/names/patterns.ts";
-import { UsageError, unknownName } from "../../compiler/shell.ts";
+import { UsageError } from "../../compiler/shell.ts";
 
 /** The selected nodes, with the same syntax as after `on` in a cluster file; undefined means all nodes. */
 export function selectedNodes(
@@ -30,7 +32,10 @@ export function selectedNodes(
     return expansion.names.flatMap((name) => {
       const found = isGlob(name) ? nodes.filter(compileGlob(name)) : (known.get(name) ?? []);
       if (found.length > 0) return found;
-      throw unknownOperand?.(name) ?? unknownName(`--node ${visible(name)}: no such node`, name, known.keys());
+      const near = nearestPattern(term, known.keys());
+      // An operand without a number or a wildcard is more likely a misspelled service.
+      if (unknownOperand !== undefined && (near === undefined || !/[\d*?]/.test(term))) throw unknownOperand(name);
+      throw new UsageError(`${flag}${visible(name)}: no such node`, didYouMean(near, undefined));
     });
   }
   // A comma inside brackets belongs to a pattern: `rack[a,b]`.

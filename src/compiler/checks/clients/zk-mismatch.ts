@@ -146,7 +146,8 @@ function summarize(use: ZkUse, services: string, against: string, expectedPath: 
 function nameServices({ role, members }: ZkUse, files: ExistingFiles | undefined): string {
   const article = role.kind === "masters" || role.kind === "agents" ? "the " : "";
   if (files === undefined && members.length === role.members.length) return article + roleTitle(role);
-  return `${article}${role.target.title} on ${files?.host ?? formatList(nodeNames(members))}`;
+  const plural = article !== "" && files === undefined && members.length > 1 ? "s" : "";
+  return `${article}${role.target.title}${plural} on ${files?.host ?? formatList(nodeNames(members))}`;
 }
 
 /** Existing files spell out the URL on each host. */

@@ -1,5 +1,6 @@
 // framework-single: a framework without a standby instance.
 import { declareCheck } from "../check.ts";
+import { addNodes, offer } from "../resize.ts";
 import { selectorSpan } from "../../model/spans.ts";
 import { zkUses } from "../../model/clients/zk-uses.ts";
 
@@ -18,7 +19,8 @@ cluster c { os = centos7 }
 framework chronos on m1 { http_port = 4400 }
                      ^^ no standby`,
   good: ["m1", "m[1..2]"],
-  *run({ frameworks, masters }) {
+  *run(cluster) {
+    const { frameworks, masters } = cluster;
     if ((masters?.members.length ?? 0) < 2) return;
     for (const framework of frameworks) {
       const [only, second] = framework.members;
@@ -30,6 +32,7 @@ framework chronos on m1 { http_port = 4400 }
         message: `framework ${framework.name} runs only on ${only.node.name}: if that node is down, no other instance takes over`,
         label: "no standby",
         help: "add a second node after `on` as a standby",
+        ...offer(addNodes(framework, 1, cluster)),
       };
     }
   },

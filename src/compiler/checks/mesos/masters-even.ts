@@ -1,9 +1,9 @@
 // masters-even: an even number of masters, which tolerates no more failures than one fewer.
-import { either } from "../../diagnostics/advice.ts";
-import { evenCountAdvice, exceptAdvice, majority } from "../../model/voters.ts";
+import { describeEvenCount, majority, toleratedFailures } from "../../model/voters.ts";
 import { formatList } from "../../diagnostics/wording.ts";
 import { nodeNames } from "../../model/role-title.ts";
 import { declareCheck } from "../check.ts";
+import { addNodes, leaveOutLast, leaveOutStray, offer } from "../resize.ts";
 import { selectorSpan } from "../../model/spans.ts";
 import { existingFilesAt } from "../../diagnostics/spell.ts";
 
@@ -21,17 +21,19 @@ node m[1..4] at 10.0.0.[1..4]
 masters on m[1..4]
            ^^^^^^^ 4 masters tolerate only 1 failure, the same as 3`,
   good: "masters on m[1..3]",
-  *run({ masters }) {
+  *run(cluster) {
+    const { masters } = cluster;
     const count = masters?.members.length ?? 0;
     if (masters === undefined || count === 0 || count % 2 === 1) return;
-    const { label, help } = evenCountAdvice(count, "masters", "remove one");
+    const fewer = count > 2 ? leaveOutLast(masters, cluster) : undefined;
     yield {
       span: selectorSpan(masters),
       message: `the cluster has an even number of masters: ${formatList(nodeNames(masters.members))}`,
-      label,
+      label: describeEvenCount(count, "masters"),
       help: existingFilesAt(masters)
         ? adviceWithQuorum(count)
-        : either([exceptAdvice(masters), help], ";\notherwise, "),
+        : `add another node after \`on\`: ${count + 1} masters tolerate ${toleratedFailures(count + 1)}`,
+      ...offer(leaveOutStray(masters, cluster), addNodes(masters, 1, cluster), fewer),
     };
   },
 });

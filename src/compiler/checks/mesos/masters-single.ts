@@ -1,5 +1,6 @@
 // masters-single: a cluster with a single master.
 import { declareCheck } from "../check.ts";
+import { addNodes, offer } from "../resize.ts";
 import { selectorSpan } from "../../model/spans.ts";
 
 export default declareCheck({
@@ -22,14 +23,15 @@ export default declareCheck({
 masters on m1
            ^^ 1 master tolerates no failures`,
   good: ["m1", "m[1..3]"],
-  *run({ masters }) {
-    const [only, second] = masters?.members ?? [];
+  *run(cluster) {
+    const [only, second] = cluster.masters?.members ?? [];
     if (only === undefined || second !== undefined) return;
     yield {
       span: selectorSpan(only.role),
       message: `${only.node.name} is the only master: while it is down, no tasks are scheduled`,
       label: "1 master tolerates no failures",
       help: "use three masters to tolerate one failure; mesosc sets the quorum",
+      ...offer(addNodes(only.role, 2, cluster)),
     };
   },
 });

@@ -1,11 +1,11 @@
 // ensemble-even: an even number of voters, which tolerates no more failures than one fewer.
 // Observed on four hosts with ZooKeeper 3.8.0: the ensemble survives one failure but not two, even with an observer.
-import { advise, either, removal, type Help } from "../../diagnostics/advice.ts";
 import type { Ensemble } from "../../model/cluster.ts";
 import { formatList } from "../../diagnostics/wording.ts";
 import { declareEnsembleCheck } from "../check.ts";
+import { addNodes, demoteVoter, leaveOutLast, leaveOutStray, offer, promoteObservers } from "../resize.ts";
 import { selectorSpan } from "../../model/spans.ts";
-import { evenCountAdvice, exceptAdvice, hasWeights, nameOf, toleratedFailures, votersOf } from "../../model/voters.ts";
+import { describeEvenCount, hasWeights, nameOf, toleratedFailures, votersOf } from "../../model/voters.ts";
 import { existingFilesAt } from "../../diagnostics/spell.ts";
 import { roleTitle } from "../../model/role-title.ts";
 
@@ -23,20 +23,19 @@ node m[1..4] at 10.0.0.[1..4]
 ensemble main on m[1..4]
                  ^^^^^^^ 4 voters tolerate only 1 failure, the same as 3`,
   good: ["on m[1..4]", "on m[1..3] { observers = m4 }"],
-  *checkEnsemble(ensemble) {
+  *checkEnsemble(ensemble, cluster) {
     const voters = votersOf(ensemble).length;
     if (voters === 0 || voters % 2 === 1 || hasWeights(ensemble)) return;
-    const { label, help } = evenCountAdvice(
-      voters,
-      "voters",
-      "remove one, make one an observer with `observers = NODE`",
-    );
-    const likeliest = voters === ensemble.servers.length ? exceptAdvice(ensemble) : observerAdvice(ensemble);
+    const more = promoteObservers(ensemble, 1) ?? addNodes(ensemble, 1, cluster);
+    const fewer = voters > 2 ? [demoteVoter(ensemble), leaveOutLast(ensemble, cluster)] : [];
     yield {
       span: selectorSpan(ensemble),
       message: `${roleTitle(ensemble)} has an even number of voting servers: ${formatList(votersOf(ensemble).map(nameOf))}`,
-      label,
-      help: existingFilesAt(ensemble) ? adviceForLists(ensemble, voters) : either([likeliest, help], ";\notherwise, "),
+      label: describeEvenCount(voters, "voters"),
+      help: existingFilesAt(ensemble)
+        ? adviceForLists(ensemble, voters)
+        : `add another voter after \`on\`: ${voters + 1} voters tolerate ${toleratedFailures(voters + 1)}`,
+      ...offer(leaveOutStray(ensemble, cluster), more, ...fewer),
     };
   },
 });
@@ -48,13 +47,4 @@ function adviceForLists({ servers }: Ensemble, voters: number): string {
   const add = `to the list on every server: ${voters + 1} voters tolerate ${toleratedFailures(voters + 1)}`;
   if (voters === 2) return `add a third server ${add}`;
   return `add a server ${add}\nor remove one, or end its address with \`:observer\` so that it doesn't vote`;
-}
-
-function observerAdvice(ensemble: Ensemble): Help {
-  const observers = ensemble.servers.filter(({ observer }) => observer).map(nameOf);
-  const isListed = ensemble.syntax.block?.items.some(
-    (item) => item.kind === "setting" && item.key.text === "observers",
-  );
-  if (observers.length > 1 || isListed !== true) return `let an observer vote (${observers.join(" or ")})`;
-  return advise`to let ${observers[0]} vote, ${removal(ensemble, "observers")}`;
 }

@@ -3,6 +3,7 @@
 import { pluralize } from "../../diagnostics/wording.ts";
 import { type Member, settingOf } from "../../model/cluster.ts";
 import { declareEnsembleCheck } from "../check.ts";
+import { offer, promoteObservers } from "../resize.ts";
 import { selectorSpan } from "../../model/spans.ts";
 import { votersOf } from "../../model/voters.ts";
 import { roleTitle } from "../../model/role-title.ts";
@@ -29,6 +30,7 @@ ensemble main on m1 { observers = m[2..5] }
       message: `${roleTitle(ensemble)} has ${pluralize(observers, "observer")} but ${voters === 0 ? "no voters" : "only 1 voter"}`,
       label: "ZooKeeper does not start",
       help: "use three voters, or remove the observers",
+      ...offer(promoteObservers(ensemble, 3 - voters)),
     };
   },
 });

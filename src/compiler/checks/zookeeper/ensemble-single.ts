@@ -1,5 +1,6 @@
 // ensemble-single: an ensemble with a single server.
 import { declareEnsembleCheck } from "../check.ts";
+import { addNodes, offer } from "../resize.ts";
 import { selectorSpan } from "../../model/spans.ts";
 import { nameOf, votersOf } from "../../model/voters.ts";
 import { existingFilesAt } from "../../diagnostics/spell.ts";
@@ -18,7 +19,7 @@ This is fine for testing. To grow the ensemble later, you also have to change th
 ensemble main on m1
                  ^^ 1 server tolerates no failures`,
   good: ["m1", "m[1..3]"],
-  *checkEnsemble(ensemble) {
+  *checkEnsemble(ensemble, cluster) {
     const [only] = votersOf(ensemble);
     if (only === undefined || ensemble.servers.length !== 1) return;
     const subject = existingFilesAt(ensemble)
@@ -29,6 +30,7 @@ ensemble main on m1
       message: `${subject} is down, every service that depends on ZooKeeper is unavailable`,
       label: existingFilesAt(ensemble) ? "no other servers" : "1 server tolerates no failures",
       help: "use three servers to tolerate one failure",
+      ...offer(addNodes(ensemble, 2, cluster)),
     };
   },
 });

@@ -9,6 +9,7 @@ import { partOf, type Source, type Span } from "../../text/source.ts";
 import { amendInvalid, duplicateName } from "../codes.ts";
 import { includedBy, type Includes } from "../includes.ts";
 import { compileGlob, isGlob } from "../names/glob.ts";
+import { nearestPattern } from "../names/nearest-pattern.ts";
 import { diagnosePattern, expandPattern } from "../names/patterns.ts";
 import { declarationAround, headOf, subjectOf, titleOf } from "./heads.ts";
 import { mergeDeclarations, selectorText } from "./merge.ts";
@@ -201,7 +202,8 @@ function notFound(
     const help = `use the name after \`as\`: \`${isDrop(change) ? "drop" : "amend"} ${titleOf(renamed)}\``;
     return { message, label: "declared under a different name", help };
   }
-  const near = name === undefined || change.kind === "node" ? undefined : nearest(name, inherited.flatMap(namesOf));
+  const suggest = change.kind === "node" ? nearestPattern : nearest;
+  const near = name === undefined ? undefined : suggest(name, inherited.flatMap(namesOf));
   const help = isDrop(change) ? undefined : "include the file that declares it; to add a declaration, remove `amend`";
   return { message, label: didYouMean(near, "not inherited"), help, nearest: near, what: change.kind };
 }

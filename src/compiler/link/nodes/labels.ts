@@ -21,6 +21,7 @@ import { keysOf, nodeOwners, type Owner } from "../keys/written-keys.ts";
 import type { Block } from "../values/blocks.ts";
 import { isBuiltInSection, languageNames, languageSetting, sectionOptions } from "../values/language-settings.ts";
 import { firewallSettings } from "./firewall.ts";
+import { describeMembership, readIntent } from "./membership-labels.ts";
 import type { Nodes } from "./nodes.ts";
 
 /** Short names are often similar by chance: `unit` isn't a misspelled `init`. */
@@ -57,10 +58,13 @@ export function checkLabels(
     let isMentioned = false;
     for (const [index, { keySpan, value, block, syntax }] of entries.entries()) {
       const address = describeAddress(key, value, syntax);
-      const owner = setting === undefined && !serverId.test(key) ? undefined : nodeOwners(nodes).get(syntax);
+      const intent = readIntent(key, plainText(value) ?? "");
+      const isOfRole = setting !== undefined || serverId.test(key) || intent !== undefined;
+      const owner = isOfRole ? nodeOwners(nodes).get(syntax) : undefined;
       const words: (Words & Partial<Misplaced>) | undefined =
         (address && { ...address, fix: moveToAt(key, syntax) }) ??
         habit ??
+        (owner && intent && describeMembership(intent, key, owner, declared)) ??
         (owner && (describeServerId(key, owner, declared) ?? describeSetting(key, setting, owner, declared))) ??
         describeDomain(key, domain, block) ??
         describeFirewall(key, firewallSetting, block) ??

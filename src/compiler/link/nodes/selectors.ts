@@ -1,13 +1,14 @@
 // Resolves the patterns, globs and groups of a selector to distinct nodes, in the order of its terms.
 import { outOfRange } from "../../catalog/codes.ts";
 import { diagnose } from "../../diagnostics/code.ts";
-import { nearestNode } from "../../diagnostics/nearest.ts";
+import { didYouMean } from "../../diagnostics/wording.ts";
 import { maxReferences } from "../../../support/limits.ts";
 import type { GroupSyntax, SelectorSyntax, WordSyntax } from "../../syntax/syntax.ts";
 import { partOf, type Span } from "../../text/source.ts";
 import { emptySelector, patternMalformed, referenceCycle, unknownName } from "../codes.ts";
 import { type Findings, withoutQuotes } from "../names/findings.ts";
 import { compileGlob, isGlob } from "../names/glob.ts";
+import { nearestPattern } from "../names/nearest-pattern.ts";
 import { diagnosePattern, expandPattern } from "../names/patterns.ts";
 import type { NodeDraft, Nodes } from "./nodes.ts";
 
@@ -104,7 +105,10 @@ export function createSelectors(
     const isComplete = !patterns.some(nodes.matchesRejected);
     if (drafts.length === 0 && isComplete) {
       const message = `no node matches \`${term.text}\``;
-      report(diagnose(emptySelector, term.span, { message, label: "no matching node" }));
+      const near = suggestions++ < maxSuggestions ? nearestPattern(term.text, nodes.drafts.keys()) : undefined;
+      report(
+        diagnose(emptySelector, term.span, { message, label: didYouMean(near, "no matching node"), nearest: near }),
+      );
     }
     return { nodes: drafts.map((draft) => ({ draft, span: term.span })), isValid: isComplete && drafts.length > 0 };
   }
@@ -130,8 +134,7 @@ export function createSelectors(
     }
     recordNodes(term, named);
     if (unknown.length > 0) {
-      // No suggestion for a range, where the most similar name would just be a neighbor in that range.
-      const near = names.length === 1 && suggestions++ < maxSuggestions ? similarName(term.text) : undefined;
+      const near = suggestions++ < maxSuggestions ? similarName(term.text) : undefined;
       report(diagnose(unknownName, term.span, { what: "node or group", names: unknown, nearest: near }));
     }
     return { nodes: drafts.map((draft) => ({ draft, span: term.span })), isValid };
@@ -142,7 +145,7 @@ export function createSelectors(
     if (name === "all") return "*";
     const [, stem, first, last] = /^(\D+)(\d+)(?:\.\.|-)\1?(\d+)$/.exec(name.slice(0, 256)) ?? [];
     if (nodes.drafts.has(`${stem}${first}`) && nodes.drafts.has(`${stem}${last}`)) return `${stem}[${first}..${last}]`;
-    return nearestNode(name, [...nodes.drafts.keys(), ...groups.keys()]);
+    return nearestPattern(name, [...nodes.drafts.keys(), ...groups.keys()]);
   }
 
   function selectGroup(name: string, term: WordSyntax, stack: readonly string[]): Selection {

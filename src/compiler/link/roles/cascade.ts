@@ -6,7 +6,7 @@ import type { NarrowingSyntax, WordSyntax } from "../../syntax/syntax.ts";
 import { emptySelector, unknownSetting } from "../codes.ts";
 import { mergeBlocks } from "../amend/merge.ts";
 import { asMap } from "../values/block-forms.ts";
-import type { LinkContext } from "../context.ts";
+import type { Level, LinkContext } from "../context.ts";
 import { isGlob } from "../names/glob.ts";
 import { viewOf, type NodeDraft } from "../nodes/nodes.ts";
 import type { Selection, Selectors } from "../nodes/selectors.ts";
@@ -192,6 +192,11 @@ function mergeLayers(
   return { settings, sections };
 }
 
+export interface LevelEntry {
+  readonly level: Level;
+  readonly entry: Entry;
+}
+
 /** The entries for a key that can be set at every level, from the innermost level to the cluster. */
 export function* entriesOfLevels(
   key: string,
@@ -199,9 +204,9 @@ export function* entriesOfLevels(
   settings: EffectiveSettings,
   node: NodeDraft,
   { cluster }: LinkContext,
-): Generator<{ readonly level: "role" | "node" | "cluster"; readonly entry: Entry }> {
-  const own = settings.settings.get(key)?.entry;
-  if (own !== undefined) yield { level: "role", entry: own };
+): Generator<LevelEntry> {
+  const own = settings.settings.get(key);
+  if (own !== undefined) yield { level: own.depth === 0 ? "role" : "override", entry: own.entry };
   for (const [level, block] of [["node", node.block] as const, ["cluster", cluster.block] as const]) {
     // `versions { mesos = … }` is more specific, so it overrides `version` in the same block.
     const exact = key === "version" ? block.sections.get("versions")?.entries.get(daemon) : undefined;

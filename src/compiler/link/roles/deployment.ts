@@ -18,6 +18,7 @@ import { languageOption, levelNames } from "../values/language-settings.ts";
 import { readSetting } from "../values/read-setting.ts";
 import { entriesOfLevels, type EffectiveSettings } from "./cascade.ts";
 import { acceptVersion, unknownVersion } from "./nearest-versions.ts";
+import { recordPrecedence } from "./overridden.ts";
 import { memoize, memoizeByText } from "../../../support/memoize.ts";
 import { dataVersion, knownVersion } from "../../catalog/newer-version.ts";
 import { productVersions } from "../../targets/facts/product-versions.ts";
@@ -100,11 +101,14 @@ function explicitValue(
   supports?: (daemon: DaemonTarget, text: string) => boolean,
 ): ExplicitValue | undefined {
   const { target, settings, node, context } = service;
-  for (const { level, entry } of entriesOfLevels(key, target.program, settings, node, context)) {
+  const entries = [...entriesOfLevels(key, target.program, settings, node, context)];
+  for (const [index, { level, entry }] of entries.entries()) {
     const found = readText(entry, key, service);
-    const isForAll = level !== "role" && entry.area !== "versions";
+    const isForAll = (level === "node" || level === "cluster") && entry.area !== "versions";
     const isSupportedBy = (daemon: DaemonTarget): boolean => supports?.(daemon, found?.value ?? "") === true;
-    if (!isForAll || isSupportedBy(target) || ![...context.targets.daemons.values()].some(isSupportedBy)) return found;
+    if (isForAll && !isSupportedBy(target) && [...context.targets.daemons.values()].some(isSupportedBy)) continue;
+    recordPrecedence(entries.slice(index), context.precedence);
+    return found;
   }
   return undefined;
 }

@@ -3,11 +3,11 @@ import { rejectValue } from "../../catalog/types/text.ts";
 import { plainText, type Datum, type DatumEntry } from "../../catalog/datum.ts";
 import type { Report } from "../../catalog/value-type.ts";
 import { diagnose, type Diagnostic } from "../../diagnostics/code.ts";
-import { nearestNode } from "../../diagnostics/nearest.ts";
 import { didYouMean } from "../../diagnostics/wording.ts";
 import type { Span } from "../../text/source.ts";
 import { myidRange, myidUnknown } from "../codes.ts";
 import { type Findings, withoutQuotes } from "../names/findings.ts";
+import { nearestPattern } from "../names/nearest-pattern.ts";
 import type { NodeDraft } from "../nodes/nodes.ts";
 import type { Origin } from "../../model/cluster.ts";
 import { reportTwice } from "../values/blocks.ts";
@@ -75,7 +75,7 @@ function readIds(
   const hasInvalidAddress = members.some(({ draft }) => draft.invalidKeys.has("address"));
   for (const { key, keySpan, value } of ids.entries) {
     if (names.has(key) || addresses.has(key) || (hasInvalidAddress && /[.:]/.test(key))) continue;
-    const near = nearestNode(key, names);
+    const near = nearestPattern(key, names);
     const message = `\`${key}\` is not a member of ensemble \`${ensemble}\``;
     const node = plainText(value) ?? "";
     const help =

@@ -14,6 +14,7 @@ import { isValidLine, ownLine, type Server, type ServerLine } from "../../import
 import type { Assumptions } from "../assumptions.ts";
 import { possibleVersionsOf } from "../failing-versions.ts";
 import { finding } from "../finding.ts";
+import { replacePart } from "../line-fixes.ts";
 import { locateOptionOrDaemon, locateOptionPart, type Subject } from "../locate.ts";
 import { howToSet } from "../spelling.ts";
 import { isOwnHost, readSetting, type ContainedServer } from "./context.ts";
@@ -34,10 +35,12 @@ export function* checkBoundAddresses(server: ContainedServer): Iterable<Diagnost
   const { clientAddress } = findListeners(server);
   if (clientAddress === undefined || !isForeign(clientAddress, network, server)) return;
   const option = line?.client?.host.toLowerCase() === clientAddress ? line.key : "clientPortAddress";
-  yield finding(addressNotLocal, locateOptionOrDaemon(server, option).value, {
+  const { value } = locateOptionOrDaemon(server, option);
+  yield finding(addressNotLocal, value, {
     message: `${name} must bind the client address ${clientAddress}, but its container doesn't have that address`,
     label: "the server can't start",
     help: `replace the client address ${clientAddress} with 0.0.0.0`,
+    fix: replacePart(value, clientAddress, "0.0.0.0"),
   });
 }
 

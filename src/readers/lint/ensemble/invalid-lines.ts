@@ -14,6 +14,7 @@ import { findInvalidKeys, groupByRepeatedId, type Server } from "../../import/pl
 import type { Assumptions } from "../assumptions.ts";
 import { judgeVersions, type Fails } from "../failing-versions.ts";
 import { finding } from "../finding.ts";
+import { moveComment } from "../line-fixes.ts";
 import { locateOption, locateOptionOrDaemon, type Place, type Subject } from "../locate.ts";
 import { isKnownOption } from "../unread-options.ts";
 import { findListFault, reportListFault } from "./list-separators.ts";
@@ -137,20 +138,10 @@ function includeBlanks(place: Place, text: string): Place {
     : place;
 }
 
-function correctValue({ corrected, faults }: ServerValue, { name, value }: Place): Fix | undefined {
-  const safe = faults.every(({ kind }) => faultFacts[kind].isSafe === true);
-  const comment = faults.find(({ kind }) => kind === "comment")?.part.replace(/^\s*(?:\/\/|[#!;])/, "#");
-  if (comment === undefined) return { ...replaceText(value, corrected), safe };
-  const { source, start } = name;
-  const [, lineBreak = "\n", indent] =
-    /(\r\n|\r|\n)?([^\r\n]*)$/.exec(source.text.slice(Math.max(0, start - 200), start)) ?? [];
-  // A variable has no place for a comment.
-  if (indent?.trim() !== "") return undefined;
-  const edits = [
-    { span: { source, start, end: start }, text: comment.trimEnd() + lineBreak + indent },
-    { span: value, text: corrected },
-  ];
-  return { title: "Move the comment to a line of its own", edits, safe };
+function correctValue({ corrected, faults }: ServerValue, place: Place): Fix | undefined {
+  const comment = faults.find(({ kind }) => kind === "comment")?.part;
+  const fix = comment === undefined ? replaceText(place.value, corrected) : moveComment(place, comment, corrected);
+  return fix && { ...fix, safe: faults.every(({ kind }) => faultFacts[kind].isSafe === true) };
 }
 
 /** The third port is evidently the client port if `clientPort` has the same number, or if nothing else sets one. */

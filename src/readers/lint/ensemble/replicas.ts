@@ -3,7 +3,7 @@ import ensembleEven from "../../../compiler/checks/zookeeper/ensemble-even.ts";
 import myidDuplicate from "../../../compiler/checks/zookeeper/myid-duplicate.ts";
 import { replaceText, type Diagnostic } from "../../../compiler/diagnostics/code.ts";
 import { formatList, pluralize } from "../../../compiler/diagnostics/wording.ts";
-import { evenCountAdvice, majority, toleratedFailures } from "../../../compiler/model/voters.ts";
+import { describeEvenCount, majority, toleratedFailures } from "../../../compiler/model/voters.ts";
 import { myidWrong, serverListMismatch } from "../../../compiler/plain/codes.ts";
 import { serverKey } from "../../../compiler/record/server-line.ts";
 import type { Span } from "../../../compiler/text/source.ts";
@@ -12,6 +12,7 @@ import type { Replicas } from "../../hosts/containers/kubernetes/workloads.ts";
 import { shortName } from "../../import/nodes/host-names.ts";
 import type { Server, ServerLine } from "../../import/plain/server-lines.ts";
 import { finding } from "../finding.ts";
+import { replacePart } from "../line-fixes.ts";
 import { locateDaemon, locateId, locateText, type Subject } from "../locate.ts";
 import { variablesFor } from "../variables.ts";
 import { spanOfLine, type EnsembleContext } from "./context.ts";
@@ -121,7 +122,7 @@ function* checkSharedId({
   const related = [{ span, message: "each replica is a server" }];
   if (id !== undefined) {
     yield finding(myidDuplicate, place ?? locateDaemon(subject), {
-      message: `the ${count} replicas of ${name} have the same server ID, ${id}`,
+      message: `the ${count} replicas of ${name} have the same ZooKeeper server ID, ${id}`,
       label: place === undefined ? "the image's default ID" : "every pod gets this value",
       help,
       related,
@@ -141,6 +142,7 @@ function reportStandalone({ name, count, server, span }: ReplicatedServer): Diag
     message: `${name} has ${count} replicas but no server list, so each pod runs standalone and has its own data`,
     label: "a client gets the data of whichever pod it reaches",
     help: `set \`replicas: 1\`, or run a StatefulSet whose pods are listed in \`${list}\` and have different IDs`,
+    fix: replacePart(span, String(count), "1"),
   });
 }
 
@@ -148,8 +150,9 @@ function reportStandalone({ name, count, server, span }: ReplicatedServer): Diag
 function reportEvenCount({ name, count, span }: ReplicatedServer): Diagnostic {
   return finding(ensembleEven, span, {
     message: `${name} has an even number of replicas, ${count}`,
-    label: evenCountAdvice(count, "voters", "").label,
+    label: describeEvenCount(count, "voters"),
     help: `set \`replicas: ${count + 1}\`: ${count + 1} voters tolerate ${toleratedFailures(count + 1)}`,
+    fix: replacePart(span, String(count), String(count + 1)),
     severity: "warning",
   });
 }

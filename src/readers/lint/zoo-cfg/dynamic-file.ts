@@ -7,8 +7,9 @@ import { isMembershipKey } from "../../hosts/cleaned-text.ts";
 import { unknownText } from "../../hosts/syntax/shell-words.ts";
 import type { Setting } from "../../hosts/syntax/traced.ts";
 import { finding } from "../finding.ts";
-import { locateDaemon, locateText } from "../locate.ts";
-import { withoutDecoration } from "../values.ts";
+import { removeLine } from "../line-fixes.ts";
+import { locateDaemon, locateOptionOrDaemon, locateText } from "../locate.ts";
+import { correctValue, withoutDecoration } from "../values.ts";
 import type { Configuration, Release } from "./configuration.ts";
 
 const keyOf = ({ origin }: Setting): string => origin.name.text;
@@ -33,10 +34,12 @@ function* invalidVersion(configuration: Configuration, settings: readonly Settin
   if (version === undefined || /^[\da-f]{1,16}$/i.test(version.text) || version.text.includes(unknownText)) return;
   const failure = configuration.judge(supportsDynamicFile);
   if (failure === undefined) return;
-  yield finding(settingFatal, locateText(configuration, version) ?? locateDaemon(configuration), {
+  const [name, value] = [locateText(configuration, version.origin.name), locateText(configuration, version)];
+  yield finding(settingFatal, value ?? locateDaemon(configuration), {
     message: `\`version\` is not a hexadecimal number, so ${failure.who} does not start`,
     label: "read as the version of the server list",
     help: "remove the line",
+    fix: name && value && removeLine({ name, value }, "Remove the line"),
     severity: failure.severity,
   });
 }
@@ -62,7 +65,10 @@ function* unusableReference(configuration: Configuration, reference: Setting): I
     problem && judge((release) => supportsDynamicFile(release) && (!problem.isEmpty || release.isDistributed));
   if (problem === undefined || failure === undefined) return;
   const message = `\`dynamicConfigFile\` ${problem.cause}, so ${failure.who} does not start`;
-  yield finding(settingFatal, span, { message, help: problem.help, severity: failure.severity });
+  const place = locateOptionOrDaemon(configuration, "dynamicConfigFile");
+  const path = withoutDecoration(reference.text);
+  const fix = path === reference.text ? undefined : correctValue(place, reference.text, path);
+  yield finding(settingFatal, span, { message, help: problem.help, fix, severity: failure.severity });
 }
 
 interface Unusable {

@@ -1,9 +1,10 @@
 // Reports the options that ZooKeeper requires, and that import would fill in silently.
 import optionRequired from "../../../compiler/checks/options/option-required.ts";
-import type { Diagnostic } from "../../../compiler/diagnostics/code.ts";
+import type { Diagnostic, Fix } from "../../../compiler/diagnostics/code.ts";
 import type { ImageFacts } from "../../../compiler/targets/target.ts";
 import { finding } from "../finding.ts";
-import { locateDaemon, locateOption } from "../locate.ts";
+import { addLine } from "../line-fixes.ts";
+import { locateDaemon, locateOption, locateText } from "../locate.ts";
 import { howToSet, needsMount, spellName } from "../spelling.ts";
 import { imageVariables, requiresVariableFor } from "../variables.ts";
 import type { Configuration, Release } from "./configuration.ts";
@@ -34,12 +35,21 @@ export function* missingOptions(configuration: Configuration): Iterable<Diagnost
     yield finding(optionRequired, locateDaemon(configuration), {
       message: `${failure.who} requires \`${spellName(configuration, option)}\`, which isn't set`,
       help: howToSet(configuration, option, value),
+      fix: addProperty(configuration, option, value),
       severity: mayBeEmbedded ? "warning" : failure.severity,
     });
   }
   // Port 0 disables the port or selects a random one, depending on the version.
   if (isMissing("clientPort") || configuration.valueOf("clientPort") === "0")
     yield* missingClientPort(configuration, mayBeEmbedded);
+}
+
+/** Only for a file of the user's own, because an image takes its settings from variables. */
+function addProperty(configuration: Configuration, option: string, value: string): Fix | undefined {
+  const [neighbor] = configuration.daemon.written.propertyFiles[0]?.settings ?? [];
+  const name =
+    configuration.daemon.container === undefined && neighbor && locateText(configuration, neighbor.origin.name);
+  return name ? addLine(name, `${option}=${value}`) : undefined;
 }
 
 /** A backslash joins the option's line to the previous one, which `text-misread` reports. */
@@ -75,6 +85,7 @@ function* missingClientPort(configuration: Configuration, mayBeEmbedded: boolean
       needsMount(configuration, "clientPort") && line !== undefined
         ? "end the server's own line with `;2181`"
         : howToSet(configuration, "clientPort", "2181") + inLine,
+    fix: lacks("clientPort") ? addProperty(configuration, "clientPort", "2181") : undefined,
     severity: isCertain && !mayBeEmbedded ? severity : "warning",
   });
 }

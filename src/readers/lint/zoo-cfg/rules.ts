@@ -4,11 +4,11 @@ import optionConflict from "../../../compiler/checks/options/option-conflict.ts"
 import optionRequired from "../../../compiler/checks/options/option-required.ts";
 import settingFatal from "../../../compiler/checks/options/setting-fatal.ts";
 import zkSessionTimeouts from "../../../compiler/checks/zookeeper/zk-session-timeouts.ts";
-import { replaceText, type Diagnostic } from "../../../compiler/diagnostics/code.ts";
+import { type Diagnostic } from "../../../compiler/diagnostics/code.ts";
 import { isWildcard } from "../../../compiler/model/network/loopback.ts";
 import type { ClientAddress } from "../../../compiler/record/server-line.ts";
-import { spanText } from "../../../compiler/text/source.ts";
 import { finding } from "../finding.ts";
+import { removeLine, replacePart } from "../line-fixes.ts";
 import { locateOptionOrDaemon } from "../locate.ts";
 import { howToSet, spellName } from "../spelling.ts";
 import type { Configuration } from "./configuration.ts";
@@ -42,10 +42,12 @@ function* addressWithoutPort(configuration: Configuration): Iterable<Diagnostic>
   const failure = valueOf("clientPortAddress") !== undefined && lacks("clientPort") && judge(() => true);
   if (!failure) return;
   const [address, port] = [spellName(configuration, "clientPortAddress"), spellName(configuration, "clientPort")];
-  yield finding(optionRequired, locateOptionOrDaemon(configuration, "clientPortAddress").name, {
+  const place = locateOptionOrDaemon(configuration, "clientPortAddress");
+  yield finding(optionRequired, place.name, {
     message: `\`${address}\` is set without \`${port}\`, so ${failure.who} does not start`,
     label: `requires \`${port}\``,
     help: `set \`${port}\` too, or remove \`${address}\``,
+    fix: removeLine(place, `Remove \`${address}\``),
   });
 }
 
@@ -61,16 +63,16 @@ function* conflictingClientAddress(configuration: Configuration): Iterable<Diagn
   const failure = judge(({ has }) => !has("has-no-client-port-in-server-lines"));
   if (failure === undefined) return;
 
-  const [name, { value }] = [spellName(configuration, option), locateOptionOrDaemon(configuration, option)];
+  const [name, place] = [spellName(configuration, option), locateOptionOrDaemon(configuration, option)];
   const [found, listed] = option === "clientPort" ? [port, line.client.port] : [host, line.client.host || "0.0.0.0"];
   const isOwnLine = daemon.id !== undefined || conflicts.length === 1;
   const inLines = isOwnLine ? `\`${line.key}\` has ${listed}` : "no server line has the same one";
-  yield finding(optionConflict, value, {
+  yield finding(optionConflict, place.value, {
     message: `\`${name}\` is ${found}, but ${inLines}, so ${failure.who} does not start`,
     label: "differs from the client address after `;`",
     help: isOwnLine ? `${howToSet(configuration, option, listed)}, or change the line` : `remove \`${name}\``,
     related: [{ span: locateOptionOrDaemon(configuration, line.key).value, message: "the other client address" }],
-    fix: isOwnLine && spanText(value) === found ? replaceText(value, listed) : undefined,
+    fix: isOwnLine ? replacePart(place.value, found, listed) : removeLine(place, `Remove \`${name}\``),
     severity: failure.severity,
   });
 }

@@ -28,9 +28,9 @@ testMessages("ensemble-even", {
   "all ensembles are checked": [nodes("ensemble one on m[1..2]\nensemble two on m[3..6]"), 2],
 });
 
-test("the help states how many failures are tolerated", () => {
+test("the help names the server to change", () => {
   expect(help("ensemble-even", nodes("ensemble main on m[1..6]"))).toBe(
-    "remove one, make one an observer with `observers = NODE`, or add one: 7 voters tolerate 3 failures",
+    "make m6 an observer: set `observers = m6`\nor leave out m6: write `on m[1..6] except m6`",
   );
 });
 

@@ -48,7 +48,7 @@ test.each([
   ["kafka 2.8.1 includes ZooKeeper 3.5.9", ensemble("packaging = kafka  version = 2.8.1")],
   ["with `packaging = tarball`", ensemble("tls = true", "", "ubuntu22.04")],
   ["`on m* except monitor1`", mesos("node monitor1 at 10.0.1.1\nagents on m*")],
-  ["to let m5 vote", ensemble("observers = m5", "node m[4..5] at 10.0.1.[4..5]")],
+  ["let m5 vote", ensemble("observers = m5", "node m[4..5] at 10.0.1.[4..5]")],
   ["`framework marathon as batch`", mesos("agents on m*\nframework batch as marathon on m*")],
   ["`jvm { … }`", ensemble("[jvm]")],
   ["braces of a declaration", ensemble("", "[zookeeper]")],

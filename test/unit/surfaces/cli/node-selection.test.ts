@@ -37,3 +37,9 @@ test.each(["master3", "nobody*", "master[1..", "master[1..3]", "slave1 except sl
     expect(() => selectedNodes([selector], among)).toThrow(UsageError);
   },
 );
+
+test("a misspelled pattern gets a suggestion", () => {
+  expect(() => selectedNodes(["mastre[1..2]"], among)).toThrow(
+    expect.objectContaining({ help: "did you mean `master[1..2]`?" }),
+  );
+});

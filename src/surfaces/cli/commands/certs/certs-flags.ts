@@ -2,8 +2,9 @@
 import { readdirSync, readFileSync, statSync } from "node:fs";
 import { join, resolve, sep } from "node:path";
 import { visible } from "../../../../compiler/diagnostics/visible.ts";
-import { formatList } from "../../../../compiler/diagnostics/wording.ts";
+import { didYouMean, formatList } from "../../../../compiler/diagnostics/wording.ts";
 import { compileGlob } from "../../../../compiler/link/names/glob.ts";
+import { nearestPattern } from "../../../../compiler/link/names/nearest-pattern.ts";
 import { expandPattern } from "../../../../compiler/link/names/patterns.ts";
 import { requiredCertificates, type RequiredCertificate } from "../../../../compiler/model/tls/certificates.ts";
 import type { Cluster } from "../../../../compiler/model/cluster.ts";
@@ -13,7 +14,7 @@ import type { CertsOptions } from "../../../../operations/certs/run-certs.ts";
 import type { Subject } from "../../../../operations/certs/x509.ts";
 import type { Call } from "../../command.ts";
 import { repeated, single, type Flags } from "../../flags.ts";
-import { unknownName, UsageError } from "../../../../compiler/shell.ts";
+import { UsageError } from "../../../../compiler/shell.ts";
 
 /** In `--renew zk1 cluster.mesos`, commander takes the cluster file for one more value of the flag. */
 export function splitClusterFile({ operands: [file], flags }: Call): { file: string | undefined; flags: Flags } {
@@ -56,11 +57,11 @@ function select(
   noun: string,
 ): ReadonlySet<RequiredCertificate> {
   if (flags[flag] === true) return new Set(all);
-  const terms = repeated(flags, flag).flatMap((term) => {
-    const expansion = expandPattern(term);
-    return "problem" in expansion ? [term] : expansion.names;
+  const terms = repeated(flags, flag).flatMap((pattern) => {
+    const expansion = expandPattern(pattern);
+    return ("problem" in expansion ? [pattern] : expansion.names).map((term) => ({ term, pattern }));
   });
-  const selected = terms.flatMap((term) => {
+  const selected = terms.flatMap(({ term, pattern }) => {
     const matches = compileGlob(term);
     const found = all.filter(({ name, file }) => file === term || matches(name));
     if (found.length > 0) return found;
@@ -68,7 +69,10 @@ function select(
       throw new UsageError("--renew doesn't replace the CA", "use --new-ca");
     const names = all.map(({ name }) => name);
     const help = names.length === 0 ? "no role has `tls = true`" : `choose from ${formatList(names)}`;
-    throw unknownName(`--${flag} ${visible(term)}: no such ${noun}`, term, names, help);
+    throw new UsageError(
+      `--${flag} ${visible(term)}: no such ${noun}`,
+      didYouMean(nearestPattern(pattern, names), help),
+    );
   });
   return new Set(selected);
 }

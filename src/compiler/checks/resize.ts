@@ -1,0 +1,231 @@
+// Changes the number of a role's members with an edit of its selector or its observers. No server gets a different ID.
+import type { Edit, Fix } from "../diagnostics/code.ts";
+import { formatList } from "../diagnostics/wording.ts";
+import { existingFilesAt } from "../diagnostics/spell.ts";
+import { collapseRanges } from "../link/names/collapse-ranges.ts";
+import { isGlob } from "../link/names/glob.ts";
+import { expandPattern } from "../link/names/patterns.ts";
+import { membersOn, type Cluster, type Ensemble, type Member, type Node, type Role } from "../model/cluster.ts";
+import { blockSetting } from "../model/member-settings.ts";
+import { nodeNames } from "../model/role-title.ts";
+import { majority, toleratedFailures } from "../model/voters.ts";
+import { addItem, removeItem } from "../syntax/edits.ts";
+import type { SelectorSyntax, WordSyntax } from "../syntax/syntax.ts";
+import { isWithin, spanText, type Span } from "../text/source.ts";
+import { keptIds } from "./changes/myid-changed.ts";
+import type { Problem } from "./check.ts";
+import { changeSetting } from "./fixes.ts";
+import { writtenQuorums } from "./mesos/written-quorums.ts";
+
+/** An edit, and the help that describes it. It changes the membership, so it is never a safe fix. */
+export interface Resize {
+  readonly help: string;
+  readonly edits: readonly Edit[];
+}
+
+/** One part of a resize. `shown` is its instruction in the help. */
+interface Step {
+  readonly shown: string;
+  readonly edit: Edit;
+}
+
+/** The help and the fixes for the first two alternatives that are possible. Undefined if none is. */
+export function offer(...alternatives: readonly (Resize | undefined)[]): Omit<Problem, "message"> | undefined {
+  const possible = alternatives.filter((each) => each !== undefined).slice(0, 2);
+  if (possible.length === 0) return undefined;
+  const [fix, otherFix] = possible.map(({ help, edits }): Fix => ({
+    title: help.charAt(0).toUpperCase() + help.slice(1),
+    edits,
+  }));
+  return { help: possible.map(({ help }) => help).join("\nor "), fix, otherFix };
+}
+
+/** Adds `count` declared nodes at the end of the selector. */
+export function addNodes(role: Role, count: number, cluster: Cluster): Resize | undefined {
+  const selector = editableSelector(role);
+  // Observers can be numbered after the selector.
+  if (selector === undefined || role.members.some(({ observer }) => observer)) return undefined;
+  const names = findSuitableNodes(role, cluster).slice(0, count);
+  if (names.length < count) return undefined;
+  const total = role.members.length + count;
+  const purpose = role.kind === "framework" ? "as a standby" : `to tolerate ${toleratedFailures(total)}`;
+  return combine(`add ${formatList(names)} ${purpose}`, [
+    extendSelector(selector, names),
+    ...(role.kind === "ensemble" ? numberNewServers(role, names) : adjustQuorum(role, total)),
+  ]);
+}
+
+/** Leaves out the last voting member that no override names. */
+export function leaveOutLast(role: Role, cluster: Cluster): Resize | undefined {
+  const member = role.members.findLast(({ node, observer }) => !observer && !hasOverride(role, node.name));
+  return member && leaveOut(member, cluster);
+}
+
+/** Leaves out a node that a wildcard probably matches by accident, such as monitor1 for `m*`. */
+export function leaveOutStray(role: Role, cluster: Cluster): Resize | undefined {
+  const stems = role.members.map(({ node }) => stemOf(node));
+  const [stray, other] = role.members.filter(({ node }) => stems.filter((each) => each === stemOf(node)).length === 1);
+  if (stray === undefined || other !== undefined || !isGlob(spanText(stray.span))) return undefined;
+  return stray.observer || hasOverride(role, stray.node.name) ? undefined : leaveOut(stray, cluster);
+}
+
+/** Makes the last voter an observer. It stays in the selector, and so keeps its position. */
+export function demoteVoter(ensemble: Ensemble): Resize | undefined {
+  const voter = ensemble.members.findLast(({ observer }) => !observer);
+  if (voter === undefined || editableSelector(ensemble) === undefined) return undefined;
+  const observers = ensemble.members.filter((member) => member.observer || member === voter);
+  return combine(`make ${voter.node.name} an observer`, [listObservers(ensemble, observers)]);
+}
+
+/** Lets the first `count` observers vote. Those outside the selector move to its end, which is their position already. */
+export function promoteObservers(ensemble: Ensemble, count: number): Resize | undefined {
+  const selector = editableSelector(ensemble);
+  const observers = ensemble.members.filter(({ observer }) => observer);
+  const promoted = observers.slice(0, count);
+  if (selector === undefined || promoted.length < count) return undefined;
+  const outside = nodeNames(promoted.filter(({ span }) => !isWithin(span, selector.span)));
+  if (outside.length > 0 && selector.except.length > 0) return undefined;
+  return combine(`let ${formatList(nodeNames(promoted))} vote`, [
+    ...(outside.length === 0 ? [] : [extendSelector(selector, outside)]),
+    listObservers(ensemble, observers.slice(count)),
+  ]);
+}
+
+/** Undefined if one of the steps is impossible. */
+function combine(action: string, steps: readonly (Step | undefined)[]): Resize | undefined {
+  if (!steps.every((step) => step !== undefined)) return undefined;
+  return { help: `${action}: ${steps.map(({ shown }) => shown).join(" and ")}`, edits: steps.map(({ edit }) => edit) };
+}
+
+/** Existing files have a selector only in the cluster file that was imported from them. */
+function editableSelector(role: Role): SelectorSyntax | undefined {
+  return existingFilesAt(role) === undefined ? role.syntax.selector : undefined;
+}
+
+/** The names of the nodes that could join the role, best first. */
+function findSuitableNodes(role: Role, cluster: Cluster): readonly string[] {
+  const own = role.members.map(({ node }) => node);
+  const runs = (node: Node, kind: Role["kind"]): boolean =>
+    membersOn(cluster, node).some((member) => member.role.kind === kind);
+  const isNamedAlike = (node: Node): boolean => own.some((each) => stemOf(each) === stemOf(node));
+  const isControlNode = (node: Node): boolean => runs(node, "ensemble") || runs(node, "masters");
+  const sharesWithAgents = own.every((node) => runs(node, "agents"));
+  const suits = (node: Node): boolean => {
+    if (!own.some(({ platform }) => platform.name === node.platform.name)) return false;
+    if (cluster.idleNodes?.has(node) === true) return true;
+    const members = membersOn(cluster, node);
+    // A node without members is set aside, and the role's own `except` may name any other node.
+    if (members.length === 0 || role.syntax.selector?.except.length !== 0) return false;
+    if (members.some((member) => member.role.target === role.target)) return false;
+    if (isControlNode(node)) return isNamedAlike(node) || own.length < 3;
+    return isNamedAlike(node) && (sharesWithAgents || !runs(node, "agents"));
+  };
+  const rank = (node: Node): number => {
+    if (isNamedAlike(node)) return isControlNode(node) ? 0 : 1;
+    return isControlNode(node) ? 3 : 2;
+  };
+  const suitable = cluster.nodes.filter(suits).sort((left, right) => rank(left) - rank(right));
+  return suitable.map(({ name }) => name);
+}
+
+function stemOf({ name }: Node): string {
+  return name.replaceAll(/\d+/g, "");
+}
+
+function hasOverride({ syntax }: Role, name: string): boolean {
+  const terms = syntax.block?.items.flatMap((item) => (item.kind === "narrowing" ? (item.selector?.terms ?? []) : []));
+  return terms?.some((term) => expandTerm(term).includes(name)) === true;
+}
+
+function leaveOut(member: Member, cluster: Cluster): Resize | undefined {
+  const { role, node } = member;
+  const selector = editableSelector(role);
+  if (selector === undefined) return undefined;
+  // `except` states that a node has no role on purpose.
+  const shortened = membersOn(cluster, node).length > 1 ? shortenSelector(selector, node.name) : undefined;
+  const excepted = `${selector.except.length === 0 ? " except" : ","} ${node.name}`;
+  return combine(`leave out ${node.name}`, [
+    shortened ?? editSelector(selector, endOf(selector.span), excepted),
+    ...(role.kind === "ensemble" ? keepOtherIds(role, member) : adjustQuorum(role, role.members.length - 1)),
+  ]);
+}
+
+/** `m[1..3]` for `m[1..2]` and m3. Names that don't continue the last range become terms of their own. */
+function extendSelector(selector: SelectorSyntax, names: readonly string[]): Step | undefined {
+  const last = selector.terms.at(-1);
+  if (last === undefined) return undefined;
+  const [range, rest] = collapse([...expandTerm(last), ...names]);
+  const canMerge = !isGlob(last.text) && (last.text.includes("[") || selector.terms.length === 1);
+  return canMerge && range !== undefined && rest === undefined
+    ? editSelector(selector, last.span, range)
+    : editSelector(selector, endOf(last.span), `, ${collapse(names).join(", ")}`);
+}
+
+/** Undefined unless the selector only lists nodes, of which `name` is the last. */
+function shortenSelector(selector: SelectorSyntax, name: string): Step | undefined {
+  const names = selector.terms.flatMap(expandTerm);
+  if (selector.except.length > 0 || names.some(isGlob) || names.indexOf(name) !== names.length - 1) return undefined;
+  const terms = selector.terms.slice(0, -1).map(({ span }) => spanText(span));
+  const rest = collapse(selector.terms.slice(-1).flatMap(expandTerm).slice(0, -1));
+  return editSelector(selector, selector.span, [...terms, ...rest].join(", "));
+}
+
+function editSelector({ span: whole }: SelectorSyntax, span: Span, text: string): Step {
+  const edited = whole.source.text.slice(whole.start, span.start) + text + whole.source.text.slice(span.end, whole.end);
+  return { shown: `write \`on ${edited.replaceAll(/\s+/g, " ")}\``, edit: { span, text } };
+}
+
+function listObservers(ensemble: Ensemble, observers: readonly Member[]): Step | undefined {
+  const terms = collapse(nodeNames(observers));
+  if (terms.length > 0)
+    return setValue(ensemble, "observers", terms.length > 1 ? `[${terms.join(", ")}]` : terms.join(""));
+  const setting = blockSetting(ensemble, "observers");
+  return setting && { shown: "remove `observers`", edit: removeItem(setting) };
+}
+
+/** A new server is numbered by its position, unless `ids` gives that number to another server. */
+function numberNewServers(ensemble: Ensemble, names: readonly string[]): readonly (Step | undefined)[] {
+  const ids = ensemble.members.map(({ id = 0 }) => id);
+  if (!ids.some((id) => id > ids.length && id <= ids.length + names.length)) return [];
+  const map = blockSetting(ensemble, "ids")?.value;
+  const last = map?.kind === "map" ? map.entries.at(-1) : undefined;
+  const entries = names.map((name, index) => `${name}: ${Math.max(...ids) + 1 + index}`).join(", ");
+  return [last && { shown: `add \`${entries}\` to \`ids\``, edit: { span: endOf(last.span), text: `, ${entries}` } }];
+}
+
+/** The servers after a removed one would move up, and `ids` can list only members. */
+function keepOtherIds(ensemble: Ensemble, removed: Member): readonly (Step | undefined)[] {
+  const isLast = removed === ensemble.members.at(-1);
+  if (isLast && ensemble.servers.some(({ member, idKey }) => member === removed && idKey === undefined)) return [];
+  const servers = ensemble.servers.filter(({ member }) => member !== removed);
+  return [setValue(ensemble, "ids", keptIds({ ...ensemble, servers }, new Map()))];
+}
+
+/** An explicit quorum must remain a majority. */
+function adjustQuorum(role: Role, count: number): readonly (Step | undefined)[] {
+  const right = majority(count);
+  const wrong = role.kind === "masters" ? writtenQuorums(role).filter(({ quorum }) => quorum !== right) : [];
+  return wrong.map(({ setting }) => {
+    const [edit] = changeSetting(setting, String(right))?.edits ?? [];
+    return edit && { shown: `set \`quorum = ${right}\``, edit };
+  });
+}
+
+function setValue(role: Role, key: string, text: string): Step {
+  const span = blockSetting(role, key)?.value?.span;
+  const edit = span === undefined ? addItem(role.syntax, `${key} = ${text}`) : { span, text };
+  return { shown: `set \`${key} = ${text}\``, edit };
+}
+
+function expandTerm({ text }: WordSyntax): readonly string[] {
+  const expansion = expandPattern(text);
+  return "names" in expansion ? expansion.names : [];
+}
+
+function collapse(names: readonly string[]): readonly string[] {
+  return collapseRanges(names.map((name) => [name])).flat();
+}
+
+function endOf(span: Span): Span {
+  return { ...span, start: span.end };
+}
