@@ -199,9 +199,8 @@ describe("the compiler's commands", () => {
 
   test("check.ts loads the readers on demand, for files other than cluster files", () => {
     expect(operationsReachedFrom("check.ts", `${cli}/check-plain-files.ts`)).toEqual([]);
-    expect(imports.filter((each) => targetOf(each) === `${cli}/check-plain-files.ts`)).toMatchObject([
-      { kind: "dynamic" },
-    ]);
+    const uses = imports.filter((each) => targetOf(each) === `${cli}/check-plain-files.ts`);
+    expect(new Set(uses.map(({ kind }) => kind))).toEqual(new Set(["dynamic"]));
   });
 
   test.each(["fmt.ts", "why/why.ts"])("%s needs no code of the readers or the operations", (command) => {
