@@ -1,12 +1,15 @@
-// The commands in the Mesos guides, with the simulators.
+// The commands in the Mesos guides, and the Mesos starter of `init`, with the simulators.
+import { rmSync } from "node:fs";
 import { expect } from "vitest";
 import { leadingMaster, masterState, registeredAgent } from "../e2e/boot/mesos.ts";
 import { installPackages } from "../e2e/boot/packages.ts";
 import { mainProcess } from "../e2e/boot/services.ts";
 import { follow } from "../helpers/manual.ts";
 import { library } from "../integration/simulators/install.ts";
-import { network } from "./harness/cluster-files.ts";
-import { waitFor } from "./harness/hosts.ts";
+import { clusterdVersion } from "../integration/simulators/real-daemons.ts";
+import { serveTarballs } from "./harness/blank-hosts.ts";
+import { controllerAddress, network } from "./harness/cluster-files.ts";
+import { shell, waitFor } from "./harness/hosts.ts";
 import { labVariable, manualScenario } from "./harness/reader.ts";
 
 const versions = { mesos: "1.10.0", marathon: "1.9.109", chronos: "3.0.2" };
@@ -55,4 +58,36 @@ manualScenario("the manual: Mesos", { hosts: 5, install }, async (reader) => {
   edit(upgraded.replace(/node a.*/, `node a1 at ${z4.address}`));
   await follow("docs/mesos/operate.md#drain-an-agent: mesosc apply", terminal);
   expect((await masterState(lab, leader))?.slaves.map(({ hostname }) => hostname)).toEqual([z4.address]);
+});
+
+async function installClusterd(folder: string, names: readonly string[]): Promise<void> {
+  await installPackages(folder, names, { ...versions, mesos: clusterdVersion }, "system");
+  // This script simulates the frameworks. With it on the PATH, `status` reports that ZooKeeper runs a different Java.
+  for (const name of names) rmSync(`${folder}/${name}/usr/local/bin/java`, { force: true });
+}
+
+manualScenario("the Mesos starter of init", { hosts: 4, install: installClusterd }, async (reader) => {
+  const { checkout, edit, run, servers, lab } = reader;
+  await run(`mesosc init --nodes '${network}.[1..4]' --clients ${controllerAddress} -o cluster.mesos`);
+  const starter = checkout.read("cluster.mesos");
+  edit(starter.replace("JMXLOCALONLY = true", `JMXLOCALONLY = true  ${labVariable}`));
+
+  // The starter leaves the installation of ZooKeeper to its user.
+  const [, zooKeeper = ""] = /^ +version += (.*)/m.exec(starter) ?? [];
+  await serveTarballs(reader, [zooKeeper]);
+  for (const { address } of servers)
+    await run(`cat mirror/*/*.tar.gz | ssh ${address} sudo tar -xzf - --no-same-owner -C /opt`);
+
+  expect(await run("mesosc check")).toContain("no problems found");
+  await run("mesosc compile -o out/\nmesosc apply --sudo");
+  await registeredAgent(lab, reader.hosts.z4);
+
+  // The firewall is loaded by now, and must admit both ways to check the cluster.
+  await run("mesosc status");
+  expect(await run("mesosc status --ssh --sudo")).toContain("all 7 services are in sync");
+  for (const host of [...servers, reader.hosts.z4]) {
+    expect(await shell(host, "nft list tables")).toContain("mesosc-example");
+    expect(await shell(host, "ls -A /var/log/mesos 2>/dev/null || true")).toBe("");
+  }
+  expect(await shell(await leadingMaster(lab, servers), "journalctl --unit=mesos-master")).toContain("Elected");
 });

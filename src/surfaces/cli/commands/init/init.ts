@@ -17,7 +17,7 @@ export const init: CliCommand = {
       .option("--nodes <nodes...>", "host names, addresses or patterns, such as 10.0.0.[1..6]")
       .addOption(repeatable("--for <client>", "the ZooKeeper client to configure"))
       .option("--production", "create an ensemble with installation, TLS, a firewall, metrics and backups")
-      .option("--clients <addresses...>", "with --production: the addresses or networks that the firewall admits")
+      .option("--clients <addresses...>", "the addresses or networks that the firewall admits")
       .option("--os <name>", "the hosts' operating system (default: debian12)")
       .addOption(sharedFlag("-o, --output <file>"))
       .addOption(sharedFlag("--targets <dir>"));
@@ -25,6 +25,7 @@ export const init: CliCommand = {
       "mesosc init": "print an example for six hosts",
       "mesosc init --nodes 10.0.0.[11..15] -o cluster.mesos": "create a file for five hosts",
       "mesosc init --nodes alpha beta gamma": "use host names",
+      "mesosc init --clients 10.9.0.0/24": "add a firewall that admits your network",
       "mesosc init --production --clients 10.30.0.0/24": "print an ensemble for blank hosts",
       "mesosc init --for kafka": "print a ZooKeeper ensemble for Kafka",
       "mesosc init --for solr --for clickhouse": "print one ensemble for several clients",
@@ -41,11 +42,13 @@ export const init: CliCommand = {
     const os = await requestedOs(flags, shell);
     const admitted = flags["clients"] === undefined ? undefined : repeated(flags, "clients");
     const production = flags["production"] === true ? { admitted } : undefined;
-    if (admitted !== undefined && production === undefined)
-      throw new UsageError("--clients requires --production", "to declare a product, use --for");
+    if (admitted !== undefined && production === undefined && clients.length > 0)
+      throw new UsageError("with --for, --clients requires --production", "add --production, or remove --clients");
     const text =
-      clients.length === 0 ? starterFile(nodes, name, os) : starterEnsemble(clients, nodes, name, os, production);
-    if (production !== undefined && firewallObstacle(nodes, os).length > 0)
+      clients.length === 0
+        ? starterFile(nodes, name, os, admitted)
+        : starterEnsemble(clients, nodes, name, os, production);
+    if ((production ?? admitted) !== undefined && firewallObstacle(nodes, os, admitted).length > 0)
       shell.messages.write(
         "warning: the firewall is not enabled; a comment in the cluster block explains how to restrict the ports\n",
       );
@@ -59,7 +62,7 @@ export const init: CliCommand = {
     const shown = visible(file);
     const next =
       production === undefined
-        ? `enter your hosts, then run: mesosc apply ${shown}`
+        ? `enter your hosts, then run: mesosc compile ${shown} -o out/`
         : `review its hosts and clients, then run: mesosc certs ${shown} && mesosc apply ${shown}`;
     shell.messages.write(`created ${shown}; ${next}\n`);
     return 0;

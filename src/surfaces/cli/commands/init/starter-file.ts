@@ -1,4 +1,5 @@
-// Generates the starter files of `mesosc init`. They pass all checks for any number of hosts.
+// Generates the starter files of `mesosc init`. They allow no diagnostic: if a remedy requires an input that
+// `init` lacks, the diagnostic remains, and a comment shows the remedy.
 import { commandText } from "../../../../compiler/workspace/builtin-targets.ts";
 import { visible } from "../../../../compiler/diagnostics/visible.ts";
 import { quoteShell } from "../../../../compiler/generate/quote/shell.ts";
@@ -15,6 +16,7 @@ import { optionIn } from "../../../../compiler/catalog/option.ts";
 import { formatList } from "../../../../compiler/diagnostics/wording.ts";
 import { readText } from "../../../../compiler/catalog/types.ts";
 import { scraper } from "../../../../compiler/link/clients/clients.ts";
+import { supportedJava } from "../../../../compiler/model/java/java-runtime.ts";
 import { numericValue } from "../../../../compiler/model/member-settings.ts";
 import { linkedBuiltinTargets } from "../../../../compiler/workspace/workspace.ts";
 import { groupBy } from "../../../../support/group-by.ts";
@@ -30,6 +32,7 @@ interface Host {
 /** The file name shown in the header when the file goes to standard output. */
 const defaultFile = "cluster.mesos";
 const defaultOs = "debian12";
+const exampleServers = ["10.0.0.[11..13]"];
 
 interface Production {
   /** The clients' addresses, patterns or networks. By default, the firewall admits only the nodes. */
@@ -41,12 +44,14 @@ const application: StarterClient = { name: "app", title: "your application", pat
 
 /**
  * A Mesos cluster. `nodes` are names, addresses or patterns. The first one, three or five hosts run ZooKeeper and the
- * masters, and the others run agents. If there are no others, the agents share the masters' hosts.
+ * masters, and the others run agents. If there are no others, the agents share the masters' hosts. The firewall
+ * is enabled only with the `admitted` addresses, because it would otherwise block the user's `mesosc status`.
  */
 export function starterFile(
   nodes: readonly string[] = ["10.0.0.[11..16]"],
   file = defaultFile,
   os = defaultOs,
+  admitted?: readonly string[],
 ): string {
   const hosts = hostsOf(nodes, (index, all) => {
     const masters = numberOfMasters(all);
@@ -56,9 +61,11 @@ export function starterFile(
   const rest = hosts.slice(masters.length);
   const agents = rest.length > 0 ? rest : masters;
   return fill("cluster.hbs", {
-    file: quoteShell(visible(file)),
+    commands: commandLines([], file, false),
     cluster: clusterName(file),
-    os,
+    ...describeSystem(os),
+    admitted: formatAddresses(admitted ?? []),
+    noFirewall: firewallObstacle(nodes, os, admitted),
     nodes: nodeLines(masters, rest),
     version: zooKeeperVersion(),
     masters: selector(masters),
@@ -102,7 +109,7 @@ export const scraperClient: StarterClient = {
 /** A ZooKeeper ensemble for Kafka or other clients. Every host runs ZooKeeper. */
 export function starterEnsemble(
   requested: readonly StarterClient[],
-  nodes: readonly string[] = ["10.0.0.[11..13]"],
+  nodes: readonly string[] = exampleServers,
   file = defaultFile,
   os = defaultOs,
   production?: Production,
@@ -116,15 +123,15 @@ export function starterEnsemble(
     throw new UsageError("a ZooKeeper ensemble needs an odd number of hosts", help);
   }
   const settings = combinedSettings(clients);
-  const admitted = production?.admitted?.flatMap(splitList).map(addressLiteral).join(", ") ?? selector(hosts);
+  const admitted = production?.admitted === undefined ? selector(hosts) : formatAddresses(production.admitted);
   return fill("ensemble.hbs", {
     cluster: clusterName(file, isProduction ? "prod" : undefined),
-    os,
+    ...describeSystem(os),
     isProduction,
-    noFirewall: isProduction ? firewallObstacle(nodes, os) : [],
+    noFirewall: isProduction ? firewallObstacle(nodes, os, production.admitted) : [],
     admitted,
     title: formatList(clients.map(({ title }) => title)),
-    commands: commandLines(clients, quoteShell(visible(file)), isProduction),
+    commands: commandLines(clients, file, isProduction),
     clients: clientLines(clients, isProduction ? ` at ${admitted}` : ""),
     nodes: nodeLines(hosts),
     servers: selector(hosts),
@@ -136,33 +143,61 @@ export function starterEnsemble(
   });
 }
 
+/** The properties of the operating system that the templates depend on. A custom system is assumed to be current. */
+function describeSystem(os: string) {
+  const platform = linkedBuiltinTargets().platforms.get(os);
+  const target = ensembleTarget();
+  const oldestJava = (target && supportedJava(target, zooKeeperVersion())?.oldest) ?? 0;
+  return {
+    os,
+    hasSystemd: (platform?.defaultInit ?? "systemd") === "systemd",
+    hasCgroupsV2: (platform?.cgroups ?? "v2") === "v2",
+    hasOldJava: Number(platform?.packages?.["java"] ?? Infinity) < oldestJava,
+    canFirewall: platform === undefined || supportsFirewall(platform),
+  };
+}
+
 /** The comment that replaces a firewall which the file can't enable. Empty if it can. */
-export function firewallObstacle(nodes: readonly string[] = [], os = defaultOs): readonly string[] {
+export function firewallObstacle(
+  nodes: readonly string[] = exampleServers,
+  os = defaultOs,
+  admitted: readonly string[] = nodes,
+): readonly string[] {
   const platform = linkedBuiltinTargets().platforms.get(os);
   if (platform !== undefined && !supportsFirewall(platform))
     return [
       `The ports are open: the kernel of ${platform.title} is too old for mesosc's firewall.`,
       "Write your own rules from `mesosc ports`.",
     ];
-  if (
-    nodes
-      .flatMap(splitList)
-      .flatMap(expand)
-      .every((address) => addressKind(address) !== "name")
-  )
-    return [];
-  return [
-    "The ports are open, because a firewall can't admit hosts by name. To close them, enter the",
-    "addresses or networks of the hosts, and enable both lines. See `mesosc explain firewall`.",
-    "source_addresses = [10.0.0.0/24]",
-    "firewall = nftables",
-  ];
+  const settings = ["source_addresses = [10.0.0.0/24]", "firewall = nftables"];
+  const kinds = addressKinds(nodes);
+  if (kinds.includes("name"))
+    return [
+      "The ports are open, because a firewall can't admit hosts by name. To close them, enter the",
+      "addresses or networks of the hosts, and enable both lines. See `mesosc explain firewall`.",
+      ...settings,
+    ];
+  if (kinds.length > 1 || !kinds.every((kind) => addressKinds(admitted).includes(kind)))
+    return [
+      "The ports are open, because the addresses mix IPv4 and IPv6. To close them, enter the networks of both",
+      "kinds, here and for each client, and enable both lines. See `mesosc explain firewall`.",
+      ...settings,
+    ];
+  return [];
+}
+
+/** `words` are lists of names, addresses, patterns or networks. */
+function addressKinds(words: readonly string[]): readonly string[] {
+  const addresses = words.flatMap(splitList).flatMap((word) => expand(word.replace(/\/\d+$/, "")));
+  return [...new Set(addresses.map(addressKind))];
 }
 
 /** The next commands to run, with their descriptions aligned. */
-function commandLines(clients: readonly StarterClient[], file: string, hasTls: boolean): readonly string[] {
+function commandLines(clients: readonly StarterClient[], fileName: string, hasTls: boolean): readonly string[] {
+  const file = quoteShell(visible(fileName));
   const commands = new Map([
     hasTls ? [`certs ${file}`, "issue the certificates"] : [`check ${file}`, "check the file for problems"],
+    [`compile ${file} -o out/`, "generate the files, so that you can read them"],
     [`apply ${file}`, "review the plan, and deploy it over SSH"],
   ]);
   for (const { name, title } of clients)
@@ -244,6 +279,10 @@ function hostsOf(nodes: readonly string[], nameOf: (index: number, all: number) 
 
 function splitList(word: string): readonly string[] {
   return word.trim().split(/\s*,\s*(?![^[]*\])/);
+}
+
+function formatAddresses(words: readonly string[]): string {
+  return words.flatMap(splitList).map(addressLiteral).join(", ");
 }
 
 /** A firewall can't admit a host name. */

@@ -5,29 +5,65 @@ import { linkedBuiltinTargets } from "../../../../../src/compiler/workspace/work
 import { temporaryFolder } from "../../../../helpers/folder.ts";
 import { mesosc } from "../../../../helpers/cli.ts";
 
-/** The file can't know the operators' addresses, so it has no firewall. Only the hosts can delete old logs. */
-async function expectOnlyOpenAccess(input: string): Promise<void> {
-  const { exitCode, results } = await mesosc(["check", "--strict", "-"], { input });
-  expect([exitCode, results.match(/^\w+\[.*?\]/gm)]).toEqual([
-    0,
-    ["information[logs-unpruned]", "information[tasks-unrestricted]"],
-  ]);
+/** The codes that `check` reports for a file, which must also compile. */
+async function codesIn(source: string): Promise<readonly string[]> {
+  const folder = temporaryFolder({ "cluster.mesos": source });
+  if (/^ {2}tls = true/m.test(source)) await mesosc(["certs"], { folder });
+  const compiled = await mesosc(["compile", "--format", "snapshot", "-o", "cluster.snap"], { folder });
+  expect(compiled.exitCode, compiled.messages).toBe(0);
+  const { results } = await mesosc(["check"], { folder });
+  return [...new Set(results.match(/(?<=^\w+\[).*?(?=\])/gm))].sort();
 }
 
-test.each([1, 2, 3, 4, 5, 7, 12, 25])("a file for %d hosts has no problems", async (count) => {
-  const { results } = await mesosc(["init", "--nodes", `10.0.0.[1..${count}]`]);
-  await expectOnlyOpenAccess(results);
+async function starter(flags: string): Promise<string> {
+  const { results } = await mesosc(`init ${flags}`.trim().split(" "));
+  expect(results).not.toContain("mesosc: allow");
+  expect(results).toMatch(/^# +mesosc compile .*\n# +mesosc apply /m);
+  return results;
+}
+
+const operators = "--clients 10.9.0.0/24";
+const targets = linkedBuiltinTargets();
+
+test.each([
+  ...[3, 4, 7, 25].map((count) => `--nodes 10.0.0.[1..${count}] ${operators}`),
+  ...[...targets.clients.keys()].flatMap((client) => [`--for ${client}`, `--for ${client} --production`]),
+  "--production --nodes 10.0.0.1,10.0.0.2,2001:db8::1",
+  "--production --clients fd00::/64",
+])("init %s has no problems, and compiles", async (flags) => {
+  expect(await codesIn(await starter(flags))).toEqual([]);
 });
 
 test.each([
-  [["alpha"]],
-  [["alpha", "beta", "gamma.example.com"]],
-  [["m[1..6]"]],
-  [["fe80::1", "10.0.0.1", "x1"]],
-  [[]],
-])("a file for %j has no problems", async (nodes) => {
-  const { results } = await mesosc(nodes.length === 0 ? ["init"] : ["init", "--nodes", ...nodes]);
-  await expectOnlyOpenAccess(results);
+  ["", ["tasks-unrestricted"], "# firewall = nftables"],
+  ["--clients fd00::/64", ["tasks-unrestricted"], "mix IPv4 and IPv6"],
+  [`--nodes 10.0.0.[1..2] ${operators}`, ["ensemble-single", "masters-single"], "list three nodes"],
+  ["--for kafka --nodes 10.0.0.1", ["ensemble-single"], "declare three nodes"],
+  ["--nodes alpha beta gamma", ["ip-missing", "tasks-unrestricted"], "at their IPv4 addresses"],
+  ["--nodes 2001:db8::[1..3] --clients fd00::/64", ["ip-missing"], "at their IPv4 addresses"],
+  [`--os rhel8 ${operators}`, ["version-end-of-life"], "with a newer `os`"],
+  ["--os ubuntu14.04 --for kafka", ["java-unsupported"], 'home = "/opt/java"'],
+])("init %s lacks an input, so it keeps %j and shows the remedy", async (flags, codes, remedy) => {
+  const source = await starter(flags);
+  expect(await codesIn(source)).toEqual(codes);
+  expect(source).toContain(remedy);
+});
+
+test.each([...targets.platforms.keys()])("the starters for %s report only the age of the system", async (os) => {
+  const ofOldSystems = ["java-unsupported", "service-not-enabled", "tasks-unrestricted", "version-end-of-life"];
+  const expected = targets.platforms.get(os)?.cgroups === "v2" ? [] : ofOldSystems;
+  for (const flags of [operators, "--for zookeeper"]) {
+    const codes = await codesIn(await starter(`--os ${os} ${flags}`));
+    expect(codes.filter((code) => !expected.includes(code))).toEqual([]);
+  }
+});
+
+test("the starters name only tested versions", async () => {
+  const tested = readFileSync(join(import.meta.dirname, "../../../../../docs/reference/tested.md"), "utf8");
+  const sources = await Promise.all(["", "--os centos7", "--production"].map(starter));
+  const versions = sources.join("").match(/(?<=(?:version|mesos) += (?:1\.11\.0-)?)[\d.]+(?=\s)/g) ?? [];
+  expect(versions).not.toEqual([]);
+  expect(versions.filter((version) => !tested.includes(` ${version}`))).toEqual([]);
 });
 
 test.each([[""], ["--for solr --os rhel9 --clients 10.30.0.0/24,10.9.0.[1..2] fd00::/64"]])(
@@ -63,7 +99,7 @@ test("the commented-out firewall for host names is valid", async () => {
 });
 
 test.each([
-  ["--clients 10.0.0.1", "requires --production"],
+  ["--for kafka --clients 10.0.0.1", "requires --production"],
   ["--production --clients app.example.com", "invalid address"],
   ["--production --clients 10.0.0.0/33", "invalid address"],
   ["--os windows", "unknown operating system"],
@@ -71,26 +107,23 @@ test.each([
   expect((await mesosc(["init", ...flags.split(" ")])).messages).toContain(message);
 });
 
-test("the commented-out framework is valid", async () => {
-  const { results } = await mesosc(["init"]);
-  const input = results.replace(/^# (?=framework )/m, "");
-  expect(input).toMatch(/^framework /m);
-  await expectOnlyOpenAccess(input);
+test("the commented-out firewall, client and framework leave no problems", async () => {
+  const source = (await starter("")).replaceAll(/# (?=firewall =|client \w+ at|framework )/g, "");
+  expect(source).toMatch(/^framework /m);
+  expect(await codesIn(source.replace("tasks]", "tasks, marathon]"))).toEqual([]);
 });
 
 test("the commented-out settings are valid", async () => {
-  const { results } = await mesosc(["init"]);
-  const input = results.replace(/^ {2}# (?=\w+ +[={])/gm, "  ");
+  const input = (await starter(operators)).replace(/^ {2}# (?=\w+ +[={])/gm, "  ");
   expect(input).toMatch(/^ {2}attributes \{/m);
   expect((await mesosc(["check", "-"], { input })).results).not.toContain("error");
 });
 
-test.each([...linkedBuiltinTargets().clients.keys()])("an ensemble for %s has no problems", async (client) => {
-  for (const nodes of ["10.0.0.1", "2001:db8::[1..3]", "a,b,c"]) {
-    // NiFi rejects IPv6 addresses, so `check` warns.
-    if (client === "nifi" && nodes.includes(":")) continue;
-    const { results } = await mesosc(["init", "--for", client, "--nodes", nodes]);
-    expect((await mesosc(["check", "--strict", "-"], { input: results })).messages).toBe("no problems found\n");
+test.each([...targets.clients.keys()])("an ensemble for %s accepts host names and IPv6", async (client) => {
+  // NiFi rejects IPv6 addresses, so `check` warns.
+  for (const nodes of client === "nifi" ? ["a,b,c"] : ["a,b,c", "2001:db8::[1..3]"]) {
+    const input = await starter(`--for ${client} --nodes ${nodes}`);
+    expect((await mesosc(["check", "--strict", "-"], { input })).messages).toBe("no problems found\n");
   }
 });
 
@@ -99,7 +132,7 @@ test("Solr's admin UI is allowed to query the state of the servers", async () =>
 });
 
 test("several clients are declared, and the ensemble satisfies all of them", async () => {
-  const names = [...linkedBuiltinTargets().clients.keys(), "prometheus"].filter((name) => name !== "plain");
+  const names = [...targets.clients.keys(), "prometheus"].filter((name) => name !== "plain");
   for (const flags of [
     names.flatMap((name) => ["--for", name]),
     ["--for", names.toReversed().join(), "--for", "solr"],
