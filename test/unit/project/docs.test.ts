@@ -178,10 +178,11 @@ test("no page names a release by its day", () => {
   expect(["README.md", ...pages].filter((page) => day.test(prose(page)))).toEqual([]);
 });
 
-test("the tutorial shows the cluster file of the walkthrough, and needs no settings", () => {
+test("the tutorial has a clean cluster and that of the walkthrough, and hides no notices", () => {
   const tutorial = read("docs/tutorial.md");
-  expect(tutorial).toContain(read("fixtures/walkthrough/cluster.mesos").replace(/^#.*/, "# file: cluster.mesos"));
-  expect(tutorial).not.toContain("mesosc.json");
+  expect(tutorial).toContain(read("fixtures/walkthrough/cluster.mesos").replace(/^#.*/, "# file: walkthrough.mesos"));
+  expect(tutorial).toContain("$ mesosc check\nno problems found\n");
+  expect(tutorial).not.toMatch(/mesosc\.json|mesosc: allow|\| grep/);
 });
 
 test.each(["README.md", "docs/setup.md"])("%s installs the command where an ordinary user may write", (page) => {

@@ -42,7 +42,7 @@ test("the examples in the documentation and on the website are safe", () => {
     const sources = file.endsWith(".md") ? (text.match(/(?<=^```mesos\n)[^]*?(?=^```)/gm) ?? []) : [text];
     return sources.flatMap(risksOf).map((risk) => `${file}: ${risk}`);
   });
-  // The tutorial's cluster is the walkthrough's. The page shows this diagnostic, and warns against deploying the cluster.
+  // The tutorial ends with the walkthrough's cluster. The page shows this diagnostic, and warns against deploying it.
   expect(risks).toEqual(["docs/tutorial.md: version-vulnerable"]);
   expect(readFileSync(join(root, "docs/tutorial.md"), "utf8")).toContain("**don't deploy it**");
 });
@@ -52,6 +52,6 @@ test.each(["init", "init --for zookeeper", "init --for solr,prometheus"])(
   async (command) => {
     const { results } = await mesosc(command.split(" "));
     expect(results).toContain("ensemble main");
-    expect(risksOf(results.replaceAll(/# (?=firewall =|tls =|client \w+ as)/g, ""))).toEqual([]);
+    expect(risksOf(results.replaceAll(/# (?=firewall =|tls =|client \w+ a[st])/g, ""))).toEqual([]);
   },
 );
