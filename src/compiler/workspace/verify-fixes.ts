@@ -13,10 +13,18 @@ export const maxVerifications = 50;
 
 /** The diagnostics of an analysis, including the allowed ones, with only the fixes that were verified. */
 export function keepVerifiedFixes(analysis: Analysis): readonly Diagnostic[] {
-  let remaining = maxVerifications;
-  return listDiagnostics(analysis).map((diagnostic) => {
+  return filterFixes(listDiagnostics(analysis), (diagnostic, fix) => verifyFix(analysis, diagnostic, fix));
+}
+
+/** Removes the fixes that fail `verify` or exceed the limit, and the alternatives, which only editors offer. */
+export function filterFixes(
+  diagnostics: readonly Diagnostic[],
+  verify: (diagnostic: Diagnostic, fix: Fix) => boolean,
+): readonly Diagnostic[] {
+  const candidates = new Set(diagnostics.filter(({ fix }) => fix !== undefined).slice(0, maxVerifications));
+  return diagnostics.map((diagnostic) => {
     const { fix } = diagnostic;
-    const isVerified = fix !== undefined && remaining-- > 0 && verifyFix(analysis, diagnostic, fix);
+    const isVerified = fix !== undefined && candidates.has(diagnostic) && verify(diagnostic, fix);
     return { ...diagnostic, fix: isVerified ? fix : undefined, otherFix: undefined };
   });
 }
@@ -70,15 +78,11 @@ export function findFailures<Each extends Attempt>(
 
   // 2. A new error, or the same problem in a new place, must be one that a fixed error was hiding.
   const fixed = attempts.flatMap(({ diagnostic }) => diagnostic ?? []);
-  const fixedCodes = new Set(fixed.map(({ code }) => code.code));
   const firstHidden = Math.min(...new Set(fixed.filter(isError).map(findFirstHiddenStage)));
-  const fixedSet = new Set(fixed);
-  const unfixed = before.filter((diagnostic) => !fixedSet.has(diagnostic));
-  const [expected, actual] = [groupBy(unfixed, ({ code }) => code.code), groupBy(after, ({ code }) => code.code)];
+  const [countBefore, countFixed, countAfter] = [countByCode(before), countByCode(fixed), countByCode(after)];
   for (const found of [...later].flatMap(([key, same]) => same.slice(former.get(key)?.length ?? 0))) {
-    const { code } = found.code;
-    const hasOnlyMoved = (actual.get(code)?.length ?? 0) <= (expected.get(code)?.length ?? 0);
-    const matters = (isError(found) && found.allowed === undefined) || fixedCodes.has(code);
+    const hasOnlyMoved = countAfter(found) <= countBefore(found) - countFixed(found);
+    const matters = (isError(found) && found.allowed === undefined) || countFixed(found) > 0;
     if (hasOnlyMoved || !matters) continue;
     // Text that a fix wrote can't have been hidden.
     const author = [found, ...found.related].map(({ span }) => findAuthor(span, changes.after)).find(Boolean);
@@ -86,6 +90,11 @@ export function findFailures<Each extends Attempt>(
     else if (findStage(found) < firstHidden) return attempts;
   }
   return [...failed];
+}
+
+function countByCode(diagnostics: readonly Diagnostic[]): (like: Diagnostic) => number {
+  const groups = groupBy(diagnostics, ({ code }) => code.code);
+  return ({ code }) => groups.get(code.code)?.length ?? 0;
 }
 
 const stages = { syntax: 0, link: 1, checks: 2, generate: 3 };

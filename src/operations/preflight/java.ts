@@ -20,7 +20,7 @@ export function javaRequirements(context: ServiceContext): readonly ServiceRequi
   if (layout.isImage === true || (supported === undefined && member.jvm.size === 0)) return [];
   const java = javaCommand(context);
   const range = supported === undefined ? "Java" : formatJavaRange(supported);
-  const remedy = `install ${range}, or set \`jvm { home = "…" }\` to its directory`;
+  const remedy = `install ${range}, or set \`jvm { home = … }\` to its directory`;
   const problem = (message: string, help = remedy): Failure => softwareFailure(softwareMissing, true, message, help);
   const javaPackage = javaPackageOf(member);
   const selection = [java, searchPathOf(context), service.user];
@@ -112,7 +112,7 @@ function optionRequirements(selection: readonly string[], context: ServiceContex
     jvmOptionRejected,
     !hasFile,
     "Java rejects the JVM options: {detail}",
-    'correct `jvm { options }`, or select a different Java with `jvm { home = "…" }`',
+    "correct `jvm { options }`, or select a different Java with `jvm { home = … }`",
   );
   const claim = "Java accepts the JVM options";
   return [

@@ -12,11 +12,13 @@ import { platformNamed } from "../../compiler/targets/newer-platform.ts";
 import type { Targets } from "../../compiler/targets/target.ts";
 import { settingsIn } from "../../compiler/workspace/cluster-files.ts";
 import { realDisk } from "../../compiler/workspace/real-disk.ts";
+import { filterFixes } from "../../compiler/workspace/verify-fixes.ts";
 import { targetsOf } from "../../compiler/workspace/workspace.ts";
 import { ignoredByGit } from "../../readers/hosts/stores/ignored-folders.ts";
 import { commonFolder } from "../../readers/import/plain/search.ts";
 import { showSkipped } from "../../readers/import/plain/skipped-input.ts";
 import { lint, type CheckedFiles } from "../../readers/lint/lint.ts";
+import { verifyLintFix } from "../../readers/lint/verify-fixes.ts";
 import { memoizeText } from "../../support/memoize.ts";
 import { analysisRequest, validateVersion } from "./analyze-files.ts";
 import type { Flags } from "./flags.ts";
@@ -38,6 +40,7 @@ export async function checkPlainFiles(
   texts: ReadonlyMap<string, string>,
   shell: Shell,
   flags: Flags,
+  printsFixes: boolean,
 ): Promise<PlainResult> {
   const { folder } = shell;
   const request = analysisRequest(shell, flags);
@@ -64,8 +67,12 @@ export async function checkPlainFiles(
     if (matches) excluded.push(path);
     return matches;
   };
-  const found = lint({ files, folders, disk: { ...disk, isExcluded }, targets, stated, settingsFor });
-  const { diagnostics, clusters } = found;
+  const input = { files, folders, disk: { ...disk, isExcluded }, targets, stated, settingsFor };
+  const found = lint(input);
+  const { clusters } = found;
+  const diagnostics = printsFixes
+    ? filterFixes(found.diagnostics, (diagnostic, fix) => verifyLintFix(input, found, diagnostic, fix))
+    : found.diagnostics;
   if (found.stoppedAt !== undefined) throw searchLimit(operands);
   const skipped = found.skipped.map((each) => showSkipped(each, disk.shown));
   if (clusters.length + diagnostics.length === 0 && shell.environment["PRE_COMMIT"] === undefined) {

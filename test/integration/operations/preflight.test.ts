@@ -41,7 +41,7 @@ describe.skipIf(lacks("linux"))("preflight", () => {
       messages: "",
       results: `error[software-missing]: zk[1..2]: /nonexistent/jdk/bin/java doesn't exist
   --> c.mesos:6 (zookeeper)
-  help: install Java 8 or newer, or set \`jvm { home = "…" }\` to its directory
+  help: install Java 8 or newer, or set \`jvm { home = … }\` to its directory
 
 error[host-unreachable]: zk3: connect to host 127.0.0.3 port 22: Connection refused
   --> c.mesos:2

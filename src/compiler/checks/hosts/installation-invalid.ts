@@ -1,5 +1,5 @@
 // installation-invalid: a custom installation whose settings don't add up to a working command.
-import { advise, assignment, removal } from "../../diagnostics/advice.ts";
+import { advise, removal } from "../../diagnostics/advice.ts";
 import type { Member } from "../../model/cluster.ts";
 import { isStandalone, launchOf, launchSetting, type LaunchName } from "../../model/launch.ts";
 import { layoutOf } from "../../model/layout-of.ts";
@@ -35,7 +35,7 @@ function* problemsOf(member: Member): Iterable<Finding> {
   const daemon = daemonTitle(member);
   const span = packagingOrigin.kind === "written" ? packagingOrigin.span : role.span;
   if (launch.executable === "") {
-    const help = advise`add ${assignment(role, ["service", "executable"], `"/opt/bin/${role.target.name}"`)} with its path`;
+    const help = "add `service { executable = … }` with its path";
     yield {
       span,
       message: `packaging ${packaging} requires the executable of ${daemon}`,
@@ -50,7 +50,7 @@ function* problemsOf(member: Member): Iterable<Finding> {
     yield { span: settingSpan(executable, role), message, label: "unexpected file name", help };
   }
   if (launch.classpath === "" && launch.jar === "") {
-    const help = advise`add ${assignment(role, ["jvm", "classpath"], `["/opt/${role.target.program}/lib/*"]`)} or \`jvm { jar = \u2026 }\` with its paths`;
+    const help = "add `jvm { classpath = […] }` or `jvm { jar = … }` with its paths";
     yield {
       span,
       message: `packaging ${packaging} requires the class path of ${daemon}`,

@@ -19,8 +19,8 @@ export default declareCheck({
 
 Restrict the ports with \`firewall = nftables\`, or require authentication:
 
-  - On the masters, set \`authenticate_frameworks = true\` (named \`authenticate\` before Mesos 1.0) and \`credentials = [{ principal: NAME, secret: secret("env:NAME") }]\`. Since Mesos 1.0, also set \`authenticate_http_frameworks = true\` and \`http_framework_authenticators = basic\`.
-  - Give each framework its principal and secret. For Marathon, set \`mesos_authentication = true\`, \`mesos_authentication_principal = NAME\` and \`mesos_authentication_secret_file = secret("env:NAME")\`. For other frameworks and versions, \`mesosc check\` names the options once the masters require authentication.
+  - On the masters, set \`authenticate_frameworks = true\` (named \`authenticate\` before Mesos 1.0) and \`credentials = [{ principal: …, secret: secret("env:MESOS_SECRET") }]\`. Since Mesos 1.0, also set \`authenticate_http_frameworks = true\` and \`http_framework_authenticators = basic\`.
+  - Give each framework its principal and secret. For Marathon, set \`mesos_authentication = true\`, \`mesos_authentication_principal = …\` and \`mesos_authentication_secret_file = secret("env:MESOS_SECRET")\`. For other frameworks and versions, \`mesosc check\` names the options once the masters require authentication.
   - Protect the API of Marathon and Chronos with \`http_credentials = secret("env:USER_AND_PASSWORD")\`.
 
 If the network already restricts them, allow this diagnostic. It never fails \`--strict\`.`,

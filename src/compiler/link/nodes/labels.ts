@@ -44,6 +44,7 @@ export function checkLabels(
   const unread = groupBy(labels, ({ key }) => (isRead(key) ? undefined : key));
   if (unread.size === 0) return;
   const daemons = [...new Set(declared.roles.map(({ target }) => target))];
+  const domainsInUse = failureDomains.filter((domain) => labels.some(({ key }) => key === domain));
 
   for (const [key, entries] of unread) {
     const mistake = misspelledSetting(key);
@@ -53,7 +54,9 @@ export function checkLabels(
     }
     const habit = describeHabit(key);
     const setting = isKnownKey(key, declared) ? key : settingResembling(key, daemons);
-    const [domain, firewallSetting] = [failureDomainFor(key), nearest(key, firewallSettings)];
+    // `ack` and `one` are words of their own, unless other nodes have a `rack` or a `zone`.
+    const domain = failureDomainFor(key) ?? domainsInUse.find((each) => each.slice(1) === key);
+    const firewallSetting = nearest(key, firewallSettings);
     // At most one warning and one informational message for each name: thousands of nodes can have the same label.
     let isMentioned = false;
     for (const [index, { keySpan, value, block, syntax }] of entries.entries()) {

@@ -71,16 +71,18 @@ export const check: CliCommand = {
       fixes && files.length > 0
         ? await (await import("../fix-files.ts")).fixFiles(shell, files, flags, disk)
         : { analyses: await analyzeFiles(shell, files, flags, { disk }), fixed: fixes ? [] : undefined };
+    const format = single(flags, "format") ?? "text";
+    const printsFixes = ["json", "sarif"].includes(format);
     // An included file is part of a cluster, whatever it contains.
     const included = new Set(all.flatMap(({ sources }) => sources.map(({ uri }) => resolve(shell.folder, uri))));
     const plainOperands = others.filter((operand) => !included.has(resolve(shell.folder, operand)));
     const plain =
       plainOperands.length === 0
         ? undefined
-        : await (await import("../check-plain-files.ts")).checkPlainFiles(plainOperands, texts, shell, flags);
+        : await (
+            await import("../check-plain-files.ts")
+          ).checkPlainFiles(plainOperands, texts, shell, flags, printsFixes);
     const analyses = withoutIncludedFiles(all, shell.folder);
-    const format = single(flags, "format") ?? "text";
-    const printsFixes = ["json", "sarif"].includes(format);
     const found = analyses.flatMap(printsFixes ? keepVerifiedFixes : listDiagnostics);
     // Standard output has the fixed source.
     const results = fixes && operands.includes("-") ? shell.messages : shell.results;

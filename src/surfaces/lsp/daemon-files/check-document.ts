@@ -1,7 +1,7 @@
 // Runs the checks of `mesosc check` on an open zoo.cfg, Compose file or manifest, together with the files that belong to it.
 import { dirname, relative, resolve } from "node:path";
 import type { Version } from "../../../compiler/catalog/version.ts";
-import type { Diagnostic } from "../../../compiler/diagnostics/code.ts";
+import type { Diagnostic, Fix } from "../../../compiler/diagnostics/code.ts";
 import { fileUnrecognized } from "../../../compiler/plain/codes.ts";
 import type { DaemonTarget } from "../../../compiler/targets/target.ts";
 import type { Source } from "../../../compiler/text/source.ts";
@@ -9,7 +9,8 @@ import { plainFilesOn } from "../../../readers/import/plain/disk-files.ts";
 import type { PlainOperands } from "../../../readers/import/plain/plain-clusters.ts";
 import { recognizeFile } from "../../../readers/import/plain/recognize.ts";
 import { commonFolder, withTexts } from "../../../readers/import/plain/search.ts";
-import { lint, type LintResult } from "../../../readers/lint/lint.ts";
+import { lint, type LintInput, type LintResult } from "../../../readers/lint/lint.ts";
+import { verifyLintFix } from "../../../readers/lint/verify-fixes.ts";
 import { maxPlainFileSize } from "../../../support/limits.ts";
 import { memoize, memoizeText } from "../../../support/memoize.ts";
 import { uriOf, type OpenDocument } from "../documents.ts";
@@ -30,9 +31,11 @@ export interface CheckedDocument {
   readonly target: DaemonTarget | undefined;
   /** Undefined if the files don't state it. */
   readonly version: Version | undefined;
+  /** Whether a fix removes its diagnostic without adding an error. */
+  readonly verify: (diagnostic: Diagnostic, fix: Fix) => boolean;
 }
 
-interface CheckedFiles extends LintResult {
+interface CheckedFiles extends LintResult, Pick<CheckedDocument, "verify"> {
   /** The directory to which the names in the diagnostics are relative. */
   readonly base: string;
 }
@@ -50,7 +53,7 @@ export function createChecker(context: DaemonFilesContext): (document: OpenDocum
   }
 
   function check(operands: PlainOperands, base: string): CheckedFiles {
-    const found = lint({
+    const input: LintInput = {
       ...operands,
       disk: {
         ...unsaved,
@@ -62,8 +65,9 @@ export function createChecker(context: DaemonFilesContext): (document: OpenDocum
       targets: context.settingsOf(operands.files[0] ?? `${base}/`).targets.targets,
       stated: new Map(),
       settingsFor: (path) => context.files.settings(path).settings,
-    });
-    return { ...found, base };
+    };
+    const found = lint(input);
+    return { ...found, base, verify: (diagnostic, fix) => verifyLintFix(input, found, diagnostic, fix) };
   }
 
   /** Overlays, `.env` and ConfigMaps are found as `mesosc check DIRECTORY` finds them. */
@@ -83,7 +87,7 @@ export function createChecker(context: DaemonFilesContext): (document: OpenDocum
     const isProperties = kind === "properties" || hasZooKeeperName(identity);
     const target = isProperties ? [...daemons.values()].find(({ role }) => role === "ensemble") : undefined;
     const source = { uri, name: uri, text };
-    const unchecked = { source, diagnostics: [], paths: [], session, target, version: undefined };
+    const unchecked = { source, diagnostics: [], paths: [], session, target, version: undefined, verify: () => false };
     const isChecked = isContainerFile ? mayConcernDaemon(text) : kind === "properties" || kind === "compose";
     if (!isChecked) return unchecked;
 
@@ -98,6 +102,7 @@ export function createChecker(context: DaemonFilesContext): (document: OpenDocum
       ...own,
       diagnostics: isRelated ? [...inSettings, ...own.diagnostics] : [],
       session: withLocationsIn(found.base, session),
+      verify: found.verify,
     };
   });
 }

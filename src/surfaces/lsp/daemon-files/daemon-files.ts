@@ -13,6 +13,7 @@ import {
 } from "vscode-languageserver";
 import { allowFix } from "../../../compiler/diagnostics/fixes.ts";
 import { sortDiagnostics } from "../../../compiler/diagnostics/sort.ts";
+import { maxVerifications } from "../../../compiler/workspace/verify-fixes.ts";
 import { firstOfEach, groupBy } from "../../../support/group-by.ts";
 import { completionItem, inOrder } from "../completion-items.ts";
 import { editorDiagnostic } from "../diagnostics.ts";
@@ -83,15 +84,16 @@ function resolveItem(item: CompletionItem, { target, session, ...file }: Checked
 
 function quickFixes(
   { range, context }: CodeActionParams,
-  { source, diagnostics, session }: CheckedDocument,
+  { source, diagnostics, session, verify }: CheckedDocument,
 ): readonly CodeAction[] {
   if (context.only?.includes(CodeActionKind.QuickFix) === false) return [];
   const { start, end } = spanOf(source, range);
   const here = sortDiagnostics(diagnostics).filter(
     ({ span }) => session.location(span).uri === source.uri && span.start <= end && start <= span.end,
   );
+  let remaining = maxVerifications;
   return here.flatMap((each) =>
-    [each.fix, each.otherFix, allowFix(each)]
+    [...[each.fix, each.otherFix].filter((fix) => fix && remaining-- > 0 && verify(each, fix)), allowFix(each)]
       .filter((fix) => fix !== undefined)
       .map(({ title, edits, safe }) => ({
         title,

@@ -173,7 +173,7 @@ test.each([
   ["let h = [m1, m2, m3]\nensemble main on $h", "`group h = NODE, NODE`"],
   [ensemble('dataDir = env("HOME")'), 'secret("env:NAME")'],
   [ensemble('dataDir = "/srv/${count.index}"'), "there are no loops"],
-  ['variable "d" { default = "/srv" }', "`let NAME = VALUE`"],
+  ['variable "d" { default = "/srv" }', "`let NAME = …`"],
   [ensemble("on m3 { peerType = observer }"), "write `observers = m3`"],
   [
     `node m[1..4] at 10.0.0.[1..4]\n${ensemble("observers = m4  peerType = participant")}`,
