@@ -64,7 +64,7 @@ export function allowingAdvice({ code, allowable }: Pick<Code, "code" | "allowab
   return allowable === false
     ? { text: "This error cannot be allowed. mesosc writes no files until it is fixed." }
     : {
-        text: "To allow it in one place, add this comment to the line or above it, followed by your reason:",
+        text: "To allow it, add this comment and your reason to the line or above it:",
         comment: `# mesosc: allow ${code}`,
       };
 }

@@ -300,7 +300,9 @@ function commas(reader: Reader, expected: string, leadingComma: "report" | "tole
       if (previous !== "item") return;
       const last = items.at(-1) as Syntax;
       const edits = [{ span: { ...last.span, start: last.span.end }, text: "," }];
-      reader.missing("`,`", last, { title: "Add a comma", edits });
+      // In `10.0.0.1 - 10.0.0.3` and `m1 to m3`, the middle word is not an item.
+      const isConnective = [spanText(last.span), reader.peek(1).image].some((word) => /^(?:[-+.]+|to|and)$/.test(word));
+      reader.missing("`,`", last, isConnective ? undefined : { title: "Add a comma", edits });
     },
     afterItem(parts: Parts): void {
       if (reader.consumedComma()) parts.previous = "comma";

@@ -62,7 +62,6 @@ test.each([
   ["zookeeper on m*", "ensemble main on m*"],
   ["ensemble main on m1 m2, m3", "ensemble main on m1, m2, m3"],
   ["node z[1..3] at 10.0.1.1-10.0.1.3", "node z[1..3] at 10.0.1.[1..3]"],
-  ["node z[1..3] at 10.0.1.[1..4]", "node z[1..3] at 10.0.1.[1..3]"],
   [
     `${mesos}agents on m*\nagents big on m3 { resources { cpus = 8 } }\n`,
     `${mesos}agents on m* { on m3 { resources { cpus = 8 } } }\n`,
@@ -76,6 +75,7 @@ test.each([
 
 test.each([
   "ensemble main on m* { maxClientCnxn = 100  maxClientCnxns = 200 }",
+  "node z[1..3] at 10.0.1.1 - 10.0.1.3",
   'variable "d" { default = "/srv" }',
   `${mesos}agents on m1, m2\nagents big on m2, m3 { resources { cpus = 8 } }`,
 ])("%j gets no fix", (body) => {

@@ -147,18 +147,18 @@ function reportCount(syntax: NodeSyntax, nodes: number, texts: readonly AddressT
     first === undefined || last === undefined ? syntax.span : partOf(first.span, 0, last.span.end - first.span.start);
   const pattern = syntax.pattern?.text ?? "";
   const [nameRange, addressRange] = [bracketRange(pattern, addresses), bracketRange(spanText(span), nodes)];
-  const resized = resizedAddresses(span, nodes);
   const listed = texts.find(isFromJson);
   const data = {
     pattern,
     nodes,
     addresses,
     range: nameRange ?? addressRange,
-    resized,
+    resized: resizedAddresses(span, nodes),
     isFromJson: listed !== undefined,
   };
   const related = listed && [{ span: listed.span, message: "the list starts here" }];
-  const [wrong, right] = nameRange === undefined ? [span, addressRange ?? resized] : [syntax.pattern?.span, nameRange];
+  // A resized range gets no fix, because either of its ends may be the mistake.
+  const [wrong, right] = nameRange === undefined ? [span, addressRange] : [syntax.pattern?.span, nameRange];
   const fix =
     listed !== undefined || wrong === undefined || right === undefined ? undefined : replaceText(wrong, right);
   report(diagnose(addressCount, span, data, { related, fix }));

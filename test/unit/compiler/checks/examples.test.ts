@@ -56,6 +56,7 @@ const fixable: readonly string[] = [
   "setting-misplaced",
   "setting-overridden",
   "string-blank-line",
+  "syntax-error",
   "unit-implausible",
   "unit-missing",
   "unknown-declaration",

@@ -11,6 +11,10 @@ export const acceptedMeanings: readonly Review[] = [
     "another number, in the same unit or in the daemon's own",
     ({ before, after }) => amount.test(before) && amount.test(after) && !/^0\.\d+\./.test(after) && !/ms$/.test(after),
   ],
+  [
+    "minutes instead of months, which get a notice, because they may be intended",
+    ({ place, after }) => /\.(?:gc_delay|registry_max_agent_age)$/.test(place) && /^\d+m$/.test(after),
+  ],
   ["the smallest size, in the daemon's own unit", ({ place, after }) => place.endsWith("maxbuffer") && after === "4B"],
   [
     "other valid addresses",

@@ -7,9 +7,7 @@ test("a page has a title, an explanation, a bad and a good example", async () =>
   expect(exitCode).toBe(0);
   const [title, ...rest] = results.split("\n\n");
   expect(title).toMatch(/^error\[quorum-wrong\]: \S/);
-  expect(rest.join("\n\n")).toMatch(
-    /\nIncorrect:\n\n(?: {4}.*\n)+\nCorrect:\n\n(?: {4}.*\n)+\nTo allow it in one place/,
-  );
+  expect(rest.join("\n\n")).toMatch(/\nIncorrect:\n\n(?: {4}.*\n)+\nCorrect:\n\n(?: {4}.*\n)+\nTo allow it, add/);
   expect(results).toMatch(/^ {4} *\^+ must be 2$/m);
 });
 
