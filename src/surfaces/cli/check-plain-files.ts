@@ -40,7 +40,7 @@ export async function checkPlainFiles(
   texts: ReadonlyMap<string, string>,
   shell: Shell,
   flags: Flags,
-  printsFixes: boolean,
+  printsFixes = false,
 ): Promise<PlainResult> {
   const { folder } = shell;
   const request = analysisRequest(shell, flags);
