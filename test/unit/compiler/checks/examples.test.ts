@@ -56,7 +56,6 @@ const fixable: readonly string[] = [
   "setting-misplaced",
   "setting-overridden",
   "string-blank-line",
-  "syntax-error",
   "unit-implausible",
   "unit-missing",
   "unknown-declaration",
