@@ -1,5 +1,5 @@
-// Generates the starter files of `mesosc init`. They allow no diagnostic: if a remedy requires an input that
-// `init` lacks, the diagnostic remains, and a comment shows the remedy.
+// Generates the starter files of `mesosc init`. They contain no `allow` comments.
+// If a remedy requires an input that `init` lacks, the diagnostic remains, and a comment shows the remedy.
 import { commandText } from "../../../../compiler/workspace/builtin-targets.ts";
 import { visible } from "../../../../compiler/diagnostics/visible.ts";
 import { quoteShell } from "../../../../compiler/generate/quote/shell.ts";
