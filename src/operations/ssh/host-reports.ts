@@ -1,4 +1,4 @@
-// Adds the hosts' own evidence to a status: how each service has ended, and what earlier runs have left unfinished.
+// Requests each host's report on its services, their logs and the earlier runs, for `status --ssh`.
 import { quoteShell } from "../../compiler/generate/quote/shell.ts";
 import { healthOf } from "../../compiler/model/health.ts";
 import { loggedSecrets } from "../../compiler/record/logged-secrets.ts";
@@ -10,12 +10,8 @@ import type { InputPart, SharedCode } from "./session-input.ts";
 import { groupBy } from "../../support/group-by.ts";
 import { destinationOf } from "./run-scripts.ts";
 import type { Sessions } from "./sessions.ts";
-import { diagnosisOf } from "../status/diagnosis.ts";
-import type { Announcements } from "../status/exits.ts";
-import { parseReport, type HostReport } from "../status/host-report.ts";
-import { disruptionsIn, historyIn, unfinishedIn } from "../status/runs.ts";
-import { servicesOf } from "../status/service.ts";
-import { isHealthy, withServices, type ClusterStatus, type ServiceStatus } from "../status/status.ts";
+import { parseReport, type HostReport, type HostReports } from "../status/host-report.ts";
+import { isHealthy, type ClusterStatus, type ServiceStatus } from "../status/status.ts";
 
 interface Request {
   /** The names of the nodes whose files were collected. */
@@ -24,12 +20,11 @@ interface Request {
   readonly seconds: number;
 }
 
-export async function explainStatus(
-  status: ClusterStatus,
+export async function fetchReports(
+  { cluster, services }: ClusterStatus,
   request: Request,
   sessions: Sessions,
-): Promise<ClusterStatus> {
-  const { cluster, services } = status;
+): Promise<HostReports> {
   const byNode = groupBy(services, ({ service }) => service.node);
   const [reports, unreported] = [new Map<string, HostReport>(), new Map<string, string>()];
   const nodes = cluster.nodes.filter(({ name }) => request.reached.has(name));
@@ -48,36 +43,7 @@ export async function explainStatus(
     if (typeof report === "string") unreported.set(node, report);
     else reports.set(node, report);
   }
-  const entries = historyIn(reports, cluster.name);
-  // `status.services` may be limited to some nodes.
-  const foundations = servicesOf(cluster).flatMap(({ member: { role }, desired }) =>
-    role.kind === "ensemble" || role.kind === "masters" ? desired.name : [],
-  );
-  const announced = { disruptions: disruptionsIn(entries), foundations };
-  // The trouble that a healthy service logs can be the consequence of a peer's failure, so the failures come first.
-  const withFailures = withDiagnoses(services, (each) => isHealthy(each) !== true, reports, announced);
-  const explained = withDiagnoses(withFailures, (each) => isHealthy(each) === true, reports, announced);
-  const membership = new Map([...reports].map(([node, report]) => [node, report.after("fact")]));
-  const history = request.hasHistory ? entries.map(({ run }) => run) : undefined;
-  const unfinished = unfinishedIn(reports, entries, Date.now());
-  return { ...withServices(status, explained), unreported, unfinished, membership, history };
-}
-
-function withDiagnoses(
-  services: readonly ServiceStatus[],
-  isSelected: (status: ServiceStatus) => boolean,
-  reports: ReadonlyMap<string, HostReport>,
-  announced: Announcements,
-): readonly ServiceStatus[] {
-  const byRole = groupBy(services, ({ service }) => service.member.role);
-  return services.map((each) => {
-    const { node, member } = each.service;
-    const report = reports.get(node.name);
-    if (report === undefined || !isSelected(each)) return each;
-    const peers =
-      member.role.kind === "agents" ? [] : (byRole.get(member.role) ?? []).filter((other) => other !== each);
-    return { ...each, diagnosis: diagnosisOf(each, peers, report, announced) };
-  });
+  return { reports, unreported, hasHistory: request.hasHistory };
 }
 
 /** The script's last line runs its arguments. The host hides the secrets that it has deployed, and these. */

@@ -7,6 +7,15 @@ export interface HostReport {
   after(...words: readonly string[]): readonly string[];
 }
 
+/** Both maps are by the name of the node. */
+export interface HostReports {
+  readonly reports: ReadonlyMap<string, HostReport>;
+  /** Why a reachable host has sent no report. */
+  readonly unreported: ReadonlyMap<string, string>;
+  /** Whether all earlier runs were requested. */
+  readonly hasHistory: boolean;
+}
+
 /** Returns the reason if the output is incomplete. */
 export function parseReport(output: string): HostReport | string {
   const lines = output.split("\n");

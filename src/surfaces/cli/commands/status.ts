@@ -9,13 +9,10 @@ import { printText } from "../../../compiler/diagnostics/formats/text.ts";
 import { visible } from "../../../compiler/diagnostics/visible.ts";
 import { updateState, requireCluster } from "../../../compiler/emit/state-file.ts";
 import { STATE_SUFFIX, MANIFEST } from "../../../compiler/emit/output.ts";
-import { allowProblems, type AnnotatedStatus } from "../../../operations/status/allow-problems.ts";
-import { withCertificateProblems } from "../../../operations/status/certificate-problems.ts";
-import { probeCluster } from "../../../operations/status/probe-cluster.ts";
-import { probeHosts } from "../../../operations/status/probe-hosts.ts";
-import { explainStatus } from "../../../operations/ssh/host-reports.ts";
+import type { AnnotatedStatus } from "../../../operations/status/allow-problems.ts";
+import { checkStatus, type StatusSource } from "../../../operations/status/check-status.ts";
+import { fetchReports } from "../../../operations/ssh/host-reports.ts";
 import { printHistory } from "../../../operations/status/print-diagnoses.ts";
-import { inspectHosts } from "../../../operations/status/inspect-hosts.ts";
 import { printDetails } from "../../../operations/status/print-details.ts";
 import { printNotCompared, printStatus } from "../../../operations/status/print-status.ts";
 import { headline } from "../../../operations/status/print-verdict.ts";
@@ -82,23 +79,20 @@ export const status: CliCommand = {
     const sessions = ssh && openSessions(ssh, shell);
     const nodes = selectedNodes(repeated(flags, "node"), analysis);
     const from = single(flags, "from");
-    const assess = (found: ClusterStatus): AnnotatedStatus =>
-      allowProblems(withCertificateProblems(found, Date.now()), files);
-    const probe = async (): Promise<AnnotatedStatus> => {
-      const identity = readTlsIdentity(cluster);
-      if (ssh !== undefined && sessions !== undefined) {
-        const selected = cluster.nodes.filter(({ name }) => nodes?.has(name) ?? true);
-        const hosts = await collectNodes(selected, { cluster, targets }, sessions, ssh, shell);
-        const reached = selected.filter(({ name }) => hosts.hosts.has(name));
-        const relays = new Map(reached.map((node) => [node, relayTo(node, sessions, ssh)]));
-        const unreached = { nodes: hosts.unreached ?? new Set<string>(), hasJumpHost: ssh.jump !== undefined };
-        const probed = await probeHosts(inspectHosts(cluster, hosts, nodes, identity), relays, milliseconds, unreached);
-        const request = { reached: new Set(hosts.hosts.keys()), hasHistory, seconds: ssh.deadline };
-        return assess(await explainStatus(probed, request, sessions));
-      }
-      if (from === undefined) return assess(await probeCluster(cluster, nodes, milliseconds, identity));
-      return assess(inspectHosts(cluster, await hostsIn(from, shell, cluster, targets), nodes));
-    };
+    let source: StatusSource = { kind: "ports" };
+    if (from !== undefined) source = { kind: "files", collect: () => hostsIn(from, shell, cluster, targets) };
+    if (ssh !== undefined && sessions !== undefined) {
+      source = {
+        kind: "hosts",
+        hasJumpHost: ssh.jump !== undefined,
+        collect: (selected) => collectNodes(selected, { cluster, targets }, sessions, ssh, shell),
+        relayTo: (node) => relayTo(node, sessions, ssh),
+        fetchReports: (probed, reached) =>
+          fetchReports(probed, { reached, hasHistory, seconds: ssh.deadline }, sessions),
+      };
+    }
+    const probe = (): Promise<AnnotatedStatus> =>
+      checkStatus({ cluster, files, nodes, milliseconds, identity: readTlsIdentity(cluster), now: Date.now }, source);
     try {
       if (flags["watch"] === true) return await watchStatus(probe, shell.results);
       const result = await probe();

@@ -2,7 +2,8 @@
 import { Ajv } from "ajv";
 import { expect, test } from "vitest";
 import { plain } from "../../../../src/compiler/diagnostics/palette.ts";
-import { explainStatus } from "../../../../src/operations/ssh/host-reports.ts";
+import { fetchReports } from "../../../../src/operations/ssh/host-reports.ts";
+import { explainStatus } from "../../../../src/operations/status/explain-status.ts";
 import type { Sessions } from "../../../../src/operations/ssh/sessions.ts";
 import { ownProblems, roleProblems } from "../../../../src/operations/status/find-problems.ts";
 import { printHistory } from "../../../../src/operations/status/print-diagnoses.ts";
@@ -59,7 +60,7 @@ async function statusWith(inFiles: (desired: ServiceRecord) => Partial<ServiceSt
   const own = services.flatMap((status) => ownProblems(status).map((diagnostic) => ({ status, diagnostic })));
   const { problems, agents } = roleProblems(cluster, services);
   const probed = { cluster, from: "both", services, problems: [...own, ...problems], agents } as const;
-  const status = await explainStatus(probed, request, { run } as Sessions);
+  const status = explainStatus(probed, await fetchReports(probed, request, { run } as Sessions), Date.now());
   expect(new Ajv({ strict: false }).validate(schema, statusJson(status))).toBe(true);
   return { status, text: unwrapped(printStatus(status, plain)) };
 }

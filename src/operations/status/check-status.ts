@@ -1,0 +1,68 @@
+// Runs the steps of `status` in their order: collect, inspect, probe, explain and judge.
+import type { CheckedCluster, Node } from "../../compiler/model/cluster.ts";
+import type { FileSyntax } from "../../compiler/syntax/syntax.ts";
+import { allowProblems, type AnnotatedStatus } from "./allow-problems.ts";
+import { withCertificateProblems } from "./certificate-problems.ts";
+import { explainStatus } from "./explain-status.ts";
+import type { Relay } from "./host-connection.ts";
+import type { HostReports } from "./host-report.ts";
+import { inspectHosts } from "./inspect-hosts.ts";
+import { probeCluster } from "./probe-cluster.ts";
+import { probeHosts } from "./probe-hosts.ts";
+import type { CollectedHosts } from "./read-hosts.ts";
+import type { TlsIdentity } from "./service.ts";
+import type { ClusterStatus } from "./status.ts";
+
+export interface StatusRequest {
+  readonly cluster: CheckedCluster;
+  /** The cluster file and its imports, whose comments can allow problems. */
+  readonly files: readonly FileSyntax[];
+  /** The names of the nodes to check; undefined means all. */
+  readonly nodes: ReadonlySet<string> | undefined;
+  /** The timeout for each response. */
+  readonly milliseconds: number;
+  readonly identity: TlsIdentity;
+  /** In milliseconds since 1970. */
+  now(): number;
+}
+
+/** The services' ports, the hosts' files (`--from`), or the hosts themselves (`--ssh`). */
+export type StatusSource =
+  | { readonly kind: "ports" }
+  | { readonly kind: "files"; collect(): Promise<CollectedHosts> }
+  | HostAccess;
+
+export interface HostAccess {
+  readonly kind: "hosts";
+  readonly hasJumpHost: boolean;
+  collect(nodes: readonly Node[]): Promise<CollectedHosts>;
+  relayTo(node: Node): Relay;
+  /** `reached` names the nodes whose files were collected. */
+  fetchReports(status: ClusterStatus, reached: ReadonlySet<string>): Promise<HostReports>;
+}
+
+export async function checkStatus(request: StatusRequest, source: StatusSource): Promise<AnnotatedStatus> {
+  const observed = await observe(request, source);
+  // Comments can allow any problem, so they are applied last.
+  return allowProblems(withCertificateProblems(observed, request.now()), request.files);
+}
+
+async function observe(request: StatusRequest, source: StatusSource): Promise<ClusterStatus> {
+  const { cluster, nodes, milliseconds, identity } = request;
+  if (source.kind === "ports") return probeCluster(cluster, nodes, milliseconds, identity);
+  if (source.kind === "files") return inspectHosts(cluster, await source.collect(), nodes);
+
+  // 1. Collect the files and the processes of the hosts.
+  const selected = cluster.nodes.filter(({ name }) => nodes?.has(name) ?? true);
+  const collected = await source.collect(selected);
+  // 2. Compare them with the cluster file. This also shows which services aren't running, and need no probe.
+  const inspected = inspectHosts(cluster, collected, nodes, identity);
+  // 3. Probe each service from its own host, where no firewall is in the way.
+  const reached = selected.filter(({ name }) => collected.hosts.has(name));
+  const relays = new Map(reached.map((node) => [node, source.relayTo(node)]));
+  const unreached = { nodes: collected.unreached ?? new Set<string>(), hasJumpHost: source.hasJumpHost };
+  const probed = await probeHosts(inspected, relays, milliseconds, unreached);
+  // 4. Explain the failures. This follows the probes, because a host reports more about an unhealthy service.
+  const reports = await source.fetchReports(probed, new Set(collected.hosts.keys()));
+  return explainStatus(probed, reports, request.now());
+}
