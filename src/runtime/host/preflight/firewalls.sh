@@ -4,30 +4,35 @@
 #
 # A port is `2181/tcp` or `31000-32000/tcp`. If a blocked one ends with `!`, so does the outcome. The command opens all blocked ports.
 test_host_firewall() {
-  local name zone rules port verb mark="" command=""
+  local name interface zone rules port verb mark="" command="" undecided=""
   if systemctl is-active --quiet firewalld; then name=firewalld
   elif grep -qsx ENABLED=yes /etc/ufw/ufw.conf && has_command ufw; then name=ufw
   else outcome ok && return
   fi
   [ $EUID = 0 ] || { needs_root; return; }
-  if [ $name = ufw ]; then rules=$(LC_ALL=C limited ufw status verbose); else zone=$(zone_of "$1") && rules=$(firewalld_rules "$zone"); fi ||
+  interface=$(ip -o address show to "$(resolve "$1")" | awk '{ print $2; exit }')
+  if [ $name = ufw ]; then rules=$(LC_ALL=C limited ufw status verbose); else zone=$(zone_of "$interface") && rules=$(firewalld_rules "$zone"); fi ||
     { outcome unknown "the rules of $name can't be read"; return; }
   for port in "${@:2}"; do
-    printf '%s\n' "$rules" | admits "$port" && continue
-    [ $? = 2 ] && verb="insert 1 allow" || verb=allow
+    printf '%s\n' "$rules" | admits "$port" "$interface"
+    case $? in
+      0) continue ;;
+      2) verb="insert 1 allow" ;;
+      3) undecided=${port%!} && continue ;;
+      *) verb=allow ;;
+    esac
     [[ $port != *! ]] || mark=! port=${port%!}
     if [ $name = ufw ]; then command+=" && ufw $verb ${port/-/:}"; else command+=" --add-port=$port"; fi
   done
-  if [ -z "$command" ]; then outcome ok
+  if [ -z "$command$undecided" ]; then outcome ok
+  elif [ -z "$command" ]; then outcome unknown "a rule of ufw for $undecided applies to one interface, and it is unknown which interface receives the connections to $1"
   elif [ $name = ufw ]; then outcome "ufw$mark" "${command# && }"
   else outcome "firewalld$mark" "firewall-cmd --permanent --zone=$zone$command && firewall-cmd --reload"
   fi
 }
 
 zone_of() {
-  local interface
-  interface=$(ip -o address show to "$(resolve "$1")" | awk '{ print $2; exit }')
-  { [ -n "$interface" ] && limited firewall-cmd "--get-zone-of-interface=$interface"; } || limited firewall-cmd --get-default-zone
+  { [ -n "$1" ] && limited firewall-cmd "--get-zone-of-interface=$1"; } || limited firewall-cmd --get-default-zone
 }
 
 # The settings of the zone $1 and of the zones that have sources, the ports of their services, and the direct rules and policies.
@@ -44,20 +49,40 @@ firewalld_rules() {
 
 # Whether the rules on standard input admit $1, such as `2181/tcp`. A range counts as admitted if both of its ends are.
 # The first rule that matches decides. The status is 2 if that is a rule of ufw which denies the port to all sources.
+#
+# $2 is the interface that has the node's address. If there is none, as behind NAT, or if no packet arrives on it, the status is 3
+# wherever a rule for one interface would change the result.
 admits() {
-  awk -v port="$1" '
+  awk -v port="$1" -v interface="$2" '
     function apply(list) {
       for (count = split(list ? list : "0-65535", words, /[^-:0-9]+/); count; count--) {
         last = split(words[count], range, /[-:]/)
-        for (end in ports) if (last && !(end in found) && range[1] <= ports[end] + 0 && ports[end] + 0 <= range[last]) found[end] = 2 * /(DENY|REJECT) IN/
+        for (end in ports) if (last && !(end in found) && range[1] <= ports[end] + 0 && ports[end] + 0 <= range[last]) {
+          denies = /(DENY|REJECT) IN/
+          if (is_doubtful) possible[end, denies] = 1
+          else found[end] = 2 * denies
+        }
       }
     }
     BEGIN { split(port, ports, "-"); protocol = port ~ /udp/ ? "udp" : "tcp" }
-    { sub(/ # .*/, "") }
+    { sub(/ # .*/, ""); gsub(/ prefix="[^"]*"|limit[-a-z]* (value=")?[0-9]+\/[a-z]+/, ""); is_doubtful = 0 }
+    / IN / && match($0, / on [^ ]+/) {
+      name = substr($0, RSTART + 4, RLENGTH - 4)
+      sub(/ on [^ ]+/, "")
+      is_doubtful = interface ~ /^(lo|dummy.*)?$/
+      if (!is_doubtful && (sub(/\+$/, "", name) ? index(interface, name) != 1 : name != interface)) next
+    }
     /target(: |=")ACCEPT|^Status: inactive|allow \(incoming\)/ { is_open = 1 }
     /^ *(ports|protocols):/ { for (i = 2; i <= NF; i++) if ($i ~ protocol) apply($i == protocol ? "" : $i) }
-    /(\/|-p |protocol( value)?=")[a-z]/ && $0 !~ protocol { next }
+    /([^<]\/|-p |protocol( value)?=")[a-z]/ && $0 !~ protocol { next }
     /^[ \t]*rule .* accept|<port |-j ACCEPT/ && !/ (service|icmp-type) / { match($0, /port(="|s? )[0-9][-0-9,:]*/); apply(substr($0, RSTART, RLENGTH)) }
     /(ALLOW|LIMIT) IN|^[^ .]+( \(.*\))? +(DENY|REJECT) IN +Anywhere *$/ { apply($1 !~ /^Any|\.|::/ ? $1 : $2 ~ /^[0-9]/ ? $2 : "") }
-    END { for (end in ports) if (status = end in found ? found[end] : !is_open) exit status }'
+    END {
+      for (end in ports) {
+        status = end in found ? found[end] : !is_open
+        if ((end, !status) in possible) is_undecided = 1
+        else if (status) exit status
+      }
+      exit 3 * is_undecided
+    }'
 }

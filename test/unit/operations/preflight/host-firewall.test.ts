@@ -51,13 +51,18 @@ test.each([
   [`${ufw}2888  ALLOW IN  Anywhere  # see wiki/zookeeper`, true],
   [`${ufw}2888/udp  ALLOW IN  Anywhere`, false],
   [`${ufw}Anywhere/udp  ALLOW IN  Anywhere/udp`, false],
-  [`${ufw}Anywhere on eth1  ALLOW IN  Anywhere`, true],
   [`${ufw}2888/tcp  LIMIT IN  Anywhere`, true],
   [`${ufw}2888/tcp  ALLOW OUT  Anywhere`, false],
   [`${ufw}Anywhere  ALLOW FWD  10.0.0.0/24`, false],
   [`${ufw}2888  ALLOW IN  10.0.0.0/24\n2888  DENY IN  Anywhere`, true],
   [`${ufw}2888  DENY IN  10.9.0.0/24\n2888  ALLOW IN  Anywhere`, true],
-  [`${ufw}2888 on eth0  DENY IN  Anywhere\n2888  ALLOW IN  Anywhere`, true],
+  [rich('accept limit value="10/m"'), true],
+  [rich('log prefix="zk/peers" level="info" limit value="1/s" accept'), true],
+  [rich('port port="2888" protocol="tcp" accept limit value="100/s"'), true],
+  [rich('port port="2181" protocol="tcp" accept limit value="2888/s"'), false],
+  [rich('port port="2888" protocol="udp" accept limit value="10/m"'), false],
+  [rich('log prefix="would accept" limit value="1/m" drop'), false],
+  [`${zone}<rule ipv="ipv4" chain="INPUT">-s 10.0.0.0/24 -m limit --limit 10/min -j ACCEPT</rule>`, true],
 ])("%j admits port 2888: %s", (rules, isAdmitted) => {
   expect(statusOf(rules, "2888/tcp!") === 0).toBe(isAdmitted);
 });
@@ -73,8 +78,29 @@ test.each([
   expect(statusOf(rules, port)).toBe(status);
 });
 
-function statusOf(rules: string, port: string): number | null {
-  const { status, stderr } = run("bash", ["-c", '. "$0"; admits "$1"', script, port], `${rules}\n`);
+const [admitted, closed, denied, undecided] = [0, 1, 2, 3];
+const allowed = "2888  ALLOW IN  Anywhere";
+
+test.each([
+  ["Anywhere on tailscale0  ALLOW IN  Anywhere", "eth0", closed],
+  ["Anywhere (v6) on tailscale0 ALLOW IN  Anywhere (v6)", "eth0", closed],
+  ["2888/tcp on eth0.10  ALLOW IN  10.0.0.0/24", "eth0", closed],
+  ["Anywhere on tailscale0  ALLOW IN  Anywhere", "tailscale0", admitted],
+  ["2888/tcp on eth+  LIMIT IN  Anywhere", "eth0", admitted],
+  ["22/tcp on eth0  ALLOW IN  Anywhere", "eth0", closed],
+  [`2888 on eth0  DENY IN  Anywhere\n${allowed}`, "eth0", denied],
+  [`2888 on eth1  DENY IN  Anywhere\n${allowed}`, "eth0", admitted],
+  ["Anywhere on eth0  ALLOW IN  Anywhere", "", undecided],
+  ["Anywhere on eth0  ALLOW IN  Anywhere", "lo", undecided],
+  [`2888 on eth0  DENY IN  Anywhere\n${allowed}`, "", undecided],
+  [`Anywhere on eth0  ALLOW IN  Anywhere\n${allowed}`, "", admitted],
+  ["22/tcp on eth0  ALLOW IN  Anywhere", "", closed],
+])("%j gives an address on the interface %j the status %i", (rules, device, status) => {
+  expect(statusOf(ufw + rules, "2888/tcp", device)).toBe(status);
+});
+
+function statusOf(rules: string, port: string, device = "eth0"): number | null {
+  const { status, stderr } = run("bash", ["-c", '. "$0"; admits "$@"', script, port, device], `${rules}\n`);
   expect(stderr).toBe("");
   return status;
 }
