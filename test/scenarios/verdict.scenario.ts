@@ -40,7 +40,8 @@ scenario("the verdict follows an outage, a standalone member and a clone", { bas
   await untilServing(run, servers);
   const repaired = await expectStatus(/^warning: ensemble main is serving, and tolerates 1 failure[^]*backups --take/);
   expect.soft(repaired).not.toContain("not serving");
-  await shell(z1, "/etc/mesosc/zookeeper-backup.sh take manual");
+  const [take = "false"] = /mesosc backups --take[^`]*/.exec(repaired) ?? [];
+  expect.soft(await outputOf(take)).toContain("Saved and verified z1:");
 
   checkout.write("prod.mesos", clusterFile({ settings: `${settings}  ${harmlessSetting}` }));
   await outputOf("mesosc apply --yes --node z1");

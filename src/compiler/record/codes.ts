@@ -30,7 +30,7 @@ export const backupFailed = declare<{
   title: "failed backup",
   why: `The last scheduled run of the backup script failed. The usual causes are a full disk, a missing mount, a server that is stopped or has no quorum, and a failing \`after\` command. A run that saves no archive deletes none, so the older backups remain. If only \`after\` failed, the new archive exists, but may not have left the host.
 
-Correct the cause, and run \`/etc/mesosc/zookeeper-backup.sh run\` on the host as root. The error is reported until a run succeeds. If the server was only unavailable, any later backup ends it too.`,
+Correct the cause, and run \`/etc/mesosc/zookeeper-backup.sh run\` on the host as root. The error is reported until a run succeeds. If the server was only unavailable, \`mesosc backups --take --node NODE\` ends it too.`,
   bad: 'ensemble main on a* { backup { to = "/backup" } }',
   good: ["} }", "} }  # mesosc: allow backup-failed a1 gets a new disk"],
   message: ({ service, node, ago, error }) => `the last backup of ${service} on ${node} failed ${ago}: ${error}`,
@@ -50,7 +50,7 @@ export const backupOverdue = declare<{
   title: "overdue backup",
   why: `The newest archive of this server is older than the schedule permits, so a restore would lose more writes than you planned for. A backup is overdue when it is late by a whole interval, but by at least 10 minutes and at most 2 hours.
 
-If \`backup-failed\` is reported too, correct that first. Otherwise, the script isn't being started, or a run hangs. Check \`systemctl status zookeeper-backup.timer zookeeper-backup.service\`, or that cron is installed and running. To take a backup now, run \`mesosc backups --take\`.`,
+If \`backup-failed\` is reported too, correct that first. Otherwise, the script isn't being started, or a run hangs. Check \`systemctl status zookeeper-backup.timer zookeeper-backup.service\`, or that cron is installed and running. To back up this server now, run \`mesosc backups --take --node NODE\`.`,
   bad: 'ensemble main on a* { backup { to = "/backup" } }',
   good: ["} }", "} }  # mesosc: allow backup-overdue a1 gets a new disk"],
   message: ({ service, node, last, every }) =>
@@ -70,7 +70,7 @@ export const backupUnverified = declare<{ readonly service: string; readonly nod
 
 The check needs the server's Java and JAR files, and twice as much available memory as the data takes in the server's heap. If the data differs from the leader's digest on this server only, replace it: see \`mesosc explain resync\`.
 
-Correct the cause, and run \`mesosc backups --take\`. To check an existing archive, run \`/etc/mesosc/zookeeper-backup.sh verify ARCHIVE\` on its host as root.`,
+Correct the cause, and run \`mesosc backups --take --node NODE\`. To check an existing archive, run \`/etc/mesosc/zookeeper-backup.sh verify ARCHIVE\` on its host as root.`,
   bad: 'ensemble main on a* { backup { to = "/backup" } }',
   good: ["} }", "} }  # mesosc: allow backup-unverified a1 has little memory"],
   message: ({ service, node, why }) => `the last backup of ${service} on ${node} is not verified: ${why}`,

@@ -34,13 +34,14 @@ export function collectedBackups(node: string, files: NodeFiles): CollectedBacku
 const outage = /^\S+ is not (?:running|serving clients) \(/;
 
 /** A later archive supersedes a failure that only an outage has caused. Other causes, such as `after`, can affect the schedule alone. */
-function currentFailure(listing: BackupListing): { readonly ago: string; readonly error: string } | undefined {
+function currentFailure(listing: BackupListing, node: string): { readonly ago: string; readonly error: string } | undefined {
   if (listing.lastRun?.result !== "failed") return undefined;
   const { ageSeconds, error = "no reason was recorded" } = listing.lastRun;
   const ago = formatAgo(Math.max(0, ageSeconds));
   if (!outage.test(error)) return { ago, error };
   if ((lastBackup(listing)?.ageSeconds ?? Infinity) < ageSeconds) return undefined;
-  return { ago, error: "the server was unavailable at the time; once it is healthy, run `mesosc backups --take`" };
+  const command = `mesosc backups --take --node ${node}`;
+  return { ago, error: `the server was unavailable at the time; once it is healthy, run \`${command}\`` };
 }
 
 export function* backupProblems({ service, backups, hasLoggedCorruption }: ServiceStatus): Iterable<Diagnostic> {
@@ -57,7 +58,7 @@ export function* backupProblems({ service, backups, hasLoggedCorruption }: Servi
     yield diagnose(dataCorrupt, span, { ...names, why: backups.corruption, isOnlyVoter: isOnlyVoter(member) });
   else if (last?.loadProblem && last.loadProblem !== beforeChecks)
     yield diagnose(backupUnverified, span, { ...names, why: last.loadProblem });
-  const failure = currentFailure(backups);
+  const failure = currentFailure(backups, node.name);
   if (failure !== undefined) yield diagnose(backupFailed, span, { ...names, ...failure });
   if (isOverdue(backups)) {
     const every = formatInterval(backups.everySeconds);

@@ -156,7 +156,7 @@ test("status doesn't repeat the outage that made a backup fail, and a later back
   const [stale, superseded] = [listing({ ages: [10], head }), listing({ ages: [2], head })];
   const { results } = await status({ m1: stale, m2: superseded, m3: listing({ ages: [10] }) });
   expect(problemLines(results)).toEqual([
-    expect.stringMatching(/^m1 .* 5m ago: the server was unavailable at the time/),
+    expect.stringMatching(/^m1 .* 5m ago: the server was unavailable at the time.*`mesosc backups --take --node m1`/),
   ]);
 });
 
