@@ -749,7 +749,7 @@ agents on a[1..2] {
 
 export interface HardCodedSecret {
   readonly key: string;
-  readonly advice?: "interpolate" | "remove" | "wrap" | undefined;
+  readonly advice?: "add braces" | "interpolate" | "remove" | "wrap" | undefined;
 }
 
 export const secretInSource = declare<HardCodedSecret>({
@@ -787,6 +787,8 @@ function adviceOnSecret({ key, advice }: HardCodedSecret): string {
   if (advice === "remove") return `remove the password: \`${key}\` is public, and can't contain a secret`;
   if (advice === "wrap")
     return 'the value looks like a reference, but is itself the password; to read a variable, write `secret("env:NAME")`';
+  if (advice === "add braces")
+    return '`$NAME` inside quotes is itself the password; declare `let NAME = secret("env:NAME")`, and write `${NAME}`';
   if (advice === "interpolate")
     return 'declare `let password = secret("env:NAME")`, and write `${password}` in its place, inside quotes';
   return 'read it from the environment or a file: `secret("env:NAME")` or `secret("file:PATH")`';

@@ -6,6 +6,7 @@ import { maxReferences } from "../../../support/limits.ts";
 import type { GroupSyntax, SelectorSyntax, WordSyntax } from "../../syntax/syntax.ts";
 import { partOf, type Span } from "../../text/source.ts";
 import { emptySelector, patternMalformed, referenceCycle, unknownName } from "../codes.ts";
+import { joinNames } from "../names/collapse-ranges.ts";
 import { type Findings, withoutQuotes } from "../names/findings.ts";
 import { compileGlob, isGlob } from "../names/glob.ts";
 import { nearestPattern } from "../names/nearest-pattern.ts";
@@ -106,9 +107,8 @@ export function createSelectors(
     if (drafts.length === 0 && isComplete) {
       const message = `no node matches \`${term.text}\``;
       const near = suggestions++ < maxSuggestions ? nearestPattern(term.text, nodes.drafts.keys()) : undefined;
-      report(
-        diagnose(emptySelector, term.span, { message, label: didYouMean(near, "no matching node"), nearest: near }),
-      );
+      const label = didYouMean(near, "no matching node");
+      report(diagnose(emptySelector, term.span, { message, label, nearest: near, help: listNodesUnless(near) }));
     }
     return { nodes: drafts.map((draft) => ({ draft, span: term.span })), isValid: isComplete && drafts.length > 0 };
   }
@@ -135,9 +135,23 @@ export function createSelectors(
     recordNodes(term, named);
     if (unknown.length > 0) {
       const near = suggestions++ < maxSuggestions ? similarName(term.text) : undefined;
-      report(diagnose(unknownName, term.span, { what: "node or group", names: unknown, nearest: near }));
+      report(
+        diagnose(unknownName, term.span, {
+          what: "node or group",
+          names: unknown,
+          nearest: near,
+          advice: listNodesUnless(near),
+        }),
+      );
     }
     return { nodes: drafts.map((draft) => ({ draft, span: term.span })), isValid };
+  }
+
+  /** A suggestion says more than the list, and a long list says nothing. */
+  function listNodesUnless(suggestion: string | undefined): string | undefined {
+    if (suggestion !== undefined || suggestions > maxSuggestions || nodes.drafts.size === 0) return undefined;
+    const names = joinNames([...nodes.drafts.keys()]);
+    return names.length > 80 ? undefined : `the declared nodes are ${names}`;
   }
 
   function similarName(name: string): string | undefined {

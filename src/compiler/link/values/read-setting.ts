@@ -6,7 +6,7 @@ import type { Report } from "../../catalog/value-type.ts";
 import type { Value } from "../../catalog/value.ts";
 import { diagnose } from "../../diagnostics/code.ts";
 import type { Setting, Origin } from "../../model/cluster.ts";
-import { secretInSource, secretSuspected } from "../codes.ts";
+import { secretInSource, type HardCodedSecret, secretSuspected } from "../codes.ts";
 import type { Entry } from "./blocks.ts";
 import type { NodeView } from "./node-view.ts";
 import type { Resolver } from "./resolve.ts";
@@ -43,15 +43,19 @@ export function isCommand(name: string): boolean {
   return name === "after" || name === "command" || name.startsWith("Exec");
 }
 
+/** The advice for a password that was probably meant to refer to a variable or a file. */
+function recognizeReference(text: string): HardCodedSecret["advice"] {
+  if (/^(?:\$[A-Z][A-Z_\d]*|env:\w+|file:\S+)$/.test(text)) return "wrap";
+  return /:\$[A-Z][A-Z_\d]+(?:$|@)/.test(text) ? "add braces" : undefined;
+}
+
 /** `interpret` determines whether the advice can be to use a secret. */
 export function reportLiteralSecrets(datum: Datum, option: Option, report: Report, interpret?: Interpret): void {
   const key = option.name;
   const whole = literalSecrets(datum, option);
   for (const each of whole) {
-    const isReference = isPlain(each) && /^(?:\$[A-Z][A-Z_\d]*|env:\w+|file:\S+)$/.test(each.text);
-    report(
-      diagnose(secretInSource, each.span, isReference ? { key, advice: "wrap" } : { key }, { redact: [each.span] }),
-    );
+    const advice = isPlain(each) ? recognizeReference(each.text) : undefined;
+    report(diagnose(secretInSource, each.span, { key, advice }, { redact: [each.span] }));
   }
   if (whole.length > 0) return;
   const acceptsSecret = (span: Span): boolean =>

@@ -1,4 +1,5 @@
 // Finds the variable that an unknown name refers to, including the names that Terraform and Ansible use.
+import { passwordName } from "../../../support/password-patterns.ts";
 import { diagnose, replaceText, type Diagnostic } from "../../diagnostics/code.ts";
 import { nearest } from "../../diagnostics/nearest.ts";
 import { spanText, type Span } from "../../text/source.ts";
@@ -46,9 +47,14 @@ export function unknownVariable(name: string, span: Span, names: Names): Diagnos
   const [, variable] = /^(?:env\.(?=\w+$)|(?=[A-Z][A-Z\d_]*$))(\w+)$/.exec(name) ?? [];
   if (near !== undefined) return diagnose(unknownName, span, { ...data, nearest: near });
   if (variable !== undefined) {
+    const problem = "variables are not read from the environment";
+    // Most settings reject a secret, so it is suggested only for the name of one.
+    if (!passwordName.test(`_${variable}`))
+      return advise(
+        `${problem}; declare \`let ${variable} = …\` with a default, and pass \`-D ${variable}="$${variable}"\``,
+      );
     const call = `secret("env:${variable}")`;
-    const advice = `variables are not read from the environment; to use an environment variable, add \`let ${variable} = ${call}\``;
-    return isInString ? advise(advice) : suggest(call);
+    return isInString ? advise(`${problem}; for a password, add \`let ${variable} = ${call}\``) : suggest(call);
   }
   const [head = ""] = name.split(/[.-]/, 1);
   // The name in `$zone.example.com` includes the dots.

@@ -14,6 +14,24 @@ const agents = (block: string): string => cluster(`agents on a* { ${block} }`);
 const codes = (text: string): readonly string[] => diagnosticsOf(text).map(({ code }) => code.code);
 
 describe("a word that looks like a reference", () => {
+  const ensemble = "cluster c\nnode z[1..3] at 10.0.0.[1..3]\nensemble main on";
+
+  test("is advised to become a secret only if its name suggests one", () => {
+    const advice = help("unknown-name", `${ensemble} z* { dataDir = "\${ZK_HOME}/data" }`);
+    expect(advice).toContain('`-D ZK_HOME="$ZK_HOME"`');
+    expect(advice).not.toContain("secret");
+  });
+
+  test("inside a password is advised to get braces", () => {
+    const text = `${ensemble} z*\nmasters on z*\nframework marathon on z* { http_credentials = "ops:$WEB_SECRET" }`;
+    expect(help("secret-in-source", text)).toContain("write `${NAME}`");
+  });
+
+  test("to a node gets the declared nodes, if none is similar", () => {
+    expect(help("empty-selector", `${ensemble} zk*`)).toBe("the declared nodes are z[1..3]");
+    expect(help("unknown-name", `${ensemble} z* { on z4 { tickTime = 3s } }`)).toBe("the declared nodes are z[1..3]");
+  });
+
   testFixes("interpolation-missing", {
     "to a key of a node": [agents("attributes { rack = node.rack }"), agents('attributes { rack = "${node.rack}" }')],
     "to the cluster": [agents("attributes { of = cluster.name }"), agents('attributes { of = "${cluster.name}" }')],
