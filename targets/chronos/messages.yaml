@@ -487,3 +487,11 @@ messages:
     inconclusive: true
     cause: the framework serviced its ZooKeeper connection late, because the host was busy
     help: Harmless, unless the delay approaches the session timeout
+
+  - text: Scheduler driver bound to loopback interface! Cannot communicate with remote master(s).
+    inconclusive: true
+    cause: the framework listens on a loopback address, so masters on other hosts can't answer its registration
+    codes: [ip-missing, address-loopback]
+    help: >-
+      Set `LIBPROCESS_IP` in the framework's environment to an address that the masters can reach. Debian and Ubuntu map
+      the host's own name to 127.0.1.1 in /etc/hosts

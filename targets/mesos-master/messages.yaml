@@ -1379,6 +1379,16 @@ messages:
       Harmless if the peer has stopped. Otherwise, open its port to the masters, and make sure that its address isn't a
       loopback address or reachable only from its own host
 
+  - text: scheduler…@…
+    clues: ["@127."]
+    needsClue: true
+    inconclusive: true
+    cause: the framework advertises a loopback address, so masters on other hosts can't answer its registration
+    codes: [ip-missing, address-loopback]
+    help: >-
+      Set `LIBPROCESS_IP` in the framework's environment to an address that the masters can reach. Debian and Ubuntu map
+      the host's own name to 127.0.1.1 in /etc/hosts
+
   - text: Reverse DNS lookup for '…' took …ms, slowness is problematic
     since: 1.7.3
     absentIn: [1.8.0]

@@ -509,6 +509,32 @@ messages:
     codes: [address-duplicate, address-loopback, port-clash]
 
   - text: Cannot open channel to … at election address …
+    clues:
+      - election address /0.0.0.0
+      - election address 0.0.0.0
+      - election address /0:0:0:0:0:0:0:0
+      - election address /[0:0:0:0:0:0:0:0]
+      - election address /[::]
+    needsClue: true
+    cause: >-
+      this host's `myid` doesn't match its server list. The list has a wildcard address for the other server, which is
+      valid only in a host's own entry
+    codes: [myid-wrong]
+    help: >-
+      If this host is that server, correct `myid` in its `dataDir`. Otherwise, its zoo.cfg was copied from that server:
+      write the real addresses of all servers
+
+  - text: Cannot open channel to … at election address …
+    clues: [election address /127., election address localhost/, "election address … /127.0.1.1:"]
+    needsClue: true
+    inconclusive: true
+    cause: >-
+      the other server's address is a loopback address, so this host connects to itself. Unless all servers share this
+      host, its `myid`, its server list or its /etc/hosts is wrong
+    codes: [address-loopback, myid-wrong]
+    help: Write the real addresses of all servers, and compare `myid` with this host's entry in the list
+
+  - text: Cannot open channel to … at election address …
     clues: ["UnknownHostException", "<unresolved>"]
     cause: the other server's hostname doesn't resolve on this host
     help: >-
@@ -516,7 +542,7 @@ messages:
       once
 
   - text: Cannot open channel to … at election address …
-    clues: ["onnect timed out", "NoRouteToHostException"]
+    clues: ["connect timed out", "Connect timed out", "NoRouteToHostException"]
     general: true
     cause: the other server's host is down, or a firewall blocks its election port
     help: Open the election port (3888) between the servers
@@ -585,8 +611,8 @@ messages:
   - text: Too many connections from … - max is …
     cause: a host has more connections to this server than `maxClientCnxns` allows
     help: >-
-      List the connections with the `cons` command. Close any that an application leaks, or raise `maxClientCnxns`. All
-      applications on a host share the limit
+      List the connections with `ss -tnp` on the client's host. Close any that an application leaks, or raise
+      `maxClientCnxns`. All applications on a host share the limit
 
   - text: Packet len … is out of range!
     cause: >-
@@ -988,6 +1014,26 @@ messages:
   - text: CRC check failed
     cause: a file in the data directory is corrupt
     recovery: *resync
+
+  - text: Client port not found in static config file
+    cause: &no-client-port >-
+      `zkServer.sh status` found no port in zoo.cfg: `clientPort` is missing or is followed by a blank or a Windows line
+      ending, and the entry for this host's `myid` doesn't end with `;PORT`
+    help: &add-client-port >-
+      This is harmless if the script then reports "Client port found". Otherwise, set `clientPort`, or correct `myid`. `mesosc
+      check zoo.cfg` reports a server without a client port
+
+  - text: Client port not found in the server configs
+    cause: *no-client-port
+    help: *add-client-port
+
+  - text: Client port not found. Terminating.
+    cause: *no-client-port
+    help: *add-client-port
+
+  - text: Unable to find either secure or unsecure client port in any configs
+    cause: *no-client-port
+    help: *add-client-port
 
   - text: Error contacting service. It is probably not running.
     cause: "`zkServer.sh status` received no response"
@@ -1935,7 +1981,7 @@ messages:
   - text: Too many connections max allowed is …
     since: 3.6.0
     cause: the server has more connections than `maxCnxns` allows
-    help: Close unused connections (the `cons` command lists all connections), or raise `maxCnxns`
+    help: Close unused connections (`ss -tn` on the server's host lists them), or raise `maxCnxns`
 
   - text: Refusing session request for not-read-only client …
     cause: the server has no leader, and serves only read-only clients

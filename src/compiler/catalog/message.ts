@@ -12,6 +12,8 @@ export interface MessageFacts extends VersionRange {
    * matching clue is the cause.
    */
   readonly clues?: Distinct<NonEmptyString>;
+  /** The clues are values in the message itself, such as an address, so their absence rules this cause out. */
+  readonly needsClue?: true;
   /** The cause, in one sentence. */
   readonly cause: NonEmptyString;
   /** The message is routine, or only accompanies another error, so a diagnosis never names it as the cause. */
@@ -34,7 +36,7 @@ export interface MessageFacts extends VersionRange {
    * if a run of mesosc has caused it. Otherwise, an exit after an election only counts as a crash if it keeps recurring.
    */
   readonly exitsAfter?: "election" | "outage";
-  /** The diagnostic codes with which mesosc reports the same problem. */
+  /** The diagnostic codes with which mesosc reports mistakes that can cause the message. */
   readonly codes?: Distinct<NonEmptyString>;
   /** Why the error cannot occur with files that mesosc generates. */
   readonly prevented?: NonEmptyString;

@@ -106,7 +106,7 @@ export function likelyCauses(messages: readonly LogMessage[], text: string): rea
   });
 }
 
-function hasClue({ clues = [] }: MessageFacts, text: string): boolean {
+export function hasClue({ clues = [] }: MessageFacts, text: string): boolean {
   const isPresent = (part: string): boolean => text.includes(part) || text.replaceAll(/\d/g, "#").includes(part);
   return clues.some((clue) => clue.split("…").every((part) => isPresent(part.trim())));
 }

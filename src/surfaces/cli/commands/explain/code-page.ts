@@ -38,9 +38,7 @@ export function codePage(
   const parts = [
     `${paint(`${code.severity}[${code.code}]`)}${palette.strong(`: ${code.title}`)}`,
     ...blocksOf(code.why).map(blockText),
-    ...(messages.length === 0
-      ? []
-      : [palette.strong("Runtime errors that this check prevents:"), messageList(messages)]),
+    ...(messages.length === 0 ? [] : [palette.strong("Related runtime errors:"), messageList(messages)]),
     ...examples.flatMap(([kind, { lines, whole }]) => [
       palette.strong(kind === "bad" ? "Incorrect:" : "Correct:"),
       exampleText(full ? whole : lines, indented),

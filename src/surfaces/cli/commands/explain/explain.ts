@@ -19,6 +19,8 @@ import {
   type FoundOption,
 } from "../../daemon-lookup.ts";
 import { describeDefault } from "../../../../compiler/targets/defaults.ts";
+import { describeValues } from "./line-values.ts";
+import type { Cluster } from "../../../../compiler/model/cluster.ts";
 import { messageJson, messagePage } from "./message-page.ts";
 import { printOccurrences } from "./occurrences.ts";
 import { optionList, optionPage } from "./option-page.ts";
@@ -166,22 +168,21 @@ function wordAnswer(word: WordDocs, { results }: Shell): Answer {
 async function messageAnswer(line: string, context: LookupContext): Promise<Answer | undefined> {
   const found = messagesLike(line, context.targets.daemons.values(), context.targets.clients.values());
   if (found.length === 0) return undefined;
-  const isAmbiguous = new Set(found.map(({ daemon }) => daemon)).size > 1;
-  const ordered = isAmbiguous ? preferring(await daemonsInUse(context), found) : found;
-  const messages = ordered.slice(0, maxMessages);
+  const cluster = await findLocalCluster(context);
+  const inUse = new Set(cluster?.roles.map(({ target }) => target.name));
+  const messages = preferring(inUse, found).slice(0, maxMessages);
   return {
-    text: () => messagePage(messages, context.shell.results.palette),
+    text: () => messagePage(messages, context.shell.results.palette) + describeValues(line, cluster),
     json: () => ({ messages: messages.map(messageJson) }),
   };
 }
 
-/** The daemons used by the cluster file in the current directory. Empty unless there is exactly one such file. */
-async function daemonsInUse({ shell, flags }: LookupContext): Promise<ReadonlySet<string>> {
+/** The cluster in the current directory. Undefined unless there is exactly one cluster file. */
+async function findLocalCluster({ shell, flags }: LookupContext): Promise<Cluster | undefined> {
   try {
-    const { cluster } = await analyzeFile(shell, onlyClusterFile(shell.folder), flags);
-    return new Set(cluster?.roles.map(({ target }) => target.name));
+    return (await analyzeFile(shell, onlyClusterFile(shell.folder), flags)).cluster;
   } catch (error) {
-    if (error instanceof UsageError || errnoOf(error) !== undefined) return new Set();
+    if (error instanceof UsageError || errnoOf(error) !== undefined) return undefined;
     throw error;
   }
 }

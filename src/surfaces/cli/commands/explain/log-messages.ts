@@ -1,6 +1,6 @@
 // Looks up the error messages of daemons and clients, by log line or by the diagnostic code that detects their cause.
 import { getSystemErrorMap } from "node:util";
-import { all, contains, likelyCauses, type LogMessage } from "../../../../operations/logs/known-messages.ts";
+import { all, contains, hasClue, likelyCauses, type LogMessage } from "../../../../operations/logs/known-messages.ts";
 import { groupBy } from "../../../../support/group-by.ts";
 import { memoizeText } from "../../../../support/memoize.ts";
 import { capitalize } from "../../../../compiler/diagnostics/wording.ts";
@@ -46,6 +46,7 @@ function daemonMessagesLike(text: string, daemons: Iterable<DaemonTarget>): read
   const inLine = new Set(line);
   const weight = weigher(messages);
   const matches = messages
+    .filter(({ facts }) => facts.needsClue !== true || (contains(text, facts.text) && hasClue(facts, text)))
     .map((message) => {
       const words = wordsOfMessage(withoutMarkers(message.facts.text));
       const isExact = contains(text, message.facts.text);
@@ -61,7 +62,7 @@ function daemonMessagesLike(text: string, daemons: Iterable<DaemonTarget>): read
       return {
         message,
         isLiteral: isExact || quotes(line, message.facts, 2),
-        found: found || (isExact && own),
+        found: found || (isExact && (own || message.facts.needsClue === true)),
         score: shared + (own ? sameDaemonBonus : 0) + (isExact ? exactMatchBonus : 0),
       };
     })

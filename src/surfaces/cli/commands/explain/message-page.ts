@@ -2,7 +2,8 @@
 import { capitalize } from "../../../../compiler/diagnostics/wording.ts";
 import { firstOfEach, groupBy } from "../../../../support/group-by.ts";
 import type { Palette } from "../../../../compiler/diagnostics/palette.ts";
-import { wrapText } from "../../../../compiler/text/columns.ts";
+import { codes as allCodes } from "../../../../compiler/codes.generated.ts";
+import { alignColumns, wrapText } from "../../../../compiler/text/columns.ts";
 import type { LogMessage } from "../../../../operations/logs/known-messages.ts";
 import type { MessageFacts } from "../../../../compiler/catalog/message.ts";
 
@@ -32,7 +33,7 @@ export function daemonVersionsOf({ daemon, facts: { since, until } }: LogMessage
   return `${daemon.title} ${since === until ? since : `${since} to ${until}`}`;
 }
 
-/** The page of a message: its causes, and the codes that mesosc reports for them. */
+/** The page of a message: its causes, and the related codes. */
 export function messagePage(messages: readonly LogMessage[], palette: Palette): string {
   const distinct = firstOfEach(merge(messages), ({ facts }) => facts.cause);
   const byMessage = groupBy(distinct, ({ daemons, facts }) => `${daemons}\n${facts.text}`);
@@ -54,13 +55,18 @@ function causeParts(facts: MessageFacts, number?: number): readonly string[] {
   const { cause, clues, help, recovery, prevented, codes = [] } = facts;
   const signs = clues?.map((clue) => `\`${clue}\``).join(" or ");
   const label = `Possible cause ${number ?? ""}${signs === undefined ? "" : `, indicated by ${signs}`}`;
-  const commands = codes.map((code) => `    mesosc explain ${code}`).join("\n");
+  // A code covers only some of the causes, so its title says which.
+  const commands = alignColumns(codes.map((code) => [`    mesosc explain ${code}`, `# ${findTitle(code)}`]));
   return [
     wrapText(`${number === undefined ? "Cause" : label}: ${cause}.`),
     ...[help, recovery].flatMap((advice) => (advice === undefined ? [] : wrapText(`${advice}.`))),
     ...(prevented === undefined ? [] : [wrapText(`${capitalize(prevented)}.`)]),
-    ...(codes.length === 0 ? [] : [`mesosc detects this problem. For details, run:\n\n${commands}`]),
+    ...(codes.length === 0 ? [] : [`Related diagnostics:\n\n${commands.join("\n")}`]),
   ];
+}
+
+function findTitle(code: string): string {
+  return allCodes.get(code)?.title ?? code;
 }
 
 export function messageJson({ daemon, facts }: LogMessage) {
