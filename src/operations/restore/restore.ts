@@ -25,7 +25,8 @@ import { printRestore } from "../backup/restore/print-restore.ts";
 import { confirmation, restorePlaybook, withRestore, type RestoreArchive } from "../backup/restore/project.ts";
 import { restoreJson } from "../backup/restore/restore-json.ts";
 import { readBackup } from "../backup/read-backup.ts";
-import { deploy, type DeployRequest, type Refusal } from "../rollout/deployment.ts";
+import type { Consent } from "../deploy/protocol.ts";
+import { answersYes, deploy, type DeployRequest, type Refusal } from "../rollout/deployment.ts";
 import { TextDisplay } from "../rollout/display.ts";
 import { findPrerequisites, findProgram } from "../rollout/executor.ts";
 import type { Variables } from "../rollout/variables.ts";
@@ -42,6 +43,7 @@ import { withLocalArchive } from "./local-archive.ts";
 import { openOutputDirectory, type OutputDirectory } from "../../compiler/output/output-directory.ts";
 import { recoverNode } from "../../readers/hosts/stores/deployed-state.ts";
 import { ensureStateFile, playbookOutput, previousState, requireOwnOutput } from "../output/deployable-output.ts";
+import { findRevertedSettings } from "./reverted-settings.ts";
 import { ansibleCommand, ansibleSetting, runPlaybook, withSudoPassword } from "./run-playbook.ts";
 import { unknownName, UsageError, type ExitCode, type Shell } from "../../compiler/shell.ts";
 import type { SshSettings } from "../ssh/settings.ts";
@@ -208,9 +210,17 @@ async function restoreOverSsh(restore: Restore): Promise<ExitCode> {
     ask,
     analyze: () => Promise.resolve(analysis),
     extend: (parts) => withRestore(parts, plan, archive),
-    confirm: () => askForName(restore, findLaterWrites),
+    findReverted: (change, review) => findRevertedSettings(plan.ensemble, change, review),
+    confirm: async ({ consents }) => (await askForRevert(consents, ask)) ?? askForName(restore, findLaterWrites),
   };
   return deploy(request, shell);
+}
+
+/** `--confirm` includes this consent, because an automated recovery must not depend on a colleague's checkout. */
+async function askForRevert(consents: readonly Consent[], ask: Shell["ask"]): Promise<Refusal | undefined> {
+  if (ask === undefined || !consents.some(({ kind }) => kind === "revert")) return undefined;
+  if (await answersYes(ask, "This checkout is stale. Revert the settings that are listed above?")) return undefined;
+  return { reason: "to keep those settings, update the checkout, and run the restore again", exitCode: 1 };
 }
 
 /** An `ssh` section or `--set` shows that the command line is meant for mesosc's own connection. */

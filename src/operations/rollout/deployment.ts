@@ -19,11 +19,12 @@ import type {
   EndEvent,
   LoggedErrors,
   Needs,
+  ReviewEvent,
   StartMessage,
 } from "../deploy/protocol.ts";
 import { serviceGroups } from "../deploy/service-groups.ts";
 import { firstKnownMessage, remedyIn } from "../logs/known-messages.ts";
-import { planChange } from "../plan/plan.ts";
+import { planChange, type Plan } from "../plan/plan.ts";
 import { groupBy } from "../../support/group-by.ts";
 import { printDiagnostics } from "../../compiler/output/print-diagnostics.ts";
 import type { SshSettings } from "../ssh/settings.ts";
@@ -52,6 +53,8 @@ export interface DeployRequest {
   analyze(deployed: ClusterRecord | undefined): Promise<Analysis>;
   /** Adds the operation's own files to the executor's. */
   extend?(parts: AnsibleParts): AnsibleParts;
+  /** For an operation that runs from a stale checkout: the part of the plan that it deploys, if that changes settings. */
+  findReverted?(plan: Plan, review: ReviewEvent): Plan | undefined;
   /** Returns undefined if the plan may run. `variables` are from `--set` and the operator's decisions. */
   confirm(plan: PlanEvent, variables: Variables): Promise<Refusal | undefined>;
   /** The command that has everything in `needs`, and the consents that the present one lacks. */
@@ -169,7 +172,11 @@ class Deployment {
 
     const { review, end } = result;
     if (review === undefined) return { end: this.#explained(result, []) };
-    const plan = planEvent(cluster.name, review, change?.plan, connectionLines(result));
+    const { stale = "" } = end;
+    const reverted = stale !== "" && previous ? this.#request.findReverted?.(previous.plan, review) : undefined;
+    const consents: readonly Consent[] =
+      reverted === undefined ? review.consents : [{ kind: "revert", reason: stale }, ...review.consents];
+    const plan = planEvent(cluster.name, { ...review, consents }, change?.plan ?? reverted, connectionLines(result));
     display.show(plan);
     if (end.outcome !== "finished") return { end: this.#explained(result, review.health) };
     if (plan.steps.length === 0) return { end: withLines(end, isDryRun ? [] : await this.#save()) };

@@ -336,6 +336,44 @@ test.each<[Record<string, string>, string, boolean]>([
   expect(await run(`restore a.tar --confirm main${flags}`)).toMatchObject({ exitCode: 0, isApproved });
 });
 
+const colleague = 'maxClientCnxns = 99  users { app = "Hidden-1" }  backup { to = "/backup"  keep = 48 }';
+
+/** Restores from a checkout with other settings, after a colleague has deployed theirs. */
+async function restoreAfter(deployed: string, stale: string, flags: string, answers?: string[]) {
+  const { run, write } = project({ "a.tar": backupArchive(), "c.mesos": source(deployed) });
+  await run("apply --yes");
+  write("c.mesos", source('users { app = "Hidden-2" }  backup { to = "/backup"  keep = 2 }'));
+  const hosts = ["z1", "z2", "z3"];
+  const steps = [
+    { ...step, hosts, action: "swap", subject: "main" },
+    { ...step, hosts, action: "update", subject: "zookeeper-backup", number: 2 },
+  ];
+  return run(`restore a.tar --set down=z3${flags}`, [[review({ steps })[0], { ...finished, stale }], rollout], answers);
+}
+
+test.each<[string, string[] | undefined, boolean]>([
+  ["", ["y", "main"], true],
+  ["", ["main", "main"], false],
+  [" --confirm main", undefined, true],
+])(
+  "a stale `restore%s` lists the settings that it reverts, and the answers %j approve it: %s",
+  async (flags, answers, isApproved) => {
+    const outcome = await restoreAfter(colleague, "This checkout is stale.", flags, answers);
+    expect(outcome.results).toMatch(/maxClientCnxns[^]*keep 48 → 2[^]*\nRevert: /);
+    expect(outcome.results).toContain("users changed");
+    expect(outcome.results + outcome.messages).not.toContain("Hidden-");
+    expect(outcome.isApproved).toBe(isApproved);
+  },
+);
+
+test.each([
+  [colleague, ""],
+  ['users { app = "Hidden-2" }  backup { to = "/backup"  keep = 2 }', "This checkout is stale."],
+])("a restore that reverts no setting only asks for the name (%#)", async (deployed, stale) => {
+  const { questions, isApproved } = await restoreAfter(deployed, stale, "", ["main"]);
+  expect([questions.length, isApproved]).toEqual([1, true]);
+});
+
 test("shows a batch in one live line, which the result replaces", () => {
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
