@@ -2,6 +2,7 @@
 import { formatList } from "../../compiler/diagnostics/wording.ts";
 import { majority } from "../../compiler/model/voters.ts";
 import { firstKnownMessage, messagesIn, remedyIn, type KnownMessage } from "../logs/known-messages.ts";
+import { chooseApplyCommand } from "./apply-command.ts";
 import { exitsOf, isOutOfMemory, type Announcements, type Exit } from "./exits.ts";
 import type { HostReport } from "./host-report.ts";
 import { troubleOf, type Trouble } from "./logged-trouble.ts";
@@ -57,19 +58,20 @@ export function diagnosisOf(
   const isOutranked = waiting?.remedy !== null && trouble !== undefined && hasOwnCause(trouble);
   if (waiting !== undefined && !isOutranked) return { ...known, ...waiting, ended: null };
   const lastErrors = (exits.findLast(({ end }) => hasExited(end))?.errors ?? []).filter((line) => !isWarning(line));
-  const shown = isDown || isFailing ? (hostProblem(status, facts, lastErrors) ?? wrongId(status)) : undefined;
+  const apply = chooseApplyCommand(status, [status, ...peers]);
+  const shown = isDown || isFailing ? (hostProblem(status, facts, lastErrors) ?? wrongId(status, apply)) : undefined;
   if (shown !== undefined) return { ...known, ...shown };
   // The errors of a running process outweigh those of an earlier one, whose fault may have been repaired.
   const current =
     isFailing && !isDown ? (findingOf(trouble?.known) ?? loggedProblem(facts("error"), status)) : undefined;
-  if (current !== undefined) return { ...known, ...withDrift(current, status), ended: null };
+  if (current !== undefined) return { ...known, ...withDrift(current, status, apply), ended: null };
   const errors = errorsBefore(exit, facts);
   const finding =
     endProblem(ended, status) ??
     findingOf(exit?.byDesign) ??
     loggedProblem(errors, status, exit?.status) ??
     unknownProblem(ended, ended === null && !isDown ? currentErrors(trouble, errors) : errors, status);
-  if (isDown || isFailing) return { ...known, ...withDrift(finding, status) };
+  if (isDown || isFailing) return { ...known, ...withDrift(finding, status, apply) };
   // A restart doesn't repair a lack of memory, whatever has killed the process, or another service, but a later rollout can.
   const canRecur = ended?.kind !== "status" || errors.some(isOutOfMemory) || exit?.byDesign !== undefined;
   const wasChanged = report.now - Number(facts("deployed")[0]) < (ended?.ageSeconds ?? 0);
@@ -102,16 +104,19 @@ function currentErrors(trouble: Trouble | undefined, errors: readonly string[]):
   return trouble === undefined ? errors.filter((line) => !/^[\w.$]+Exception\b/.test(line)) : [trouble.logged.line];
 }
 
-function wrongId({ record: { id }, service: { desired }, drifted = [] }: ServiceStatus): Finding | undefined {
+function wrongId(
+  { record: { id }, service: { desired }, drifted = [] }: ServiceStatus,
+  apply: string,
+): Finding | undefined {
   const file = drifted.find((path) => path.endsWith("/myid"));
   if (file === undefined || id === undefined || id === desired.id) return undefined;
-  return { cause: `${file} has the ID ${id}, not ${desired.id}`, remedy: "Run `mesosc apply` to correct it" };
+  return { cause: `${file} has the ID ${id}, not ${desired.id}`, remedy: `Run \`${apply}\` to correct it` };
 }
 
 /** Drift doesn't prove a cause, but the usual remedies assume the generated files. */
-function withDrift(finding: Finding, { drifted = [] }: ServiceStatus): Finding {
+function withDrift(finding: Finding, { drifted = [] }: ServiceStatus, apply: string): Finding {
   if (drifted.length === 0 || finding.cause === null) return finding;
-  const first = `Run \`mesosc apply\` to undo the changes to ${formatList(drifted)}`;
+  const first = `Run \`${apply}\` to undo the changes to ${formatList(drifted)}`;
   return { ...finding, remedy: finding.remedy === null ? first : `${first}. If that doesn't help: ${finding.remedy}` };
 }
 

@@ -7,6 +7,7 @@ import { majority } from "../../compiler/model/voters.ts";
 import { alignColumns } from "../../compiler/text/columns.ts";
 import { groupBy } from "../../support/group-by.ts";
 import { formatAgo } from "../backup/amounts.ts";
+import { chooseApplyCommand } from "./apply-command.ts";
 import { recentHours } from "./diagnosis.ts";
 import { formatTime } from "./runs.ts";
 import { isHealthy, type Diagnosis, type LoggedTrouble, type RecordedRun, type ServiceStatus } from "./status.ts";
@@ -109,16 +110,11 @@ export function repairAdvice(members: readonly ServiceStatus[]): readonly string
     const command = role.kind === "ensemble" ? "run `mesosc restore`" : "see `mesosc explain restore-masters`";
     return [`Too few members of ${role.name} have usable data for a quorum. If that can't be undone, ${command}.`];
   }
-  const isAllDown =
-    members.length === role.members.length &&
-    members.every((each) => isHealthy(each) === false && each.collectionFailure === undefined);
-  const restart =
-    isAllDown && (role.kind === "ensemble" || role.kind === "masters") ? ` --set full_restart=${service}` : "";
   const resync = lost.map((each) => `${each.service.node.name}:${service}`).join(",");
   const advice: string[] = [];
   if (lost.length < failed.length)
     advice.push(
-      `After a repair on the hosts, run \`mesosc start ${service}\`. To deploy a change or correct drift, run \`mesosc apply${restart}\`.`,
+      `After a repair on the hosts, run \`mesosc start ${service}\`. To deploy a change or correct drift, run \`${chooseApplyCommand(first, members)}\`.`,
     );
   // The line about corrupt data has this command already.
   if (lost.some((each) => each.hasLoggedCorruption !== true))

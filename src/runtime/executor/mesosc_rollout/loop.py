@@ -142,7 +142,10 @@ def _check_health(runner: Runner, index: int) -> None:
         action = runner.begin(checkpoint.finished, [""], "wait until the services are healthy", "verify")
         runner.on_each("check", hosts, index)
         result = runner.in_order(Checkpoint(runner.run(hosts), index).calls(), hosts, hosts, index)
-        action.end("", result, is_done=not runner.run().has_failed)
+        run = runner.run()
+        if not run.has_failed and (caveat := checkpoint.describe_caveat(run.cluster.reports)):
+            result = {"msg": [caveat, *result.get("msg", ())]}
+        action.end("", result, is_done=not run.has_failed)
 
 
 def _check_rollback(runner: Runner) -> None:

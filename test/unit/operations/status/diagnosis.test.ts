@@ -95,7 +95,7 @@ test("names the end, the error, the remedy and the log once for servers with one
     /\nzookeeper on z\[1\.\.2]:\n {2}ended {3}20s ago, killed by SIGKILL\n {2}error {3}java.lang.OutOfMemoryError.*\n {2}cause .*heap.*\n {2}remedy .*jvm { heap.*\n {2}log {5}on z1: journalctl -u zookeeper\n/,
   );
   expect(text).toContain("zookeeper on z3:\n  cause   it has no quorum without z1 and z2\n\n");
-  expect(text).toContain("`mesosc apply --set full_restart=zookeeper`");
+  expect(text).toContain("`mesosc apply --set full_restart=zookeeper --allow downtime`");
 });
 
 test.each<[string, Host, string]>([
@@ -163,6 +163,14 @@ test.each<[string, Host]>([
 ])("advises correcting drift first after %s", async (_, host) => {
   const { text } = await statusWith(() => ({ drifted: ["/etc/a"] }), [host]);
   expect(text).toContain("remedy  Run `mesosc apply` to undo the changes to /etc/a.");
+});
+
+test.each<[Host, string]>([
+  [outOfMemory, "mesosc apply --set full_restart=zookeeper --allow downtime"],
+  [waiting("z1"), "mesosc apply --set full_restart=zookeeper"],
+])("corrects drift with a full restart if no server is healthy (%#)", async (second, command) => {
+  const { text } = await statusWith(() => ({ drifted: ["/etc/a"] }), [outOfMemory, second, waiting("z1")]);
+  expect(text).toContain(`remedy  Run \`${command}\` to undo the changes to /etc/a.`);
 });
 
 test("prefers the error of the running process to an earlier crash", async () => {

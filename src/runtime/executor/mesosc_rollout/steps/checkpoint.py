@@ -124,6 +124,21 @@ class Checkpoint:
             *(relocation.calls_after_step(run, self.finished) if self.finished is not None else ()),
         ]
 
+    def describe_caveat(self, latest: Mapping[tuple[str, str], Report]) -> str:
+        """Why a checkpoint that didn't fail is no evidence of health; empty if it is.
+
+        Before the first step and during a downtime, a checkpoint requires nothing, because a later step may end the outage.
+        """
+        if any(each.is_required for each in self.checks.values()) or (self.watch and self.watch.goal.requires_leader):
+            return ""
+        service = "" if self._is_last else self.run.step(self.index).service
+        # After a change, only this checkpoint's own probes are current.
+        current = latest if self.last_change is None else self.checks
+        reports = [latest[key] for key in current if key[1] == service]
+        if not reports:
+            return "skipped, because no service has to be healthy at this point"
+        return "" if any(each.is_serving for each in reports) else f"no member of {service} is healthy"
+
     @property
     def _is_skipped(self) -> bool:
         """Whether the checkpoint is skipped.
