@@ -15,6 +15,13 @@ export interface Stream {
   readonly columns?: () => number | undefined;
 }
 
+/** The width at which to wrap. Without a terminal, or on one that reports 0 columns, it is `otherwise`. */
+export function terminalWidth(stream: Stream, otherwise = Infinity): number {
+  const columns = stream.columns?.() ?? 0;
+  // A very narrow terminal has no room for the columns of a table.
+  return columns === 0 ? otherwise : Math.max(60, columns);
+}
+
 export interface Shell {
   /** Standard output. */
   readonly results: Stream;

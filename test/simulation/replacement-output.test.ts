@@ -25,7 +25,7 @@ async function outputOf(scenario: string): Promise<string> {
   const request = { do: "events", folder: temporaryFolder(), changes: [change], scenario } as const;
   let text = "";
   const write = (part: string): void => void (text += part);
-  const display = new TextDisplay({ write, terminal: "terminal", palette: plain }, "xterm");
+  const display = new TextDisplay({ write, terminal: "terminal", palette: plain, columns: () => 100 }, "xterm");
   const events = await simulate<ExecutorEvent[]>(request);
   // An approved run follows the review, and repeats its plan.
   for (const event of events.slice(events.findLastIndex(({ type }) => type === "review")))
@@ -37,6 +37,7 @@ test.skipIf(lacks("python3"))("a replacement names each host once, and repeats n
   const output = await outputOf("replacement / plan with apply / leader 0 / repeat");
   expectGolden("replacement.txt", output);
   expect(output).not.toMatch(/10\.0\.0\.2(?!:)/);
+  expect(output.match(/Client app/g)).toHaveLength(1);
 });
 
 test.skipIf(lacks("python3"))(

@@ -439,7 +439,7 @@ const cases: Readonly<Record<string, Case>> = {
   ],
   "the summary doesn't warn clients about completed steps": [
     replacements.slice(0, 2),
-    matching(/^(?![^]*step \d)[^]*Client solr should change: /),
+    matching(/^(?![^]*step \d)[^]*Client solr should change\. In its/),
   ],
   "a resumed replacement still tells clients to remove the old server": [
     [withSolr(cluster()), { ...halfReplaced, ...solrReplaced }, solrReplaced],

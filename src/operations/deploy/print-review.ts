@@ -3,27 +3,26 @@ import type { Palette } from "../../compiler/diagnostics/palette.ts";
 import { visible } from "../../compiler/diagnostics/visible.ts";
 import { pluralize } from "../../compiler/diagnostics/wording.ts";
 import { paragraphs } from "../../compiler/text/columns.ts";
-import { section, textTable } from "../plan/output/print-plan.ts";
+import { listItems, section, textTable } from "../plan/output/print-plan.ts";
 import type { PlanEvent } from "./apply-json.ts";
 import type { Consent, ReviewStep } from "./protocol.ts";
 
 const consentLabels = { downtime: "Downtime", "data-loss": "Data loss", revert: "Revert" } as const;
 
 /** Without steps, the summary follows at once, and has the warnings. */
-export function printReview(plan: PlanEvent, palette: Palette): string {
+export function printReview(plan: PlanEvent, palette: Palette, width: number): string {
   const lastChange = plan.lastChange === "" ? "" : ` Last change: ${plan.lastChange}.`;
   const heading = [`Read ${pluralize(plan.hosts, "host")}.${lastChange}`, ...plan.connectionErrors, ...plan.health].map(
     visible,
   );
   if (plan.steps.length === 0) return paragraphs([heading]);
   const consents = plan.consents.map((consent) => consentLine(consent, plan.steps));
-  const item = (text: string): string => visible(`   -  ${text}`);
   return `${paragraphs([
     heading,
     textTable(plan.changes).map(visible),
     section([palette.strong("Steps")], stepLines(plan.steps).map(visible)),
-    section([palette.strong("Clients")], plan.clients.map(item)),
-    section([palette.strong("Manual actions outside the cluster file")], plan.outside.map(item)),
+    section([palette.strong("Clients")], listItems(plan.clients, width)),
+    section([palette.strong("Manual actions outside the cluster file")], listItems(plan.outside, width)),
     [...new Set([...reviewNotes(plan), ...consents])].map((line) => palette.warning(visible(line))),
   ])}\n`;
 }

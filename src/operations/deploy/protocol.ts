@@ -172,7 +172,7 @@ export interface EndEvent {
   readonly summary: readonly string[];
   /** The lines of the summary that say why the run has failed. */
   readonly causes: readonly string[];
-  /** The lines of the summary that only repeat the `action` events. The text output omits them. */
+  /** The lines of the summary that only repeat the plan or the `action` events. The text output omits them. */
   readonly repeated: readonly string[];
   /** Lines that name the backups from before this change, and how to restore them. */
   readonly backups?: readonly string[];

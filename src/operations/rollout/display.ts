@@ -4,7 +4,7 @@ import { joinNames } from "../../compiler/link/names/collapse-ranges.ts";
 import type { ApplyJson, PlanEvent } from "../deploy/apply-json.ts";
 import { printReview, reviewNotes } from "../deploy/print-review.ts";
 import type { ActionEvent, EndEvent } from "../deploy/protocol.ts";
-import type { Stream } from "../../compiler/shell.ts";
+import { terminalWidth, type Stream } from "../../compiler/shell.ts";
 
 export interface Display {
   show(event: ApplyJson): void;
@@ -63,7 +63,7 @@ export class TextDisplay implements Display {
     this.#warnings = steps.length === 0 ? [] : reviewNotes(plan);
     this.#advice = [...(steps.length === 0 ? [] : plan.clients), ...plan.connectionErrors];
     this.status("");
-    this.#stream.write(printReview(plan, this.#stream.palette));
+    this.#stream.write(printReview(plan, this.#stream.palette, terminalWidth(this.#stream)));
   }
 
   #showAction(given: ActionEvent): void {

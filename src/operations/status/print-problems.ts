@@ -7,7 +7,7 @@ import { position } from "../../compiler/text/line-column.ts";
 import { groupBy } from "../../support/group-by.ts";
 import { isHealthy, type Problem, type ServiceStatus } from "./status.ts";
 import { dependencyOrder } from "./verdict.ts";
-import { wrapTable } from "./wrap.ts";
+import { wrapTable } from "../../compiler/text/wrap.ts";
 
 /** Unhealthy services come first, starting with those that others depend on. One that isn't ready may be waiting for its peers. */
 export function causalRank(status: ServiceStatus): number {

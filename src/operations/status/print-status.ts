@@ -24,7 +24,7 @@ import {
 import { causalRank, printProblems } from "./print-problems.ts";
 import { printVerdict } from "./print-verdict.ts";
 import { conditionOfRole, summaryNotes, summarySentence } from "./summarize.ts";
-import { defaultWidth, wrapRow, wrapTable } from "./wrap.ts";
+import { defaultWidth, wrapRow, wrapTable } from "../../compiler/text/wrap.ts";
 
 export interface Layout {
   readonly width?: number;

@@ -6,7 +6,7 @@ import type { Role } from "../../compiler/model/cluster.ts";
 import { isHealthy, type ClusterStatus, type ServiceStatus } from "./status.ts";
 import { summaryClauses } from "./summarize.ts";
 import { hasQuorum, logsErrors, verdictOf, type Availability, type RoleVerdict, type Verdict } from "./verdict.ts";
-import { wrapRow } from "./wrap.ts";
+import { wrapRow } from "../../compiler/text/wrap.ts";
 
 /** If the cluster has several roles, a line for each follows. */
 export function printVerdict(status: ClusterStatus, palette: Palette, width: number): string {

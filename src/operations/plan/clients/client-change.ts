@@ -1,4 +1,5 @@
 // A change to a declared client, and the steps between which it has to happen.
+import { capitalize } from "../../../compiler/diagnostics/wording.ts";
 import { citeStep } from "../steps/citations.ts";
 
 export interface ClientChange {
@@ -33,12 +34,17 @@ export function clientChangeText(change: Finding): string {
   return `${timingText(change)}: ${change.action}`;
 }
 
+/** `must change before step 2, or it is cut off. Authenticate as solr`; clients.py writes the same sentences. */
+export function clientSentences(change: Finding): string {
+  return `${timingText(change)}. ${capitalize(change.action)}`;
+}
+
 /** For when the steps are done. Empty for a precaution, which is then too late. */
 export function reminderText(change: Finding): string {
   const { subject, urgency, after, before } = change;
   const isPrecaution = urgency === "must" || (urgency === "verify" && subject === "addresses" && after === 0);
   if (isPrecaution && after < (before ?? 0)) return "";
-  return clientChangeText({ ...change, after: 0, before: before === undefined ? undefined : 0 });
+  return clientSentences({ ...change, after: 0, before: before === undefined ? undefined : 0 });
 }
 
 export function timingText({ urgency, after, before }: Finding, cite = citeStep): string {

@@ -4,13 +4,14 @@ import type { Diagnostic } from "../../../compiler/diagnostics/code.ts";
 import { codeCell, codeSpan, prose } from "../../../compiler/diagnostics/markdown.ts";
 import { pluralize } from "../../../compiler/diagnostics/wording.ts";
 import { paragraphs } from "../../../compiler/text/columns.ts";
+import { wrapRow } from "../../../compiler/text/wrap.ts";
 import { groupBy } from "../../../support/group-by.ts";
 import { abandonedDataText } from "../changes/abandoned-data.ts";
 import { describeNotCompared } from "../changes/hidden-values.ts";
 import { bundleRows } from "../changes/bundle-changes.ts";
 import { changeTable, type Row } from "./change-table.ts";
 import { manualActionText } from "../steps/citations.ts";
-import { clientChangeText } from "../clients/client-change.ts";
+import { clientSentences } from "../clients/client-change.ts";
 import { visible } from "../../../compiler/diagnostics/visible.ts";
 import { planJson } from "./plan-json.ts";
 import { blockingDecisions, type Plan } from "../plan.ts";
@@ -29,10 +30,14 @@ const unchangedSinceCompile = [
 ];
 
 /** Set `isLastCompile` if the plan compares with an output directory that has no state file. */
-export function printPlan(plan: Plan, format: (typeof planFormats)[number], { isLastCompile = false } = {}): string {
+export function printPlan(
+  plan: Plan,
+  format: (typeof planFormats)[number],
+  { isLastCompile = false, width = Infinity } = {},
+): string {
   if (format === "json") return `${JSON.stringify(planJson(plan), undefined, 2)}\n`;
-  if (countChanges(plan) > 0) return format === "markdown" ? printMarkdown(plan) : printText(plan);
-  const clients = format === "markdown" ? markdownClients(plan) : textClients(plan);
+  if (countChanges(plan) > 0) return format === "markdown" ? printMarkdown(plan) : printText(plan, width);
+  const clients = format === "markdown" ? markdownClients(plan) : textClients(plan, width);
   if (plan.notCompared.length === 0) return paragraphs([isLastCompile ? unchangedSinceCompile : unchanged, clients]);
   const verdict = "possible changes: some secrets or file contents could not be compared; everything else is unchanged";
   return paragraphs(
@@ -51,41 +56,47 @@ export function printPlanWithoutValues(plan: Plan, path: string): string {
 }
 
 /** Omits the blockers, which are printed before the plan as diagnostics. */
-function printText(plan: Plan): string {
+function printText(plan: Plan, width: number): string {
   const steps = plan.steps.map((step, index) => `  ${String(index + 1).padStart(2)}  ${stepText(step)}`);
-  const outside = plan.outside.map((each) => `   -  ${each.service}: ${manualActionText(each)}`);
+  const outside = plan.outside.map((each) => `${each.service}: ${manualActionText(each)}`);
   return paragraphs([
     textTable(rowsOf(plan)),
     section(["Steps"], steps),
-    textClients(plan),
-    section(["Manual actions outside the cluster file"], outside),
+    textClients(plan, width),
+    section(["Manual actions outside the cluster file"], listItems(outside, width)),
     plan.abandoned.map((each) => visible(`Warning: ${abandonedDataText(each)}`)),
     [totals(plan), ...notes(plan)],
   ]);
 }
 
-function textClients({ clients }: Plan): Lines {
-  return section(
-    ["Clients"],
-    sharedChanges(clients).map(({ names, text }) => visible(`   -  ${names.join(", ")} ${text}`)),
-  );
+function textClients({ clients }: Plan, width: number): Lines {
+  return section(["Clients"], listItems(adviseClients(clients), width));
 }
 
 function markdownClients({ clients }: Plan): Lines {
   return section(
     ["### Clients", ""],
-    sharedChanges(clients).map(
-      ({ names, text }) => `- ${names.map((name) => codeSpan(name)).join(", ")} ${prose(text)}`,
-    ),
+    adviseClients(clients, codeSpan, prose).map((advice) => `- ${advice}`),
   );
 }
 
 /** A change that several clients need is listed once. */
-function sharedChanges(clients: Plan["clients"]): readonly { names: readonly string[]; text: string }[] {
-  return Array.from(groupBy(clients, clientChangeText), ([text, alike]) => ({
-    names: alike.map(({ client }) => client),
-    text: alike.length > 1 ? `each ${text}` : text,
-  }));
+function adviseClients(
+  clients: Plan["clients"],
+  formatName: (name: string) => string = String,
+  formatText: (text: string) => string = String,
+): Lines {
+  return Array.from(groupBy(clients, clientSentences), ([text, alike]) => {
+    const names = alike.map(({ client }) => formatName(client));
+    const last = names.pop();
+    const subject = names.length === 0 ? `Client ${last}` : `Each of the clients ${names.join(", ")} and ${last}`;
+    return `${subject} ${formatText(text)}.`;
+  });
+}
+
+/** The items line up with the numbered steps. */
+export function listItems(texts: Lines, width: number): Lines {
+  return texts.flatMap((text) => wrapRow("   -  ", visible(text), width));
 }
 
 export function rowsOf({ changes, bundles }: Plan): readonly Row[] {

@@ -18,7 +18,7 @@ import { printNotCompared, printStatus } from "../../../operations/status/print-
 import { headline } from "../../../operations/status/print-verdict.ts";
 import { summarySentence } from "../../../operations/status/summarize.ts";
 import { verdictOf } from "../../../operations/status/verdict.ts";
-import { defaultWidth } from "../../../operations/status/wrap.ts";
+import { defaultWidth } from "../../../compiler/text/wrap.ts";
 import { withStatus } from "../../../operations/status/save-status.ts";
 import { judgeCheckout } from "../../../operations/rollout/staleness.ts";
 import type { CheckedCluster } from "../../../compiler/model/cluster.ts";
@@ -41,7 +41,7 @@ import { openSessions } from "../../../operations/ssh/sessions.ts";
 import { readTlsIdentity } from "../hosts/tls-identity.ts";
 import { hostsIn } from "../hosts/node-sources.ts";
 import { selectedNodes } from "../node-selection.ts";
-import { UsageError, type ExitCode, type Shell, type Stream } from "../../../compiler/shell.ts";
+import { terminalWidth, UsageError, type ExitCode, type Shell, type Stream } from "../../../compiler/shell.ts";
 import { formatFlag, repeated, single, withClusterFlags, type Flags } from "../flags.ts";
 
 export const status: CliCommand = {
@@ -158,7 +158,9 @@ function report(
   } else {
     const details = scope === "nodes" ? printDetails(found, results.palette) : "";
     const history = found.history === undefined ? "" : printHistory(found.history, results.palette);
-    results.write(printStatus(found, results.palette, { width: widthOf(results), details: history + details }));
+    results.write(
+      printStatus(found, results.palette, { width: terminalWidth(results, defaultWidth), details: history + details }),
+    );
   }
   const output = single(flags, "save");
   // Read after printing the results: a corrupt state file is an error, but must not hide the health of the cluster.
@@ -168,13 +170,6 @@ function report(
   if (found.isStale !== true) messages.write(printPendingRemovals(deployed, found.cluster, messages.palette));
   if (output !== undefined) save(shell, output, file, found);
   return openProblems(found).every(isAdvisory) ? 0 : 1;
-}
-
-/** A terminal can report a width of 0, and a very narrow one has no room for the columns. */
-function widthOf(stream: Stream): number {
-  // A terminal without a size reports 0 columns.
-  const columns = stream.columns?.() ?? 0;
-  return columns === 0 ? defaultWidth : Math.max(60, columns);
 }
 
 /** Reports a stale checkout first, because it is the likely cause of any problem that follows. */
@@ -225,7 +220,7 @@ async function watchStatus(probe: () => Promise<AnnotatedStatus>, results: Strea
     const time = new Date().toTimeString().slice(0, 8);
     if (results.terminal === "terminal") {
       // Moves the cursor to the top left and clears the screen.
-      const text = printStatus(status, results.palette, { width: widthOf(results) });
+      const text = printStatus(status, results.palette, { width: terminalWidth(results, defaultWidth) });
       results.write(`\u001b[H\u001b[J${text}\nchecked at ${time}\n`);
     } else {
       const now = new Set(openProblems(status).map(({ diagnostic }) => visible(describe(diagnostic).message)));

@@ -5,7 +5,7 @@ import type { PlanEvent } from "../../../operations/deploy/apply-json.ts";
 import { printReview } from "../../../operations/deploy/print-review.ts";
 import type { Consent } from "../../../operations/deploy/protocol.ts";
 import { repeated, type Flags } from "../flags.ts";
-import { unknownName, type Shell } from "../../../compiler/shell.ts";
+import { terminalWidth, unknownName, type Shell } from "../../../compiler/shell.ts";
 import { answersYes, type Refusal } from "../../../operations/rollout/deployment.ts";
 import type { Variables } from "../../../operations/rollout/variables.ts";
 
@@ -76,7 +76,7 @@ export async function confirm(
   }
   if (ask === undefined)
     return { reason: "the plan requires confirmation, and there is no terminal", exitCode: 2, lacksFlags: true };
-  if (flags["format"] === "json") messages.write(printReview(plan, messages.palette));
+  if (flags["format"] === "json") messages.write(printReview(plan, messages.palette, terminalWidth(messages)));
   for (const name of names) {
     const answer = (await ask(`To abandon the data of ${visible(name)}, type its name: `)).trim();
     if (answer !== name) return { reason: `the name is ${name}, not "${visible(answer)}"`, exitCode: 1 };

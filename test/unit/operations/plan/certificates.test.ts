@@ -69,8 +69,8 @@ describe("a new CA", () => {
          3  zookeeper: rolling restart of z[1..3], leader last; after that, only the new CA is trusted
 
       Clients
-         -  app must change before step 2, or it is cut off: trust the new CA of ensemble main in addition to the old one
-         -  app must change after step 1 and before step 3, or it is cut off: present a certificate from a CA in the new truststore of ensemble main
+         -  Client app must change before step 2, or it is cut off. Trust the new CA of ensemble main in addition to the old one.
+         -  Client app must change after step 1 and before step 3, or it is cut off. Present a certificate from a CA in the new truststore of ensemble main.
 
       Manual actions outside the cluster file
          -  zookeeper: when the rollout pauses, give each TLS client certs/c/trust.pem, which has both CAs, and its new certificate
@@ -102,8 +102,8 @@ describe("a new CA", () => {
         12  marathon: rolling restart of z[1..3]; after that, only the new CA is trusted
 
       Clients
-         -  ops must change before step 6, or it is cut off: trust the new CA of masters in addition to the old one
-         -  ops must change before step 8, or it is cut off: trust the new CA of marathon in addition to the old one
+         -  Client ops must change before step 6, or it is cut off. Trust the new CA of masters in addition to the old one.
+         -  Client ops must change before step 8, or it is cut off. Trust the new CA of marathon in addition to the old one.
 
       Manual actions outside the cluster file
          -  zookeeper: when the rollout pauses, give each TLS client certs/c/trust.pem, which has both CAs, and its new certificate
@@ -207,8 +207,8 @@ describe("a new CA", () => {
          1  zookeeper: full restart of z[1..3] (a few seconds of downtime)
 
       Clients
-         -  app must change before step 1, or it is cut off: trust the new CA of ensemble main in addition to the old one
-         -  app must change during step 1, and is cut off until it does: present a certificate from a CA in the new truststore of ensemble main
+         -  Client app must change before step 1, or it is cut off. Trust the new CA of ensemble main in addition to the old one.
+         -  Client app must change during step 1, and is cut off until it does. Present a certificate from a CA in the new truststore of ensemble main.
 
       Manual actions outside the cluster file
          -  zookeeper: the deployed certificates have expired: run mesosc apply --set full_restart=zookeeper
@@ -235,8 +235,8 @@ describe("`tls = true`", () => {
          8  marathon: rolling restart of z[1..3] without LIBPROCESS_SSL_SUPPORT_DOWNGRADE
 
       Clients
-         -  ops must change after step 4 and before step 7, or it is cut off: turn TLS on in its addresses for masters
-         -  ops must change during step 5, and is cut off until it does: turn TLS on; in its addresses for marathon, change port 8080 to 8443
+         -  Client ops must change after step 4 and before step 7, or it is cut off. Turn TLS on in its addresses for masters.
+         -  Client ops must change during step 5, and is cut off until it does. Turn TLS on; in its addresses for marathon, change port 8080 to 8443.
 
       Manual actions outside the cluster file
          -  zookeeper: update the port in clients outside the cluster file: otherwise they can't connect
@@ -275,8 +275,8 @@ describe("`tls = true`", () => {
          8  marathon: rolling restart of z[1..3] without LIBPROCESS_SSL_SUPPORT_DOWNGRADE and the previous environment LIBPROCESS_SSL_*
 
       Clients
-         -  ops must change after step 4 and before step 6, or it is cut off: turn TLS off in its addresses for masters
-         -  ops must change during step 5, and is cut off until it does: turn TLS off; in its addresses for marathon, change port 8443 to 8080
+         -  Client ops must change after step 4 and before step 6, or it is cut off. Turn TLS off in its addresses for masters.
+         -  Client ops must change during step 5, and is cut off until it does. Turn TLS off; in its addresses for marathon, change port 8443 to 8080.
 
       Manual actions outside the cluster file
          -  zookeeper: update the port in clients outside the cluster file: otherwise they can't connect

@@ -253,7 +253,7 @@ test("a new path is a change without steps", () => {
   expect(printPlan(plan, "markdown")).toMatchInlineSnapshot(`
     "### Clients
 
-    - \`solr\` should change: use path \`/search\` instead of \`/solr\`; its data doesn't move, so copy its znodes first
+    - Client \`solr\` should change. Use path \`/search\` instead of \`/solr\`; its data doesn't move, so copy its znodes first.
 
     0 nodes to add, 0 to change, 0 to remove. No restarts. 1 client to update.
     "
@@ -268,7 +268,7 @@ test("a new client's requirement changes the ensemble", () => {
 test("unknown earlier settings are reported, but are no change", () => {
   const plan = planBetween(zk("", ""), zk());
   expect(countChanges(plan)).toBe(0);
-  expect(printPlan(plan, "text")).toContain("solr may have to change: its settings aren't recorded yet");
+  expect(printPlan(plan, "text")).toContain("solr may have to change. Its settings aren't recorded yet");
 });
 
 test("advice about the last server of an earlier list is given to each client once", () => {
@@ -278,7 +278,7 @@ test("advice about the last server of an earlier list is given to each client on
   const lines = printPlan(planFrom(withHistory, zk("", undefined, [4, 5, 6])), "text").split("\n");
   expect(lines.filter((line) => line.includes("before step 7"))).toMatchInlineSnapshot(`
     [
-      "   -  solr must change before step 7, or it is cut off: make sure that its server list includes \`z4\` or \`z5\`, because stopping \`z3\` removes the last server of an earlier list",
+      "   -  Client solr must change before step 7, or it is cut off. Make sure that its server list includes \`z4\` or \`z5\`, because stopping \`z3\` removes the last server of an earlier list.",
       "   -  zookeeper: before step 7, make sure that undeclared clients also list \`z4\` or \`z5\`",
     ]
   `);
@@ -320,7 +320,9 @@ test("only clients with a buffer setting have to follow the servers' limit", () 
 
 test.each(["text", "markdown"] as const)("the %s plan lists a change that several clients need once", (format) => {
   const plan = printPlan(planFrom(stored(zk("", two)), zk("", two, [1, 2, 4])), format).replaceAll("`", "");
-  expect(plan.match(/\w.* should change/g)).toEqual([expect.stringMatching(/^solr.*kafka.* each should change$/)]);
+  expect(plan.match(/\w.* should change/g)).toEqual([
+    expect.stringMatching(/^Each of the clients solr.* and .*kafka.* should change$/),
+  ]);
 });
 
 test("promoted and demoted servers keep their addresses", () => {
@@ -330,4 +332,11 @@ test("promoted and demoted servers keep their addresses", () => {
   const text = plans.map((plan) => printPlan(plan, "text")).join("");
   expect(text).toMatch(/2 servers promoted to voter[^]*2 servers demoted to observer/);
   expect(text).not.toContain("new addresses");
+});
+
+test("the advice for clients fits the terminal", () => {
+  const plan = planFrom(stored(zk("")), zk("", undefined, [1, 2, 4]));
+  const advice = printPlan(plan, "text", { width: 60 }).split("\nClients\n")[1] ?? "";
+  expect(advice).toMatch(/Client solr should change after step \d+\. In its\s+server\s+list/);
+  expect(advice.split("\n").filter((line) => line.length > 60 && line.startsWith(" "))).toEqual([]);
 });

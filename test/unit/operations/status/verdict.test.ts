@@ -9,7 +9,7 @@ import { emptyProbeResult, type ProbeResult } from "../../../../src/operations/s
 import { servicesOf } from "../../../../src/operations/status/service.ts";
 import { statusJson } from "../../../../src/operations/status/status-json.ts";
 import type { ClusterStatus } from "../../../../src/operations/status/status.ts";
-import { wrapTable } from "../../../../src/operations/status/wrap.ts";
+import { wrapTable } from "../../../../src/compiler/text/wrap.ts";
 import { analysisOf } from "../../../helpers/analyze.ts";
 
 const probes: Readonly<Record<string, Partial<ProbeResult>>> = {

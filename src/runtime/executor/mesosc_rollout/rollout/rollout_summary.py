@@ -24,14 +24,19 @@ def describe(run: Run) -> Account:
 
 
 def _repeated(run: Run) -> list[str]:
-    """The lines of the summary that only repeat the progress.
+    """The lines of the summary that only repeat the review or the progress.
 
     Drains and upgrades are omitted, because the progress doesn't show them. A rollback is omitted, because it is part
     of the outcome.
     """
     plain = [index for index, step in enumerate(run.rollout.steps) if not step.drains and not step.installs]
     steps = [_taken(run, index) for index in plain if run.done(index).names()]
-    return [*boot.describe_done(run), *around(steps, run.finished_bundles(), describe_done)]
+    return [*boot.describe_done(run), *around(steps, run.finished_bundles(), describe_done), *_reviewed_advice(run)]
+
+
+def _reviewed_advice(run: Run) -> list[str]:
+    """The advice for clients that the review has already listed. A review without steps lists none."""
+    return clients.optional_lines(run) if run.scope.has_review and review.entries(run) else []
 
 
 def _failed(run: Run) -> list[str]:
@@ -55,7 +60,8 @@ def _finished(run: Run) -> list[str]:
     finished = f"The rollout has finished in {elapsed_seconds(run)} s." if _completed(run) else ""
     title = " ".join(filter(None, [finished, stopped.deferred(run)])) or "No changes."
     health = [] if run.final_health.names() else review.health_lines(run)
-    return [title, *_completed(run), *health, *clients.final_lines(run), *history.inherited_advice(run)]
+    reminder = ["Remember to update the clients, as the plan describes."] if _reviewed_advice(run) else []
+    return [title, *_completed(run), *health, *clients.final_lines(run), *reminder, *history.inherited_advice(run)]
 
 
 def _pause_reason(run: Run, pending: list[int]) -> str:

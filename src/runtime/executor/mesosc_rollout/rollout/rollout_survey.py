@@ -36,7 +36,8 @@ def determine_steps(run: Run) -> Result:
         run.survey.put(with_forecast(run))
     todo = review.lines(run, "To do")
     warnings = [f"Warning: {each}" for each in Preflight(run, rollout).warnings(with_blockers=True)]
-    notes = [*clients.planned_lines(run), *warnings]
+    # The playbook's summary has the optional changes to clients.
+    notes = [*clients.planned_lines(run, with_optional=False), *warnings]
     # The notes are only shown here if steps follow. Otherwise, the summary shows them right away.
     is_early = todo and not run.scope.is_dry_run
     return {"msg": [*review.health_lines(run), *(todo or ["No changes."]), *(notes if is_early else ())]}

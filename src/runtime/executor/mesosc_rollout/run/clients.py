@@ -103,7 +103,7 @@ def _request(run: Run, due: Sequence[PlannedClientChange]) -> str:
     return " ".join([*lines, f"When that is done, add {offer('clients_updated', *names)}"]) if lines else ""
 
 
-def planned_lines(run: Run) -> list[str]:
+def planned_lines(run: Run, *, with_optional: bool = True) -> list[str]:
     """The changes to clients, for the review. The lines don't refer to steps that an earlier run has completed."""
 
     def text(change: PlannedClientChange) -> str:
@@ -113,7 +113,13 @@ def planned_lines(run: Run) -> list[str]:
             is_ahead = bool(run.rollout.bundles) or any(step.hosts for step in run.rollout.steps[: len(run.plan.steps)])
         return _text(run, change) if is_ahead else change["reminder"]
 
-    return _lines((each["client"], text(each)) for each in run.plan.client_changes)
+    changes = [each for each in run.plan.client_changes if with_optional or not _is_optional(each)]
+    return _lines((each["client"], text(each)) for each in changes)
+
+
+def _is_optional(change: PlannedClientChange) -> bool:
+    """Whether no step waits for the change or cuts the client off, so that one mention of it is enough."""
+    return bool(change["reminder"]) and not (change["stop"] or change["confirm"] or change["blocks"])
 
 
 def pause_lines(run: Run, completed: int) -> list[str]:
@@ -128,6 +134,11 @@ def pause_lines(run: Run, completed: int) -> list[str]:
 def final_lines(run: Run) -> list[str]:
     """The changes to clients that the rollout didn't wait for."""
     return _lines((each["client"], each["reminder"]) for each in run.plan.client_changes if not each["stop"])
+
+
+def optional_lines(run: Run) -> list[str]:
+    """The final lines about optional changes."""
+    return _lines((each["client"], each["reminder"]) for each in run.plan.client_changes if _is_optional(each))
 
 
 def citations(run: Run, omitted: str = "") -> list[str]:
@@ -148,17 +159,18 @@ def citations(run: Run, omitted: str = "") -> list[str]:
 
 
 def _text(run: Run, change: PlannedClientChange) -> str:
-    return f"{change['timing'].format(*citations(run))}: {change['action']}"
+    return f"{change['timing'].format(*citations(run))}. {change['action'][:1].upper()}{change['action'][1:]}"
 
 
 def _lines(changes: Iterable[tuple[str, str]]) -> list[str]:
     """A change that several clients need is listed once."""
     clients = by_key((text, client) for client, text in changes)
-    return [
-        f"Clients {', '.join(names)} each {text}." if len(names) > 1 else f"Client {names[0]} {text}."
-        for text, names in clients.items()
-        if text
-    ]
+    return [f"{_subject(names)} {text}." for text, names in clients.items() if text]
+
+
+def _subject(names: Sequence[str]) -> str:
+    *others, last = names
+    return f"Each of the clients {', '.join(others)} and {last}" if others else f"Client {last}"
 
 
 def with_history(record: Record, state: State) -> Record:

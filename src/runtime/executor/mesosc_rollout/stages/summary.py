@@ -27,7 +27,7 @@ class Account(NamedTuple):
     next_step: str = ""
     would_change: bool = False
     repeated: Sequence[str] = ()
-    """The lines that only repeat the progress. They are for the playbook, whose progress is hard to read."""
+    """The lines that only repeat the review or the progress. They are for the playbook, whose progress is hard to read."""
     health: Sequence[str] = ()
     """A line for each service, if the services were probed after the release of the lock."""
     warnings: Sequence[str] = ()

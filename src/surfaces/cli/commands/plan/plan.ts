@@ -40,7 +40,7 @@ import type { ClusterRecord } from "../../../../compiler/record/record.ts";
 import type { Targets } from "../../../../compiler/targets/target.ts";
 import { loadTargets } from "../../load-targets.ts";
 import { hostsIn } from "../../hosts/node-sources.ts";
-import { UsageError, type Shell } from "../../../../compiler/shell.ts";
+import { terminalWidth, UsageError, type Shell } from "../../../../compiler/shell.ts";
 import { formatFlag, repeatable, repeated, sharedFlag, single, withClusterFlags, type Flags } from "../../flags.ts";
 import { syntaxError } from "../../../../compiler/syntax/codes.ts";
 import type { Analysis } from "../../../../compiler/analysis.ts";
@@ -106,8 +106,11 @@ export const plan: CliCommand = {
     const isComment = since !== undefined && format === "markdown";
     const [exposed] = isComment ? without(outsideFiles(analysis, file, shell.folder), baseline.outside ?? []) : [];
     const isLastCompile = baseline.isRecorded === true && state === undefined;
+    const width = terminalWidth(shell.results);
     shell.results.write(
-      exposed === undefined ? printPlan(change, format, { isLastCompile }) : printPlanWithoutValues(change, exposed),
+      exposed === undefined
+        ? printPlan(change, format, { isLastCompile, width })
+        : printPlanWithoutValues(change, exposed),
     );
     if (flags["check"] !== true) return 0;
     // In collected files, a different library may also be a manual edit.

@@ -1,4 +1,4 @@
-// Wraps the rows of the status, so that one long text doesn't widen the others.
+// Wraps the rows of a report, so that one long text doesn't widen the others.
 
 /** For output that isn't a terminal. */
 export const defaultWidth = 100;
