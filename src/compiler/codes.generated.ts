@@ -7,6 +7,7 @@ import * as hostCodes from "./host/codes.ts";
 import * as linkCodes from "./link/codes.ts";
 import * as plainCodes from "./plain/codes.ts";
 import * as recordCodes from "./record/codes.ts";
+import * as recordCounterCodes from "./record/counter-codes.ts";
 import * as settingsCodes from "./settings/codes.ts";
 import * as syntaxCodes from "./syntax/codes.ts";
 import * as targetsCodes from "./targets/codes.ts";
@@ -20,6 +21,7 @@ export const codes = codesByName([
   ["link", linkCodes],
   ["plain", plainCodes],
   ["record", recordCodes],
+  ["record", recordCounterCodes],
   ["settings", settingsCodes],
   ["syntax", syntaxCodes],
   ["targets", targetsCodes],

@@ -33,7 +33,7 @@ export const hostScriptParts = {
   preflight,
   standalonePreflight: [...preflight, "preflight/by-hand.sh"],
   collector: [...partsIn("lib", "processes sockets tools archives logs"), "collect.sh"],
-  relay: [...partsIn("lib", "addresses requests tools"), "relay.sh"],
+  relay: [...partsIn("lib", "addresses requests sockets tools"), "relay.sh", "resources.sh"],
   copies: [
     ...partsIn("lib", "mounts requests"),
     "backup/archive.sh",

@@ -870,9 +870,30 @@ status:
   counters:
     since: 3.6.0
     when: { option: 4lw.commands.whitelist, is: [mntr, "*"] }
+    whitelist: 4lw.commands.whitelist
+    responseLimit: jute.maxbuffer
+    thresholds:
+      # With seven servers, each stops reading from its clients at 166 requests: a sixth of `globalOutstandingLimit`.
+      outstandingRequests: 100
+      heapPercent: 90
+      collectionPercent: 50
+      watches: 100000
+      responsePercent: 90
+      diskPercent: 90
+      latency: { milliseconds: 40, factor: 4, recentWrites: 3, overallRequests: 100, warmUpSeconds: 30 }
     asks:
+      - pages: [srvr]
+        tells: { outstanding: Outstanding, responses: Sent, latency: Latency min/avg/max, znodes: Node count }
       - pages: [mntr]
         tells:
+          outstanding: zk_outstanding_requests
+          responses: zk_packets_sent
+          latency: zk_avg_latency
+          watches: zk_watch_count
+          uptime: zk_uptime
+          largestResponse: zk_max_client_response_size
+          writes: zk_cnt_updatelatency
+          writeTime: zk_sum_updatelatency
           rejections: zk_connection_rejected
           elections: zk_looking_count
           digestMismatches: zk_digest_mismatches_count
@@ -880,7 +901,11 @@ status:
           fsyncTime: zk_sum_fsynctime
       # The names with the Prometheus provider.
       - pages: [mntr]
-        tells: { fsyncs: zk_fsynctime_count, fsyncTime: zk_fsynctime_sum }
+        tells:
+          fsyncs: zk_fsynctime_count
+          fsyncTime: zk_fsynctime_sum
+          writes: zk_updatelatency_count
+          writeTime: zk_updatelatency_sum
   sources:
     - https://zookeeper.apache.org/doc/r3.8.0/zookeeperAdmin.html#sc_4lw
     - >-

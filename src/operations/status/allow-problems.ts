@@ -6,6 +6,7 @@ import { allowsNode } from "../../compiler/syntax/allows.ts";
 import type { FileSyntax } from "../../compiler/syntax/syntax.ts";
 import { isKnownCertificate } from "./presented-certificates.ts";
 import type { ClusterStatus, Problem } from "./status.ts";
+import { counterCodes } from "../../compiler/record/counter-codes.ts";
 import { serviceDown, statusUnknown } from "../../compiler/record/codes.ts";
 
 /** Codes with causes that only one source can detect: probes, or the files of hosts (such as a difference in a variable). */
@@ -33,7 +34,9 @@ function impossibleCodes({ from, services }: ClusterStatus): ReadonlySet<string>
   const ofCheck = [...codes].filter(([, { layer }]) => layer !== "record").map(([code]) => code);
   const hasAllCertificates = services.every(({ certificates = [] }) => certificates.every(isKnownCertificate));
   const unread = hasAllCertificates ? [] : ["certificate-differs", "certificate-expired", "certificate-expiring"];
-  return new Set([...ofCheck, ...unseen, ...unread, "certificate-unknown", "way-unsafe"]);
+  // The load varies, so a comment can be needed although nothing is found now.
+  const transient = counterCodes.map(({ code }) => code);
+  return new Set([...ofCheck, ...unseen, ...unread, ...transient, "certificate-unknown", "way-unsafe"]);
 }
 
 export interface AnnotatedStatus {

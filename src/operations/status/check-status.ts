@@ -3,6 +3,8 @@ import type { CheckedCluster, Node } from "../../compiler/model/cluster.ts";
 import type { FileSyntax } from "../../compiler/syntax/syntax.ts";
 import { allowProblems, type AnnotatedStatus } from "./allow-problems.ts";
 import { withCertificateProblems } from "./certificate-problems.ts";
+import { withCounterProblems } from "./counters/counter-problems.ts";
+import { withCounters } from "./counters/sample-counters.ts";
 import { explainStatus } from "./explain-status.ts";
 import type { Relay } from "./host-connection.ts";
 import type { HostReports } from "./host-report.ts";
@@ -44,12 +46,13 @@ export interface HostAccess {
 export async function checkStatus(request: StatusRequest, source: StatusSource): Promise<AnnotatedStatus> {
   const observed = await observe(request, source);
   // Comments can allow any problem, so they are applied last.
-  return allowProblems(withCertificateProblems(observed, request.now()), request.files);
+  return allowProblems(withCounterProblems(withCertificateProblems(observed, request.now())), request.files);
 }
 
 async function observe(request: StatusRequest, source: StatusSource): Promise<ClusterStatus> {
   const { cluster, nodes, milliseconds, identity } = request;
-  if (source.kind === "ports") return probeCluster(cluster, nodes, milliseconds, identity);
+  if (source.kind === "ports")
+    return withCounters(await probeCluster(cluster, nodes, milliseconds, identity), { milliseconds });
   if (source.kind === "files") return inspectHosts(cluster, await source.collect(), nodes);
 
   // 1. Collect the files and the processes of the hosts.
@@ -63,6 +66,8 @@ async function observe(request: StatusRequest, source: StatusSource): Promise<Cl
   const unreached = { nodes: collected.unreached ?? new Set<string>(), hasJumpHost: source.hasJumpHost };
   const probed = await probeHosts(inspected, relays, milliseconds, unreached);
   // 4. Explain the failures. This follows the probes, because a host reports more about an unhealthy service.
-  const reports = await source.fetchReports(probed, new Set(collected.hosts.keys()));
-  return explainStatus(probed, reports, request.now());
+  const explain = async (): Promise<ClusterStatus> =>
+    explainStatus(probed, await source.fetchReports(probed, new Set(collected.hosts.keys())), request.now());
+  // 5. Sample the counters before and after that step, which fills the pause between the samples.
+  return withCounters(probed, { milliseconds, relays, meanwhile: explain });
 }

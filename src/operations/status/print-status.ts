@@ -11,6 +11,7 @@ import { formatAge, formatAgo } from "../backup/amounts.ts";
 import { diagnosisParagraphs, repairAdvice } from "./print-diagnoses.ts";
 import { lastBackup } from "../backup/listing.ts";
 import { formatDay } from "./certificate-problems.ts";
+import { printCounterAdvice, printUnknownCounters } from "./counters/print-counters.ts";
 import { isKnownCertificate } from "./presented-certificates.ts";
 import {
   isAdvisory,
@@ -40,10 +41,12 @@ export function printStatus(status: ClusterStatus, palette: Palette, layout: Lay
     printVerdict(status, palette, width),
     details + printRoles(status, palette, width),
     printProblems(open, width),
+    ...printCounterAdvice(status, palette, width),
     ...(open.length > 0 && isBlank(status)
       ? [wrap(status.isStale === true ? updateFirst : applyFirst)]
       : explanations(status, palette, width)),
     ...(status.unfinished ?? []).map(({ message }) => wrap(visible(message))),
+    printUnknownCounters(status, width),
     printSummary(status, palette, width),
   ];
   const notCompared = printNotCompared(status).replaceAll(/.+/g, wrap);

@@ -3,6 +3,7 @@ import type { Palette } from "../../compiler/diagnostics/palette.ts";
 import { pluralize } from "../../compiler/diagnostics/wording.ts";
 import { joinNames } from "../../compiler/link/names/collapse-ranges.ts";
 import type { Role } from "../../compiler/model/cluster.ts";
+import { listCounterClauses } from "./counters/print-counters.ts";
 import { isHealthy, type ClusterStatus, type ServiceStatus } from "./status.ts";
 import { summaryClauses } from "./summarize.ts";
 import { hasQuorum, logsErrors, verdictOf, type Availability, type RoleVerdict, type Verdict } from "./verdict.ts";
@@ -34,8 +35,11 @@ export function headline(verdict: Verdict, status: ClusterStatus): string {
   const sentence = only === undefined ? clusterSentence(verdict, status) : roleSentence(only, status);
   // The sentence about a role names the members that aren't healthy.
   const namesReason = only?.services.some((each) => !isHealthy(each) || logsErrors(each)) === true;
-  const needsReason = (level === "warning" || level === "degraded") && !namesReason;
-  return [`${level}: ${sentence}`, ...(needsReason ? summaryClauses(status).slice(0, 1) : [])].join("; ");
+  const ofCounters = listCounterClauses(status);
+  const needsReason = (level === "warning" || level === "degraded") && !namesReason && ofCounters.length === 0;
+  return [`${level}: ${sentence}`, ...ofCounters, ...(needsReason ? summaryClauses(status).slice(0, 1) : [])].join(
+    "; ",
+  );
 }
 
 /** Collected files can show that too few processes run, but never that a service is healthy. */

@@ -300,7 +300,7 @@ function fieldsOf(body: Buffer): Fields | undefined {
   const text = body.includes(0) ? textsIn(body) : body.toString("utf8");
   const json = parseJson(text);
   if (isObject(json)) return json;
-  const lines = [...text.matchAll(/^([A-Za-z][\w. ]*)(?:\t|=|: ?)(.*)$/gm)];
+  const lines = [...text.matchAll(/^([A-Za-z][\w./ ]*)(?:\t|=|: ?)(.*)$/gm)];
   return lines.length === 0 ? undefined : Object.fromEntries(lines.map(([, name = "", value = ""]) => [name, value]));
 }
 

@@ -2,13 +2,16 @@
 import { describe } from "../../compiler/diagnostics/describe.ts";
 import { fileRange, type FileRange } from "../../compiler/diagnostics/file-range.ts";
 import type { DifferenceData } from "../../compiler/record/codes.ts";
+import type { CounterData } from "../../compiler/record/counter-codes.ts";
 import { scheduleJson, type ScheduleJson } from "../backup/backups-json.ts";
 import { formatInstant } from "../../support/instant.ts";
 import { formatName } from "./certificate-problems.ts";
+import { findUnknownCounters, type UnknownCounter } from "./counters/unknown-counters.ts";
 import { isKnownCertificate, type PresentedCertificate } from "./presented-certificates.ts";
 import {
   isHealthy,
   knownBackups,
+  readExcess,
   runningVersion,
   type ClusterStatus,
   type Diagnosis,
@@ -87,6 +90,8 @@ interface ServiceJson {
   readonly diagnosis?: Diagnosis;
   /** The certificate at each TLS port. Present only if the service has such a port. */
   readonly certificates?: readonly CertificateJson[];
+  /** The checks of a ZooKeeper server's counters that were skipped, and how to enable each. Present only if there are any. */
+  readonly unknownCounters?: readonly UnknownCounter[];
   readonly problems: readonly ProblemJson[];
 }
 
@@ -116,8 +121,20 @@ interface ProblemJson extends FileRange {
   readonly written?: string | null;
   /** Set if the files on the host have changed since the service started. */
   readonly when?: "until-restart" | "after-restart";
+  /** Present if a counter has reached its threshold. */
+  readonly counter?: CounterJson;
   /** The reason in the allow comment for the problem; null if there is none. */
   readonly accepted: string | null;
+}
+
+interface CounterJson {
+  /** In the unit that the message states. */
+  readonly value: number;
+  readonly threshold: number;
+  /** Whether the value covers the whole time since the server's start, so that the trouble may have stopped. */
+  readonly past: boolean;
+  readonly cause: string;
+  readonly remedy: string;
 }
 
 export function statusJson(status: ClusterStatus): StatusJson {
@@ -147,11 +164,12 @@ function verdictJson(status: ClusterStatus): VerdictJson {
   };
 }
 
-function serviceJson(status: ServiceStatus, { agents, problems }: ClusterStatus): ServiceJson {
+function serviceJson(status: ServiceStatus, { agents, problems, from }: ClusterStatus): ServiceJson {
   const { service, probe, notKnown, certificates = [] } = status;
   const { node, desired, member, endpoint } = service;
   const { connections, transaction } = probe.facts;
   const backups = knownBackups(status);
+  const unknownCounters = findUnknownCounters(status, from);
   return {
     node: node.name,
     service: desired.name,
@@ -170,6 +188,7 @@ function serviceJson(status: ServiceStatus, { agents, problems }: ClusterStatus)
     ...(status.diagnosis && { diagnosis: status.diagnosis }),
     ...(backups && { backup: scheduleJson(backups) }),
     ...(certificates.length > 0 && { certificates: certificates.map(certificateJson) }),
+    ...(unknownCounters.length > 0 && { unknownCounters }),
     registered: agents === undefined || member.role.kind !== "agents" ? null : agents.has(status),
     draining: agents?.get(status)?.isDraining ?? false,
     problems: problems.filter((problem) => problem.status === status).map(problemJson),
@@ -190,7 +209,13 @@ function certificateJson(certificate: PresentedCertificate): CertificateJson {
   };
 }
 
-function problemJson({ diagnostic }: Problem): ProblemJson {
+function counterJson({ value, threshold, isPast = false, cause, remedy }: CounterData): CounterJson {
+  return { value, threshold, past: isPast, cause, remedy };
+}
+
+function problemJson(problem: Problem): ProblemJson {
+  const { diagnostic } = problem;
+  const excess = readExcess(problem);
   const { code, message } = describe(diagnostic);
   const { name, running, written, when } = diagnostic.data as Partial<DifferenceData>;
   return {
@@ -198,6 +223,7 @@ function problemJson({ diagnostic }: Problem): ProblemJson {
     message,
     ...(name === undefined ? {} : { name, running: running ?? null, written: written ?? null }),
     ...(when === undefined ? {} : { when }),
+    ...(excess && { counter: counterJson(excess) }),
     accepted: diagnostic.allowed ?? null,
     ...fileRange(diagnostic.span),
   };

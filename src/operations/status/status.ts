@@ -2,8 +2,10 @@
 import type { Diagnostic } from "../../compiler/diagnostics/code.ts";
 import type { Cluster } from "../../compiler/model/cluster.ts";
 import type { Change } from "../../compiler/record/compare.ts";
+import { counterCodes, type CounterData } from "../../compiler/record/counter-codes.ts";
 import type { ServiceRecord } from "../../compiler/record/record.ts";
 import type { BackupListing, UnknownListing } from "../backup/listing.ts";
+import type { Samples } from "./counters/sample.ts";
 import type { PresentedCertificate } from "./presented-certificates.ts";
 import type { ProbeResult } from "./probe-service.ts";
 import type { LiveService } from "./service.ts";
@@ -32,6 +34,8 @@ export interface ServiceStatus {
   readonly stop?: Stop | undefined;
   /** Why the files of its host weren't collected. */
   readonly collectionFailure?: string | undefined;
+  /** Undefined if its target has no counters, or it is down. */
+  readonly counters?: Samples;
   /** Only with `--ssh`. */
   readonly diagnosis?: Diagnosis;
 }
@@ -193,8 +197,15 @@ export function openProblems({ problems }: ClusterStatus): readonly Problem[] {
 }
 
 /** Whether the problem is only a warning, which doesn't change the exit code and has its own alert. */
-export function isAdvisory({ diagnostic }: Problem): boolean {
-  return ["certificate-expiring", "certificate-unknown"].includes(diagnostic.code.code);
+export function isAdvisory(problem: Problem): boolean {
+  const { code, severity } = problem.diagnostic.code;
+  if (readExcess(problem) !== undefined) return severity === "warning";
+  return ["certificate-expiring", "certificate-unknown"].includes(code);
+}
+
+/** The details of a counter that has reached its threshold; undefined for other problems. */
+export function readExcess({ diagnostic }: Problem): CounterData | undefined {
+  return counterCodes.some(({ code }) => code === diagnostic.code.code) ? (diagnostic.data as CounterData) : undefined;
 }
 
 /** Undefined if neither the service nor its files report a version. */

@@ -4,7 +4,15 @@ import { visible } from "../../compiler/diagnostics/visible.ts";
 import { pluralize } from "../../compiler/diagnostics/wording.ts";
 import { joinNames } from "../../compiler/link/names/collapse-ranges.ts";
 import { groupBy } from "../../support/group-by.ts";
-import { isAdvisory, isHealthy, openProblems, type ClusterStatus, type Problem, type ServiceStatus } from "./status.ts";
+import {
+  isAdvisory,
+  isHealthy,
+  openProblems,
+  readExcess,
+  type ClusterStatus,
+  type Problem,
+  type ServiceStatus,
+} from "./status.ts";
 import { hasRecovered, logsErrors } from "./verdict.ts";
 
 /** `in sync`, or `1 down, 2 out of sync` */
@@ -52,6 +60,7 @@ const conditions = [
   "stopped",
   "standalone",
   "unhealthy",
+  "overloaded",
   "diverged",
   "with corrupt data",
   "not registered",
@@ -64,6 +73,8 @@ const conditions = [
 type Condition = (typeof conditions)[number];
 
 const conditionsByCode: Readonly<Record<string, Condition>> = {
+  "gc-constant": "overloaded",
+  "request-backlog": "overloaded",
   "data-diverged": "diverged",
   "service-unregistered": "not registered",
   "service-unmanaged": "out of sync",
@@ -133,10 +144,13 @@ export function summarySentence(status: ClusterStatus): string {
 
 /** The findings that don't affect the exit code. */
 export function summaryNotes(status: ClusterStatus): readonly string[] {
-  const warnings = openProblems(status).filter(isAdvisory).length;
+  const advisories = openProblems(status).filter(isAdvisory);
+  const ofCounters = advisories.filter(readExcess).length;
+  const warnings = advisories.length - ofCounters;
   const recovered = status.services.filter(hasRecovered).length;
   return [
     ...loggingNote(status.services),
+    ...(ofCounters > 0 ? [pluralize(ofCounters, "warning")] : []),
     ...(warnings > 0 ? [pluralize(warnings, "certificate warning")] : []),
     ...(recovered > 0 ? [`${recovered} recently crashed`] : []),
     ...(status.unfinished?.length ? ["a run is unfinished"] : []),
@@ -157,6 +171,7 @@ const summaryConditions: readonly Condition[] = [
   "stopped",
   "standalone",
   "unhealthy",
+  "overloaded",
   "with corrupt data",
   "with an expired certificate",
   "out of sync",

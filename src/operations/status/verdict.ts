@@ -4,7 +4,15 @@ import { serviceUnregistered } from "../../compiler/record/codes.ts";
 import { groupBy } from "../../support/group-by.ts";
 import { toleratedAmong } from "./fault-tolerance.ts";
 import { leadersOf } from "./find-problems.ts";
-import { isHealthy, isResponding, openProblems, type ClusterStatus, type ServiceStatus } from "./status.ts";
+import {
+  isAdvisory,
+  isHealthy,
+  isResponding,
+  openProblems,
+  readExcess,
+  type ClusterStatus,
+  type ServiceStatus,
+} from "./status.ts";
 
 export interface Availability {
   /** Null if that is unknown. */
@@ -63,6 +71,7 @@ function levelOf(roles: readonly RoleVerdict[], status: ClusterStatus): Verdict[
   if (roles.some(({ serving }) => serving === false)) return "down";
   if (roles.some(({ role, serving, fault }) => hasQuorum(role) && serving === null && !fault)) return "unknown";
   if (services.some((each) => isHealthy(each) === false) || roles.some(({ fault }) => fault)) return "degraded";
+  if (openProblems(status).some((each) => readExcess(each) && !isAdvisory(each))) return "degraded";
   const hasWarning =
     openProblems(status).length > 0 ||
     unfinished.length > 0 ||

@@ -7,6 +7,7 @@ import type { CheckedCluster } from "../../../src/compiler/model/cluster.ts";
 import { hostScript, hostScriptParts, type HostScriptName } from "../../../src/operations/runtime-files.ts";
 import { listScript, sitesOf } from "../../../src/operations/backup/restore/find-copies.ts";
 import { serviceScripts } from "../../../src/operations/deploy/service-script.ts";
+import { resourcesCall } from "../../../src/operations/status/counters/host-resources.ts";
 import { relayCall } from "../../../src/operations/status/host-connection.ts";
 import { collectorRequest } from "../../../src/operations/status/presented-certificates.ts";
 import { reveal } from "../../../src/support/secret.ts";
@@ -39,10 +40,11 @@ function generatedCode(): Readonly<Record<HostScriptName, string>> {
     preflight: requirements,
     standalonePreflight: `${requirements}describe() { finding; }`,
     collector: cluster.nodes.map((node) => collectorRequest(cluster, node)).join(""),
-    relay: relayCall("s", { host: "h", port: 1, credentials: "", tls: undefined }, "", false, {
-      milliseconds: 1,
-      bytes: 1,
-    }),
+    relay:
+      relayCall("s", { host: "h", port: 1, credentials: "", tls: undefined }, "", false, {
+        milliseconds: 1,
+        bytes: 1,
+      }) + resourcesCall(1, "h", []),
     copies: cluster.ensembles
       .flatMap((ensemble) => sitesOf(cluster, ensemble, []))
       .map((site) => reveal(listScript(site)).replace(hostScript("copies"), ""))

@@ -120,7 +120,7 @@ export interface StatusFacts {
   readonly tlsPorts?: readonly TlsPortFacts[];
   /** The Prometheus endpoint. */
   readonly metrics?: MetricsFacts;
-  /** Additional requests for `mesosc status --format prometheus`. */
+  /** The counters that `mesosc status` samples twice. */
   readonly counters?: CounterFacts;
   /** An endpoint that exposes the options, including secrets, unless the condition enables authentication. */
   readonly shows?: { readonly at: SingleLine; readonly unless: OptionCondition };
@@ -155,9 +155,60 @@ export interface TlsPortFacts extends Conditional {
   readonly certificate: SingleLine;
 }
 
+/** The condition says which servers have every `Measurement`, for the alert rules. `status` samples all servers. */
 export interface CounterFacts extends Conditional {
+  /** A later request overrides the facts of an earlier one. */
   readonly asks: NonEmpty<QueryFacts>;
+  /** Without them, the counters are only exported as metrics. */
+  readonly thresholds?: CounterThresholds;
+  /** The option that lists the allowed requests. */
+  readonly whitelist?: OptionName;
+  /** The option with the size of the largest response that clients accept. */
+  readonly responseLimit?: OptionName;
 }
+
+/** `status` reports a number that reaches its threshold. */
+export interface CounterThresholds {
+  /** In both samples. */
+  readonly outstandingRequests: number;
+  /** Of the old generation, after a collection. */
+  readonly heapPercent: number;
+  /** Of the time between the samples. */
+  readonly collectionPercent: number;
+  readonly watches: number;
+  /** Of `responseLimit`. */
+  readonly responsePercent: number;
+  /** Of the space or the inodes of a data directory's file system. */
+  readonly diskPercent: number;
+  readonly latency: LatencyThresholds;
+}
+
+/** A server is slow if its mean latency reaches both `milliseconds`, and `factor` times that of its slowest peer. */
+export interface LatencyThresholds {
+  readonly milliseconds: number;
+  readonly factor: number;
+  /** The number of writes between the samples that a mean requires. */
+  readonly recentWrites: number;
+  /** The number of requests that a mean since the server's start requires. */
+  readonly overallRequests: number;
+  /** A server isn't judged for this time after its start. */
+  readonly warmUpSeconds: number;
+}
+
+/**
+ * The current number of `outstanding` requests and of `watches`, and the `uptime` in milliseconds. The others cover the
+ * time since the start: the number of `responses`, the bytes of the largest one (-1 if none), the mean `latency` in milliseconds
+ * (also as `MIN/MEAN/MAX`), and the number of `writes` with their duration in milliseconds.
+ */
+type LoadCounter =
+  | "outstanding"
+  | "watches"
+  | "uptime"
+  | "responses"
+  | "largestResponse"
+  | "latency"
+  | "writes"
+  | "writeTime";
 
 /**
  * The current client `connections`, and totals since the server started: rejected connections, leader elections, and
@@ -208,6 +259,7 @@ export type ReportedFact =
   | "options"
   | "leader"
   | Measurement
+  | LoadCounter
   | "transaction"
   | "znodes"
   | "agents"

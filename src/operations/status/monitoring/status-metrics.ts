@@ -1,11 +1,10 @@
 // The output of `mesosc status --format prometheus`. An unknown value has no sample.
-import { applies } from "../../../compiler/model/conditions.ts";
 import type { Measurement } from "../../../compiler/targets/target.ts";
 import { groupBy } from "../../../support/group-by.ts";
 import { isOverdue, lastBackup, type BackupListing } from "../../backup/listing.ts";
+import { parseCounter } from "../counters/sample.ts";
 import { leadersOf, reportsLeader } from "../find-problems.ts";
 import { isKnownCertificate } from "../presented-certificates.ts";
-import { probeService } from "../probe-service.ts";
 import { mayLeadSilently } from "../silent-leader.ts";
 import {
   isAdvisory,
@@ -29,27 +28,8 @@ import {
 
 type Sample = readonly [name: MetricName, value: number | boolean | undefined, labels?: Labels];
 
-/** Adds the counters of healthy services, which the other formats don't request. */
-export async function withCounters(status: ClusterStatus, milliseconds: number): Promise<CountedStatus> {
-  const counters = new Map<ServiceStatus, Facts>();
-  const read = async (each: ServiceStatus): Promise<void> => {
-    const { service, probe } = each;
-    const facts = service.member.role.target.status.counters;
-    if (probe.state !== "working" || facts === undefined || !applies(facts, service.member)) return;
-    counters.set(each, (await probeService(service, milliseconds, facts.asks)).facts);
-  };
-  await Promise.all(status.services.map(read));
-  return { ...status, counters };
-}
-
-type Facts = ServiceStatus["probe"]["facts"];
-
-interface CountedStatus extends ClusterStatus {
-  readonly counters: ReadonlyMap<ServiceStatus, Facts>;
-}
-
 /** `now` is in milliseconds since 1970. It is a metric, because the textfile collector rejects sample timestamps. */
-export function statusMetrics(status: CountedStatus, now: number): string {
+export function statusMetrics(status: ClusterStatus, now: number): string {
   const source: Source = status.from === "programs" ? "services" : "hosts";
   const known = [...clusterSamples(status, now)].filter(([, value]) => Number.isFinite(Number(value)));
   const byName = groupBy(known, ([name]): string => name);
@@ -64,7 +44,7 @@ export function statusMetrics(status: CountedStatus, now: number): string {
   return `${lines.join("\n")}\n`;
 }
 
-function* clusterSamples(status: CountedStatus, now: number): Iterable<Sample> {
+function* clusterSamples(status: ClusterStatus, now: number): Iterable<Sample> {
   yield ["mesosc_status_timestamp_seconds", Math.floor(now / 1000)];
   const problems = openProblems(status);
   for (const [code, { length }] of groupBy(problems, ({ diagnostic }) => diagnostic.code.code))
@@ -100,7 +80,7 @@ function* healthSamples(status: ServiceStatus, hasLeader: boolean): Iterable<Sam
   if (leads || (isKnown && (hasLeader || reportsRole))) yield ["mesosc_service_leader", leads];
 }
 
-function* detailSamples(status: ServiceStatus, { agents, counters }: CountedStatus): Iterable<Sample> {
+function* detailSamples(status: ServiceStatus, { agents }: ClusterStatus): Iterable<Sample> {
   const { kind } = status.service.member.role;
   const version = runningVersion(status);
   if (version !== undefined) yield ["mesosc_service_info", 1, { version }];
@@ -110,10 +90,10 @@ function* detailSamples(status: ServiceStatus, { agents, counters }: CountedStat
     yield ["mesosc_agent_draining", agents?.get(status)?.isDraining];
   }
   if (kind !== "ensemble") return;
-  const facts = { ...status.probe.facts, ...counters.get(status) };
-  yield ["mesosc_zookeeper_znodes", numberIn(facts.znodes)];
+  const facts = { ...status.probe.facts, ...status.counters?.[1].values };
+  yield ["mesosc_zookeeper_znodes", parseCounter(facts.znodes)];
   for (const [fact, { name, divisor = 1 }] of Object.entries(measurementMetrics))
-    yield [name, numberIn(facts[fact as Measurement]) / divisor];
+    yield [name, parseCounter(facts[fact as Measurement]) / divisor];
   const backups = knownBackups(status);
   const isCorrupt = status.hasLoggedCorruption === true || backups?.corruption !== undefined;
   if (isCorrupt || backups !== undefined) yield ["mesosc_zookeeper_data_corrupt", isCorrupt];
@@ -127,12 +107,6 @@ function* certificateSamples({ certificates = [] }: ServiceStatus): Iterable<Sam
     if (isKnown) yield ["mesosc_certificate_expiry_timestamp_seconds", each.expires / 1000, labels];
     if (isKnown || each.remedy !== undefined) yield ["mesosc_certificate_readable", isKnown, labels];
   }
-}
-
-/** NaN for a missing or empty fact. */
-function numberIn(fact: unknown): number {
-  if (typeof fact === "number") return fact;
-  return typeof fact === "string" ? Number.parseFloat(fact) : Number.NaN;
 }
 
 function* backupSamples(listing: BackupListing): Iterable<Sample> {

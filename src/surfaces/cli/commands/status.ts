@@ -23,8 +23,14 @@ import { withStatus } from "../../../operations/status/save-status.ts";
 import { judgeCheckout } from "../../../operations/rollout/staleness.ts";
 import type { CheckedCluster } from "../../../compiler/model/cluster.ts";
 import { statusJson } from "../../../operations/status/status-json.ts";
-import { isAdvisory, openProblems, type ClusterStatus } from "../../../operations/status/status.ts";
-import { statusMetrics, withCounters } from "../../../operations/status/monitoring/status-metrics.ts";
+import {
+  isAdvisory,
+  openProblems,
+  readExcess,
+  type ClusterStatus,
+  type Problem,
+} from "../../../operations/status/status.ts";
+import { statusMetrics } from "../../../operations/status/monitoring/status-metrics.ts";
 import { printPendingHandovers } from "../../../compiler/record/predecessor.ts";
 import { printPendingRemovals } from "../../../operations/status/pending-removals.ts";
 import { printUnreached, unreachableHosts } from "../../../compiler/record/unreachable-hosts.ts";
@@ -102,7 +108,7 @@ export const status: CliCommand = {
         const judged = isRepresentative ? await withStaleness(result, { analysis, cluster, file }, shell) : result;
         return report(judged, shell, file, flags, nodes === undefined ? "cluster" : "nodes");
       }
-      shell.results.write(statusMetrics(await withCounters(result.status, milliseconds), Date.now()));
+      shell.results.write(statusMetrics(result.status, Date.now()));
       // Problems are part of the metrics. With exit code 1, `status > new && mv new old` would discard them.
       return 0;
     } catch (error) {
@@ -209,11 +215,18 @@ function save(shell: Shell, output: string, file: string, found: ClusterStatus):
   });
 }
 
+/** The number in the message about a counter changes with each sample, while the problem remains the same. */
+function identifyProblem(problem: Problem): readonly [key: string, message: string] {
+  const { code, message } = describe(problem.diagnostic);
+  const excess = readExcess(problem);
+  return [excess ? [code, excess.node, excess.service, excess.isPast].join() : message, visible(message)];
+}
+
 const watchInterval = 5000;
 
 /** Runs until the user interrupts it. */
 async function watchStatus(probe: () => Promise<AnnotatedStatus>, results: Stream): Promise<never> {
-  let before: ReadonlySet<string> = new Set();
+  let before: ReadonlyMap<string, string> = new Map();
   let lastVerdict = "";
   for (let isFirst = true; ; isFirst = false) {
     const { status } = await probe();
@@ -223,12 +236,12 @@ async function watchStatus(probe: () => Promise<AnnotatedStatus>, results: Strea
       const text = printStatus(status, results.palette, { width: terminalWidth(results, defaultWidth) });
       results.write(`\u001b[H\u001b[J${text}\nchecked at ${time}\n`);
     } else {
-      const now = new Set(openProblems(status).map(({ diagnostic }) => visible(describe(diagnostic).message)));
+      const now = new Map(openProblems(status).map(identifyProblem));
       const verdict = headline(verdictOf(status), status);
       const lines = [
         ...(verdict === lastVerdict ? [] : [`${time} ${verdict}\n`]),
-        ...[...now].filter((problem) => !before.has(problem)).map((problem) => `${time} ${problem}\n`),
-        ...[...before].filter((problem) => !now.has(problem)).map((problem) => `${time} resolved: ${problem}\n`),
+        ...[...now].filter(([key]) => !before.has(key)).map(([, problem]) => `${time} ${problem}\n`),
+        ...[...before].filter(([key]) => !now.has(key)).map(([, problem]) => `${time} resolved: ${problem}\n`),
       ];
       if (isFirst && now.size === 0) lines.push(`${time} ${summarySentence(status)}\n`);
       results.write(lines.join(""));

@@ -1,0 +1,53 @@
+// Samples the counters of each server twice, so that the differences describe the present.
+import { setTimeout as pause } from "node:timers/promises";
+import type { Node } from "../../../compiler/model/cluster.ts";
+import type { Relay } from "../host-connection.ts";
+import { probeService } from "../probe-service.ts";
+import { isResponding, withServices, type ClusterStatus, type ServiceStatus } from "../status.ts";
+import { readResources } from "./host-resources.ts";
+import { hasValues, parseCounter, type Sample } from "./sample.ts";
+
+export interface Sampling {
+  /** The timeout for each response. */
+  readonly milliseconds: number;
+  readonly relays?: ReadonlyMap<Node, Relay>;
+  /** Work that runs between the two samples. Its result must have the same services in the same order. */
+  readonly meanwhile?: () => Promise<ClusterStatus>;
+  /** The minimum time between the starts of the two samples. */
+  readonly pauseMilliseconds?: number;
+}
+
+/** Adds the samples of the running servers whose target has counters. */
+export async function withCounters(status: ClusterStatus, sampling: Sampling): Promise<ClusterStatus> {
+  const { meanwhile, pauseMilliseconds = 1000 } = sampling;
+  const sampleAll = (): Promise<readonly (Sample | undefined)[]> =>
+    Promise.all(status.services.map((each) => takeSample(each, sampling)));
+  const timer = new AbortController();
+  const due = pause(pauseMilliseconds, undefined, { signal: timer.signal }).catch(() => undefined);
+  const first = await sampleAll();
+  const hasRates = first.some((each) => each !== undefined && (hasValues(each) || each.host?.heap !== undefined));
+  const result = (await meanwhile?.()) ?? status;
+  if (!hasRates) timer.abort();
+  await due;
+  const second = hasRates ? await sampleAll() : first;
+  const services = result.services.map((each, index): ServiceStatus => {
+    const [before, after] = [first[index], second[index]];
+    return before && after ? { ...each, counters: [before, after] } : each;
+  });
+  return withServices(result, services);
+}
+
+/** The host is read even if the server has failed its health check, because a full heap can be the cause. */
+async function takeSample(status: ServiceStatus, { milliseconds, relays }: Sampling): Promise<Sample | undefined> {
+  const { service, probe } = status;
+  const facts = service.member.role.target.status.counters;
+  if (facts === undefined || probe.state === "down" || probe.state === "strange") return undefined;
+  const result = isResponding(status) ? await probeService(service, milliseconds, facts.asks) : undefined;
+  const values = Object.entries(result?.facts ?? {}).map(([name, fact]) => [name, parseCounter(fact)] as const);
+  const relay = relays?.get(service.node);
+  return {
+    values: Object.fromEntries(values.filter(([, value]) => !Number.isNaN(value))),
+    isRestricted: result?.withholdsSettings === true,
+    host: relay && (await readResources(status, relay)),
+  };
+}
