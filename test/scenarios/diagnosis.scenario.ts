@@ -54,7 +54,7 @@ scenario(
     const larger = baseline.replace("64MB", "256MB");
     // The servers can recover and crash again at any time, so a rolling restart might be refused.
     assertSucceeded(await run.checkout.rollOut(larger, "--set full_restart=zookeeper"));
-    assert.notInclude(await statusWith(run, /up \d+[sm][^]*healthy again[^]*recently crashed/), "remedy");
+    assert.notInclude(await statusWith(run, /up \d+[sm][^]*past crash, healthy again/), "remedy");
 
     await overload(run, "session");
     // Only the leader logs the transaction. The next leader repeats it when the session expires, which ends the quorum.
@@ -105,7 +105,7 @@ scenario("the kernel's OOM killer ends a server", { baseline }, async (run) => {
   await starve(run.hosts.z1);
   await statusWith(run, /killed by the kernel's OOM killer[^]*ran out of memory[^]*Add memory/);
   await untilServing(run, run.servers);
-  await statusWith(run, /healthy again[^]*OOM killer[^]*recently crashed/);
+  await statusWith(run, /^ok: [^]*past crash, healthy again[^]*OOM killer/m);
 });
 
 const restarted = (script: string): string => `systemctl stop zookeeper; ${script}; systemctl start zookeeper || true`;
@@ -140,6 +140,10 @@ scenario("a server has a taken port, no Java, a full disk, and then no network",
     await shell(run.hosts.z1, repair);
     await follow(run, status, "mesosc start");
   }
+  await shell(run.hosts.z2, "systemctl kill --signal=STOP zookeeper");
+  const status = await statusWith(run, /suspended its process[^]*on z1, past crash, healthy again/);
+  assert.notInclude(status.slice(status.indexOf(", past ")), "remedy");
+  await shell(run.hosts.z2, "systemctl kill --signal=CONT zookeeper");
 });
 
 scenario("the leader freezes, its port is blocked, and a server gets a wrong myid", { baseline }, async (run) => {

@@ -1,9 +1,10 @@
 // Trouble that only the logs show. `status --ssh` has to name its cause.
 import { assert } from "vitest";
 import { leaderOf } from "../e2e/boot/zookeeper.ts";
+import { untilServing } from "./harness/assertions.ts";
 import type { Result } from "./harness/checkout.ts";
 import { clusterFile, nodesByName } from "./harness/cluster-files.ts";
-import { shell, within } from "./harness/hosts.ts";
+import { shell, waitFor, within } from "./harness/hosts.ts";
 import { labVariable } from "./harness/reader.ts";
 import { scenario } from "./harness/scenario.ts";
 
@@ -54,3 +55,27 @@ scenario(
     await shell(hosts.z1, "cp /root/hosts /etc/hosts");
   },
 );
+
+scenario("trouble that has stopped explains no later outage", { baseline: clusterFile({ settings }) }, async (run) => {
+  const { checkout, lab, servers } = run;
+  const leader = await leaderOf(lab, servers);
+  const follower = servers.find((host) => host !== leader) ?? assert.fail("no follower");
+  const block = (rule: string) =>
+    shell(follower, `nft 'table inet cut { chain output { type filter hook output priority 0; ${rule}; }; }'`);
+  let output = "";
+  const status = async () => (output = oneLine(await checkout.run('mesosc status --ssh --ssh-config "$SSH_CONFIG"')));
+
+  await block("tcp dport 2888 reject with tcp reset");
+  await shell(follower, "systemctl restart zookeeper");
+  const hasRetried = async () => (await shell(follower, "journalctl -u zookeeper | grep -c tries=2 || true")) !== "0";
+  await waitFor("the retries of the follower", hasRetried);
+  await shell(follower, "nft delete table inet cut");
+  await untilServing(run, servers);
+
+  // Like a server with a full heap, it doesn't respond, and logs nothing about that.
+  await block("tcp sport 2181 drop");
+  await within(180, async () => (await status()).includes(`on ${follower.name}, past errors`));
+  assert.match(output, /cause unknown .* past errors, no longer logged: error /);
+  assert.notMatch(output, /Open the port|, past .*remedy/);
+  await shell(follower, "nft delete table inet cut");
+});

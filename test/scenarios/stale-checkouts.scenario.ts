@@ -60,8 +60,25 @@ describe.skipIf(lacks(...rollouts))("a stale checkout", () => {
     const original = serversOn(1, 2, 3);
     assertSucceeded(await run.checkout.rollOut(original, defaultTimeout, slow));
     const [clone, other, pipeline] = [run.clone("clone"), run.clone("other"), run.clone("pipeline")];
-    for (const file of [serversOn(1, 2, 3, 4, 5), serversOn(3, 4, 5), serversOn(4, 5, 6)])
+    async function expectVerdict(expected: RegExp): Promise<void> {
+      for (const command of ["mesosc status", status]) {
+        const { output } = await clone.run(`${command} 2>/dev/null`);
+        expect.soft(output.replaceAll("\n  ", " ")).toMatch(expected);
+        expect.soft(output).not.toContain("no leader");
+      }
+    }
+
+    clone.write("prod.mesos", serversOn(1, 2, 3, 4, 5));
+    await expectVerdict(/^warning: ensemble main is serving, and tolerates 1 failure; z\[4\.\.5] aren't members\n/);
+    clone.write("prod.mesos", original);
+    for (const [file, verdict] of [
+      [serversOn(1, 2, 3, 4, 5), /^warning: ensemble main is serving, .*the cluster file lacks 2 members/],
+      [serversOn(3, 4, 5), /^warning: ensemble main is serving, .*z\[1\.\.2] aren't members/],
+      [serversOn(4, 5, 6), /^unknown: ensemble main is not running on the hosts in the cluster file/],
+    ] as const) {
       assertSucceeded(await run.checkout.rollOut(file, defaultTimeout, slow));
+      await expectVerdict(verdict);
+    }
 
     const { output } = await clone.run(status);
     expect.soft(output).toContain("This checkout is stale");

@@ -5,77 +5,170 @@ import { firstKnownMessage, messagesIn, remedyIn, type KnownMessage } from "../l
 import { chooseApplyCommand } from "./apply-command.ts";
 import { exitsOf, isOutOfMemory, type Announcements, type Exit } from "./exits.ts";
 import type { HostReport } from "./host-report.ts";
-import { troubleOf, type Trouble } from "./logged-trouble.ts";
+import { troubleOf, type Situation, type Trouble } from "./logged-trouble.ts";
 import { misplacedServer } from "./misplaced-servers.ts";
+import { isCrashLoop, isRecurring, isStillRelevant } from "./past-trouble.ts";
 import { isHealthy, type Diagnosis, type RunEnd, type ServiceStatus } from "./status.ts";
 import { maskPasswords } from "../../support/plain-passwords.ts";
 
 /** Older crashes of a healthy service aren't reported. */
 export const recentHours = 24;
-/** In seconds. An unhealthy service that has run for less time since a crash is in a crash loop. */
-const loopSeconds = 120;
+/** A service that restarts can be between its start and its process for this many seconds. */
+const launchSeconds = 120;
 
-type Finding = Pick<Diagnosis, "cause" | "remedy"> & Partial<Pick<Diagnosis, "error" | "hasLostData">>;
+type Finding = Pick<Diagnosis, "cause" | "remedy"> &
+  Partial<Pick<Diagnosis, "error" | "hasLostData" | "ended" | "isPast">>;
 type Facts = (keyword: string) => readonly string[];
 
-/** `peers` are the other services of its role. */
+/** What the rest of the cluster shows about a service. */
+export interface Surroundings {
+  /** The other members of its role. */
+  readonly peers: readonly ServiceStatus[];
+  readonly isUnregistered: boolean;
+}
+
+interface Evidence {
+  readonly status: ServiceStatus;
+  readonly peers: readonly ServiceStatus[];
+  readonly facts: Facts;
+  readonly situation: Situation;
+  /** Oldest first. */
+  readonly exits: readonly Exit[];
+  /** The trouble that the running process is still logging. */
+  readonly trouble: Trouble | undefined;
+  /** The command that corrects drift in this situation. */
+  readonly apply: string;
+}
+
 export function diagnosisOf(
   status: ServiceStatus,
-  peers: readonly ServiceStatus[],
+  surroundings: Surroundings,
   report: HostReport,
   announced: Announcements,
 ): Diagnosis {
   const facts: Facts = (keyword) =>
     report.after("report", status.service.desired.name, keyword).map((line) => maskPasswords(line));
-  // A service that restarts can be between its start and its process.
+  const situation = describeSituation(status, surroundings, facts);
   const exits = exitsOf(status, report, announced).filter(
-    ({ end }) => end.kind !== "started" || (end.ageSeconds ?? 0) > loopSeconds,
+    ({ end }) => end.kind !== "started" || (end.ageSeconds ?? 0) > launchSeconds,
   );
   const recent = exits.filter(({ end }) => hasExited(end) && (end.ageSeconds ?? 0) < recentHours * 3600);
   const crashes = recent.filter(({ end }) => end.isCrash);
+  const logged = status.probe.state === "down" ? undefined : troubleOf(status, report, announced, situation);
+  const trouble = logged?.logged.isPast === false ? logged : undefined;
+  const { peers } = surroundings;
+  const apply = chooseApplyCommand(status, [status, ...peers]);
+  const evidence = { status, peers, facts, situation, exits, trouble, apply };
+
+  const exit = situation.isWorking ? crashes.at(-1) : findFatalExit(evidence);
+  let finding: Finding | undefined;
+  if (!isOutOfServiceOnPurpose(evidence))
+    finding = situation.isWorking ? explainCrashes(evidence, crashes, report.now) : explainOutage(evidence, exit);
+  return {
+    uptimeSeconds: situation.uptimeSeconds,
+    crashes: crashes.length,
+    expectedExits: recent.length - crashes.length,
+    ended: exit?.end ?? null,
+    log: facts("log")[0] ?? "",
+    error: null,
+    hasLostData: false,
+    ...(logged && { logged: logged.logged }),
+    cause: null,
+    remedy: null,
+    isPast: false,
+    ...finding,
+  };
+}
+
+function describeSituation(status: ServiceStatus, { peers, isUnregistered }: Surroundings, facts: Facts): Situation {
   const [uptimeSeconds = null] = facts("uptime").map(Number);
-  const [log = ""] = facts("log");
+  const hasHealthCheck = status.service.endpoint !== undefined;
+  return {
+    isWorking: hasHealthCheck ? isHealthy(status) === true : status.probe.state !== "down",
+    isUnregistered,
+    hasFailingPeer: peers.some((peer) => isHealthy(peer) !== true),
+    hasStrugglingPeer: peers.some(isStruggling),
+    uptimeSeconds,
+  };
+}
+
+/** Whether mesosc has stopped the service, or has never started it. */
+function isOutOfServiceOnPurpose({ status, facts, exits }: Evidence): boolean {
+  const isNew =
+    status.probe.state === "down" && exits.length === 0 && status.next === undefined && facts("deployed").length === 0;
+  return isNew || status.stop !== undefined || facts("paused").length > 0;
+}
+
+/** The exit from which an unhealthy service hasn't recovered. */
+function findFatalExit({ status, situation, exits }: Evidence): Exit | undefined {
   const last = exits.at(-1);
-  const isDown = status.probe.state === "down";
-  const isLooping = last !== undefined && hasExited(last.end) && (uptimeSeconds ?? 0) < loopSeconds;
-  const isFailing = isHealthy(status) !== true && status.service.endpoint !== undefined;
-  const exit = isDown || (isFailing && isLooping) ? last : isFailing ? undefined : crashes.at(-1);
-  const ended = exit?.end ?? null;
-  const counts = { crashes: crashes.length, expectedExits: recent.length - crashes.length };
-  const hasFailingPeer = peers.some((peer) => isHealthy(peer) !== true);
-  const hasStrugglingPeer = peers.some(isStruggling);
-  const situation = { isWorking: !isDown && !isFailing, hasFailingPeer, hasStrugglingPeer, uptimeSeconds };
-  const trouble = isDown ? undefined : troubleOf(status, report, announced, situation);
-  const logged = trouble && { logged: trouble.logged };
-  const known = { uptimeSeconds, ...counts, ended, log, error: null, hasLostData: false, ...logged };
-  const isNew = isDown && exits.length === 0 && status.next === undefined && facts("deployed").length === 0;
-  const isIntended = isNew || status.stop !== undefined || facts("paused").length > 0;
-  if (isIntended || (!isDown && !isFailing && ended === null)) return { ...known, cause: null, remedy: null };
-  const misplaced = isFailing ? misplacedServer(status, peers, facts("deployed").length > 0) : undefined;
-  if (misplaced !== undefined) return { ...known, ...misplaced, ended: null };
+  if (last === undefined || status.probe.state === "down") return last;
+  return hasExited(last.end) && isCrashLoop(last.end.ageSeconds, situation) ? last : undefined;
+}
+
+/** Takes the most reliable evidence that names a cause. */
+function explainOutage(evidence: Evidence, exit: Exit | undefined): Finding {
+  const { status, apply } = evidence;
+  // 1. A server that can't be with its peers logs many errors, and may exit, but neither is the cause.
+  const isolation = explainIsolation(evidence);
+  if (isolation !== undefined) return { ...isolation, ended: null };
+  // 2. The state of the host is a fact, while a log only has symptoms.
+  const onHost = explainByHost(evidence);
+  if (onHost !== undefined) return onHost;
+  // 3. The errors of a running process outweigh those of an earlier one, whose fault may have been repaired.
+  const current = status.probe.state === "down" ? undefined : explainByCurrentLog(evidence);
+  if (current !== undefined) return { ...withDrift(current, status, apply), ended: null };
+  // 4. The last exit remains, or else the cause is unknown.
+  return withDrift(explainExit(evidence, exit), status, apply);
+}
+
+function explainIsolation({ status, peers, facts, trouble }: Evidence): Finding | undefined {
+  const misplaced = misplacedServer(status, peers, facts("deployed").length > 0);
+  if (misplaced !== undefined) return misplaced;
   const waiting = missingPeers(status, peers, facts);
   // That the network fails is only a guess, which a specific message outranks.
   const isOutranked = waiting?.remedy !== null && trouble !== undefined && hasOwnCause(trouble);
-  if (waiting !== undefined && !isOutranked) return { ...known, ...waiting, ended: null };
+  return isOutranked ? undefined : waiting;
+}
+
+function explainByHost({ status, facts, exits, apply }: Evidence): Finding | undefined {
   const lastErrors = (exits.findLast(({ end }) => hasExited(end))?.errors ?? []).filter((line) => !isWarning(line));
-  const apply = chooseApplyCommand(status, [status, ...peers]);
-  const shown = isDown || isFailing ? (hostProblem(status, facts, lastErrors) ?? wrongId(status, apply)) : undefined;
-  if (shown !== undefined) return { ...known, ...shown };
-  // The errors of a running process outweigh those of an earlier one, whose fault may have been repaired.
-  const current =
-    isFailing && !isDown ? (findingOf(trouble?.known) ?? loggedProblem(facts("error"), status)) : undefined;
-  if (current !== undefined) return { ...known, ...withDrift(current, status, apply), ended: null };
-  const errors = errorsBefore(exit, facts);
-  const finding =
+  return hostProblem(status, facts, lastErrors) ?? wrongId(status, apply);
+}
+
+function explainByCurrentLog(evidence: Evidence): Finding | undefined {
+  return findingOf(evidence.trouble?.known) ?? loggedProblem(listRunErrors(evidence), evidence.status);
+}
+
+/** The first errors of the latest run, unless it has outlived them. A process outlives all its warnings. */
+function listRunErrors({ status, facts, situation }: Evidence): readonly string[] {
+  const isDown = status.probe.state === "down";
+  return facts("error").filter((line) => !isWarning(line) && (isDown || isStillRelevant(line, situation)));
+}
+
+function explainExit(evidence: Evidence, exit: Exit | undefined): Finding {
+  const { status, trouble } = evidence;
+  const ended = exit?.end ?? null;
+  const errors = errorsBefore(exit, listRunErrors(evidence));
+  const isRunning = ended === null && status.probe.state !== "down";
+  return (
     endProblem(ended, status) ??
     findingOf(exit?.byDesign) ??
     loggedProblem(errors, status, exit?.status) ??
-    unknownProblem(ended, ended === null && !isDown ? currentErrors(trouble, errors) : errors, status);
-  if (isDown || isFailing) return { ...known, ...withDrift(finding, status, apply) };
+    unknownProblem(ended, isRunning ? currentErrors(trouble, errors) : errors, status)
+  );
+}
+
+/** The last crash of a service that is working again. `now` is the host's clock. */
+function explainCrashes(evidence: Evidence, crashes: readonly Exit[], now: number): Finding | undefined {
+  const last = crashes.at(-1);
+  if (last === undefined) return undefined;
   // A restart doesn't repair a lack of memory, whatever has killed the process, or another service, but a later rollout can.
-  const canRecur = ended?.kind !== "status" || errors.some(isOutOfMemory) || exit?.byDesign !== undefined;
-  const wasChanged = report.now - Number(facts("deployed")[0]) < (ended?.ageSeconds ?? 0);
-  return { ...known, ...finding, remedy: canRecur && !wasChanged ? finding.remedy : null };
+  const canRecur = last.end.kind !== "status" || last.errors.some(isOutOfMemory) || last.byDesign !== undefined;
+  const wasChanged = now - Number(evidence.facts("deployed")[0]) < (last.end.ageSeconds ?? 0);
+  const continues = canRecur && !wasChanged && isRecurring(crashes.flatMap(({ end }) => end.ageSeconds ?? []));
+  const finding = explainExit(evidence, last);
+  return continues ? finding : { ...finding, remedy: null, isPast: true };
 }
 
 /** A failed network also causes timeouts and broken connections, so those only confirm it. */
@@ -93,9 +186,9 @@ const hasExited = ({ kind }: RunEnd): boolean => kind !== "started" && kind !== 
 /** In the formats of Java's loggers and of glog, whose date can include the year. */
 const isWarning = (line: string): boolean => /(?:^|[ [])WARN[ \]]|^W\d{4,8} /.test(line) && !isOutOfMemory(line);
 
-/** A process outlives its warnings. SIGKILL is unrelated to the log, except that Java sends it to itself when it runs out of memory. */
-function errorsBefore(exit: Exit | undefined, facts: Facts): readonly string[] {
-  const logged = [...(exit?.errors ?? []), ...facts("error")];
+/** SIGKILL is unrelated to the log, except that Java sends it to itself when it runs out of memory. */
+function errorsBefore(exit: Exit | undefined, runErrors: readonly string[]): readonly string[] {
+  const logged = [...(exit?.errors ?? []), ...runErrors];
   return logged.filter((line) => (exit?.end.how === "killed by SIGKILL" ? isOutOfMemory(line) : !isWarning(line)));
 }
 

@@ -1,10 +1,12 @@
 // Adds the hosts' own evidence to a status: how each service has ended, and what earlier runs have left unfinished.
+import { serviceUnregistered } from "../../compiler/record/codes.ts";
 import { groupBy } from "../../support/group-by.ts";
 import { diagnosisOf } from "./diagnosis.ts";
 import type { Announcements } from "./exits.ts";
 import type { HostReport, HostReports } from "./host-report.ts";
+import { findRunningMembers } from "./running-members.ts";
 import { disruptionsIn, historyIn, unfinishedIn } from "./runs.ts";
-import { servicesOf } from "./service.ts";
+import { servicesOf, type LiveService } from "./service.ts";
 import { isHealthy, withServices, type ClusterStatus, type ServiceStatus } from "./status.ts";
 
 /** `now` is in milliseconds since 1970. */
@@ -20,9 +22,14 @@ export function explainStatus(
     role.kind === "ensemble" || role.kind === "masters" ? desired.name : [],
   );
   const announced = { disruptions: disruptionsIn(entries), foundations };
+  const unregistered = new Set(
+    status.problems
+      .filter(({ diagnostic }) => diagnostic.code.code === serviceUnregistered.code)
+      .map((each) => each.status?.service),
+  );
   // The trouble that a healthy service logs can be the consequence of a peer's failure, so the failures come first.
-  const withFailures = withDiagnoses(services, (each) => isHealthy(each) !== true, reports, announced);
-  const explained = withDiagnoses(withFailures, (each) => isHealthy(each) === true, reports, announced);
+  const withFailures = withDiagnoses(services, unregistered, (each) => isHealthy(each) !== true, reports, announced);
+  const explained = withDiagnoses(withFailures, unregistered, (each) => isHealthy(each) === true, reports, announced);
   const membership = new Map([...reports].map(([node, report]) => [node, report.after("fact")]));
   const history = hasHistory ? entries.map(({ run }) => run) : undefined;
   const unfinished = unfinishedIn(reports, entries, now);
@@ -31,6 +38,7 @@ export function explainStatus(
 
 function withDiagnoses(
   services: readonly ServiceStatus[],
+  unregistered: ReadonlySet<LiveService | undefined>,
   isSelected: (status: ServiceStatus) => boolean,
   reports: ReadonlyMap<string, HostReport>,
   announced: Announcements,
@@ -40,8 +48,13 @@ function withDiagnoses(
     const { node, member } = each.service;
     const report = reports.get(node.name);
     if (report === undefined || !isSelected(each)) return each;
-    const peers =
-      member.role.kind === "agents" ? [] : (byRole.get(member.role) ?? []).filter((other) => other !== each);
-    return { ...each, diagnosis: diagnosisOf(each, peers, report, announced) };
+    const peers = member.role.kind === "agents" ? [] : listPeers(each, byRole.get(member.role) ?? []);
+    const surroundings = { peers, isUnregistered: unregistered.has(each.service) };
+    return { ...each, diagnosis: diagnosisOf(each, surroundings, report, announced) };
   });
+}
+
+function listPeers(status: ServiceStatus, ofRole: readonly ServiceStatus[]): readonly ServiceStatus[] {
+  const { nonMembers } = findRunningMembers(status.service.member.role, ofRole);
+  return ofRole.filter((other) => other !== status && !nonMembers.includes(other));
 }

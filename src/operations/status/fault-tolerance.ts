@@ -29,9 +29,18 @@ export function toleratedAmong(role: Role, voters: readonly Member[]): number {
   const tolerance = faultToleranceOf(role);
   if (tolerance !== undefined) return tolerance.tolerated - (tolerance.nodes.length - voters.length);
   const options = Array.from(role.members[0]?.settings ?? [], ([name, { text }]) => [name, text] as const);
+  return toleratedByVotes(voters, role.members.filter(({ observer }) => !observer).length, options);
+}
+
+/** The same for an ensemble of `size` voters, whose options may assign groups and weights. */
+export function toleratedByVotes(
+  voters: readonly { readonly id?: number | undefined }[],
+  size: number,
+  options: Iterable<readonly [name: string, text: string]>,
+): number {
   const { groups, weightOf } = groupVotes(options);
   // ZooKeeper ignores weights without groups.
-  if (groups.length === 0) return voters.length - majority(role.members.filter(({ observer }) => !observer).length);
+  if (groups.length === 0) return voters.length - majority(size);
   const ids = new Set(voters.map(({ id }) => String(id)));
   const failuresToLose = (group: readonly string[]): number => {
     const left = group.filter((id) => ids.has(id)).toSorted((one, other) => weightOf([other]) - weightOf([one]));

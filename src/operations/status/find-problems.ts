@@ -17,6 +17,7 @@ import { isSameSetting, printSettingName } from "../../compiler/record/setting-n
 import { withHiddenValues } from "../plan/changes/hidden-values.ts";
 import { isRecognized } from "./probe-service.ts";
 import { frameworkProblems, registeredAgents } from "./registrations.ts";
+import { findRunningMembers } from "./running-members.ts";
 import type { LiveService } from "./service.ts";
 import { mayLeadSilently } from "./silent-leader.ts";
 import { sourceOf } from "./setting-source.ts";
@@ -136,5 +137,6 @@ export function leadersOf(role: Role, members: readonly ServiceStatus[]): readon
   const isUnreported =
     rollout.health?.leads === undefined && responding.every(({ probe }) => probe.facts.leader === undefined);
   const mayHaveHiddenLeader = isUnreported || members.some(hasUnknownRole) || members.some(mayLeadSilently);
-  return leaders.length === 0 && mayHaveHiddenLeader ? undefined : leaders;
+  if (leaders.length > 0) return leaders;
+  return mayHaveHiddenLeader || findRunningMembers(role, members).unlisted > 0 ? undefined : leaders;
 }

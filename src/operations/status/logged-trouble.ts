@@ -1,16 +1,15 @@
-// Finds the trouble that a service is logging now: groups its recent warnings and errors, and looks the largest groups up.
+// Finds the trouble that a service has logged: groups its recent warnings and errors, and looks the largest groups up.
 import { groupBy } from "../../support/group-by.ts";
 import { maskPasswords } from "../../support/plain-passwords.ts";
 import { firstKnownMessage, messagesIn, remedyIn, type KnownMessage } from "../logs/known-messages.ts";
 import { entriesIn, kindOfEntry, type LogEntry } from "../logs/log-entries.ts";
 import type { Announcements } from "./exits.ts";
 import type { HostReport } from "./host-report.ts";
+import { isStillLogged, startupSeconds, type CurrentRun } from "./past-trouble.ts";
 import type { LoggedTrouble, ServiceStatus } from "./status.ts";
 
 /** `report_recent` in diagnose.sh reads the same period. */
 const recentSeconds = 300;
-/** A daemon warns once of many things when it starts. */
-const startupSeconds = 60;
 /** This many entries are no accident. */
 const repetitions = 3;
 /** More than elections and the probes of mesosc cause. */
@@ -23,13 +22,10 @@ export interface Trouble {
   readonly known: KnownMessage | undefined;
 }
 
-export interface Situation {
-  /** Whether the service passes its health check, as far as it has one. */
-  readonly isWorking: boolean;
+export interface Situation extends CurrentRun {
   readonly hasFailingPeer: boolean;
   /** Whether a peer runs without being healthy, and its own host doesn't show why. */
   readonly hasStrugglingPeer: boolean;
-  readonly uptimeSeconds: number | null;
 }
 
 interface Group {
@@ -41,6 +37,9 @@ interface Group {
   readonly isRoutine: boolean;
   /** Whether a probe or an election may have caused it. */
   readonly isOccasional: boolean;
+  /** With fewer entries, a probe or an election explains it. */
+  readonly minEntries: number;
+  readonly isPast: boolean;
 }
 
 /** The group that most likely shows a cause. */
@@ -69,12 +68,18 @@ export function troubleOf(
       const isOccasional = messages.some(
         ({ alsoAfter }) => alsoAfter === "probe" || (alsoAfter && situation.isWorking),
       );
-      return { entries: own, last, known, isRoutine, isOccasional };
+      const minEntries = isOccasional
+        ? frequentRepetitions
+        : messages.some(({ alsoAfter }) => alsoAfter)
+          ? repetitions
+          : 1;
+      const isPast = !isStillLogged(own, report.now, situation);
+      return { entries: own, last, known, isRoutine, isOccasional, minEntries, isPast };
     })
-    .filter((group) => !group.isOccasional || group.entries.length >= frequentRepetitions)
+    .filter((group) => group.entries.length >= group.minEntries)
     .filter((group) => group.known !== undefined || !group.isRoutine)
     .filter((group) => !situation.isWorking || troublesWorkingService(group, started, situation));
-  const [top] = groups.toSorted((left, right) => rankOf(right, report.now) - rankOf(left, report.now));
+  const [top] = groups.toSorted((left, right) => rankOf(right) - rankOf(left));
   return top && { known: top.known, logged: describeGroup(top, report.now) };
 }
 
@@ -91,15 +96,15 @@ function troublesWorkingService(
   return !isRoutine && (last.isError || last.time > started + startupSeconds);
 }
 
-/** A specific cause comes first, and then trouble that continues. The sort is stable, so the count decides the rest. */
-function rankOf({ known, last, isOccasional }: Group, now: number): number {
+/** Present trouble comes first, and then a specific cause. The sort is stable, so the count decides the rest. */
+function rankOf({ known, isOccasional, isPast }: Group): number {
   // A server that rejects a connection for any reason also logs a failed handshake.
   const isVague = known?.facts.general === true || isOccasional;
   const precision = known === undefined ? 0 : isVague ? 1 : 2;
-  return 2 * precision + Number(now - last.time < 60);
+  return isPast ? precision : 3 + precision;
 }
 
-function describeGroup({ entries, last, known }: Group, now: number): LoggedTrouble {
+function describeGroup({ entries, last, known, isPast }: Group, now: number): LoggedTrouble {
   // The catalog's match, or else the root cause.
   const exception = last.exceptions.find((line) => line === known?.line) ?? last.exceptions.at(-1);
   return {
@@ -109,6 +114,7 @@ function describeGroup({ entries, last, known }: Group, now: number): LoggedTrou
     minutes: Math.max(1, Math.ceil((now - entries[0].time) / 60)),
     ageSeconds: Math.max(0, now - last.time),
     cause: known?.facts.cause ?? "unknown",
-    remedy: (known && remedyIn(known.facts)) ?? null,
+    remedy: known === undefined || isPast ? null : (remedyIn(known.facts) ?? null),
+    isPast,
   };
 }

@@ -27,10 +27,11 @@ interface Paragraph {
 /** A paragraph for each cause, with the details of the first service that has it. */
 export function diagnosisParagraphs(
   services: readonly ServiceStatus[],
+  time: "present" | "past",
   palette: Palette,
   width: number,
 ): readonly string[] {
-  const found = services.flatMap(paragraphsOf);
+  const found = services.flatMap(paragraphsOf).filter(({ state }) => pastStates.includes(state) === (time === "past"));
   const alike = groupBy(found, ({ status, state, key }) => [status.service.desired.name, state, key].join("\n"));
   const inOrder = [...alike.values()].toSorted(([left], [right]) => orderOf(left) - orderOf(right));
   return inOrder.map((same) => {
@@ -43,14 +44,16 @@ export function diagnosisParagraphs(
   });
 }
 
-const [failing, logging, recovered] = ["", ", running, but logging errors", ", healthy again"];
+const [failing, crashing, logging] = ["", ", running, but crashing repeatedly", ", running, but logging errors"];
+const [recovered, quiet] = [", past crash, healthy again", ", past errors, no longer logged"];
+const pastStates = [recovered, quiet];
 
 /** Causes precede their consequences. A service that only waits for others has no remedy of its own. */
 function orderOf({ state, rows }: Paragraph): number {
   const isWaiting = state === failing && rows["remedy"] === null && rows["ended"] === null;
   // Its peers may have logged the cause.
-  if (state === failing && rows["cause"] === "unknown" && rows["ended"] === null) return 1.5;
-  return isWaiting ? 0.5 : [failing, logging, recovered].indexOf(state);
+  if (state === failing && rows["cause"] === "unknown" && rows["ended"] === null) return 2.5;
+  return isWaiting ? 0.5 : [failing, crashing, logging, recovered, quiet].indexOf(state);
 }
 
 function paragraphsOf(status: ServiceStatus): readonly Paragraph[] {
@@ -59,15 +62,15 @@ function paragraphsOf(status: ServiceStatus): readonly Paragraph[] {
   const { cause, remedy, ended, error, logged } = diagnosis;
   const log = `on ${service.node.name}: ${diagnosis.log}`;
   const found: Paragraph[] = [];
-  const state = isHealthy(status) === true ? recovered : failing;
+  const state = diagnosis.isPast ? recovered : isHealthy(status) === true ? crashing : failing;
   if (cause !== null) {
     const key = [cause, remedy, ended?.how, cause === "unknown" ? withoutNumbers(error) : ""].join("\n");
     found.push({ status, state, key, rows: failureRows(diagnosis, state === failing, log) });
   }
-  if (logged !== undefined && (cause === null || state === recovered)) {
+  if (logged !== undefined && (cause === null || state !== failing || logged.isPast)) {
     const key = logged.cause === "unknown" ? withoutNumbers(logged.line) : logged.cause;
     const rows = { ...loggedRows(logged), cause: logged.cause, remedy: logged.remedy && `${logged.remedy}.`, log };
-    found.push({ status, state: logging, key, rows });
+    found.push({ status, state: logged.isPast ? quiet : logging, key, rows });
   }
   return found;
 }
@@ -80,7 +83,7 @@ function failureRows(diagnosis: Diagnosis, isFailing: boolean, log: string): Row
   const when = age === undefined ? "" : `${formatAgo(age)}, `;
   const count = crashes > 1 ? `; ${pluralize(crashes, "crash", "crashes")} in ${recentHours} hours` : "";
   const isEvidence =
-    isFailing && logged !== undefined && ended === null && (logged.cause === cause || logged.cause === "unknown");
+    isFailing && logged?.isPast === false && ended === null && (logged.cause === cause || logged.cause === "unknown");
   return {
     ended: ended && when + ended.how + count,
     ...(isEvidence ? loggedRows(logged) : { error }),

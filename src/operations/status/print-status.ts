@@ -47,6 +47,7 @@ export function printStatus(status: ClusterStatus, palette: Palette, layout: Lay
       : explanations(status, palette, width)),
     ...(status.unfinished ?? []).map(({ message }) => wrap(visible(message))),
     printUnknownCounters(status, width),
+    ...diagnosisParagraphs(status.services, "past", palette, width),
     printSummary(status, palette, width),
   ];
   const notCompared = printNotCompared(status).replaceAll(/.+/g, wrap);
@@ -82,13 +83,14 @@ function explanations(status: ClusterStatus, palette: Palette, width: number): r
     wrap(visible(`Crashes and unfinished runs on ${joinNames(same.map(([node]) => node))} are unknown: ${reason}.`)),
   );
   const advice = [...roles.values()].flatMap(repairAdvice).map(wrap);
-  if (status.isStale !== true) return [...diagnosisParagraphs(shown, palette, width), ...advice, ...unreported];
+  if (status.isStale !== true)
+    return [...diagnosisParagraphs(shown, "present", palette, width), ...advice, ...unreported];
   // Advice that follows from an outdated cluster file can revert a colleague's change.
   const causes = shown.flatMap((each) =>
     each.diagnosis ? { ...each, diagnosis: { ...each.diagnosis, remedy: null } } : [],
   );
   return [
-    ...diagnosisParagraphs(causes, palette, width),
+    ...diagnosisParagraphs(causes, "present", palette, width),
     ...(failing.size > 0 ? [wrap(updateFirst)] : []),
     ...unreported,
   ];

@@ -4,9 +4,18 @@ import { pluralize } from "../../compiler/diagnostics/wording.ts";
 import { joinNames } from "../../compiler/link/names/collapse-ranges.ts";
 import type { Role } from "../../compiler/model/cluster.ts";
 import { listCounterClauses } from "./counters/print-counters.ts";
+import type { RunningMembers } from "./running-members.ts";
 import { isHealthy, type ClusterStatus, type ServiceStatus } from "./status.ts";
 import { summaryClauses } from "./summarize.ts";
-import { hasQuorum, logsErrors, verdictOf, type Availability, type RoleVerdict, type Verdict } from "./verdict.ts";
+import {
+  hasQuorum,
+  keepsCrashing,
+  logsErrors,
+  verdictOf,
+  type Availability,
+  type RoleVerdict,
+  type Verdict,
+} from "./verdict.ts";
 import { wrapRow } from "../../compiler/text/wrap.ts";
 
 /** If the cluster has several roles, a line for each follows. */
@@ -34,7 +43,8 @@ export function headline(verdict: Verdict, status: ClusterStatus): string {
   }
   const sentence = only === undefined ? clusterSentence(verdict, status) : roleSentence(only, status);
   // The sentence about a role names the members that aren't healthy.
-  const namesReason = only?.services.some((each) => !isHealthy(each) || logsErrors(each)) === true;
+  const namesReason =
+    only?.services.some((each) => !isHealthy(each) || logsErrors(each) || keepsCrashing(each)) === true;
   const ofCounters = listCounterClauses(status);
   const needsReason = (level === "warning" || level === "degraded") && !namesReason && ofCounters.length === 0;
   return [`${level}: ${sentence}`, ...ofCounters, ...(needsReason ? summaryClauses(status).slice(0, 1) : [])].join(
@@ -76,14 +86,17 @@ function roleSentence(verdict: RoleVerdict, status: ClusterStatus): string {
 }
 
 function stateClause(verdict: RoleVerdict): string {
-  const { role, serving, fault, services } = verdict;
+  const { role, serving, fault, services, running } = verdict;
   if (fault !== undefined) return faultClause(verdict);
   const isPlural = role.kind === "masters";
   const subject = `${subjectOf(role)} ${isPlural ? "are" : "is"}`;
   const isWhole = failedIn(verdict).length === 0;
   if (serving === true) return `${subject} serving, ${toleranceClause(verdict, { isWhole, isPlural })}`;
+  const wereAllChecked = services.length === role.members.length && running.unlisted === 0;
+  if (wereAllChecked && services.every(({ probe }) => probe.state === "down"))
+    return `${subject} not running on the hosts in the cluster file`;
   // The members that don't respond may have a quorum on the other side of a partition.
-  const isWaiting = services.length === role.members.length && services.some(({ probe }) => probe.state === "starting");
+  const isWaiting = wereAllChecked && services.some(({ probe }) => probe.state === "starting" && !probe.isStandalone);
   return isWaiting && role.kind === "ensemble" ? `${subject} probably down` : `${subject} not known to be serving`;
 }
 
@@ -106,8 +119,12 @@ function toleranceClause(
   return `and ${verb} ${atLeast < atMost ? "at least " : ""}${pluralize(atLeast, failure)}`;
 }
 
-function failedIn({ services }: RoleVerdict): readonly ServiceStatus[] {
-  return services.filter((each) => isHealthy(each) === false && !each.service.member.observer);
+function failedIn({ services, running }: RoleVerdict): readonly ServiceStatus[] {
+  return services.filter((each) => isHealthy(each) === false && hasVote(each, running));
+}
+
+function hasVote({ service }: ServiceStatus, { configurations }: RunningMembers): boolean {
+  return configurations.some(({ seats }) => seats.some(({ member, isVoter }) => isVoter && member === service.member));
 }
 
 function namesOf(services: readonly ServiceStatus[]): string {
@@ -115,9 +132,11 @@ function namesOf(services: readonly ServiceStatus[]): string {
 }
 
 /** The members that aren't known to be healthy. A member that only waits for a quorum is a consequence, and is omitted. */
-function memberClauses({ role, services, fault }: RoleVerdict, { from }: ClusterStatus): readonly string[] {
+function memberClauses(verdict: RoleVerdict, { from }: ClusterStatus): readonly string[] {
+  const { role, running, fault } = verdict;
+  const services = verdict.services.filter((each) => !running.nonMembers.includes(each));
   const clause = (members: readonly ServiceStatus[], singular: string, plural: string): readonly string[] => {
-    const observers = members.every(({ service }) => service.member.observer) ? "observer" : "";
+    const observers = members.every((each) => services.includes(each) && !hasVote(each, running)) ? "observer" : "";
     const prefix = observers && `${observers}${members.length > 1 ? "s" : ""} `;
     return members.length === 0 ? [] : [`${prefix}${namesOf(members)} ${members.length === 1 ? singular : plural}`];
   };
@@ -127,13 +146,18 @@ function memberClauses({ role, services, fault }: RoleVerdict, { from }: Cluster
   const isCauseKnown = fault !== undefined && down.length + standalone.length > 0;
   const notReady = isCauseKnown ? [] : failed.filter((each) => !down.includes(each) && !standalone.includes(each));
   const unknown = from === "files" ? [] : services.filter((each) => isHealthy(each) === undefined);
-  const unselected = role.members.length - services.length;
+  const unselected = role.members.length - verdict.services.length;
+  // The number of masters is only inferred.
+  const unlisted = role.kind === "ensemble" ? running.unlisted : 0;
   return [
     ...clause(standalone, "runs standalone", "run standalone"),
     ...clause(down, "is down", "are down"),
     ...clause(notReady, "isn't ready", "aren't ready"),
+    ...clause(services.filter(keepsCrashing), "keeps crashing", "keep crashing"),
     ...clause(services.filter(logsErrors), "logs errors", "log errors"),
     ...clause(unknown, "is unknown", "are unknown"),
+    ...clause(running.nonMembers, "isn't a member", "aren't members"),
+    ...(unlisted > 0 ? [`the cluster file lacks ${pluralize(unlisted, "member")}`] : []),
     ...(unselected > 0 ? [`${pluralize(unselected, "member")} not checked`] : []),
   ];
 }

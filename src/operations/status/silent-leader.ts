@@ -2,6 +2,7 @@
 import { groupBy } from "../../support/group-by.ts";
 import type { Role } from "../../compiler/model/cluster.ts";
 import { healthOf } from "../../compiler/model/health.ts";
+import { findRunningMembers } from "./running-members.ts";
 import { hasUnknownRole, type ServiceStatus } from "./status.ts";
 
 /** Whether the service could be the leader, although it responds like a server that is starting. */
@@ -25,5 +26,5 @@ function silentLeader(role: Role, members: readonly ServiceStatus[]): ServiceSta
   if (!wereAllProbed || !hasFollowers || members.some(({ probe }) => probe.leads)) return undefined;
   if (members.some(hasUnknownRole)) return undefined;
   const silent = members.filter(mayLeadSilently);
-  return silent.length === 1 ? silent[0] : undefined;
+  return silent.length === 1 && findRunningMembers(role, members).unlisted === 0 ? silent[0] : undefined;
 }

@@ -39,7 +39,8 @@ export interface StatusJson {
 interface VerdictJson extends Availability {
   /**
    * The first that applies. `down`: an ensemble, the masters or a framework isn't serving. `unknown`: it is unknown whether an
-   * ensemble or the masters serve. `degraded`: a service is unhealthy. `warning`: there is any other finding.
+   * ensemble or the masters serve. `degraded`: a service is unhealthy. `warning`: there is any other finding
+   * about the present.
    */
   readonly level: "down" | "unknown" | "degraded" | "warning" | "ok";
   /** The first line of the text output. */

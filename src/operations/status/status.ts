@@ -26,7 +26,7 @@ export interface ServiceStatus {
   readonly backups?: BackupListing | UnknownListing | undefined;
   /** Set for a ZooKeeper server that is down, and has logged that its data is corrupt. */
   readonly hasLoggedCorruption?: boolean;
-  /** The files that differ from the last rollout. */
+  /** The files that differ from the last rollout. Undefined without collected files. */
   readonly drifted?: readonly string[] | undefined;
   /** One entry for each TLS port. */
   readonly certificates?: readonly PresentedCertificate[];
@@ -56,11 +56,13 @@ export interface Diagnosis {
   readonly cause: string | null;
   /** Null if there is nothing to do on this host, or the fault has been repaired. */
   readonly remedy: string | null;
+  /** Whether the cause is that of a crash from which the service has recovered. */
+  readonly isPast: boolean;
   /** Whether its data is known to be missing or unreadable. */
   readonly hasLostData: boolean;
   /** The command that shows its log on the host. */
   readonly log: string;
-  /** The most telling of the warnings and errors of its last five minutes, even if it is healthy. */
+  /** The most telling of the warnings and errors of its last five minutes, even if it is healthy. Present trouble has precedence. */
   readonly logged?: LoggedTrouble;
 }
 
@@ -77,7 +79,10 @@ export interface LoggedTrouble {
   readonly ageSeconds: number;
   /** A clause, or `unknown`. */
   readonly cause: string;
+  /** Null for past trouble. */
   readonly remedy: string | null;
+  /** Whether the service has stopped logging it. */
+  readonly isPast: boolean;
 }
 
 export interface RunEnd {

@@ -13,7 +13,7 @@ import {
   type Problem,
   type ServiceStatus,
 } from "./status.ts";
-import { hasRecovered, logsErrors } from "./verdict.ts";
+import { keepsCrashing, logsErrors } from "./verdict.ts";
 
 /** `in sync`, or `1 down, 2 out of sync` */
 export function conditionOfRole(members: readonly ServiceStatus[], status: ClusterStatus): string {
@@ -147,12 +147,12 @@ export function summaryNotes(status: ClusterStatus): readonly string[] {
   const advisories = openProblems(status).filter(isAdvisory);
   const ofCounters = advisories.filter(readExcess).length;
   const warnings = advisories.length - ofCounters;
-  const recovered = status.services.filter(hasRecovered).length;
+  const crashing = status.services.filter(keepsCrashing).length;
   return [
     ...loggingNote(status.services),
     ...(ofCounters > 0 ? [pluralize(ofCounters, "warning")] : []),
     ...(warnings > 0 ? [pluralize(warnings, "certificate warning")] : []),
-    ...(recovered > 0 ? [`${recovered} recently crashed`] : []),
+    ...(crashing > 0 ? [`${crashing} crashing repeatedly`] : []),
     ...(status.unfinished?.length ? ["a run is unfinished"] : []),
   ];
 }

@@ -1,9 +1,9 @@
 // Decides whether each role and the cluster serve, and how many more failures they tolerate.
-import type { Member, Role } from "../../compiler/model/cluster.ts";
+import type { Role } from "../../compiler/model/cluster.ts";
 import { serviceUnregistered } from "../../compiler/record/codes.ts";
 import { groupBy } from "../../support/group-by.ts";
-import { toleratedAmong } from "./fault-tolerance.ts";
 import { leadersOf } from "./find-problems.ts";
+import { findRunningMembers, type RunningMembers, type Seat } from "./running-members.ts";
 import {
   isAdvisory,
   isHealthy,
@@ -25,6 +25,7 @@ export interface RoleVerdict extends Availability {
   readonly role: Role;
   /** The members that were checked. */
   readonly services: readonly ServiceStatus[];
+  readonly running: RunningMembers;
   /** Why it isn't serving, or why that is in doubt although its members have responded. */
   readonly fault: "no quorum" | "no leader" | "several leaders" | "unregistered" | "leader without quorum" | undefined;
 }
@@ -70,34 +71,42 @@ function levelOf(roles: readonly RoleVerdict[], status: ClusterStatus): Verdict[
   const { services, unfinished = [] } = status;
   if (roles.some(({ serving }) => serving === false)) return "down";
   if (roles.some(({ role, serving, fault }) => hasQuorum(role) && serving === null && !fault)) return "unknown";
-  if (services.some((each) => isHealthy(each) === false) || roles.some(({ fault }) => fault)) return "degraded";
+  const nonMembers = new Set(roles.flatMap(({ running }) => running.nonMembers));
+  if (services.some((each) => isHealthy(each) === false && !nonMembers.has(each)) || roles.some(({ fault }) => fault))
+    return "degraded";
   if (openProblems(status).some((each) => readExcess(each) && !isAdvisory(each))) return "degraded";
   const hasWarning =
     openProblems(status).length > 0 ||
     unfinished.length > 0 ||
-    services.some((each) => hasRecovered(each) || logsErrors(each));
+    services.some((each) => keepsCrashing(each) || logsErrors(each));
   return hasWarning ? "warning" : "ok";
 }
 
-/** Whether the service is healthy again after a recent crash. */
-export function hasRecovered(status: ServiceStatus): boolean {
-  return isHealthy(status) === true && Boolean(status.diagnosis?.ended);
+/** Whether the service is healthy between two crashes. */
+export function keepsCrashing(status: ServiceStatus): boolean {
+  return isHealthy(status) === true && Boolean(status.diagnosis?.ended) && status.diagnosis?.isPast === false;
 }
 
 /** Whether the service is logging errors, although it hasn't failed its health check. */
 export function logsErrors(status: ServiceStatus): boolean {
-  return isHealthy(status) !== false && status.diagnosis?.logged !== undefined;
+  return isHealthy(status) !== false && status.diagnosis?.logged?.isPast === false;
 }
 
 function roleVerdict(role: Role, services: readonly ServiceStatus[], status: ClusterStatus): RoleVerdict {
+  const running = findRunningMembers(role, services);
   const health = new Map(services.map((each) => [each.service.member, isHealthy(each)]));
-  const voters = role.members.filter(({ observer }) => !observer);
-  const among = (counts: (voter: Member) => boolean): number => toleratedAmong(role, voters.filter(counts));
-  const atLeast = among((voter) => health.get(voter) === true);
-  const atMost = among((voter) => health.get(voter) !== false);
-  const { serving, fault } = servingOf(role, services, atMost >= 0, status);
+  const isSeatHealthy = ({ member }: Seat): boolean | undefined => member && health.get(member);
+  const countTolerated = (counts: (voter: Seat) => boolean): readonly number[] =>
+    running.configurations.map((each) =>
+      each.countTolerated(each.seats.filter((seat) => seat.isVoter && counts(seat))),
+    );
+  const atLeast = Math.min(...countTolerated((voter) => isSeatHealthy(voter) === true));
+  const atMost = Math.max(...countTolerated((voter) => isSeatHealthy(voter) !== false));
+  // Hosts on which nothing runs look the same whether their members have failed or have been replaced.
+  const mayHaveMoved = hasQuorum(role) && !running.isLocated;
+  const { serving, fault } = servingOf(role, services, atMost >= 0 || mayHaveMoved, status);
   const tolerates = { atLeast: Math.max(0, atLeast), atMost: Math.max(0, atMost) };
-  return { role, services, serving, fault, tolerates };
+  return { role, services, running, serving, fault, tolerates };
 }
 
 function servingOf(
@@ -115,7 +124,7 @@ function servingOf(
     const isLeaderless = leadersOf(role, services)?.length === 0;
     return isLeaderless ? { serving: false, fault: "no leader" } : { serving: null, fault: undefined };
   }
-  // Either the leader has yet to notice the failures, or it runs with fewer members than the cluster file has.
+  // Either the leader has yet to notice the failures, or it doesn't report that it runs with other members than the cluster file has.
   if (!mayHaveQuorum) return { serving: null, fault: "leader without quorum" };
   const isUnregistered = problems.some(
     ({ status, diagnostic }) => status === leaders[0] && diagnostic.code.code === serviceUnregistered.code,

@@ -77,8 +77,8 @@ test.each<[string, Host, string]>([
     ["down", fact(`error ${retry}`), fact("error java.net.ConnectException: Connection refused")],
     "unknown",
   ],
-  ["is running", ["starting", fact(`error ${retry}`)], "the follower can't reach"],
-])("a warning explains no exit: a server that %s", async (_, host, cause) => {
+  ["is running", ["starting", fact(`error ${retry}`)], "unknown"],
+])("a single warning explains no outage: a server that %s", async (_, host, cause) => {
   expect((await statusOf(host)).text).toContain(`cause   ${cause}`);
 });
 
@@ -133,9 +133,7 @@ test("blames the network only if the unreachable peers are running", async () =>
 test("shows the uptime and the recent crashes of healthy services", async () => {
   const recovered = (secondsAgo: number): Host => ["working", fact("uptime 30"), ended(secondsAgo, "signal KILL")];
   const { text, status } = await statusOf(recovered(40), recovered(2 * 86_400), healthy);
-  expect(text).toMatch(
-    /up 30s +in sync[^]*zookeeper on z1, healthy again:\n {2}ended {3}40s ago[^]*; 1 recently crashed\n/,
-  );
+  expect(text).toMatch(/^ok: [^]*up 30s +in sync[^]*zookeeper on z1, past crash, healthy again:\n {2}ended {3}40s ago/);
   expect(status.problems).toEqual([]);
 });
 
@@ -202,15 +200,22 @@ test("advises no full restart while servers may be healthy", async () => {
   expect((await statusOf(outOfMemory, ["unknown"], ["unknown"])).text).not.toContain("full_restart");
 });
 
-test.each<[string, Host, number, boolean]>([
-  ["a failed start", crashed("Unrecognized VM option 'X'"), 900, false],
-  ["a full heap", outOfMemory, 900, true],
-  ["a full heap before the last rollout", outOfMemory, 10, false],
-])("keeps the remedy for %s only if it can recur", async (_, [, ...lines], secondsAgo, hasRemedy) => {
-  const { text } = await statusOf(["working", ...lines, fact(`deployed ${now - secondsAgo}`)]);
-  expect(text).toMatch(/healthy again[^]*cause/);
-  expect(text.includes("remedy")).toBe(hasRemedy);
-});
+test.each<[string, Host, readonly number[], number, boolean]>([
+  ["a single crash", outOfMemory, [], 9000, false],
+  ["a series of failed starts", crashed("Unrecognized VM option 'X'"), [3600, 1800], 9000, false],
+  ["a heap that keeps filling up", outOfMemory, [3600, 1800], 9000, true],
+  ["a series that has ended", outOfMemory, [26, 23], 9000, false],
+  ["a series before the last rollout", outOfMemory, [3600, 1800], 10, false],
+])(
+  "a healthy service has a remedy only if it keeps crashing: %s",
+  async (_, [, ...last], ages, deployed, continues) => {
+    const earlier = ages.map((age) => ended(age, "status 1"));
+    const { text, status } = await statusOf(["working", ...earlier, ...last, fact(`deployed ${now - deployed}`)]);
+    expect(text).toMatch(continues ? /^warning: .*z1 keeps crashing\n[^]*crashing repeatedly:/ : /^ok: [^]*past crash/);
+    expect(text.includes("remedy")).toBe(continues);
+    expect(status.services[0]?.diagnosis?.isPast).toBe(!continues);
+  },
+);
 
 test("leaves a service that a rollout has paused to that rollout", async () => {
   expect((await statusOf(["down", ended(5, "stopped"), fact("paused yes")])).text).not.toContain("mesosc start");
@@ -264,13 +269,48 @@ test("a stale checkout gets the causes, but no advice that follows from its clus
 });
 
 /** The facts for entries that the server has logged ten seconds ago. */
-function logging(...lines: readonly string[]): readonly string[] {
-  const time = new Date(1000 * (now - 10)).toISOString().slice(0, 19);
-  return [
-    `written ${now}`,
-    ...lines.map((line) => `recent ${/^(WARN|ERROR)/.test(line) ? `${time} ${line}` : line}`),
-  ].map(fact);
+const logging = (...lines: readonly string[]): readonly string[] => loggedAt([10], ...lines);
+
+function loggedAt(ages: readonly number[], ...lines: readonly string[]): readonly string[] {
+  const entries = ages.flatMap((age) => {
+    const time = new Date(1000 * (now - age)).toISOString().slice(0, 19);
+    return lines.map((line) => `recent ${/^(WARN|ERROR)/.test(line) ? `${time} ${line}` : line}`);
+  });
+  return [`written ${now}`, ...entries].map(fact);
 }
+
+const noSpace = ["ERROR Severe unrecoverable error", "java.io.IOException: No space left on device"];
+const retrying = "WARN Learner: Unexpected exception, tries=0, connecting to /10.0.0.3:2888";
+
+test("past errors follow a present fault and its advice, and have no remedy", async () => {
+  const { text } = await statusOf([...healthy, ...loggedAt([182, 181, 180], ...noSpace)], outOfMemory);
+  const [present, past] = text.split("zookeeper on z1, past errors, no longer logged:\n");
+  expect(present).toMatch(/^degraded: [^]*jvm { heap[^]*mesosc start/);
+  expect(present).not.toMatch(/z1 logs|being logged|No space/);
+  expect(past).toMatch(/No space left[^]*last 3m ago/);
+  expect(past).not.toContain("remedy");
+});
+
+test.each<[string, readonly string[]]>([
+  ["an error that has stopped", [fact("uptime 7200"), ...loggedAt([180], ...noSpace)]],
+  ["an old error of its run", [fact("uptime 7200"), fact(`error ${noSpace[1]}`)]],
+  ["a warning of its start", [fact("uptime 30"), fact(`error ${retrying}`), ...loggedAt([25], retrying)]],
+  ["the retries of its start", [fact("uptime 100"), ...loggedAt([97, 96, 95], retrying)]],
+  ["a crash long before its start", [fact("uptime 30"), ended(9000, "oom")]],
+])("an outage isn't blamed on %s", async (_, lines) => {
+  const { status, text } = await statusOf(["unknown", ...lines]);
+  expect(status.services[0]?.diagnosis).toMatchObject({ cause: "unknown", error: null, ended: null });
+  expect(text).not.toMatch(/Open the port|Free /);
+});
+
+test.each<[string, readonly string[], string]>([
+  ["retries that continue", loggedAt([45, 25, 5], retrying), "peer port"],
+  ["an exhausted heap", [fact("error java.lang.OutOfMemoryError: Java heap space")], "heap size"],
+  ["an error of its start", loggedAt([195], "ERROR Too many open files"), "limit of open files"],
+])("an outage is blamed on %s", async (_, lines, cause) => {
+  const { status } = await statusOf(["starting", fact("uptime 200"), ...lines]);
+  expect(status.services[0]?.diagnosis?.cause).toContain(cause);
+});
 
 const readTimeout = "java.net.SocketTimeoutException: Read timed out";
 

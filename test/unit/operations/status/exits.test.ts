@@ -35,7 +35,10 @@ function diagnose(
   const probe = { ...emptyProbeResult, state };
   const status = { service, probe, record: service.desired, notKnown: [], changes: [], next: [] };
   const disruptions = disruptionsIn(historyIn(new Map([["m1", report]]), "c"));
-  return diagnosisOf(status, [], report, { disruptions, foundations: ["zookeeper", "mesos-master"] });
+  return diagnosisOf(status, { peers: [], isUnregistered: false }, report, {
+    disruptions,
+    foundations: ["zookeeper", "mesos-master"],
+  });
 }
 
 function run(from: number, until: number, affected: string, command = ""): string {

@@ -37,7 +37,13 @@ function loggedIn(lines: readonly string[], { name = "zookeeper", disruptions = 
   const service = servicesOf(cluster.checked ?? expect.unreachable()).find(({ desired }) => desired.name === name);
   const facts = [`written ${now}`, ...lines.map((line) => `recent ${line}`)].map((line) => `report ${name} ${line}`);
   const report = parseReport([...facts, `now ${now}`].join("\n")) as HostReport;
-  const usual = { isWorking: true, hasFailingPeer: false, hasStrugglingPeer: false, uptimeSeconds: 7200 };
+  const usual = {
+    isWorking: true,
+    isUnregistered: false,
+    hasFailingPeer: false,
+    hasStrugglingPeer: false,
+    uptimeSeconds: 7200,
+  };
   return troubleOf({ service } as ServiceStatus, report, { disruptions, foundations: [] }, { ...usual, ...situation })
     ?.logged;
 }
@@ -84,6 +90,11 @@ test.each<[string, readonly string[], string]>([
     "took more than a second",
   ],
   ["current trouble before earlier trouble", [...repeated(50, fsync, 120), ...repeated(3, tooMany)], "maxClientCnxns"],
+  [
+    "an unknown message that continues before a past cause",
+    [...repeated(50, fsync, 180), ...repeated(3, unknown)],
+    "unknown",
+  ],
   ["a client that keeps failing its handshake", repeated(30, handshake), "without TLS"],
   ["a blocked election port", repeated(3, timedOut), "firewall"],
   ["an uncaught error", ['Exception in thread "A" java.lang.OutOfMemoryError: Java heap space'], "heap size"],
@@ -101,6 +112,7 @@ test("entries that differ only in numbers and IDs are counted together, even if 
     ageSeconds: 6,
     cause: "unknown",
     remedy: null,
+    isPast: false,
   });
 });
 
@@ -118,6 +130,17 @@ test.each<[string, readonly string[], Options?]>([
   ["the consequences of a dead peer", repeated(9, timedOut), { hasFailingPeer: true }],
 ])("a healthy server shows nothing for %s", (_, lines, options) => {
   expect(loggedIn(lines, options)).toBeUndefined();
+});
+
+test.each([
+  [[30], false],
+  [[90], true],
+  [[182, 181, 180], true],
+  [[290, 181, 180], true],
+  [[280, 180, 80], false],
+])("the entries of %j seconds ago are past: %s", (ages, isPast) => {
+  const logged = loggedIn(ages.flatMap((age) => repeated(1, fsync, age)));
+  expect([logged?.isPast, logged?.remedy === null]).toEqual([isPast, isPast]);
 });
 
 test("the leader shows why it has dropped a follower, but only if that follower is still running", () => {
@@ -145,6 +168,9 @@ test("Mesos' everyday warnings don't count, but its errors do", () => {
 test("a Chronos that has failed to register shows that", () => {
   const line = `[${at(9)},123] ERROR Listener (org.apache.mesos.chronos.scheduler.jobs.JobScheduler$$anon$1@1) threw an exception`;
   expect(loggedIn([line], { name: "chronos", uptimeSeconds: 20 })?.remedy).toContain("mesosc restart chronos");
+  const earlier = [line.replace(at(9), at(200))];
+  expect(loggedIn(earlier, { name: "chronos", isUnregistered: true })?.isPast).toBe(false);
+  expect(loggedIn(earlier, { name: "chronos" })?.isPast).toBe(true);
 });
 
 test.each([

@@ -3,12 +3,13 @@ import { expect, test } from "vitest";
 import { plain } from "../../../../src/compiler/diagnostics/palette.ts";
 import { ownProblems, roleProblems } from "../../../../src/operations/status/find-problems.ts";
 import type { Relay } from "../../../../src/operations/status/host-connection.ts";
+import { statusMetrics } from "../../../../src/operations/status/monitoring/status-metrics.ts";
 import { printStatus } from "../../../../src/operations/status/print-status.ts";
 import { probeHosts } from "../../../../src/operations/status/probe-hosts.ts";
 import { emptyProbeResult, type ProbeResult } from "../../../../src/operations/status/probe-service.ts";
 import { servicesOf } from "../../../../src/operations/status/service.ts";
 import { statusJson } from "../../../../src/operations/status/status-json.ts";
-import type { ClusterStatus } from "../../../../src/operations/status/status.ts";
+import type { ClusterStatus, ServiceStatus } from "../../../../src/operations/status/status.ts";
 import { wrapTable } from "../../../../src/compiler/text/wrap.ts";
 import { analysisOf } from "../../../helpers/analyze.ts";
 
@@ -17,6 +18,7 @@ const probes: Readonly<Record<string, Partial<ProbeResult>>> = {
   f: {},
   x: { state: "down", why: "connection refused" },
   w: { state: "starting", why: "it has no quorum" },
+  s: { state: "starting", isStandalone: true },
   "?": { state: "unknown", why: "no response" },
 };
 
@@ -25,13 +27,16 @@ const ensemble = (count: number, settings = ""): string =>
 
 const clusterOf = (source: string) => analysisOf(source).checked ?? expect.unreachable();
 
+type Found = (status: ServiceStatus) => Partial<ServiceStatus>;
+
 /** `states` has a key of `probes` for each service, or `-` if `--node` doesn't select it. */
-function statusOf(source: string, states: string): ClusterStatus {
+function statusOf(source: string, states: string, found: Found = () => ({})): ClusterStatus {
   const cluster = clusterOf(source);
   const services = servicesOf(cluster).flatMap((service, index) => {
     const probe = probes[states.replaceAll(" ", "").charAt(index)];
     const known = { service, record: service.desired, notKnown: [], changes: [] };
-    return probe === undefined ? [] : { ...known, probe: { ...emptyProbeResult, ...probe } };
+    const status = { ...known, probe: { ...emptyProbeResult, ...probe } };
+    return probe === undefined ? [] : { ...status, ...found(status) };
   });
   const own = services.flatMap((status) => ownProblems(status).map((diagnostic) => ({ status, diagnostic })));
   const { problems, agents } = roleProblems(cluster, services);
@@ -53,6 +58,8 @@ test.each([
   ["f--", "ok: ensemble main is serving, with unknown fault tolerance; 2 members not checked"],
   ["x--", "unknown: ensemble main is not known to be serving; z1 is down; 2 members not checked"],
   ["Lxx", "degraded: ensemble main has a leader, but too few healthy members for a quorum; z[2..3] are down"],
+  ["xxx", "unknown: ensemble main is not running on the hosts in the cluster file; z[1..3] are down"],
+  ["sxx", "unknown: ensemble main is not known to be serving; z1 runs standalone; z[2..3] are down"],
   ["LfL", "down: ensemble main has several leaders (z1, z3)"],
 ])("the servers %s", (states, expected) => {
   expect(verdictOf(ensemble(states.length), states)).toBe(expected);
@@ -113,7 +120,88 @@ test("nothing is claimed about the roles that `--node` leaves out", () => {
 
 test("one of two ensembles is down", () => {
   const source = `${ensemble(6).replace("z*", "z[1..3]")}\nensemble other on z[4..6]`;
-  expect(verdictOf(source, "Lff xxx")).toContain("is not fully serving, because ensemble other has no quorum");
+  expect(verdictOf(source, "Lff wxx")).toContain("is not fully serving, because ensemble other has no quorum");
+});
+
+/** The services run as `source` declares them. With `hasFiles`, the files of their hosts were collected. */
+function runningAs(source: string, hasFiles = false): Found {
+  const deployed = servicesOf(clusterOf(source));
+  return ({ service: { node, desired } }) => {
+    const own = deployed.find((each) => each.node.name === node.name && each.desired.name === desired.name);
+    return { ...(own && { record: own.desired }), ...(hasFiles && { drifted: [], next: own && [] }) };
+  };
+}
+
+const serversOn = (...ids: readonly number[]): string => `cluster c { os = debian12 }
+${ids.map((id) => `node z${id} at 127.0.94.${id}`).join("\n")}
+ensemble main on z* { ids = { ${ids.map((id) => `z${id}: ${id}`).join(", ")} } }`;
+
+test.each([
+  ["Lffxx", [1, 2, 3], "warning: ensemble main is serving, and tolerates 1 failure; z[4..5] aren't members"],
+  [
+    "Lfxxx",
+    [1, 2, 3],
+    "degraded: ensemble main is serving, but tolerates no more failures; z3 is down; z[4..5] aren't members",
+  ],
+  [
+    "Lff",
+    [1, 2, 3, 4, 5],
+    "ok: ensemble main is serving, with unknown fault tolerance; the cluster file lacks 2 members",
+  ],
+  [
+    "xxf",
+    [3, 4, 5],
+    "warning: ensemble main is serving, with unknown fault tolerance; z[1..2] aren't members; the cluster file lacks 2 members",
+  ],
+  [
+    "xxw",
+    [3, 4, 5],
+    "unknown: ensemble main is not known to be serving; z3 isn't ready; z[1..2] aren't members; the cluster file lacks 2 members",
+  ],
+  ["xxx", [4, 5, 6], "unknown: ensemble main is not running on the hosts in the cluster file; z[1..3] are down"],
+  ["wxx??", [1, 2, 3], "down: ensemble main has no quorum; z[2..3] are down; z[4..5] aren't members"],
+])("the servers %s run as the ensemble %j", (states, ids, expected) => {
+  for (const hasFiles of [false, true]) {
+    const status = statusOf(ensemble(states.length), states, runningAs(serversOn(...ids), hasFiles));
+    expect(statusJson(status).verdict.message).toBe(expected);
+  }
+});
+
+test("an ensemble is down if its hosts have its files, and no server runs", () => {
+  const status = statusOf(ensemble(3), "xxx", runningAs(ensemble(3), true));
+  expect(statusJson(status).verdict.message).toBe("down: ensemble main has no quorum; z[1..3] are down");
+});
+
+test("servers that disagree about the members give a range", () => {
+  const found: Found = (status) => runningAs(ensemble(status.probe.leads ? 5 : 3))(status);
+  expect(statusJson(statusOf(ensemble(5), "Lffxx", found)).verdict.tolerates).toEqual({ atLeast: 0, atMost: 1 });
+});
+
+test("a leader that the cluster file lacks is neither a problem nor a count of zero", () => {
+  const status = statusOf(ensemble(3), "xxf", runningAs(serversOn(3, 4, 5)));
+  expect(status.problems.map(({ diagnostic }) => diagnostic.code.code)).not.toContain("leader-missing");
+  expect(statusMetrics(status, 0)).not.toContain("mesosc_role_leaders");
+});
+
+const mastersOn = (range: string): string =>
+  mesos.replace("m[1..3] at 127.0.94.[11..13]", `m[${range}] at 127.0.95.[${range}]`);
+
+test.each([
+  ["1..5", "Lffxx", "1..3", "the masters are serving, and tolerate 1 failure; m[4..5] aren't members"],
+  ["1..3", "Lff", "1..5", "the masters are serving, with unknown fault tolerance"],
+  ["1..3", "fff", "1..5", "the masters are not known to be serving"],
+  ["1..3", "xxf", "3..5", "the masters are not known to be serving; m[1..2] aren't members"],
+  ["1..3", "xxx", "4..6", "the masters are not running on the hosts in the cluster file; m[1..3] are down"],
+])("the masters %s with the states %s run as %s", (declared, states, running, expected) => {
+  for (const hasFiles of [false, true]) {
+    const found: Found = (status) => ({
+      ...runningAs(mastersOn(running), hasFiles)(status),
+      probe: { ...status.probe, facts: { leader: "//127.0.95.4:5050" } },
+    });
+    const text = printStatus(statusOf(mastersOn(declared), `Lff ${states} f`, found), plain);
+    expect(text).toContain(`\n  ${expected}\n`);
+    expect(text).not.toMatch(/^down|no leader/);
+  }
 });
 
 test("a healthy server that logs errors is named in the verdict, the row of its role and the summary", () => {
@@ -126,6 +214,7 @@ test("a healthy server that logs errors is named in the verdict, the row of its 
     ageSeconds: 1,
     cause: "unknown",
     remedy: null,
+    isPast: false,
   };
   const quiet = {
     uptimeSeconds: 60,
@@ -135,6 +224,7 @@ test("a healthy server that logs errors is named in the verdict, the row of its 
     error: null,
     cause: null,
     remedy: null,
+    isPast: false,
   };
   const diagnosis = { ...quiet, hasLostData: false, log: "journalctl", logged };
   const services = status.services.map((each, index) => (index === 0 ? { ...each, diagnosis } : each));
