@@ -64,7 +64,7 @@ describe.skipIf(lacks(...rollouts))("a stale checkout", () => {
       for (const command of ["mesosc status", status]) {
         const { output } = await clone.run(`${command} 2>/dev/null`);
         expect.soft(output.replaceAll("\n  ", " ")).toMatch(expected);
-        expect.soft(output).not.toContain("no leader");
+        expect.soft(output).not.toMatch(/no leader|stopped on its host/);
       }
     }
 

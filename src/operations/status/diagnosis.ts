@@ -62,7 +62,7 @@ export function diagnosisOf(
 
   const exit = situation.isWorking ? crashes.at(-1) : findFatalExit(evidence);
   let finding: Finding | undefined;
-  if (!isOutOfServiceOnPurpose(evidence))
+  if (!isOutOfServiceOnPurpose(evidence, report))
     finding = situation.isWorking ? explainCrashes(evidence, crashes, report.now) : explainOutage(evidence, exit);
   return {
     uptimeSeconds: situation.uptimeSeconds,
@@ -92,11 +92,11 @@ function describeSituation(status: ServiceStatus, { peers, isUnregistered }: Sur
   };
 }
 
-/** Whether mesosc has stopped the service, or has never started it. */
-function isOutOfServiceOnPurpose({ status, facts, exits }: Evidence): boolean {
-  const isNew =
-    status.probe.state === "down" && exits.length === 0 && status.next === undefined && facts("deployed").length === 0;
-  return isNew || status.stop !== undefined || facts("paused").length > 0;
+/** Whether mesosc has stopped the service, has removed it, or has never started it. */
+function isOutOfServiceOnPurpose({ status, facts, exits }: Evidence, report: HostReport): boolean {
+  const isAbsent = status.probe.state === "down" && status.next === undefined && facts("deployed").length === 0;
+  const wasRemoved = report.after("fact", "ended", status.service.desired.name).length > 0;
+  return (isAbsent && (wasRemoved || exits.length === 0)) || status.stop !== undefined || facts("paused").length > 0;
 }
 
 /** The exit from which an unhealthy service hasn't recovered. */

@@ -82,6 +82,12 @@ function subjectOf({ kind, name }: Role): string {
 }
 
 function roleSentence(verdict: RoleVerdict, status: ClusterStatus): string {
+  const { role, services, running } = verdict;
+  const isAbsent = services.length === role.members.length && services.every(({ probe }) => probe.state === "down");
+  if (isAbsent && hasQuorum(role) && !running.isLocated) {
+    const subject = `${subjectOf(role)} ${role.kind === "masters" ? "are" : "is"}`;
+    return `${subject} not running on the hosts in the cluster file (${namesOf(services)})`;
+  }
   return [stateClause(verdict), ...memberClauses(verdict, status)].join("; ");
 }
 
@@ -93,8 +99,6 @@ function stateClause(verdict: RoleVerdict): string {
   const isWhole = failedIn(verdict).length === 0;
   if (serving === true) return `${subject} serving, ${toleranceClause(verdict, { isWhole, isPlural })}`;
   const wereAllChecked = services.length === role.members.length && running.unlisted === 0;
-  if (wereAllChecked && services.every(({ probe }) => probe.state === "down"))
-    return `${subject} not running on the hosts in the cluster file`;
   // The members that don't respond may have a quorum on the other side of a partition.
   const isWaiting = wereAllChecked && services.some(({ probe }) => probe.state === "starting" && !probe.isStandalone);
   return isWaiting && role.kind === "ensemble" ? `${subject} probably down` : `${subject} not known to be serving`;
@@ -103,7 +107,8 @@ function stateClause(verdict: RoleVerdict): string {
 function faultClause({ role, fault, services }: RoleVerdict): string {
   const subject = `${subjectOf(role)} ${role.kind === "masters" ? "have" : "has"}`;
   if (fault === "unregistered") return `${subjectOf(role)} isn't registered with the masters`;
-  if (fault === "leader without quorum") return `${subject} a leader, but too few healthy members for a quorum`;
+  if (fault === "leader without quorum")
+    return `${subject} a leader, but too few healthy members in the cluster file for a quorum`;
   const leaders = services.filter(({ probe }) => probe.leads);
   return `${subject} ${fault ?? ""}${fault === "several leaders" ? ` (${namesOf(leaders)})` : ""}`;
 }

@@ -136,14 +136,15 @@ function inferMasters(
   if (!(quorum > 0)) return undefined;
   const isAsDeclared = quorum === faultToleranceOf(masters)?.quorum;
   const size = isAsDeclared ? masters.members.length : 2 * quorum - 1;
+  const isLedFromOutside = hasUnlistedLeader(masters, witness, services);
 
-  // Without its files, a master that is down can only be taken for a former member if the others leave no room for it.
-  const mayBeReplaced = services.filter(isHealthy).length >= size || hasUnlistedLeader(masters, witness, services);
+  // Without its files, a master that is down counts as a former member only if the others show that the members differ.
+  const mayBeReplaced = services.filter(isHealthy).length >= size || isLedFromOutside;
   const isFormer = (status: ServiceStatus): boolean =>
     status.probe.state === "down" && (status.drifted === undefined ? mayBeReplaced : !isDeployed(status));
   const former = new Set(services.filter(isFormer).map(({ service }) => service.member));
   const listed = masters.members.filter((member) => !former.has(member)).map(seatMember);
-  const unlisted = Math.max(size - listed.length, Number(hasUnlistedLeader(masters, witness, services)));
+  const unlisted = Math.max(size - listed.length, Number(isLedFromOutside));
   const others = Array.from({ length: unlisted }, () => ({ id: undefined, member: undefined, isVoter: true }));
   const needed = Math.max(quorum, majority(size));
   return { seats: [...listed, ...others], countTolerated: (voters) => voters.length - needed };

@@ -52,7 +52,7 @@ export interface Diagnosis {
   readonly ended: RunEnd | null;
   /** The first error of that run, or of the current one. Secrets are hidden. */
   readonly error: string | null;
-  /** A clause, or `unknown`. Null if it is healthy and hasn't crashed, or if mesosc has stopped it or never started it. */
+  /** A clause, or `unknown`. Null if it is healthy and hasn't crashed, or if mesosc has stopped it, removed it or never started it. */
   readonly cause: string | null;
   /** Null if there is nothing to do on this host, or the fault has been repaired. */
   readonly remedy: string | null;

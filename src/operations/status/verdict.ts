@@ -124,7 +124,7 @@ function servingOf(
     const isLeaderless = leadersOf(role, services)?.length === 0;
     return isLeaderless ? { serving: false, fault: "no leader" } : { serving: null, fault: undefined };
   }
-  // Either the leader has yet to notice the failures, or it doesn't report that it runs with other members than the cluster file has.
+  // Either the leader has yet to notice the failures, or it runs with different members that no server has reported.
   if (!mayHaveQuorum) return { serving: null, fault: "leader without quorum" };
   const isUnregistered = problems.some(
     ({ status, diagnostic }) => status === leaders[0] && diagnostic.code.code === serviceUnregistered.code,

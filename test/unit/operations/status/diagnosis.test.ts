@@ -89,6 +89,14 @@ test("a deployed service isn't new, even if its host has logged no end, and no f
   expect(await textOf(down)).not.toContain("cause");
 });
 
+test("a service that a rollout has removed wasn't stopped by hand", async () => {
+  const { text } = await statusWith(
+    () => ({ next: undefined }),
+    [["down", ended(50, "stopped"), "fact ended zookeeper c 0123abcd"]],
+  );
+  expect(text).not.toMatch(/cause|mesosc start/);
+});
+
 test("names the end, the error, the remedy and the log once for servers with one cause", async () => {
   const { text } = await statusOf(outOfMemory, outOfMemory, waiting("z1", "z2"));
   expect(text).toMatch(

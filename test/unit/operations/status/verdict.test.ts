@@ -57,8 +57,11 @@ test.each([
   ["Lfff?", "warning: ensemble main is serving, and tolerates at least 1 failure; z5 is unknown"],
   ["f--", "ok: ensemble main is serving, with unknown fault tolerance; 2 members not checked"],
   ["x--", "unknown: ensemble main is not known to be serving; z1 is down; 2 members not checked"],
-  ["Lxx", "degraded: ensemble main has a leader, but too few healthy members for a quorum; z[2..3] are down"],
-  ["xxx", "unknown: ensemble main is not running on the hosts in the cluster file; z[1..3] are down"],
+  [
+    "Lxx",
+    "degraded: ensemble main has a leader, but too few healthy members in the cluster file for a quorum; z[2..3] are down",
+  ],
+  ["xxx", "unknown: ensemble main is not running on the hosts in the cluster file (z[1..3])"],
   ["sxx", "unknown: ensemble main is not known to be serving; z1 runs standalone; z[2..3] are down"],
   ["LfL", "down: ensemble main has several leaders (z1, z3)"],
 ])("the servers %s", (states, expected) => {
@@ -158,7 +161,7 @@ test.each([
     [3, 4, 5],
     "unknown: ensemble main is not known to be serving; z3 isn't ready; z[1..2] aren't members; the cluster file lacks 2 members",
   ],
-  ["xxx", [4, 5, 6], "unknown: ensemble main is not running on the hosts in the cluster file; z[1..3] are down"],
+  ["xxx", [4, 5, 6], "unknown: ensemble main is not running on the hosts in the cluster file (z[1..3])"],
   ["wxx??", [1, 2, 3], "down: ensemble main has no quorum; z[2..3] are down; z[4..5] aren't members"],
 ])("the servers %s run as the ensemble %j", (states, ids, expected) => {
   for (const hasFiles of [false, true]) {
@@ -191,7 +194,7 @@ test.each([
   ["1..3", "Lff", "1..5", "the masters are serving, with unknown fault tolerance"],
   ["1..3", "fff", "1..5", "the masters are not known to be serving"],
   ["1..3", "xxf", "3..5", "the masters are not known to be serving; m[1..2] aren't members"],
-  ["1..3", "xxx", "4..6", "the masters are not running on the hosts in the cluster file; m[1..3] are down"],
+  ["1..3", "xxx", "4..6", "the masters are not running on the hosts in the cluster file (m[1..3])"],
 ])("the masters %s with the states %s run as %s", (declared, states, running, expected) => {
   for (const hasFiles of [false, true]) {
     const found: Found = (status) => ({
