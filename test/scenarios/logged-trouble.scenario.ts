@@ -74,8 +74,9 @@ scenario("trouble that has stopped explains no later outage", { baseline: cluste
 
   // Like a server with a full heap, it doesn't respond, and logs nothing about that.
   await block("tcp sport 2181 drop");
-  await within(180, async () => (await status()).includes(`on ${follower.name}, past errors`));
-  assert.match(output, /cause unknown .* past errors, no longer logged: error /);
+  const isUnexplained = async () => (await status()).includes(`on ${follower.name}: cause unknown`);
+  await within(180, isUnexplained);
+  assert.include(output, `on ${follower.name}: cause unknown`);
   assert.notMatch(output, /Open the port|, past .*remedy/);
   await shell(follower, "nft delete table inet cut");
 });

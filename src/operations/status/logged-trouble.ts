@@ -5,11 +5,13 @@ import { firstKnownMessage, messagesIn, remedyIn, type KnownMessage } from "../l
 import { entriesIn, kindOfEntry, type LogEntry } from "../logs/log-entries.ts";
 import type { Announcements } from "./exits.ts";
 import type { HostReport } from "./host-report.ts";
-import { isStillLogged, startupSeconds, type CurrentRun } from "./past-trouble.ts";
+import { isStillLogged, type CurrentRun } from "./past-trouble.ts";
 import type { LoggedTrouble, ServiceStatus } from "./status.ts";
 
 /** `report_recent` in diagnose.sh reads the same period. */
 const recentSeconds = 300;
+/** A daemon warns once of many things when it starts. */
+const startupSeconds = 60;
 /** This many entries are no accident. */
 const repetitions = 3;
 /** More than elections and the probes of mesosc cause. */

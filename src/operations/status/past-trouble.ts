@@ -2,8 +2,6 @@
 import type { LogEntry } from "../logs/log-entries.ts";
 import { isOutOfMemory } from "./exits.ts";
 
-/** A daemon warns once of many things when it starts. */
-export const startupSeconds = 60;
 /** A daemon that fails at something retries at least this often. */
 const retrySeconds = 60;
 /** A process that has run for this long after a crash has got past the start. */
@@ -26,13 +24,12 @@ export function isStillLogged(entries: readonly LogEntry[], now: number, run: Cu
   // These errors are logged once, and leave the process broken.
   const errors = entries.filter(({ isError }) => isError);
   if (run.isWorking) return run.isUnregistered && errors.length > 0;
-  const started = now - (run.uptimeSeconds ?? Infinity);
-  return errors.some(({ time, lines }) => time <= started + startupSeconds || lines.some(isOutOfMemory));
+  return errors.some(({ lines }) => lines.some(isOutOfMemory));
 }
 
 /** For an error of a running, unhealthy process that comes without its time. */
 export function isStillRelevant(line: string, { uptimeSeconds }: CurrentRun): boolean {
-  return (uptimeSeconds ?? 0) < loopSeconds || isOutOfMemory(line);
+  return (uptimeSeconds ?? 0) <= retrySeconds || isOutOfMemory(line);
 }
 
 /** Whether an unhealthy process is only the latest attempt to start after this exit. */

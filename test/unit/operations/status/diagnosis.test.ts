@@ -288,6 +288,8 @@ function loggedAt(ages: readonly number[], ...lines: readonly string[]): readonl
 }
 
 const noSpace = ["ERROR Severe unrecoverable error", "java.io.IOException: No space left on device"];
+const gaveUp =
+  "ERROR Learner: Unexpected exception, retries exceeded. tries=4, remaining init limit=19553, connecting to /10.0.0.3:2888";
 const retrying = "WARN Learner: Unexpected exception, tries=0, connecting to /10.0.0.3:2888";
 
 test("past errors follow a present fault and its advice, and have no remedy", async () => {
@@ -304,6 +306,7 @@ test.each<[string, readonly string[]]>([
   ["an old error of its run", [fact("uptime 7200"), fact(`error ${noSpace[1]}`)]],
   ["a warning of its start", [fact("uptime 30"), fact(`error ${retrying}`), ...loggedAt([25], retrying)]],
   ["the retries of its start", [fact("uptime 100"), ...loggedAt([97, 96, 95], retrying)]],
+  ["an error of its start", [fact("uptime 100"), fact(`error ${gaveUp}`), ...loggedAt([95], gaveUp)]],
   ["a crash long before its start", [fact("uptime 30"), ended(9000, "oom")]],
 ])("an outage isn't blamed on %s", async (_, lines) => {
   const { status, text } = await statusOf(["unknown", ...lines]);
@@ -314,7 +317,6 @@ test.each<[string, readonly string[]]>([
 test.each<[string, readonly string[], string]>([
   ["retries that continue", loggedAt([45, 25, 5], retrying), "peer port"],
   ["an exhausted heap", [fact("error java.lang.OutOfMemoryError: Java heap space")], "heap size"],
-  ["an error of its start", loggedAt([195], "ERROR Too many open files"), "limit of open files"],
 ])("an outage is blamed on %s", async (_, lines, cause) => {
   const { status } = await statusOf(["starting", fact("uptime 200"), ...lines]);
   expect(status.services[0]?.diagnosis?.cause).toContain(cause);
