@@ -115,8 +115,7 @@ export function conditionAdvice(member: Member, condition: Condition): Help {
 }
 
 /** Code such as `a = 1  b = 2`, or the version in "upgrade to 1.0" and "use Chronos 3.0.2". */
-const recommendation =
-  /(`[\w.-]+ = (?:[^`\u2026]+|\u2026)`|(?<=\b(?:upgrade to|use) (?:[A-Z]\w+ )?)\d+(?:\.\d+)+(?: or newer)?)/;
+const recommendation = /(`[\w.-]+ = [^`]+`|(?<=\b(?:upgrade to|use) (?:[A-Z]\w+ )?)\d+(?:\.\d+)+(?: or newer)?)/;
 
 /** Reads a `help` of the target data, in which each setting or version is an alternative for the member's role. */
 export function targetAdvice(cluster: Cluster, member: Member, help: string | undefined): Advice | undefined {

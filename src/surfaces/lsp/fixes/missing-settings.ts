@@ -13,11 +13,20 @@ import { itemsIn } from "../amended-items.ts";
 import { keyOf } from "../../../compiler/link/amend/merge.ts";
 import { areaOf } from "../block-context.ts";
 
-type Missing = Omit<Change, "owner">;
+interface Missing extends Pick<Change, "section" | "key"> {
+  /** Undefined if only the user has the value. A placeholder would compile. */
+  readonly value: string | undefined;
+}
 
-export function missingSettings(role: Role): readonly Change[] {
-  const all = [...missingOptions(role), ...missingInSections(role)];
-  return firstOfEach(all, ({ key }) => key).map((missing) => ({ owner: role, ...missing }));
+export function findMissingSettings(role: Role): readonly Missing[] {
+  return firstOfEach([...missingOptions(role), ...missingInSections(role)], ({ key }) => key);
+}
+
+/** The missing settings that have a usual value. */
+export function proposeSettings(role: Role): readonly Change[] {
+  return findMissingSettings(role).flatMap(({ value, ...place }) =>
+    value === undefined ? [] : { owner: role, value, ...place },
+  );
 }
 
 function* missingOptions(role: Role): Iterable<Missing> {
@@ -26,7 +35,8 @@ function* missingOptions(role: Role): Iterable<Missing> {
   for (const { name: key } of optionsWith(role.target, "required")) {
     for (const member of role.members) {
       const option = optionOf(member, key);
-      if (option?.required === true && isMissing(option, member)) yield* withUsualValue(key, option);
+      if (option?.required === true && isMissing(option, member))
+        yield { section: undefined, key, value: usualValue(option) };
     }
   }
   // Several settings can each require an item of the same list.
@@ -37,7 +47,7 @@ function* missingOptions(role: Role): Iterable<Missing> {
     const [wanted] = listOf(has);
     if (option === undefined) continue;
     if (wanted === undefined) {
-      if (isMissing(option, member)) yield* withUsualValue(key, option);
+      if (isMissing(option, member)) yield { section: undefined, key, value: usualValue(option) };
     } else if (listOf(has).every((each) => hasValue(member, key, each) === false)) {
       if (option.type !== "list") yield { section: undefined, key, value: written(wanted) };
       else lists.set(key, (lists.get(key) ?? new Set(wordsOf(effectiveValue(member, key)))).add(wanted));
@@ -51,7 +61,8 @@ function* missingInSections({ syntax }: Role): Iterable<Missing> {
     const section = item.kind === "section" ? areaOf(item) : undefined;
     const present = itemsIn(item).map(keyOf);
     for (const [key, example] of Object.entries((section && requiredSettings[section]) ?? {}))
-      if (!present.includes(key) && !example.includes("EXAMPLE")) yield { section, key, value: written(example) };
+      if (!present.includes(key))
+        yield { section, key, value: example.includes("EXAMPLE") ? undefined : written(example) };
   }
 }
 
@@ -59,11 +70,9 @@ function written(text: string): string {
   return writeValue(valueOf(text));
 }
 
-/** Nothing if only the user has the value, because a placeholder would compile. */
-function* withUsualValue(key: string, { name, type, values, facts }: Option): Iterable<Missing> {
-  if (type === "credentials" || (type === "path" && facts.file !== true)) return;
+function usualValue({ name, type, values, facts }: Option): string | undefined {
+  if (type === "credentials" || (type === "path" && facts.file !== true)) return undefined;
+  if (facts.sensitive === true) return `secret("env:${name.replaceAll(/\W/g, "_").toUpperCase()}")`;
   const usual = facts.suggestions?.[0]?.name ?? values?.[0];
-  const variable = name.replaceAll(/\W/g, "_").toUpperCase();
-  if (facts.sensitive === true) yield { section: undefined, key, value: `secret("env:${variable}")` };
-  else if (usual !== undefined) yield { section: undefined, key, value: written(usual) };
+  return usual === undefined ? undefined : written(usual);
 }

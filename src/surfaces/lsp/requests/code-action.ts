@@ -21,7 +21,7 @@ import { commandNames } from "../commands.ts";
 import { editorDiagnostic } from "../diagnostics.ts";
 import { declareVariable, removeUnused } from "../fixes/declarations.ts";
 import { extractVariable, useSecret } from "../fixes/extract.ts";
-import { missingSettings } from "../fixes/missing-settings.ts";
+import { proposeSettings } from "../fixes/missing-settings.ts";
 import { fixFor } from "../fixes/remedies.ts";
 import { spanOf } from "../positions.ts";
 import { declareRequest } from "../request.ts";
@@ -120,7 +120,7 @@ function editorFixes(diagnostic: Diagnostic, files: readonly AnalyzedFile[]): re
   const { analysis, file } = own;
   const declaration = lastBefore(diagnostic.span.start, file.declarations);
   const role = incompleteCodes.includes(diagnostic.code.code) ? roleOf(analysis, declaration) : undefined;
-  const missing = role === undefined ? [] : missingSettings(role);
+  const missing = role === undefined ? [] : proposeSettings(role);
   const required =
     diagnostic.fix !== undefined && missing.length === 1 ? undefined : fixFor(missing, analysis, declaration);
   const keys = formatList(missing.map(({ key }) => `\`${key}\``));

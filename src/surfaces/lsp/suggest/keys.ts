@@ -23,7 +23,7 @@ import { areaOf, settingScopeOf, daemonOf, roleOf, scopeAt, variablesOf, type Su
 import { changedBy, counterparts, itemsIn } from "../amended-items.ts";
 import { keyOf } from "../../../compiler/link/amend/merge.ts";
 import { directives } from "../../../compiler/targets/directives.ts";
-import { missingSettings } from "../fixes/missing-settings.ts";
+import { findMissingSettings } from "../fixes/missing-settings.ts";
 import { inheritedText } from "../hover/meaning.ts";
 import type { BlockItemSyntax } from "../../../compiler/syntax/syntax.ts";
 import { keyFilter } from "./valid.ts";
@@ -86,7 +86,7 @@ function likelyKeys(
   if (declaration.kind === "cluster") return [...inherited, "os", "versions", "install", "firewall", "ssh"];
   const target = daemonOf(analysis, declaration)?.target;
   const role = roleOf(analysis, declaration);
-  const missing = (role === undefined ? [] : missingSettings(role)).map(({ section, key }) => section ?? key);
+  const missing = (role === undefined ? [] : findMissingSettings(role)).map(({ section, key }) => section ?? key);
   return target === undefined
     ? inherited
     : [...missing, ...inherited, ...(target.common ?? []), ...essentialOptions(target)];
