@@ -9,7 +9,6 @@ import { drawMarked, markOf } from "../../../helpers/marked.ts";
 
 /** The codes whose bad example has an automatic fix. */
 const fixable: readonly string[] = [
-  "address-count",
   "amend-invalid",
   "attributes-joined",
   "backup-invalid",

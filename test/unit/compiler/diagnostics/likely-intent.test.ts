@@ -90,7 +90,7 @@ test("a JVM option is reported at its item, and can be allowed at the start of i
 test("the authentication that `explain tasks-unrestricted` describes resolves the notice", () => {
   const given = {
     settings: settingsWith("tasks-unrestricted"),
-    environment: { NAME: "Xk7Qm2pLw9", USER_AND_PASSWORD: "admin:Xk7Qm2pLw9" },
+    environment: { MESOS_SECRET: "Xk7Qm2pLw9", USER_AND_PASSWORD: "admin:Xk7Qm2pLw9" },
   };
   const cluster = (masters: string, marathon: string): string =>
     mesos(`agents on m*\nframework marathon on m* { ${marathon} }`).replace(
@@ -100,6 +100,10 @@ test("the authentication that `explain tasks-unrestricted` describes resolves th
   const notices = (text: string): ReturnType<typeof diagnosticsOf> =>
     diagnosticsOf(text, given).filter(({ code }) => code.code === "tasks-unrestricted" || code.severity === "error");
   const [, masters = "", ...marathon] = notices(cluster("", ""))[0]?.code.why.split("  - ") ?? [];
-  const settingsIn = (text: string): string => text.match(/(?<=`)\w+ = [^`]+/g)?.join("  ") ?? "";
+  const settingsIn = (text: string): string =>
+    text
+      .match(/(?<=`)\w+ = [^`]+/g)
+      ?.join("  ")
+      .replaceAll("…", "marathon") ?? "";
   expect(notices(cluster(settingsIn(masters), settingsIn(marathon.join(""))))).toEqual([]);
 });

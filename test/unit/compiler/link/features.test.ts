@@ -15,7 +15,9 @@ node z[1..3] at 10.0.0.[1..3]
 ensemble main on z* { ${settings} }`;
   const { cluster, diagnostics } = analysisOf(text, given);
   const found = cluster?.ensembles[0]?.members.map((member) => member.settings.get(key)) ?? [];
-  return { found, values: found.map((each) => each?.text), codes: diagnostics.map(({ code }) => code.code) };
+  // Some settings replace the cluster's packaging.
+  const codes = diagnostics.map(({ code }) => code.code).filter((code) => code !== "setting-overridden");
+  return { found, values: found.map((each) => each?.text), codes };
 }
 
 test.each([

@@ -126,7 +126,7 @@ describe("a server's own address", () => {
     [`${member(1, addresses)}, network_mode: host`, []],
     [`${member(1, addresses)}, networks: { default: { ipv4_address: 10.0.0.1 } }`, []],
     [member(1, addresses, official, ", ZOO_CFG_EXTRA=quorumListenOnAllIPs=true"), []],
-    [`${official}, environment: [ZOO_CFG_EXTRA=clientPortAddress=10.0.0.1]`, ["10.0.0.1"]],
+    [`${official}, environment: [ZOO_CFG_EXTRA=clientPortAddress=10.0.0.1]`, ["10.0.0.1 -> 0.0.0.0"]],
   ])("%s", async (server, marked) => {
     expect(await findMarked({ zk: `${server}, ${volumes}` })).toEqual(marked);
   });
@@ -192,7 +192,8 @@ describe("connection strings", () => {
   test("only an external network can have other servers", async () => {
     const services = { zk: official, kafka: `${kafka("other:2181")}, networks: [shared]` };
     expect(await findMarked(services, "networks: { shared: { external: true } }")).toEqual([]);
-    expect(await findMarked(services, "networks: { shared: {} }")).toEqual(["other -> zk"]);
+    // `zk` is no fix, because it is on another network.
+    expect(await findMarked(services, "networks: { shared: {} }")).toEqual(["other"]);
   });
 
   test("a wrong port in the URL of Mesos is reported once", async () => {
@@ -205,7 +206,8 @@ describe("connection strings", () => {
     expect(await problemsIn({ "compose.yaml": toCompose(withPorts(2181, 2182)) })).toContain(
       "error zk-mismatch compose.yaml:4",
     );
-    expect(await findMarked(withPorts(2182, 2182))).toEqual(["zk:2182 -> zk:2181", "zk:2182 -> zk:2181"]);
+    // Correcting only the master's URL would cause that error.
+    expect(await findMarked(withPorts(2182, 2182))).toEqual(["zk:2182", "zk:2182 -> zk:2181"]);
   });
 
   test("a client needs a network in common with the server", async () => {

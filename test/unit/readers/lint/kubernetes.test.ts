@@ -159,8 +159,8 @@ describe("ConfigMaps", () => {
 test("a List on standard input is checked, and help has the syntax of a manifest", async () => {
   const item = workload({ replicas: 1 });
   const input = `apiVersion: v1\nkind: List\nitems:\n  -\n${indent(item, 4)}`;
-  const { results, messages } = await mesosc(["check", "-"], { folder: temporaryFolder({}), input });
-  expect(results + messages).toContain('`- name: ZOO_AUTOPURGE_PURGEINTERVAL` with `value: "');
+  const { results } = await mesosc(["explain", "default-recommended", "-"], { folder: temporaryFolder({}), input });
+  expect(results).toContain('`- name: ZOO_AUTOPURGE_PURGEINTERVAL` with `value: "');
 });
 
 test("what was not checked stays in the skipped list", async () => {

@@ -12,5 +12,5 @@ test.each([
 ])("on %s with %j, the note names %s, and --strict passes", async (os, settings, nodes) => {
   const input = `cluster c { os = ${os} }\nnode z[1..3] at 10.0.0.[1..3]\nensemble main on z* { ${settings} }`;
   const { exitCode, results } = await mesosc(["check", "--strict", "-"], { input });
-  expect([exitCode, /runs as root on (.*)/.exec(results)?.[1]]).toEqual([0, nodes]);
+  expect([exitCode, /runs as root on (.*) \(/.exec(results)?.[1]]).toEqual([0, nodes]);
 });

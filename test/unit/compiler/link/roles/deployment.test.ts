@@ -27,8 +27,12 @@ describe("the version", () => {
     expect(agent({ cluster, node }).version).toBe("1.1.0");
     expect(agent({ cluster, node: "version = 1.2.0" }).version).toBe("1.2.0");
     expect(agent({ cluster, node: `version = 1.2.0  ${node}` }).version).toBe("1.1.0");
-    expect(agent({ cluster, node, role: "version = 1.3.0" }).version).toBe("1.3.0");
-    expect(agent({ cluster, node, role: "version = 1.3.0  on s1 { version = 1.4.0 }" }).version).toBe("1.4.0");
+    // The node's version then has no effect, which is a warning.
+    const despiteWarning = (role: string) =>
+      linkText(program({ cluster, node, role })).cluster?.roles.find(({ kind }) => kind === "agents")?.members[0]
+        ?.version;
+    expect(despiteWarning("version = 1.3.0")).toBe("1.3.0");
+    expect(despiteWarning("version = 1.3.0  on s1 { version = 1.4.0 }")).toBe("1.4.0");
   });
 
   it("of the cluster applies to the daemons that have that version", () => {
