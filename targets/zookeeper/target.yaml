@@ -561,7 +561,7 @@ rollout:
     tlsAddress: secureClientPortAddress
     unifiedPort: client.portUnification
     maxBuffer: jute.maxbuffer
-    alertSettings: [maxCnxns, open_files, fsync.warningthresholdms, tickTime, syncLimit]
+    alertSettings: [maxCnxns, open_files, fsync.warningthresholdms, tickTime, syncLimit, jute.maxbuffer]
   outside:
     - after: [ended]
       text: stop its clients, or give them another ensemble
@@ -867,6 +867,16 @@ status:
       digestMismatches: digest_mismatches_count
       fsyncs: fsynctime_count
       fsyncTime: fsynctime_sum
+    loadSeries:
+      outstanding: outstanding_requests
+      watches: watch_count
+      largestResponse: max_client_response_size
+      writes: updatelatency_count
+      writeTime: updatelatency_sum
+      poolUsed: jvm_memory_pool_bytes_used
+      poolCapacity: jvm_memory_pool_bytes_max
+      collections: jvm_gc_collection_seconds_count
+      collectionTime: jvm_gc_collection_seconds_sum
   counters:
     since: 3.6.0
     when: { option: 4lw.commands.whitelist, is: [mntr, "*"] }

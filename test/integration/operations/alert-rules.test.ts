@@ -62,6 +62,10 @@ const probed = (ids: readonly number[], values: Series, role = "main", more = ""
 const timestamp = (source: string, value: Series[string]): Series => ({
   [`mesosc_status_timestamp_seconds{cluster="c",source="${source}"}`]: value,
 });
+const reached = (source: string, code: string, past = false): Series => ({
+  ...timestamp(source, "0+60"),
+  ...onNodes([1], { mesosc_zookeeper_threshold_reached: 1 }, `cluster="c",source="${source}",role="main",code="${code}",past="${past}"`),
+});
 
 const serving = { up: 1, quorum_size: 3 };
 const stopped = { up: 0, quorum_size: undefined };
@@ -82,7 +86,7 @@ describe.skipIf(lacks("prometheus"))("alert rules", () => {
   test("an ensemble with an endpoint, an observer and backups", async () => {
     const rules = rulesOf(`ensemble main on n[1..3] {
       observers = n4  metrics = true  backup { to = "/backup" }
-      on n1 { maxCnxns = 100  fsync.warningthresholdms = 300ms } }`);
+      on n1 { jute.maxbuffer = 4MB  maxCnxns = 100  fsync.warningthresholdms = 300ms } }`);
     const collected = (values: Series): Series => onNodes([1], values, 'cluster="c",source="hosts",role="main"');
     const load = {
       num_alive_connections: 80,
@@ -90,7 +94,15 @@ describe.skipIf(lacks("prometheus"))("alert rules", () => {
       fsynctime_count: "0+10",
       connection_rejected: 7,
       looking_count: 9,
+      outstanding_requests: 99,
+      watch_count: 99_999,
+      max_client_response_size: 943_717,
+      updatelatency_count: "0+100",
+      updatelatency_sum: "0+1000",
     };
+    const oldGeneration = (values: Series): Series => onNodes([1], values, 'job="c/main",pool="G1 Old Gen"');
+    const collector = (gc: string, values: Series): Series => onNodes([1], values, `job="c/main",gc="${gc}"`);
+    const fullHeap = oldGeneration({ jvm_memory_pool_bytes_used: 90, jvm_memory_pool_bytes_max: 100 });
     const healthy = {
       ...scraped([1, 2, 3, 4], { ...serving, ...load }),
       ...timestamp("hosts", "0+60"),
@@ -110,6 +122,27 @@ describe.skipIf(lacks("prometheus"))("alert rules", () => {
       ["rejections", scraped([1], { connection_rejected: "0+1" }), ["ZooKeeperConnectionsRejected"]],
       ["digests", scraped([1], { digest_mismatches_count: 1 }), ["ZooKeeperDigestMismatch"]],
       ["elections", scraped([1], { looking_count: "0+1" }), ["ZooKeeperFrequentElections"]],
+      ["backlog", scraped([1], { outstanding_requests: 100 }), ["ZooKeeperRequestBacklog"]],
+      ["watches", scraped([1], { watch_count: 100_000 }), ["ZooKeeperTooManyWatches"]],
+      ["a response", scraped([2], { max_client_response_size: 943_718 }), ["ZooKeeperLargeResponse"]],
+      ["a response below another limit", scraped([1], { max_client_response_size: 1_260_088 }), []],
+      ["a slow voter", scraped([2], { updatelatency_sum: "0+4100" }), ["ZooKeeperServerSlow"]],
+      ["a slow observer", scraped([4], { updatelatency_sum: "0+4100" }), []],
+      ["two slow voters", scraped([1, 2], { updatelatency_sum: "0+4100" }), []],
+      ["a few slow writes", scraped([2], { updatelatency_count: "0+1" }), []],
+      ["garbage", { ...fullHeap, ...collector("G1 Old Generation", { jvm_gc_collection_seconds_count: 3 }) }, []],
+      [
+        "live objects",
+        { ...fullHeap, ...collector("G1 Old Generation", { jvm_gc_collection_seconds_count: "0+1" }) },
+        ["ZooKeeperHeapNearlyFull"],
+      ],
+      [
+        "pauses",
+        collector("G1 Old Generation", { jvm_gc_collection_seconds_sum: "0+31" }),
+        ["ZooKeeperConstantGarbageCollection"],
+      ],
+      ["concurrent cycles", collector("ZGC Cycles", { jvm_gc_collection_seconds_sum: "0+59" }), []],
+      ["disk", reached("hosts", "disk-filling"), ["ZooKeeperDiskNearlyFull"]],
       ["backup", collected({ mesosc_backup_overdue: 1 }), ["ZooKeeperBackupOverdue"]],
       ["corruption", collected({ mesosc_zookeeper_data_corrupt: 1 }), ["ZooKeeperDataCorrupt"]],
       ["drift", collected({ mesosc_service_problems: 2 }), ["MesoscProblems"]],
@@ -135,6 +168,14 @@ describe.skipIf(lacks("prometheus"))("alert rules", () => {
       ["stale output", { ...probed(all, failed), ...timestamp("services", 0) }, ["MesoscStatusStale"]],
       ["drift", probed([1], { mesosc_service_problems: 1 }), ["MesoscProblems"]],
       ["fsync", probed([1], { mesosc_zookeeper_fsync_seconds_total: "0+1.1" }), ["ZooKeeperSlowFsync"]],
+      ["backlog", reached("services", "request-backlog"), ["ZooKeeperRequestBacklog"]],
+      ["watches", reached("services", "watches-excessive"), ["ZooKeeperTooManyWatches"]],
+      ["a response", reached("services", "response-large", true), ["ZooKeeperLargeResponse"]],
+      ["latency", reached("services", "server-slow"), ["ZooKeeperServerSlow"]],
+      ["past latency", reached("services", "server-slow", true), []],
+      ["heap", reached("hosts", "heap-full"), ["ZooKeeperHeapNearlyFull"]],
+      ["pauses", reached("hosts", "gc-constant"), ["ZooKeeperConstantGarbageCollection"]],
+      ["disk", reached("hosts", "disk-filling"), ["ZooKeeperDiskNearlyFull"]],
       ["connections", probed([1], { mesosc_zookeeper_connections: 14_000 }), ["ZooKeeperConnectionsNearLimit"]],
       [
         "rejections",

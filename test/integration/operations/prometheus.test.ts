@@ -95,9 +95,11 @@ ${await print("client-config scraped.mesos --for prometheus")}
     alerts.flatMap((alert) => [`probed/main ZooKeeper${alert}`, `scraped/main ZooKeeper${alert}`]).sort();
 
   // ssh.test.ts covers the metric of that alert.
-  expect(rules).toMatch(/^# Only ZooKeeperDataCorrupt requires .* --ssh/m);
+  expect(rules).toMatch(/^# Only a few alerts, such as ZooKeeperDataCorrupt, require .* --ssh/m);
   const withoutSsh = rules.replaceAll(/alert: ZooKeeperDataCorrupt\n.*?for:|\w+\{[^}]*source="hosts"\}/gs, "");
-  const selectors = new Set(withoutSsh.replaceAll(/,state=~"[^"]*"/g, "").match(/[\w:]+\{\w[^}]*\}/g));
+  // Healthy servers reach no threshold.
+  const whileHealthy = withoutSsh.replaceAll(/,state=~"[^"]*"|mesosc_zookeeper_threshold_reached\{[^}]*\}/g, "");
+  const selectors = new Set(whileHealthy.match(/[\w:]+\{\w[^}]*\}/g));
   expect(selectors.size).toBeGreaterThan(20);
   const findings = async (): Promise<string[]> => {
     const found = await firing();

@@ -144,7 +144,25 @@ export interface MetricsFacts extends Conditional {
   readonly series?: Readonly<Record<BasicMeasurement | "serving" | "inQuorum", SingleLine>> & {
     readonly digestMismatches?: SingleLine;
   };
+  /** The names of the metrics that alert rules compare with the `thresholds` of the counters. */
+  readonly loadSeries?: LoadSeries;
 }
+
+/** The JVM's metrics have the label `pool` or `gc`. `collectionTime` is in seconds, and `writeTime` in milliseconds. */
+export type LoadSeries = Readonly<
+  Record<
+    | "outstanding"
+    | "watches"
+    | "largestResponse"
+    | "writes"
+    | "writeTime"
+    | "poolUsed"
+    | "poolCapacity"
+    | "collections"
+    | "collectionTime",
+    SingleLine
+  >
+>;
 
 export interface TlsPortFacts extends Conditional {
   /** The `setting` of the port. */

@@ -5,6 +5,7 @@ import { formatTime } from "../../../compiler/model/timing.ts";
 import { tlsPortsOf } from "../../../compiler/model/tls/tls-ports.ts";
 import { certificateRules } from "./certificate-rules.ts";
 import { availabilityRules, availableName } from "./availability-rules.ts";
+import { loadRules } from "./load-rules.ts";
 import { endpointNames, endedOutput, freshOutput, ifFresh, labelsOf, sources, type Alert, type Rule } from "./rule.ts";
 import { jobName, monitoredRoles, series, type Labels, type Source } from "./series.ts";
 import { serverRules } from "./server-rules.ts";
@@ -14,7 +15,7 @@ export function alertRules(cluster: Cluster): string {
   const groups = roles.map((role) => {
     const scope = { cluster, role };
     const name = jobName(cluster, role);
-    const rules = [...availabilityRules(scope), ...(role.kind === "ensemble" ? serverRules(scope) : [])];
+    const rules = [...availabilityRules(scope), ...(role.kind === "ensemble" ? [...serverRules(scope), ...loadRules(scope)] : [])];
     return { name, rules: rules.map((rule) => ruleYaml(rule, name, labelsOf(scope))) };
   });
   const required = requiredSources(roles);
@@ -35,7 +36,7 @@ export function alertRules(cluster: Cluster): string {
   return [
     `# Alert rules for cluster ${cluster.name}. Generate them again when the cluster file changes.`,
     ...inputs.map((input) => `# Requires ${input}.`),
-    ...(hasOptionalSource ? [`# Only ZooKeeperDataCorrupt requires ${describeOutput("hosts")}.`] : []),
+    ...(hasOptionalSource ? [`# Only a few alerts, such as ZooKeeperDataCorrupt, require ${describeOutput("hosts")}.`] : []),
     dump({ groups: groups.filter(({ rules }) => rules.length > 0) }, { lineWidth: -1, noRefs: true }),
   ].join("\n");
 }

@@ -2,6 +2,7 @@
 import type { Cluster, Member, Role } from "../../../compiler/model/cluster.ts";
 import { metricsPortOf } from "../../../compiler/model/network/metrics.ts";
 import type { MetricsFacts } from "../../../compiler/targets/target.ts";
+import { groupBy } from "../../../support/group-by.ts";
 import { jobName, roleLabel, series, type Labels, type MetricName, type Source } from "./series.ts";
 
 export interface Alert {
@@ -74,4 +75,13 @@ export function ifFresh(expr: string, cluster: Cluster, source: Source = "servic
 export function nodeMatchers({ role }: Scope, members: readonly Member[]): readonly string[] {
   if (members.length === role.members.length) return [];
   return [`node=~"${members.map(({ node }) => node.name.replaceAll(".", "[.]")).join("|")}"`];
+}
+
+/** Combines the conditions of members whose thresholds differ. */
+export function perThreshold(
+  members: readonly Member[],
+  thresholdOf: (member: Member) => number,
+  condition: (members: readonly Member[], threshold: number) => string,
+): string {
+  return Array.from(groupBy(members, thresholdOf), ([threshold, group]) => condition(group, threshold)).join("\nor ");
 }

@@ -25,6 +25,8 @@ export const metricHelp = {
   mesosc_zookeeper_digest_mismatches_total: "Times that the server's data differed from the leader's digest.",
   mesosc_zookeeper_fsyncs_total: "Syncs of the transaction log.",
   mesosc_zookeeper_fsync_seconds_total: "Time spent syncing the transaction log.",
+  mesosc_zookeeper_threshold_reached:
+    "Always 1. The label code has the finding, and past whether its number covers the time since the server's start.",
   mesosc_certificate_expiry_timestamp_seconds:
     "The earliest expiry in the chain that a port presents. Absent if unknown.",
   mesosc_certificate_readable: "Whether the certificate of a TLS port could be read.",

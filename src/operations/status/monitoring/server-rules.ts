@@ -7,7 +7,6 @@ import { effectiveValue, numericValue } from "../../../compiler/model/member-set
 import { limitsOf } from "../../../compiler/model/service-settings.ts";
 import { serverTiming } from "../../../compiler/model/timing.ts";
 import type { Measurement } from "../../../compiler/targets/target.ts";
-import { groupBy } from "../../../support/group-by.ts";
 import { overdueSeconds } from "../../backup/listing.ts";
 import {
   alertNode,
@@ -16,6 +15,7 @@ import {
   ifFresh,
   labelsOf,
   nodeMatchers,
+  perThreshold,
   statusSeries,
   type Alert,
   type Scope,
@@ -117,15 +117,6 @@ function measured(scope: Scope, measurement: Measurement, members: readonly Memb
   const matchers = nodeMatchers(scope, members);
   if (name !== undefined) return endpointSeries(scope, name, ...matchers);
   return statusSeries(scope, measurementMetrics[measurement].name, ...matchers);
-}
-
-/** Combines the conditions of members whose thresholds differ. */
-function perThreshold(
-  members: readonly Member[],
-  thresholdOf: (member: Member) => number,
-  condition: (members: readonly Member[], threshold: number) => string,
-): string {
-  return Array.from(groupBy(members, thresholdOf), ([threshold, group]) => condition(group, threshold)).join("\nor ");
 }
 
 /** Each connection takes a file descriptor. */

@@ -11,8 +11,10 @@ import {
   isHealthy,
   knownBackups,
   openProblems,
+  readExcess,
   runningVersion,
   type ClusterStatus,
+  type Problem,
   type ServiceStatus,
 } from "../status.ts";
 import {
@@ -80,7 +82,7 @@ function* healthSamples(status: ServiceStatus, hasLeader: boolean): Iterable<Sam
   if (leads || (isKnown && (hasLeader || reportsRole))) yield ["mesosc_service_leader", leads];
 }
 
-function* detailSamples(status: ServiceStatus, { agents }: ClusterStatus): Iterable<Sample> {
+function* detailSamples(status: ServiceStatus, { agents, problems }: ClusterStatus): Iterable<Sample> {
   const { kind } = status.service.member.role;
   const version = runningVersion(status);
   if (version !== undefined) yield ["mesosc_service_info", 1, { version }];
@@ -94,10 +96,19 @@ function* detailSamples(status: ServiceStatus, { agents }: ClusterStatus): Itera
   yield ["mesosc_zookeeper_znodes", parseCounter(facts.znodes)];
   for (const [fact, { name, divisor = 1 }] of Object.entries(measurementMetrics))
     yield [name, parseCounter(facts[fact as Measurement]) / divisor];
+  yield* thresholdSamples(problems.filter((problem) => problem.status === status));
   const backups = knownBackups(status);
   const isCorrupt = status.hasLoggedCorruption === true || backups?.corruption !== undefined;
   if (isCorrupt || backups !== undefined) yield ["mesosc_zookeeper_data_corrupt", isCorrupt];
   if (backups !== undefined) yield* backupSamples(backups);
+}
+
+/** A server can have two full disks, but Prometheus rejects repeated series. */
+function* thresholdSamples(problems: readonly Problem[]): Iterable<Sample> {
+  for (const [code, [first]] of groupBy(problems, ({ diagnostic }) => diagnostic.code.code)) {
+    const excess = readExcess(first);
+    if (excess !== undefined) yield ["mesosc_zookeeper_threshold_reached", 1, { code, past: String(excess.isPast === true) }];
+  }
 }
 
 function* certificateSamples({ certificates = [] }: ServiceStatus): Iterable<Sample> {
