@@ -224,7 +224,7 @@ const areaParts: readonly Part[] = [
       "targets/zookeeper/messages.yaml",
       `${host}/{relay.sh,lib/logs.sh,rollout/diagnose.sh,rollout/logs.sh}`,
     ],
-    ...scenarios("diagnosis logged-trouble remedies verdict"),
+    ...scenarios("counters diagnosis logged-trouble remedies verdict"),
   },
   {
     name: "security",

@@ -64,7 +64,11 @@ const timestamp = (source: string, value: Series[string]): Series => ({
 });
 const reached = (source: string, code: string, past = false): Series => ({
   ...timestamp(source, "0+60"),
-  ...onNodes([1], { mesosc_zookeeper_threshold_reached: 1 }, `cluster="c",source="${source}",role="main",code="${code}",past="${past}"`),
+  ...onNodes(
+    [1],
+    { mesosc_zookeeper_threshold_reached: 1 },
+    `cluster="c",source="${source}",role="main",code="${code}",past="${past}"`,
+  ),
 });
 
 const serving = { up: 1, quorum_size: 3 };

@@ -15,7 +15,10 @@ export function alertRules(cluster: Cluster): string {
   const groups = roles.map((role) => {
     const scope = { cluster, role };
     const name = jobName(cluster, role);
-    const rules = [...availabilityRules(scope), ...(role.kind === "ensemble" ? [...serverRules(scope), ...loadRules(scope)] : [])];
+    const rules = [
+      ...availabilityRules(scope),
+      ...(role.kind === "ensemble" ? [...serverRules(scope), ...loadRules(scope)] : []),
+    ];
     return { name, rules: rules.map((rule) => ruleYaml(rule, name, labelsOf(scope))) };
   });
   const required = requiredSources(roles);
@@ -36,7 +39,9 @@ export function alertRules(cluster: Cluster): string {
   return [
     `# Alert rules for cluster ${cluster.name}. Generate them again when the cluster file changes.`,
     ...inputs.map((input) => `# Requires ${input}.`),
-    ...(hasOptionalSource ? [`# Only a few alerts, such as ZooKeeperDataCorrupt, require ${describeOutput("hosts")}.`] : []),
+    ...(hasOptionalSource
+      ? [`# Only a few alerts, such as ZooKeeperDataCorrupt, require ${describeOutput("hosts")}.`]
+      : []),
     dump({ groups: groups.filter(({ rules }) => rules.length > 0) }, { lineWidth: -1, noRefs: true }),
   ].join("\n");
 }

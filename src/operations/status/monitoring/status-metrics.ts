@@ -107,7 +107,8 @@ function* detailSamples(status: ServiceStatus, { agents, problems }: ClusterStat
 function* thresholdSamples(problems: readonly Problem[]): Iterable<Sample> {
   for (const [code, [first]] of groupBy(problems, ({ diagnostic }) => diagnostic.code.code)) {
     const excess = readExcess(first);
-    if (excess !== undefined) yield ["mesosc_zookeeper_threshold_reached", 1, { code, past: String(excess.isPast === true) }];
+    if (excess !== undefined)
+      yield ["mesosc_zookeeper_threshold_reached", 1, { code, past: String(excess.isPast === true) }];
   }
 }
 
