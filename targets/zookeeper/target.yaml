@@ -885,6 +885,8 @@ status:
     thresholds:
       # With seven servers, each stops reading from its clients at 166 requests: a sixth of `globalOutstandingLimit`.
       outstandingRequests: 100
+      waitMilliseconds: 100
+      saturatedRequests: 250
       heapPercent: 90
       collectionPercent: 50
       watches: 100000
@@ -892,13 +894,14 @@ status:
       diskPercent: 90
       latency: { milliseconds: 40, factor: 4, recentWrites: 3, overallRequests: 100, warmUpSeconds: 30 }
     asks:
-      - pages: [srvr]
+      - pages: [mntr, srvr]
         tells: { outstanding: Outstanding, responses: Sent, latency: Latency min/avg/max, znodes: Node count }
       - pages: [mntr]
         tells:
           outstanding: zk_outstanding_requests
           responses: zk_packets_sent
           latency: zk_avg_latency
+          znodes: zk_znode_count
           watches: zk_watch_count
           uptime: zk_uptime
           largestResponse: zk_max_client_response_size
@@ -916,6 +919,23 @@ status:
           fsyncTime: zk_fsynctime_sum
           writes: zk_updatelatency_count
           writeTime: zk_updatelatency_sum
+          # That provider also reports the JVM, with different names for each collector.
+          heapLive: zk_jvm_memory_pool_bytes_used{pool="G1 Old Gen"}
+          heapCapacity: zk_jvm_memory_pool_bytes_max{pool="G1 Old Gen"}
+          fullCollections: zk_jvm_gc_collection_seconds_count{gc="G1 Old Generation"}
+          fullCollectionTime: zk_jvm_gc_collection_seconds_sum{gc="G1 Old Generation"}
+      - pages: [mntr]
+        tells:
+          heapUsed: zk_jvm_memory_pool_bytes_used{pool="PS Old Gen"}
+          heapCapacity: zk_jvm_memory_pool_bytes_max{pool="PS Old Gen"}
+          fullCollections: zk_jvm_gc_collection_seconds_count{gc="PS MarkSweep"}
+          fullCollectionTime: zk_jvm_gc_collection_seconds_sum{gc="PS MarkSweep"}
+      - pages: [mntr]
+        tells:
+          heapUsed: zk_jvm_memory_pool_bytes_used{pool="Tenured Gen"}
+          heapCapacity: zk_jvm_memory_pool_bytes_max{pool="Tenured Gen"}
+          fullCollections: zk_jvm_gc_collection_seconds_count{gc="MarkSweepCompact"}
+          fullCollectionTime: zk_jvm_gc_collection_seconds_sum{gc="MarkSweepCompact"}
   sources:
     - https://zookeeper.apache.org/doc/r3.8.0/zookeeperAdmin.html#sc_4lw
     - >-

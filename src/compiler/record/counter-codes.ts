@@ -36,7 +36,7 @@ export const requestBacklog = declare<CounterData>({
   code: "request-backlog",
   severity: "error",
   title: "backlog of requests",
-  why: `In both of two samples, the server had many requests that it had accepted but not answered. It still passes its health check, but new requests wait behind these. At \`globalOutstandingLimit\`, the server stops reading from its clients. \`mesosc status\` exits with 1.
+  why: `For about a second, the server had many requests that it had accepted but not answered. It still passes its health check, but new requests wait behind these. At \`globalOutstandingLimit\`, the server stops reading from its clients. \`mesosc status\` exits with 1.
 
 Usually, one client sends many asynchronous requests without waiting for the responses. Slow that client down. If no client stands out, the disk of the transaction log may be too slow.`,
   bad: "ensemble main on a*",

@@ -58,21 +58,23 @@ export const emptyProbeResult: ProbeResult = {
 /** Most responses are a few kilobytes; a leader's list of 10,000 agents is 30 MB. */
 const sizes = { usual: 4e6, leader: 100e6 };
 
-/** Sends one request at a time, and none after a timeout. */
+/** Sends one request at a time, and none after a timeout. With another first `page`, only the facts of the result are valid. */
 export async function probeService(
   service: LiveService,
   milliseconds: number,
   asks: readonly QueryFacts[] = service.member.role.target.status.asks,
+  page = probedHealth(service)?.request ?? "",
 ): Promise<ProbeResult> {
   const { endpoint, otherEndpoint } = service;
   if (endpoint === undefined) return emptyProbeResult;
-  const { probe, isSilent, wasChallenged } = await probeAt({ ...service, endpoint }, milliseconds, asks);
+  const { probe, isSilent, wasChallenged } = await probeAt({ ...service, endpoint }, milliseconds, asks, page);
   const needsTls = wasChallenged === true && endpoint.secure !== undefined;
   if ((isRecognized(probe) && !needsTls) || isSilent || otherEndpoint === undefined) return probe;
   const { probe: other } = await probeAt(
     { ...service, endpoint: otherEndpoint, otherEndpoint: endpoint },
     milliseconds,
     asks,
+    page,
   );
   return isRecognized(other) ? { ...other, hasOtherTls: !needsTls } : probe;
 }
@@ -87,16 +89,17 @@ async function probeAt(
   service: LiveService & { readonly endpoint: Endpoint },
   milliseconds: number,
   asks: readonly QueryFacts[],
+  page: string,
   [certificate, ...others] = service.endpoint.tls === undefined ? [] : service.clientCertificates,
 ): Promise<{ readonly probe: ProbeResult; readonly isSilent: boolean; readonly wasChallenged?: boolean }> {
   const connection = service.connectOnHost?.(service.endpoint) ?? openConnection(service.endpoint, certificate);
   try {
     const health = probedHealth(service);
-    const page = health?.request ?? "";
     const first = await connection.ask(page, { milliseconds, bytes: sizes.usual });
     const probe = { ...emptyProbeResult, ...stateOf(first, page, service), reached: connection.reached };
     if ("why" in first) {
-      if (first.isRejection === true && others.length > 0) return await probeAt(service, milliseconds, asks, others);
+      if (first.isRejection === true && others.length > 0)
+        return await probeAt(service, milliseconds, asks, page, others);
       const isUnreachable = first.skipsRest && !connection.hasConnected;
       const crossesFirewall = service.node.firewall !== undefined && service.connectOnHost === undefined;
       const mayBeDropped = first.isTimeout === true && !connection.hasConnected && crossesFirewall;
@@ -300,7 +303,7 @@ function fieldsOf(body: Buffer): Fields | undefined {
   const text = body.includes(0) ? textsIn(body) : body.toString("utf8");
   const json = parseJson(text);
   if (isObject(json)) return json;
-  const lines = [...text.matchAll(/^([A-Za-z][\w./ ]*)(?:\t|=|: ?)(.*)$/gm)];
+  const lines = [...text.matchAll(/^([A-Za-z][\w./ ]*(?:\{.*\})?)(?:\t|=|: ?)(.*)$/gm)];
   return lines.length === 0 ? undefined : Object.fromEntries(lines.map(([, name = "", value = ""]) => [name, value]));
 }
 

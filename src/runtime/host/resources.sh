@@ -1,17 +1,17 @@
 # Reports the disks and the JVM of a server for `mesosc status --ssh`. src/operations/status/counters/host-resources.ts reads the lines.
 
-# report_resources PORT ADDRESS DIRECTORY...
+# report_resources PID PORT ADDRESS DIRECTORY...: PID is 0 if it is unknown.
 #
 #   disk DEVICE BLOCK_SIZE BLOCKS FREE AVAILABLE INODES FREE_INODES DIRECTORY
 #   process PID    the process that listens on the port, if it is visible
 #   clock SECONDS  since the host's start
 #   jvm BASE64     the file in which that JVM publishes its counters. Reading it doesn't involve the JVM.
 report_resources() {
-  local pid root='' directory device sizes file
-  pid=$(find_server "$1" "$2")
+  local pid=$1 root='' directory device sizes file
+  [ -d "/proc/$pid" ] || pid=$(find_server "$2" "$3")
   # The paths of a container are those of its own file system.
   [[ -z $pid || ! -d /proc/$pid/root/tmp ]] || root=/proc/$pid/root
-  for directory in "${@:3}"; do
+  for directory in "${@:4}"; do
     device=$(timeout 5 stat -L -c %d -- "$root$directory") && sizes=$(timeout 5 stat -f -c '%S %b %f %a %c %d' -- "$root$directory") &&
       echo "disk $device $sizes $directory"
   done

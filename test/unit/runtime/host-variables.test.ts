@@ -44,7 +44,7 @@ function generatedCode(): Readonly<Record<HostScriptName, string>> {
       relayCall("s", { host: "h", port: 1, credentials: "", tls: undefined }, "", false, {
         milliseconds: 1,
         bytes: 1,
-      }) + resourcesCall(1, "h", []),
+      }) + resourcesCall(0, 1, "h", []),
     copies: cluster.ensembles
       .flatMap((ensemble) => sitesOf(cluster, ensemble, []))
       .map((site) => reveal(listScript(site)).replace(hostScript("copies"), ""))

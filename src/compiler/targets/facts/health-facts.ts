@@ -187,8 +187,11 @@ export interface CounterFacts extends Conditional {
 
 /** `status` reports a number that reaches its threshold. */
 export interface CounterThresholds {
-  /** In both samples. */
+  /** Applies if the requests wait for at least `waitMilliseconds`. */
   readonly outstandingRequests: number;
+  readonly waitMilliseconds: number;
+  /** The number of outstanding requests that is a backlog, however short the wait. */
+  readonly saturatedRequests: number;
   /** Of the old generation, after a collection. */
   readonly heapPercent: number;
   /** Of the time between the samples. */
@@ -227,6 +230,12 @@ type LoadCounter =
   | "latency"
   | "writes"
   | "writeTime";
+
+/**
+ * The bytes of the JVM's old generation, and the number and the seconds of its full collections. A collector that frees
+ * that generation long before it is full has `heapLive`. The others have `heapUsed`, which includes garbage.
+ */
+type HeapCounter = "heapLive" | "heapUsed" | "heapCapacity" | "fullCollections" | "fullCollectionTime";
 
 /**
  * The current client `connections`, and totals since the server started: rejected connections, leader elections, and
@@ -278,6 +287,7 @@ export type ReportedFact =
   | "leader"
   | Measurement
   | LoadCounter
+  | HeapCounter
   | "transaction"
   | "znodes"
   | "agents"

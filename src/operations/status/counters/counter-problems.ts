@@ -6,7 +6,8 @@ import type { CounterThresholds } from "../../../compiler/targets/target.ts";
 import { formatAge, formatSize } from "../../backup/amounts.ts";
 import type { ClusterStatus, Problem, ServiceStatus } from "../status.ts";
 import { describeClientSearch, describeWatchSearch, findResponseLimit } from "./server-settings.ts";
-import { measureGrowth, type Samples } from "./sample.ts";
+import { measureHeap, type HeapUse } from "./measure-heap.ts";
+import { defaultPause, measureGrowth, type Samples } from "./sample.ts";
 
 interface Server {
   readonly status: ServiceStatus;
@@ -49,54 +50,55 @@ function findExcesses(server: Server, peers: readonly Server[]): readonly Excess
 
 const formatCount = (count: number): string => Math.round(count).toLocaleString("en-US");
 
-/** A burst shows in one sample only. */
+/** By Little's law, the mean number of outstanding requests is their rate times their wait. */
 function* findBacklog({ status, samples, thresholds }: Server): Iterable<Excess> {
-  const counts = samples.map(({ values }) => values.outstanding ?? 0);
-  const [value, threshold] = [Math.min(...counts), thresholds.outstandingRequests];
+  const milliseconds = measureGrowth(samples, "uptime") ?? defaultPause;
+  // A burst shows in one sample only. But a lasting backlog fluctuates too, so a sample can miss it.
+  const lowest = Math.min(...samples.map(({ values }) => values.outstanding ?? 0));
+  const mean = (measureGrowth(samples, "writeTime") ?? 0) / milliseconds;
+  const value = Math.round(Math.max(lowest, mean || 0));
+  // A fast server has many requests in progress, without keeping any client waiting.
+  const wait = (value * milliseconds) / (measureGrowth(samples, "responses") ?? Number.NaN);
+  const threshold = wait < thresholds.waitMilliseconds ? thresholds.saturatedRequests : thresholds.outstandingRequests;
   if (value < threshold) return;
   yield {
     code: codes.requestBacklog,
     value,
     threshold,
-    problem: `${counts.map(formatCount).join(", then ")} requests are outstanding (threshold: ${formatCount(threshold)})`,
+    problem: `${formatCount(value)} requests are outstanding (threshold: ${formatCount(threshold)})`,
     cause: "requests arrive faster than the ensemble completes them, so the requests of all clients wait",
     remedy: `Slow down or stop the client that sends the most. ${describeClientSearch(status)} If no client stands out, check the disk of the transaction log`,
   };
 }
 
-/** The lower of the two samples. Undefined unless a collection has shown that the objects are alive. */
-function measureLiveHeap(samples: Samples): number | undefined {
-  const [first, second] = samples.map(({ host }) => host?.heap);
-  if (first === undefined || second?.isCollected !== true) return undefined;
-  return Math.floor((100 * Math.min(first.used, second.used)) / second.capacity);
+function isFull(heap: HeapUse, { heapPercent }: CounterThresholds): boolean {
+  return heap.isCollected && heap.usedPercent >= heapPercent;
 }
 
 const raiseHeap = "Raise `jvm { heap = … }`, but keep it below the host's memory, and run `mesosc apply`";
 
 function* findFullHeap({ samples, thresholds }: Server): Iterable<Excess> {
-  const [value, threshold] = [measureLiveHeap(samples) ?? 0, thresholds.heapPercent];
-  const { host, values } = samples[1];
-  if (value < threshold || host?.heap === undefined) return;
+  const heap = measureHeap(samples);
+  if (heap === undefined || !isFull(heap, thresholds)) return;
+  const [value, threshold, { values }] = [heap.usedPercent, thresholds.heapPercent, samples[1]];
   const znodes = values.znodes === undefined ? "" : `, with ${formatCount(values.znodes)} znodes`;
   yield {
     code: codes.heapFull,
     value,
     threshold,
-    problem: `the heap's old generation of ${formatSize(host.heap.capacity)} is ${value}% full after garbage collection${znodes} (threshold: ${threshold}%)`,
+    problem: `the heap's old generation of ${formatSize(heap.capacity)} is ${value}% full after garbage collection${znodes} (threshold: ${threshold}%)`,
     cause: "all znodes and watches are kept in the heap, and the server stalls or crashes when they no longer fit",
     remedy: `${raiseHeap}. Then delete the znodes that are no longer needed`,
   };
 }
 
 function* findConstantCollection({ samples, thresholds }: Server): Iterable<Excess> {
-  const [first, second] = samples.map(({ host }) => host);
-  if (first?.heap === undefined || second?.heap === undefined) return;
-  const share = (second.heap.pausedSeconds - first.heap.pausedSeconds) / (second.seconds - first.seconds);
-  const [value, threshold] = [Math.min(100, Math.floor(100 * share)), thresholds.collectionPercent];
+  const heap = measureHeap(samples);
+  if (heap === undefined) return;
+  const [value, threshold] = [heap.pausedPercent, thresholds.collectionPercent];
   // One long collection that frees the heap can fill the short time between the samples.
-  const isRepeated = second.heap.fullCollections - first.heap.fullCollections > 1;
-  const willRepeat = (measureLiveHeap(samples) ?? 0) >= thresholds.heapPercent;
-  if (!(value >= threshold && (isRepeated || willRepeat))) return;
+  const isRepeated = heap.fullCollections > 1 || isFull(heap, thresholds);
+  if (!(value >= threshold && isRepeated)) return;
   yield {
     code: codes.gcConstant,
     value,
@@ -143,35 +145,42 @@ function* findFullDisks({ samples: [first, second], thresholds }: Server): Itera
   }
 }
 
-/** In milliseconds; undefined if there were too few requests. */
-type MeasureLatency = (server: Server) => number | undefined;
+/** A mean latency, and the number of requests that it covers. */
+interface Latency {
+  readonly milliseconds: number;
+  readonly count: number;
+}
 
-/** Only writes are compared if possible, because reads are much faster, and each server has a different mix. */
-const recentLatency: MeasureLatency = ({ samples, thresholds }) => {
-  const [writes = 0, time] = [measureGrowth(samples, "writes"), measureGrowth(samples, "writeTime")];
-  return writes >= thresholds.latency.recentWrites && time !== undefined ? time / writes : undefined;
-};
+function measureRecentWrites({ samples }: Server): Latency {
+  const count = measureGrowth(samples, "writes") ?? 0;
+  return { count, milliseconds: (measureGrowth(samples, "writeTime") ?? 0) / count };
+}
 
-const overallLatency: MeasureLatency = ({ samples: [, { values }], thresholds }) => {
-  const { writes, writeTime, responses, latency } = values;
-  const [count = 0, mean] = writes && writeTime !== undefined ? [writes, writeTime / writes] : [responses, latency];
-  return count >= thresholds.latency.overallRequests ? mean : undefined;
-};
+/** Only writes count if the server reports them, because reads are much faster, and each server has a different mix. */
+function measureOverallLatency({ samples: [, { values }] }: Server): Latency {
+  const { writes, writeTime = 0, responses = 0, latency = 0 } = values;
+  if (writes !== undefined) return { count: writes, milliseconds: writeTime / writes };
+  // The responses include those to health checks, which have no latency.
+  return { count: latency > 0 ? responses : 0, milliseconds: latency };
+}
 
 function* findSlowness(server: Server, peers: readonly Server[]): Iterable<Excess> {
-  const { milliseconds, factor, warmUpSeconds } = server.thresholds.latency;
+  const { milliseconds, factor, recentWrites, overallRequests, warmUpSeconds } = server.thresholds.latency;
   const { uptime = Infinity } = server.samples[1].values;
   // Observers are often far from the voters on purpose.
   if (server.status.service.member.observer || uptime < 1000 * warmUpSeconds) return;
+  const isReliable = ({ count }: Latency): boolean => count >= recentWrites;
+  const recent = measureRecentWrites(server);
+  if (isReliable(recent) && recent.milliseconds < milliseconds) return;
+
   const voters = peers.filter(({ status }) => !status.service.member.observer);
-  const measure = [recentLatency, overallLatency].find(
-    (each) => each(server) !== undefined && voters.some((peer) => each(peer) !== undefined),
-  );
-  if (measure === undefined) return;
-  const usual = Math.max(...voters.flatMap((peer) => measure(peer) ?? []));
-  const [value, threshold] = [Math.round(measure(server) ?? 0), Math.round(Math.max(milliseconds, factor * usual))];
+  const isPast = !isReliable(recent) || !voters.map(measureRecentWrites).some(isReliable);
+  const measure = isPast ? measureOverallLatency : measureRecentWrites;
+  const [own, others] = [measure(server), voters.map(measure).filter(isReliable)];
+  if (others.length === 0 || (isPast && own.count < overallRequests)) return;
+  const usual = Math.max(...others.map((each) => each.milliseconds));
+  const [value, threshold] = [Math.round(own.milliseconds), Math.round(Math.max(milliseconds, factor * usual))];
   if (value < threshold) return;
-  const isPast = measure === overallLatency;
   const subject = isPast ? `${describeStart(server)}, requests have taken` : "writes take";
   yield {
     code: codes.serverSlow,

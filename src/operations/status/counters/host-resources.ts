@@ -6,8 +6,8 @@ import type { ServiceStatus } from "../status.ts";
 import { readHeap } from "./perf-data.ts";
 import type { Disk, HostResources } from "./sample.ts";
 
-/** Undefined if the host doesn't respond. */
-export async function readResources(status: ServiceStatus, relay: Relay): Promise<HostResources | undefined> {
+/** Undefined if the host doesn't respond. The `pid` of an earlier sample saves the search for the process. */
+export async function readResources(status: ServiceStatus, relay: Relay, pid = 0): Promise<HostResources | undefined> {
   const { service, probe, record } = status;
   const options = Object.keys(service.member.role.target.rollout.data ?? {});
   const directories = [...new Set(options.map((name) => record.options[name]))].filter(
@@ -15,14 +15,14 @@ export async function readResources(status: ServiceStatus, relay: Relay): Promis
   );
   const endpoint = probe.hasOtherTls ? service.otherEndpoint : service.endpoint;
   const output = await relay(
-    resourcesCall(endpoint?.port ?? 0, probe.reached ?? endpoint?.host ?? "", directories),
+    resourcesCall(pid, endpoint?.port ?? 0, probe.reached ?? endpoint?.host ?? "", directories),
     15,
   );
   return "reason" in output ? undefined : parseResources(output.stdout.toString(), directories);
 }
 
-export function resourcesCall(port: number, address: string, directories: readonly string[]): string {
-  return `report_resources ${port} ${[address, ...directories].map((each) => quoteShell(each) || "''").join(" ")}\n`;
+export function resourcesCall(pid: number, port: number, address: string, directories: readonly string[]): string {
+  return `report_resources ${pid} ${port} ${[address, ...directories].map((each) => quoteShell(each) || "''").join(" ")}\n`;
 }
 
 function parseResources(output: string, directories: readonly string[]): HostResources {
@@ -42,7 +42,7 @@ function parseResources(output: string, directories: readonly string[]): HostRes
   return {
     disks,
     unreadDirectories: directories.filter((each) => !disks.some((disk) => disk.directories.includes(each))),
-    isProcessVisible: after("process") !== undefined,
+    pid: Number(after("process") ?? 0),
     heap: readHeap(Buffer.from(after("jvm") ?? "", "base64")),
     seconds: Number(after("clock")),
   };

@@ -5,7 +5,7 @@ import type { Relay } from "../host-connection.ts";
 import { probeService } from "../probe-service.ts";
 import { isResponding, withServices, type ClusterStatus, type ServiceStatus } from "../status.ts";
 import { readResources } from "./host-resources.ts";
-import { hasValues, parseCounter, type Sample } from "./sample.ts";
+import { defaultPause, hasValues, parseCounter, type Sample } from "./sample.ts";
 
 export interface Sampling {
   /** The timeout for each response. */
@@ -19,9 +19,9 @@ export interface Sampling {
 
 /** Adds the samples of the running servers whose target has counters. */
 export async function withCounters(status: ClusterStatus, sampling: Sampling): Promise<ClusterStatus> {
-  const { meanwhile, pauseMilliseconds = 1000 } = sampling;
-  const sampleAll = (): Promise<readonly (Sample | undefined)[]> =>
-    Promise.all(status.services.map((each) => takeSample(each, sampling)));
+  const { meanwhile, pauseMilliseconds = defaultPause } = sampling;
+  const sampleAll = (earlier: readonly (Sample | undefined)[] = []): Promise<readonly (Sample | undefined)[]> =>
+    Promise.all(status.services.map((each, index) => takeSample(each, sampling, earlier[index])));
   const timer = new AbortController();
   const due = pause(pauseMilliseconds, undefined, { signal: timer.signal }).catch(() => undefined);
   const first = await sampleAll();
@@ -29,7 +29,7 @@ export async function withCounters(status: ClusterStatus, sampling: Sampling): P
   const result = (await meanwhile?.()) ?? status;
   if (!hasRates) timer.abort();
   await due;
-  const second = hasRates ? await sampleAll() : first;
+  const second = hasRates ? await sampleAll(first) : first;
   const services = result.services.map((each, index): ServiceStatus => {
     const [before, after] = [first[index], second[index]];
     return before && after ? { ...each, counters: [before, after] } : each;
@@ -38,16 +38,21 @@ export async function withCounters(status: ClusterStatus, sampling: Sampling): P
 }
 
 /** The host is read even if the server has failed its health check, because a full heap can be the cause. */
-async function takeSample(status: ServiceStatus, { milliseconds, relays }: Sampling): Promise<Sample | undefined> {
+async function takeSample(
+  status: ServiceStatus,
+  { milliseconds, relays }: Sampling,
+  earlier: Sample | undefined,
+): Promise<Sample | undefined> {
   const { service, probe } = status;
   const facts = service.member.role.target.status.counters;
   if (facts === undefined || probe.state === "down" || probe.state === "strange") return undefined;
-  const result = isResponding(status) ? await probeService(service, milliseconds, facts.asks) : undefined;
+  const { asks } = facts;
+  const result = isResponding(status) ? await probeService(service, milliseconds, asks, asks[0].pages[0]) : undefined;
   const values = Object.entries(result?.facts ?? {}).map(([name, fact]) => [name, parseCounter(fact)] as const);
   const relay = relays?.get(service.node);
   return {
     values: Object.fromEntries(values.filter(([, value]) => !Number.isNaN(value))),
     isRestricted: result?.withholdsSettings === true,
-    host: relay && (await readResources(status, relay)),
+    host: relay && (await readResources(status, relay, earlier?.host?.pid)),
   };
 }

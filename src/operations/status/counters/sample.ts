@@ -11,6 +11,9 @@ export interface Sample {
   readonly host?: HostResources | undefined;
 }
 
+/** The milliseconds between two samples. */
+export const defaultPause = 1000;
+
 export type Samples = readonly [first: Sample, second: Sample];
 
 /** A file system with data directories. */
@@ -27,8 +30,8 @@ export interface HostResources {
   readonly disks: readonly Disk[];
   /** The data directories whose file systems couldn't be read. */
   readonly unreadDirectories: readonly string[];
-  /** Whether the server's process was found, which usually requires root. */
-  readonly isProcessVisible: boolean;
+  /** 0 if the server's process wasn't found, which usually requires root. */
+  readonly pid: number;
   readonly heap: Heap | undefined;
   /** The host's clock when the heap was read. The delays of SSH would distort a rate. */
   readonly seconds: number;

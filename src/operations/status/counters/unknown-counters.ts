@@ -1,6 +1,7 @@
 // Finds the checks that a server's samples don't permit, and how to enable them.
 import { isResponding, type ClusterStatus, type ServiceStatus } from "../status.ts";
-import { hasValues, type Sample } from "./sample.ts";
+import { measureHeap } from "./measure-heap.ts";
+import type { Samples } from "./sample.ts";
 import { findResponseLimit, nameWhitelist } from "./server-settings.ts";
 
 export interface UnknownCounter {
@@ -12,22 +13,21 @@ export interface UnknownCounter {
 /** A server that has failed its health check is reported as such, and has no gaps of its own. */
 export function findUnknownCounters(status: ServiceStatus, from: ClusterStatus["from"]): readonly UnknownCounter[] {
   const { counters, service } = status;
-  if (counters === undefined || !isResponding(status)) return [];
-  if (service.member.role.target.status.counters?.thresholds === undefined) return [];
-  return [...findServerGaps(status, counters), ...findHostGaps(counters, from)];
+  const thresholds = service.member.role.target.status.counters?.thresholds;
+  if (counters === undefined || thresholds === undefined || !isResponding(status)) return [];
+  return [...findServerGaps(status, counters), ...findHostGaps(counters, from, thresholds.heapPercent)];
 }
 
-function* findServerGaps(status: ServiceStatus, samples: readonly Sample[]): Iterable<UnknownCounter> {
+function* findServerGaps(status: ServiceStatus, samples: Samples): Iterable<UnknownCounter> {
   const needs = {
     backlog: "outstanding",
     latency: "latency",
     watches: "watches",
     "response sizes": "largestResponse",
   } as const;
-  let remedy = "the server doesn't report that";
+  let remedy = "requires a newer version";
   if (samples.some(({ isRestricted }) => isRestricted)) remedy = `add \`mntr\` to ${nameWhitelist(status)}`;
-  else if (samples.some(({ values }) => values.watches === undefined) || !samples.every(hasValues))
-    remedy = "no response; raise `--timeout`";
+  else if (samples.some(({ values }) => values.watches === undefined)) remedy = "no response; raise `--timeout`";
   for (const [subject, name] of Object.entries(needs)) {
     if (samples.some(({ values }) => values[name] === undefined))
       yield { subject: subject as keyof typeof needs, remedy };
@@ -35,19 +35,18 @@ function* findServerGaps(status: ServiceStatus, samples: readonly Sample[]): Ite
   if (findResponseLimit(status) === undefined) yield { subject: "response sizes", remedy: "their limit is unknown" };
 }
 
-function* findHostGaps(samples: readonly Sample[], from: ClusterStatus["from"]): Iterable<UnknownCounter> {
+function* findHostGaps(samples: Samples, from: ClusterStatus["from"], heapPercent: number): Iterable<UnknownCounter> {
   const hosts = samples.flatMap(({ host }) => host ?? []);
-  if (hosts.length < samples.length) {
-    const remedy = from === "both" ? "SSH failed" : "use `--ssh`";
-    yield* [{ subject: "heap", remedy } as const, { subject: "disk space", remedy } as const];
-    return;
-  }
-  const asRoot = hosts.every(({ isProcessVisible }) => isProcessVisible) ? undefined : "use `--sudo`";
-  if (hosts.some(({ heap }) => heap === undefined))
-    yield {
-      subject: "heap",
-      remedy: asRoot ?? "the JVM must write its hsperfdata file, and not use ZGC or Shenandoah",
-    };
-  if (hosts.some(({ disks, unreadDirectories }) => disks.length === 0 || unreadDirectories.length > 0))
-    yield { subject: "disk space", remedy: asRoot ?? "a data directory can't be read" };
+  let access: string | undefined;
+  if (hosts.length < samples.length) access = from === "both" ? "SSH failed" : "use `--ssh`";
+  else if (hosts.some(({ pid }) => pid === 0)) access = "use `--sudo`";
+
+  const heap = measureHeap(samples);
+  // Only the host's file shows whether a heap that looks full has been collected.
+  const isInconclusive = heap?.isCollected === false && heap.usedPercent >= heapPercent && access !== undefined;
+  if (heap === undefined || isInconclusive)
+    yield { subject: "heap", remedy: access ?? "requires the JVM's hsperfdata file, and neither ZGC nor Shenandoah" };
+  const [host] = hosts;
+  if (host === undefined || host.disks.length === 0 || host.unreadDirectories.length > 0)
+    yield { subject: "disk space", remedy: access ?? "a data directory can't be read" };
 }
