@@ -17,7 +17,6 @@ export interface CounterData {
 
 const wording = {
   message: ({ service, node, problem }: CounterData): string => `${service} on ${node}: ${problem}`,
-  label: ({ problem }: CounterData): string => problem,
 };
 
 export const gcConstant = declare<CounterData>({
@@ -74,7 +73,7 @@ export const diskFilling = declare<CounterData>({
   title: "nearly full disk",
   why: `The file system of \`dataDir\` or \`dataLogDir\` has little space left, or few inodes. A server exits when it can't write a snapshot or its transaction log. This warning doesn't change the exit code of \`mesosc status\`.
 
-Enlarge the disk, or delete other files from it. To keep fewer snapshots and logs, lower \`autopurge.snapRetainCount\` and \`autopurge.purgeInterval\`. Deleting them yourself can lose data.`,
+Enlarge the disk, or delete other files from it. To keep fewer snapshots and logs, set \`autopurge.snapRetainCount = 3\` and \`autopurge.purgeInterval = 1h\`. Deleting them yourself can lose data.`,
   bad: "ensemble main on a*",
   good: ["a*", "a*  # mesosc: allow disk-filling a1 gets a new disk"],
   ...wording,

@@ -11,13 +11,14 @@ import { formatAge, formatAgo } from "../backup/amounts.ts";
 import { diagnosisParagraphs, repairAdvice } from "./print-diagnoses.ts";
 import { lastBackup } from "../backup/listing.ts";
 import { formatDay } from "./certificate-problems.ts";
-import { printCounterAdvice, printUnknownCounters } from "./counters/print-counters.ts";
+import { printExcesses, printUnknownCounters } from "./counters/print-counters.ts";
 import { isKnownCertificate } from "./presented-certificates.ts";
 import {
   isAdvisory,
   isHealthy,
   knownBackups,
   openProblems,
+  readExcess,
   runningVersion,
   type ClusterStatus,
   type ServiceStatus,
@@ -40,13 +41,17 @@ export function printStatus(status: ClusterStatus, palette: Palette, layout: Lay
   const paragraphs = [
     printVerdict(status, palette, width),
     details + printRoles(status, palette, width),
-    printProblems(open, width),
-    ...printCounterAdvice(status, palette, width),
+    printProblems(
+      open.filter((each) => readExcess(each) === undefined),
+      width,
+    ),
+    ...printExcesses(status, "present", palette, width),
     ...(open.length > 0 && isBlank(status)
       ? [wrap(status.isStale === true ? updateFirst : applyFirst)]
       : explanations(status, palette, width)),
     ...(status.unfinished ?? []).map(({ message }) => wrap(visible(message))),
     printUnknownCounters(status, width),
+    ...printExcesses(status, "past", palette, width),
     ...diagnosisParagraphs(status.services, "past", palette, width),
     printSummary(status, palette, width),
   ];

@@ -5,7 +5,7 @@ import { joinNames } from "../../compiler/link/names/collapse-ranges.ts";
 import type { Role } from "../../compiler/model/cluster.ts";
 import { listCounterClauses } from "./counters/print-counters.ts";
 import type { RunningMembers } from "./running-members.ts";
-import { isHealthy, type ClusterStatus, type ServiceStatus } from "./status.ts";
+import { isHealthy, openProblems, type ClusterStatus, type ServiceStatus } from "./status.ts";
 import { summaryClauses } from "./summarize.ts";
 import {
   hasQuorum,
@@ -45,11 +45,11 @@ export function headline(verdict: Verdict, status: ClusterStatus): string {
   // The sentence about a role names the members that aren't healthy.
   const namesReason =
     only?.services.some((each) => !isHealthy(each) || logsErrors(each) || keepsCrashing(each)) === true;
-  const ofCounters = listCounterClauses(status);
+  const open = openProblems(status);
+  const ofCounters = listCounterClauses(open, "present");
   const needsReason = (level === "warning" || level === "degraded") && !namesReason && ofCounters.length === 0;
-  return [`${level}: ${sentence}`, ...ofCounters, ...(needsReason ? summaryClauses(status).slice(0, 1) : [])].join(
-    "; ",
-  );
+  const reasons = needsReason ? summaryClauses(status).slice(0, 1) : ofCounters;
+  return [`${level}: ${sentence}`, ...new Set([...reasons, ...listCounterClauses(open, "past")])].join("; ");
 }
 
 /** Collected files can show that too few processes run, but never that a service is healthy. */

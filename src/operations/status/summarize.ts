@@ -4,6 +4,7 @@ import { visible } from "../../compiler/diagnostics/visible.ts";
 import { pluralize } from "../../compiler/diagnostics/wording.ts";
 import { joinNames } from "../../compiler/link/names/collapse-ranges.ts";
 import { groupBy } from "../../support/group-by.ts";
+import { listCounterClauses } from "./counters/print-counters.ts";
 import {
   isAdvisory,
   isHealthy,
@@ -145,15 +146,15 @@ export function summarySentence(status: ClusterStatus): string {
 /** The findings that don't affect the exit code. */
 export function summaryNotes(status: ClusterStatus): readonly string[] {
   const advisories = openProblems(status).filter(isAdvisory);
-  const ofCounters = advisories.filter(readExcess).length;
-  const warnings = advisories.length - ofCounters;
+  const warnings = advisories.filter((each) => readExcess(each) === undefined).length;
   const crashing = status.services.filter(keepsCrashing).length;
   return [
     ...loggingNote(status.services),
-    ...(ofCounters > 0 ? [pluralize(ofCounters, "warning")] : []),
+    ...listCounterClauses(advisories, "present"),
     ...(warnings > 0 ? [pluralize(warnings, "certificate warning")] : []),
     ...(crashing > 0 ? [`${crashing} crashing repeatedly`] : []),
     ...(status.unfinished?.length ? ["a run is unfinished"] : []),
+    ...listCounterClauses(advisories, "past"),
   ];
 }
 

@@ -2,27 +2,32 @@
 
 # report_resources PID PORT ADDRESS DIRECTORY...: PID is 0 if it is unknown.
 #
-#   disk DEVICE BLOCK_SIZE BLOCKS FREE AVAILABLE INODES FREE_INODES DIRECTORY
+#   disk ID BLOCK_SIZE BLOCKS FREE AVAILABLE INODES FREE_INODES DIRECTORY
 #   process PID    the process that listens on the port, if it is visible
 #   clock SECONDS  since the host's start
 #   jvm BASE64     the file in which that JVM publishes its counters. Reading it doesn't involve the JVM.
 report_resources() {
-  local pid=$1 root='' directory device sizes file
+  local pid=$1 root='' directory
   [ -d "/proc/$pid" ] || pid=$(find_server "$2" "$3")
   # The paths of a container are those of its own file system.
   [[ -z $pid || ! -d /proc/$pid/root/tmp ]] || root=/proc/$pid/root
+  # Not every file system has an ID, so its size helps to identify it.
   for directory in "${@:4}"; do
-    device=$(timeout 5 stat -L -c %d -- "$root$directory") && sizes=$(timeout 5 stat -f -c '%S %b %f %a %c %d' -- "$root$directory") &&
-      echo "disk $device $sizes $directory"
+    timeout 5 stat -f -c "disk %i-%b %S %b %f %a %c %d ${directory//%/%%}" -- "$root$directory"
   done
-  [ -n "$pid" ] || return 0
-  echo "process $pid"
-  # The file is named after the PID in the JVM's own namespace. A killed JVM of another user may have left one too.
-  for file in "$root"/tmp/hsperfdata_*/"$(awk '/^(Pid|NSpid):/ { pid = $NF } END { print pid }' "/proc/$pid/status")"; do
-    [[ -f $file && ! -L $file && $(stat -c %u "$file") = $(stat -c %u "/proc/$pid") ]] || continue
-    echo "clock $(cut -d ' ' -f 1 /proc/uptime)"
-    echo "jvm $(timeout 5 head -c 262144 "$file" | base64 -w 0)"
-  done
+  [ -z "$pid" ] || report_jvm "$pid" "$root"
+}
+
+# The file is named after the PID in the JVM's own namespace. A killed JVM of another user may have left an older one.
+report_jvm() {
+  local name value own_pid=$1 file newest='' seconds
+  echo "process $1"
+  while read -r name value; do [ "$name" != NSpid: ] || own_pid=${value##*[!0-9]}; done <"/proc/$1/status"
+  for file in "$2"/tmp/hsperfdata_*/"$own_pid"; do [[ ! -f $file || -L $file || $newest -nt $file ]] || newest=$file; done
+  [ -n "$newest" ] || return 0
+  read -r seconds _ </proc/uptime
+  printf 'clock %s\njvm ' "$seconds"
+  head -c 262144 "$newest" | base64 -w 0
 }
 
 # Servers on one host can have the same port at different addresses.

@@ -137,7 +137,7 @@ ensemble main on z* {
     expect(results).toMatch(expected);
   };
   await expectStatus(
-    /^ok: .* tolerates 1 failure\n\nz\[1\.\.3\] +zookeeper +3\.8\.0 +leader z\d +in sync \(not all settings reported\)\n\nall 3 services are in sync/,
+    /^ok: .* tolerates 1 failure\n\nz\[1\.\.3\] +zookeeper +3\.8\.0 +leader z\d +in sync \(not all settings reported\)\n\nNot checked: watches[^]*\n\nall 3 services are in sync/,
   );
   // Without a quorum, there is no leader.
   await cluster.stop("z1", "zookeeper");

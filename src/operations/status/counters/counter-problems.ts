@@ -5,7 +5,7 @@ import * as codes from "../../../compiler/record/counter-codes.ts";
 import type { CounterThresholds } from "../../../compiler/targets/target.ts";
 import { formatAge, formatSize } from "../../backup/amounts.ts";
 import type { ClusterStatus, Problem, ServiceStatus } from "../status.ts";
-import { describeClientSearch, describeWatchSearch, findResponseLimit } from "./server-settings.ts";
+import { findResponseLimit } from "./response-limit.ts";
 import { measureHeap, type HeapUse } from "./measure-heap.ts";
 import { defaultPause, measureGrowth, type Samples } from "./sample.ts";
 
@@ -36,16 +36,20 @@ export function withCounterProblems(status: ClusterStatus): ClusterStatus {
 }
 
 function findExcesses(server: Server, peers: readonly Server[]): readonly Excess[] {
-  const overload = [...findConstantCollection(server), ...findBacklog(server)];
+  // Each of these causes the following ones.
+  const [delay] = [...findConstantCollection(server), ...findBacklog(server), ...findSlowness(server, peers)];
   return [
-    ...overload,
+    ...(delay === undefined ? [] : [delay]),
     ...findFullHeap(server),
     ...findManyWatches(server),
     ...findFullDisks(server),
-    // An overloaded server is slow, which is only a consequence.
-    ...(overload.length > 0 ? [] : findSlowness(server, peers)),
     ...findLargeResponse(server),
   ];
+}
+
+/** Unlike the server's own list of connections, `ss` needs no entry in the whitelist, and no client certificate. */
+function describeSockets({ service: { node, endpoint } }: ServiceStatus, flags: string): string {
+  return `On ${node.name}, \`ss ${flags} sport = :${endpoint?.port ?? ""}\``;
 }
 
 const formatCount = (count: number): string => Math.round(count).toLocaleString("en-US");
@@ -67,7 +71,7 @@ function* findBacklog({ status, samples, thresholds }: Server): Iterable<Excess>
     threshold,
     problem: `${formatCount(value)} requests are outstanding (threshold: ${formatCount(threshold)})`,
     cause: "requests arrive faster than the ensemble completes them, so the requests of all clients wait",
-    remedy: `Slow down or stop the client that sends the most. ${describeClientSearch(status)} If no client stands out, check the disk of the transaction log`,
+    remedy: `Slow down or stop the client that sends the most. ${describeSockets(status, "-tn")} shows its connections with a large Recv-Q. If no client stands out, check the disk of the transaction log`,
   };
 }
 
@@ -120,7 +124,7 @@ function* findManyWatches({ status, samples, thresholds }: Server): Iterable<Exc
     threshold,
     problem: `clients have set ${formatCount(value)} watches${trend} (threshold: ${formatCount(threshold)})`,
     cause: "a client probably sets watches that never fire, and each takes heap until that client disconnects",
-    remedy: `Restart the client that leaks them, which frees its watches. ${describeWatchSearch(status)}`,
+    remedy: `Restart the client that leaks them, which frees its watches. ${describeSockets(status, "-tni")} shows the \`bytes_received\` from each client, which grow with each watch`,
   };
 }
 
@@ -140,7 +144,7 @@ function* findFullDisks({ samples: [first, second], thresholds }: Server): Itera
       problem: `the disk of ${formatList(directories)} ${state} (threshold: ${threshold}%)`,
       cause: "snapshots, transaction logs or other files fill the disk, and the server exits when it can't write",
       remedy:
-        "Enlarge the disk, or delete other files from it. Don't delete snapshots or logs yourself: to keep fewer, lower `autopurge.snapRetainCount` and `autopurge.purgeInterval`, and run `mesosc apply`",
+        "Enlarge the disk, or delete other files from it. Don't delete snapshots or logs yourself: to keep fewer, set `autopurge.snapRetainCount = 3` and `autopurge.purgeInterval = 1h`, and run `mesosc apply`",
     };
   }
 }
@@ -188,8 +192,8 @@ function* findSlowness(server: Server, peers: readonly Server[]): Iterable<Exces
     threshold,
     isPast,
     problem: `${subject} ${formatCount(value)} ms on average, against at most ${formatCount(Math.ceil(usual))} ms on its peers (threshold: ${formatCount(threshold)} ms)`,
-    cause: "its network loses packets, or its disk or CPU is overloaded, which delays the clients of this server",
-    remedy: `On ${server.status.service.node.name}, check for packet loss with \`ping\` to a peer, and for load with \`vmstat 1\``,
+    cause: "its network loses packets, or its host is overloaded, which delays the clients of this server",
+    remedy: `${isPast ? "If this continues, check" : "Check"} ${server.status.service.node.name} for packet loss with \`ping\` to a peer, and for load with \`vmstat 1\``,
   };
 }
 
@@ -210,7 +214,7 @@ function* findLargeResponse(server: Server): Iterable<Excess> {
     isPast: !hasGrown,
     problem: `${subject} ${formatCount(value)} bytes, ${relation} the \`${limit.option}\` of ${formatCount(limit.bytes)} (threshold: ${formatCount(threshold)})`,
     cause: "a znode has too many children or too much data, and a client disconnects if a response exceeds its limit",
-    remedy: `Split that znode, or delete some of its children. To read it, start the client with \`-D${limit.option}=${2 * Math.max(value, limit.bytes)}\``,
+    remedy: `If a client fails with \`ConnectionLoss\` for a znode, split that znode, or delete some of its children. To read it, start the client with \`-D${limit.option}=${2 * Math.max(value, limit.bytes)}\``,
   };
 }
 

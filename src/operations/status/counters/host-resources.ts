@@ -27,8 +27,8 @@ export function resourcesCall(pid: number, port: number, address: string, direct
 
 function parseResources(output: string, directories: readonly string[]): HostResources {
   const after = (keyword: string): string | undefined => new RegExp(`^${keyword} (.+)$`, "m").exec(output)?.[1];
-  const byDevice = groupBy(output.matchAll(/^disk (\d+) ((?:\d+ ){6})(.+)$/gm), ([, device]) => device);
-  const disks = [...byDevice.values()].flatMap((lines): readonly Disk[] => {
+  const byFileSystem = groupBy(output.matchAll(/^disk (\S+) ((?:\d+ ){6})(.+)$/gm), ([, id]) => id);
+  const disks = [...byFileSystem.values()].flatMap((lines): readonly Disk[] => {
     const sizes = lines[0][2]?.split(" ").map(Number) ?? [];
     const [blockSize = 0, blocks = 0, free = 0, available = 0, inodes = 0, freeInodes = 0] = sizes;
     const disk = {

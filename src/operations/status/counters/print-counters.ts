@@ -4,41 +4,52 @@ import { visible } from "../../../compiler/diagnostics/visible.ts";
 import { formatList } from "../../../compiler/diagnostics/wording.ts";
 import { joinNames } from "../../../compiler/link/names/collapse-ranges.ts";
 import { counterCodes, type CounterData } from "../../../compiler/record/counter-codes.ts";
+import { wrapRow, wrapTable } from "../../../compiler/text/wrap.ts";
 import { groupBy } from "../../../support/group-by.ts";
-import { openProblems, readExcess, type ClusterStatus } from "../status.ts";
-import { wrapRow } from "../../../compiler/text/wrap.ts";
+import { openProblems, readExcess, type ClusterStatus, type Problem } from "../status.ts";
 import { findUnknownCounters } from "./unknown-counters.ts";
 
 interface Group {
   readonly code: string;
-  /** `a backlog of requests on zk[1..2]` */
+  /** `backlog of requests on zk[1..2]` */
   readonly clause: string;
-  readonly first: CounterData;
+  readonly excesses: readonly [CounterData, ...CounterData[]];
 }
 
-/** A group for each code, with the present before the past. */
-function groupExcesses(status: ClusterStatus): readonly Group[] {
-  const open = openProblems(status);
-  const groups = counterCodes.flatMap(({ code, title }) => {
-    const found = open.flatMap((each) => (each.diagnostic.code.code === code ? (readExcess(each) ?? []) : []));
-    return [...groupBy(found, ({ isPast }) => isPast === true)].map(([isPast, alike]): Group => {
-      const nodes = joinNames([...new Set(alike.map(({ node }) => node))]);
-      return { code, clause: `${title} on ${nodes}${isPast ? " in the past" : ""}`, first: alike[0] };
-    });
+type Time = "present" | "past";
+
+/** A group for each code. */
+function groupExcesses(problems: readonly Problem[], time: Time): readonly Group[] {
+  return counterCodes.flatMap(({ code, title }) => {
+    const [first, ...others] = problems
+      .flatMap((each) => (each.diagnostic.code.code === code ? (readExcess(each) ?? []) : []))
+      .filter(({ isPast = false }) => isPast === (time === "past"));
+    if (first === undefined) return [];
+    const excesses = [first, ...others] as const;
+    const nodes = joinNames([...new Set(excesses.map(({ node }) => node))]);
+    return { code, clause: `${title} on ${nodes}${time === "past" ? " in the past" : ""}`, excesses };
   });
-  return groups.toSorted((left, right) => Number(left.first.isPast === true) - Number(right.first.isPast === true));
 }
 
-export function listCounterClauses(status: ClusterStatus): readonly string[] {
-  return groupExcesses(status).map(({ clause }) => clause);
+export function listCounterClauses(problems: readonly Problem[], time: Time): readonly string[] {
+  return groupExcesses(problems, time).map(({ clause }) => clause);
 }
 
-/** A paragraph for each finding, with the remedy for the first server that has it. */
-export function printCounterAdvice(status: ClusterStatus, palette: Palette, width: number): readonly string[] {
-  return groupExcesses(status).map(({ code, clause, first: { cause, remedy, isPast } }) => {
-    const rows = isPast ? { cause, "if so": `${remedy}.` } : { cause, remedy: `${remedy}.` };
-    const lines = Object.entries(rows).flatMap(([name, text]) => wrapRow(`  ${name.padEnd(7)} `, visible(text), width));
-    return [palette.strong(`${clause} (${code}):`), ...lines].join("\n");
+/** A paragraph for each code, with the numbers of all servers, and the remedy for the first one. */
+export function printExcesses(status: ClusterStatus, time: Time, palette: Palette, width: number): readonly string[] {
+  return groupExcesses(openProblems(status), time).map(({ code, clause, excesses }) => {
+    const [{ cause, remedy }] = excesses;
+    const numbers = [...groupBy(excesses, ({ problem }) => problem)].map(([problem, alike]) => [
+      joinNames(alike.map(({ node }) => node)),
+      problem,
+    ]);
+    // Advice that follows from an outdated cluster file can revert a colleague's change.
+    const advice = status.isStale === true ? [] : [["remedy", `${remedy}.`]];
+    const rows = [...numbers, ["cause", cause], ...advice].map(([name = "", text = ""]) => [
+      `  ${name.padEnd(6)}`,
+      visible(text),
+    ]);
+    return [palette.strong(`${clause} (${code}):`), ...wrapTable(rows, width)].join("\n");
   });
 }
 
@@ -48,10 +59,13 @@ export function printUnknownCounters({ services, from }: ClusterStatus, width: n
   const gaps = sampled.flatMap((status) =>
     findUnknownCounters(status, from).map((gap) => ({ ...gap, node: status.service.node.name })),
   );
-  const parts = [...groupBy(gaps, ({ remedy }) => remedy)].map(([remedy, alike]) => {
+  const subjects = [...groupBy(gaps, ({ subject, remedy }) => subject + remedy).values()].map((alike) => {
     const nodes = [...new Set(alike.map(({ node }) => node))];
     const where = sampled.every(({ service }) => nodes.includes(service.node.name)) ? "" : ` on ${joinNames(nodes)}`;
-    return `${formatList([...new Set(alike.map(({ subject }) => subject))])}${where} (${remedy})`;
+    return { subject: alike[0].subject, suffix: `${where} (${alike[0].remedy})` };
   });
+  const parts = [...groupBy(subjects, ({ suffix }) => suffix)].map(
+    ([suffix, alike]) => formatList(alike.map(({ subject }) => subject)) + suffix,
+  );
   return parts.length === 0 ? "" : wrapRow("", visible(`Not checked: ${parts.join("; ")}.`), width).join("\n");
 }

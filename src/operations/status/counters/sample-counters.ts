@@ -47,7 +47,7 @@ async function takeSample(
   const facts = service.member.role.target.status.counters;
   if (facts === undefined || probe.state === "down" || probe.state === "strange") return undefined;
   const { asks } = facts;
-  const result = isResponding(status) ? await probeService(service, milliseconds, asks, asks[0].pages[0]) : undefined;
+  const result = isResponding(status) ? await probeService(service, milliseconds, asks, asks[0]?.pages[0]) : undefined;
   const values = Object.entries(result?.facts ?? {}).map(([name, fact]) => [name, parseCounter(fact)] as const);
   const relay = relays?.get(service.node);
   return {

@@ -1,8 +1,9 @@
 // Finds the checks that a server's samples don't permit, and how to enable them.
+import type { CounterFacts } from "../../../compiler/targets/target.ts";
 import { isResponding, type ClusterStatus, type ServiceStatus } from "../status.ts";
 import { measureHeap } from "./measure-heap.ts";
 import type { Samples } from "./sample.ts";
-import { findResponseLimit, nameWhitelist } from "./server-settings.ts";
+import { findResponseLimit } from "./response-limit.ts";
 
 export interface UnknownCounter {
   readonly subject: "backlog" | "latency" | "watches" | "response sizes" | "heap" | "disk space";
@@ -13,12 +14,16 @@ export interface UnknownCounter {
 /** A server that has failed its health check is reported as such, and has no gaps of its own. */
 export function findUnknownCounters(status: ServiceStatus, from: ClusterStatus["from"]): readonly UnknownCounter[] {
   const { counters, service } = status;
-  const thresholds = service.member.role.target.status.counters?.thresholds;
-  if (counters === undefined || thresholds === undefined || !isResponding(status)) return [];
-  return [...findServerGaps(status, counters), ...findHostGaps(counters, from, thresholds.heapPercent)];
+  const facts = service.member.role.target.status.counters;
+  if (counters === undefined || facts?.thresholds === undefined || !isResponding(status)) return [];
+  return [...findServerGaps(status, counters, facts), ...findHostGaps(counters, from, facts.thresholds.heapPercent)];
 }
 
-function* findServerGaps(status: ServiceStatus, samples: Samples): Iterable<UnknownCounter> {
+function* findServerGaps(
+  status: ServiceStatus,
+  samples: Samples,
+  { asks, whitelist }: CounterFacts,
+): Iterable<UnknownCounter> {
   const needs = {
     backlog: "outstanding",
     latency: "latency",
@@ -26,7 +31,8 @@ function* findServerGaps(status: ServiceStatus, samples: Samples): Iterable<Unkn
     "response sizes": "largestResponse",
   } as const;
   let remedy = "requires a newer version";
-  if (samples.some(({ isRestricted }) => isRestricted)) remedy = `add \`mntr\` to ${nameWhitelist(status)}`;
+  if (whitelist !== undefined && samples.some(({ isRestricted }) => isRestricted))
+    remedy = `add \`${asks[0]?.pages[0] ?? ""}\` to \`${whitelist}\``;
   else if (samples.some(({ values }) => values.watches === undefined)) remedy = "no response; raise `--timeout`";
   for (const [subject, name] of Object.entries(needs)) {
     if (samples.some(({ values }) => values[name] === undefined))

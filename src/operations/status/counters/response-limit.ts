@@ -1,4 +1,4 @@
-// Reads the settings of a running server on which the thresholds and the remedies depend.
+// Finds the size of the largest response that the clients of a running server are expected to accept.
 import { parseAssignment } from "../../../compiler/model/java/java-options.ts";
 import { defaultOf, printRecordValue } from "../../../compiler/record/value.ts";
 import type { ServiceStatus } from "../status.ts";
@@ -23,19 +23,4 @@ export function findResponseLimit(
   if (option === undefined) return undefined;
   const bytes = Number(readSetting(status, option));
   return bytes > 0 ? { option, bytes } : undefined;
-}
-
-/** The option that lists the allowed commands, in backticks. */
-export function nameWhitelist({ service }: ServiceStatus): string {
-  return `\`${service.member.role.target.status.counters?.whitelist ?? ""}\``;
-}
-
-/** A server stops reading from a client that sends too much. This needs no four-letter command, and works with TLS. */
-export function describeClientSearch({ service: { node, endpoint } }: ServiceStatus): string {
-  return `On ${node.name}, \`ss -tn sport = :${endpoint?.port ?? ""}\` shows its connections with a large Recv-Q.`;
-}
-
-export function describeWatchSearch(status: ServiceStatus): string {
-  const { node, endpoint } = status.service;
-  return `Such a client sends many requests: on ${node.name}, \`ss -tni sport = :${endpoint?.port ?? ""}\` shows the \`bytes_received\` from each`;
 }
