@@ -54,6 +54,17 @@ describe.skipIf(lacks(...rollouts))("a stale checkout", () => {
     expect.soft((await alice.run(status)).output).not.toContain("stale");
   });
 
+  it("lists the colleague's settings that its restore reverts", async () => {
+    const run = await openEnvironment(3, createLog("stale-settings"));
+    assertSucceeded(await run.checkout.rollOut(keeping(2), defaultTimeout, slow));
+    const bob = run.clone("bob");
+    assertSucceeded(await run.checkout.rollOut(keeping(48, "maxClientCnxns = 99"), defaultTimeout, slow));
+    const archive = await shell(run.hosts.z1, "systemctl start zookeeper-backup.service; ls /backup/*Z.tar");
+    const restored = await bob.run(restore(`z1:${archive}`), slow);
+    assertSucceeded(restored);
+    expect(restored.output).toMatch(/maxClientCnxns 99 → 60[^]*keep 48 → 2[^]*\nRevert: /);
+  });
+
   it("starts no second ensemble on hosts that have left, until the ensemble is removed", async () => {
     const run = await openEnvironment(6, createLog("stale-hosts"));
     const { z1, z2, z3 } = run.hosts;

@@ -428,7 +428,7 @@ const cases: Readonly<Record<string, Case>> = {
     [behindFirewall(false), behindFirewall(true, "clientPort = 0")],
     { ...unchanged, bundles: all.map((host) => `open_ports ${host}`), ...saying("mesosc_clients_updated=solr") },
   ],
-  "a client's own change restarts nothing": [movedPath, { ...unchanged, ...saying("use path `/search`") }],
+  "a client's own change restarts nothing": [movedPath, { ...unchanged, ...saying("Use path `/search`") }],
   "a complete rollout records a client's own change": [
     [...movedPath, withSolr(cluster(), "third")],
     saying("instead of `/search`"),
