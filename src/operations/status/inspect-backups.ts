@@ -34,7 +34,10 @@ export function collectedBackups(node: string, files: NodeFiles): CollectedBacku
 const outage = /^\S+ is not (?:running|serving clients) \(/;
 
 /** A later archive supersedes a failure that only an outage has caused. Other causes, such as `after`, can affect the schedule alone. */
-function currentFailure(listing: BackupListing, node: string): { readonly ago: string; readonly error: string } | undefined {
+function currentFailure(
+  listing: BackupListing,
+  node: string,
+): { readonly ago: string; readonly error: string } | undefined {
   if (listing.lastRun?.result !== "failed") return undefined;
   const { ageSeconds, error = "no reason was recorded" } = listing.lastRun;
   const ago = formatAgo(Math.max(0, ageSeconds));
