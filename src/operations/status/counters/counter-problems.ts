@@ -178,14 +178,16 @@ function* findSlowness(server: Server, peers: readonly Server[]): Iterable<Exces
   if (isReliable(recent) && recent.milliseconds < milliseconds) return;
 
   const voters = peers.filter(({ status }) => !status.service.member.observer);
-  const isPast = !isReliable(recent) || !voters.map(measureRecentWrites).some(isReliable);
-  const measure = isPast ? measureOverallLatency : measureRecentWrites;
+  const isOverall = !isReliable(recent) || !voters.map(measureRecentWrites).some(isReliable);
+  const measure = isOverall ? measureOverallLatency : measureRecentWrites;
   const [own, others] = [measure(server), voters.map(measure).filter(isReliable)];
-  if (others.length === 0 || (isPast && own.count < overallRequests)) return;
+  if (others.length === 0 || (isOverall && own.count < overallRequests)) return;
   const usual = Math.max(...others.map((each) => each.milliseconds));
   const [value, threshold] = [Math.round(own.milliseconds), Math.round(Math.max(milliseconds, factor * usual))];
   if (value < threshold) return;
-  const subject = isPast ? `${describeStart(server)}, requests have taken` : "writes take";
+  const subject = isOverall ? `${describeStart(server)}, requests have taken` : "writes take";
+  // A slow server may complete too few writes for a mean, but even one shows that the trouble continues.
+  const isPast = isOverall && !(recent.milliseconds >= threshold);
   yield {
     code: codes.serverSlow,
     value,

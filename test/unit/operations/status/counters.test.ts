@@ -7,6 +7,7 @@ import { readHeap } from "../../../../src/operations/status/counters/perf-data.t
 import { withCounters } from "../../../../src/operations/status/counters/sample-counters.ts";
 import type { Connection } from "../../../../src/operations/status/connection.ts";
 import type { Relay } from "../../../../src/operations/status/host-connection.ts";
+import { statusMetrics } from "../../../../src/operations/status/monitoring/status-metrics.ts";
 import { printStatus } from "../../../../src/operations/status/print-status.ts";
 import { emptyProbeResult } from "../../../../src/operations/status/probe-service.ts";
 import { servicesOf } from "../../../../src/operations/status/service.ts";
@@ -183,6 +184,11 @@ test.each<readonly [string, Case, string]>([
     { mntr: { ...noWrites, sum_updatelatency: 67_000 } },
     "server-slow 67/40 past",
   ],
+  [
+    "a server that is so slow that it completes only one write",
+    { mntr: { cnt_updatelatency: [999, 1000], sum_updatelatency: [66_600, 67_000] } },
+    "server-slow 67/40",
+  ],
   ["a slow server in srvr", { srvr: srvr(0, 67) }, "server-slow 67/40 past"],
   ["a full disk", { disk: "4096 1000000 30000 30000 100 90" }, "disk-filling 97/90"],
   ["a lack of inodes", { disk: "4096 1000000 500000 500000 100 2" }, "disk-filling 98/90"],
@@ -290,4 +296,13 @@ describe("the output", () => {
 test("a truncated hsperfdata file shows no heap", () => {
   const file = writePerfData(pick(healthyJvm, 0));
   for (let length = 0; length < 400; length += 7) expect(readHeap(file.subarray(0, length))).toBeUndefined();
+});
+
+test("the metrics have one sample for each kind of finding, for the alert rules", async () => {
+  const report = ["1 4096 100 3 3 0 0 /data", "2 4096 100 1 1 0 0 /log"].map((disk) => `disk ${disk}\n`).join("");
+  const metrics = statusMetrics(await check({ mntr: large, report }), 0);
+  expect(metrics.match(/(?<=^mesosc_zookeeper_threshold_reached.*)node=.*/gm)).toEqual([
+    'node="z1",service="zookeeper",code="disk-filling",past="false"} 1',
+    'node="z1",service="zookeeper",code="response-large",past="true"} 1',
+  ]);
 });
