@@ -89,7 +89,8 @@ describe.skipIf(!isReady)("a running cluster", () => {
     expect(await status()).toMatch(/^a1 +mesos-agent +connection refused at port 5051 +wall\.mesos:6$/m);
     writeFileSync(unit, readFileSync(unit, "utf8").replace("gc_delay=2days", "gc_delay=1weeks"));
     cluster.start("a1", "mesos-agent");
-    await expectStatus("gc_delay 1weeks, not 2days  wall.mesos:14\n\n1 of 10 services");
+    await expectStatus("gc_delay 1weeks, not 2days  wall.mesos:14\n\nNot checked: ");
+    expect(await status()).toContain("\n\n1 of 10 services");
 
     await cluster.stop("m3", "zookeeper");
     expect(await status()).toMatch(/^m3 +zookeeper +connection refused at port 2181/m);
