@@ -94,7 +94,7 @@ it.skipIf(lacks(...rollouts, "mvn", "nft"))(name, { timeout: scaledSeconds(900) 
 
     const follower = (await leaderOf(lab, servers)) === hosts.z1 ? hosts.z2 : hosts.z1;
     await shell(follower, losePackets);
-    await expectVerdict(environment, new RegExp(`high latency on ${follower.name}(?! in the past)`));
+    await expectVerdict(environment, new RegExp(`high latency on ${follower.name}(?!, possibly)`));
     await shell(follower, "nft delete table inet lossy");
   });
   await withClient(environment, [hosts.z1], "watches 190000", () =>

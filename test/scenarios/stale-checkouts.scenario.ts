@@ -85,7 +85,7 @@ describe.skipIf(lacks(...rollouts))("a stale checkout", () => {
     for (const [file, verdict] of [
       [serversOn(1, 2, 3, 4, 5), /^warning: ensemble main is serving, .*the cluster file lacks 2 members/],
       [serversOn(3, 4, 5), /^warning: ensemble main is serving, .*z\[1\.\.2] aren't members/],
-      [serversOn(4, 5, 6), /^unknown: ensemble main is not running on the hosts in the cluster file/],
+      [serversOn(4, 5, 6), /^\w+: ensemble main is not running on the hosts in the cluster file/],
     ] as const) {
       assertSucceeded(await run.checkout.rollOut(file, defaultTimeout, slow));
       await expectVerdict(verdict);
@@ -93,6 +93,7 @@ describe.skipIf(lacks(...rollouts))("a stale checkout", () => {
 
     const { output } = await clone.run(status);
     expect.soft(output).toContain("This checkout is stale");
+    expect.soft(output).toMatch(/^unknown: /m);
     expect.soft(output).not.toContain("run `mesosc apply");
     expect.soft((await other.run(restore("z3:/var/lib/zookeeper"), slow)).output).toContain("second ensemble");
     expect.soft((await clone.rollOut(original, "--allow revert", slow)).output).toContain("second ensemble");

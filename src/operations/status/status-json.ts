@@ -133,7 +133,7 @@ interface CounterJson {
   readonly value: number;
   readonly threshold: number;
   /** Whether the value covers the whole time since the server's start, so that the trouble may have stopped. */
-  readonly past: boolean;
+  readonly mayBePast: boolean;
   readonly cause: string;
   readonly remedy: string;
 }
@@ -211,7 +211,7 @@ function certificateJson(certificate: PresentedCertificate): CertificateJson {
 }
 
 function counterJson({ value, threshold, isPast = false, cause, remedy }: CounterData): CounterJson {
-  return { value, threshold, past: isPast, cause, remedy };
+  return { value, threshold, mayBePast: isPast, cause, remedy };
 }
 
 function problemJson(problem: Problem): ProblemJson {

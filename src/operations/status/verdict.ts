@@ -102,8 +102,8 @@ function roleVerdict(role: Role, services: readonly ServiceStatus[], status: Clu
     );
   const atLeast = Math.min(...countTolerated((voter) => isSeatHealthy(voter) === true));
   const atMost = Math.max(...countTolerated((voter) => isSeatHealthy(voter) !== false));
-  // Hosts on which nothing runs look the same whether their members have failed or have been replaced.
-  const mayHaveMoved = hasQuorum(role) && !running.isLocated;
+  // Only the hosts' files show that a service was removed. If all ports are closed, an outage is far more likely.
+  const mayHaveMoved = hasQuorum(role) && !running.isLocated && status.from !== "programs";
   const { serving, fault } = servingOf(role, services, atMost >= 0 || mayHaveMoved, status);
   const tolerates = { atLeast: Math.max(0, atLeast), atMost: Math.max(0, atMost) };
   return { role, services, running, serving, fault, tolerates };

@@ -85,14 +85,16 @@ function* findFullHeap({ samples, thresholds }: Server): Iterable<Excess> {
   const heap = measureHeap(samples);
   if (heap === undefined || !isFull(heap, thresholds)) return;
   const [value, threshold, { values }] = [heap.usedPercent, thresholds.heapPercent, samples[1]];
+  // In the unit of `heap`, unlike the sizes of files.
+  const megabytes = formatCount(heap.capacity / 2 ** 20);
   const znodes = values.znodes === undefined ? "" : `, with ${formatCount(values.znodes)} znodes`;
   yield {
     code: codes.heapFull,
     value,
     threshold,
-    problem: `the heap's old generation of ${formatSize(heap.capacity)} is ${value}% full after garbage collection${znodes} (threshold: ${threshold}%)`,
+    problem: `the heap's old generation of ${megabytes} MB is ${value}% full after garbage collection${znodes} (threshold: ${threshold}%)`,
     cause: "all znodes and watches are kept in the heap, and the server stalls or crashes when they no longer fit",
-    remedy: `${raiseHeap}. Then delete the znodes that are no longer needed`,
+    remedy: `${raiseHeap}. If znodes have piled up, also delete those that aren't needed`,
   };
 }
 

@@ -27,7 +27,7 @@ function groupExcesses(problems: readonly Problem[], time: Time): readonly Group
     if (first === undefined) return [];
     const excesses = [first, ...others] as const;
     const nodes = joinNames([...new Set(excesses.map(({ node }) => node))]);
-    return { code, clause: `${title} on ${nodes}${time === "past" ? " in the past" : ""}`, excesses };
+    return { code, clause: `${title} on ${nodes}${time === "past" ? ", possibly in the past" : ""}`, excesses };
   });
 }
 

@@ -8,7 +8,7 @@ import { readResources } from "./host-resources.ts";
 import { defaultPause, hasValues, parseCounter, type Sample } from "./sample.ts";
 
 export interface Sampling {
-  /** The timeout for each response. */
+  /** The timeout of the command, which the two samples share. */
   readonly milliseconds: number;
   readonly relays?: ReadonlyMap<Node, Relay>;
   /** Work that runs between the two samples. Its result must have the same services in the same order. */
@@ -47,7 +47,9 @@ async function takeSample(
   const facts = service.member.role.target.status.counters;
   if (facts === undefined || probe.state === "down" || probe.state === "strange") return undefined;
   const { asks } = facts;
-  const result = isResponding(status) ? await probeService(service, milliseconds, asks, asks[0]?.pages[0]) : undefined;
+  const result = isResponding(status)
+    ? await probeService(service, milliseconds / 2, asks, asks[0]?.pages[0])
+    : undefined;
   const values = Object.entries(result?.facts ?? {}).map(([name, fact]) => [name, parseCounter(fact)] as const);
   const relay = relays?.get(service.node);
   return {

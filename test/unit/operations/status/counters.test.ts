@@ -132,7 +132,7 @@ ensemble main on z* { dataDir = "/data"  ${given.settings ?? ""} }`);
 function listFindings(status: ClusterStatus): readonly string[] {
   const problems = statusJson(status).services.flatMap((each) => each.problems);
   return problems.map(
-    ({ code, counter }) => `${code} ${counter?.value}/${counter?.threshold}${counter?.past ? " past" : ""}`,
+    ({ code, counter }) => `${code} ${counter?.value}/${counter?.threshold}${counter?.mayBePast ? " past" : ""}`,
   );
 }
 
@@ -234,7 +234,7 @@ describe("the output", () => {
     const status = await check({ mntr: { ...large, outstanding_requests: 383 }, disk: "4096 1000000 30000 30000 0 0" });
     expect(printStatus(status, plain)).toMatchInlineSnapshot(`
       "degraded: ensemble main is serving, and tolerates 1 failure; backlog of requests on z1; nearly full
-        disk on z1; very large response on z1 in the past
+        disk on z1; very large response on z1, possibly in the past
 
       z[1..3]  zookeeper  3.8.0  leader z3  1 overloaded
 
@@ -254,7 +254,7 @@ describe("the output", () => {
                 to keep fewer, set \`autopurge.snapRetainCount = 3\` and \`autopurge.purgeInterval = 1h\`, and
                 run \`mesosc apply\`.
 
-      very large response on z1 in the past (response-large):
+      very large response on z1, possibly in the past (response-large):
         z1      since the server's start 10m ago, the largest response had 1,260,088 bytes, above the
                 \`jute.maxbuffer\` of 1,048,575 (threshold: 943,718)
         cause   a znode has too many children or too much data, and a client disconnects if a response
@@ -262,7 +262,7 @@ describe("the output", () => {
         remedy  If a client fails with \`ConnectionLoss\` for a znode, split that znode, or delete some of
                 its children. To read it, start the client with \`-Djute.maxbuffer=2520176\`.
 
-      1 of 3 services overloaded; nearly full disk on z1; very large response on z1 in the past
+      1 of 3 services overloaded; nearly full disk on z1; very large response on z1, possibly in the past
       "
     `);
   });

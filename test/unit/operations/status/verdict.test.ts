@@ -40,7 +40,8 @@ function statusOf(source: string, states: string, found: Found = () => ({})): Cl
   });
   const own = services.flatMap((status) => ownProblems(status).map((diagnostic) => ({ status, diagnostic })));
   const { problems, agents } = roleProblems(cluster, services);
-  return { cluster, from: "programs", services, problems: [...own, ...problems], agents };
+  const from = services.some(({ drifted }) => drifted !== undefined) ? "both" : "programs";
+  return { cluster, from, services, problems: [...own, ...problems], agents };
 }
 
 const verdictOf = (source: string, states: string): string => statusJson(statusOf(source, states)).verdict.message;
@@ -61,8 +62,8 @@ test.each([
     "Lxx",
     "degraded: ensemble main has a leader, but too few healthy members in the cluster file for a quorum; z[2..3] are down",
   ],
-  ["xxx", "unknown: ensemble main is not running on the hosts in the cluster file (z[1..3])"],
-  ["sxx", "unknown: ensemble main is not known to be serving; z1 runs standalone; z[2..3] are down"],
+  ["xxx", "down: ensemble main is not running on the hosts in the cluster file (z[1..3])"],
+  ["sxx", "down: ensemble main has no quorum; z1 runs standalone; z[2..3] are down"],
   ["LfL", "down: ensemble main has several leaders (z1, z3)"],
 ])("the servers %s", (states, expected) => {
   expect(verdictOf(ensemble(states.length), states)).toBe(expected);
@@ -161,13 +162,23 @@ test.each([
     [3, 4, 5],
     "unknown: ensemble main is not known to be serving; z3 isn't ready; z[1..2] aren't members; the cluster file lacks 2 members",
   ],
-  ["xxx", [4, 5, 6], "unknown: ensemble main is not running on the hosts in the cluster file (z[1..3])"],
   ["wxx??", [1, 2, 3], "down: ensemble main has no quorum; z[2..3] are down; z[4..5] aren't members"],
 ])("the servers %s run as the ensemble %j", (states, ids, expected) => {
   for (const hasFiles of [false, true]) {
     const status = statusOf(ensemble(states.length), states, runningAs(serversOn(...ids), hasFiles));
     expect(statusJson(status).verdict.message).toBe(expected);
   }
+});
+
+test("a role that was removed from all of its hosts is unknown", () => {
+  const servers = statusOf(ensemble(3), "xxx", runningAs(serversOn(4, 5, 6), true));
+  expect(statusJson(servers).verdict.message).toBe(
+    "unknown: ensemble main is not running on the hosts in the cluster file (z[1..3])",
+  );
+  const masters = statusOf(mastersOn("1..3"), "Lff xxx f", runningAs(mastersOn("4..6"), true));
+  expect(printStatus(masters, plain)).toMatch(
+    /^unknown: [^]*the masters are not running on the hosts in the cluster file/,
+  );
 });
 
 test("an ensemble is down if its hosts have its files, and no server runs", () => {
@@ -194,7 +205,6 @@ test.each([
   ["1..3", "Lff", "1..5", "the masters are serving, with unknown fault tolerance"],
   ["1..3", "fff", "1..5", "the masters are not known to be serving"],
   ["1..3", "xxf", "3..5", "the masters are not known to be serving; m[1..2] aren't members"],
-  ["1..3", "xxx", "4..6", "the masters are not running on the hosts in the cluster file (m[1..3])"],
 ])("the masters %s with the states %s run as %s", (declared, states, running, expected) => {
   for (const hasFiles of [false, true]) {
     const found: Found = (status) => ({
