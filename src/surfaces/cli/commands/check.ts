@@ -76,12 +76,8 @@ export const check: CliCommand = {
     // An included file is part of a cluster, whatever it contains.
     const included = new Set(all.flatMap(({ sources }) => sources.map(({ uri }) => resolve(shell.folder, uri))));
     const plainOperands = others.filter((operand) => !included.has(resolve(shell.folder, operand)));
-    const plain =
-      plainOperands.length === 0
-        ? undefined
-        : await (
-            await import("../check-plain-files.ts")
-          ).checkPlainFiles(plainOperands, texts, shell, flags, printsFixes);
+    const readers = plainOperands.length === 0 ? undefined : await import("../check-plain-files.ts");
+    const plain = await readers?.checkPlainFiles(plainOperands, texts, shell, flags, printsFixes);
     const analyses = withoutIncludedFiles(all, shell.folder);
     const found = analyses.flatMap(printsFixes ? keepVerifiedFixes : listDiagnostics);
     // Standard output has the fixed source.

@@ -64,12 +64,12 @@ export async function compileSnapshot(shell: Shell, file: string, flags: Flags):
   }
   if (!isCheck && flags["force"] !== true) requireSameCluster(name, existing ?? text, text);
 
-  const findings =
-    existing !== undefined && isSnapshot(existing)
-      ? await (
-          await loadChecker()
-        )({ saved: existing, cluster, targets, selected, analyzeWith })
-      : noFindings;
+  let findings = noFindings;
+  if (existing !== undefined && isSnapshot(existing)) {
+    // The readers are loaded only for a snapshot that is out of date.
+    const { checkAgainstSnapshot } = await import("../../../readers/hosts/stores/snapshot-state.ts");
+    findings = await checkAgainstSnapshot({ saved: existing, cluster, targets, selected, analyzeWith });
+  }
   printFindings(shell, analysis, findings);
   if (isCheck) {
     if (existing !== undefined) shell.results.write(snapshotDifference(relative(shell.folder, path), existing, text));
@@ -85,9 +85,6 @@ export async function compileSnapshot(shell: Shell, file: string, flags: Flags):
   shell.messages.write(`wrote ${name}\n`);
   return 0;
 }
-
-// The readers are loaded only for a snapshot that is out of date.
-const loadChecker = async () => (await import("../../../readers/hosts/stores/snapshot-state.ts")).checkAgainstSnapshot;
 
 interface Findings extends Pick<Analysis, "diagnostics" | "allowed"> {
   readonly skipped: readonly string[];
