@@ -4,7 +4,7 @@ import { checks } from "./checks/checks.ts";
 import { portShared } from "./checks/codes.ts";
 import { relocate } from "./checks/inherited/relocate.ts";
 import { codes } from "./codes.generated.ts";
-import type { Diagnostic } from "./diagnostics/code.ts";
+import type { Code, Diagnostic } from "./diagnostics/code.ts";
 import { sortDiagnostics } from "./diagnostics/sort.ts";
 import { secretMissing } from "./link/codes.ts";
 import type { Linked } from "./link/link.ts";
@@ -92,7 +92,7 @@ function skippedCodes({ previous, host }: Options): ReadonlySet<string> {
 const comparingCodes = checks.flatMap(({ code, comparesCompiles }) => (comparesCompiles === true ? [code] : []));
 
 /** Whether the diagnostic comes from a comparison with the earlier state. */
-export function comparesStates({ code }: Diagnostic): boolean {
+export function comparesStates({ code }: { readonly code: Pick<Code, "code"> }): boolean {
   return comparingCodes.includes(code.code);
 }
 

@@ -3,7 +3,7 @@ import type { Edit, Fix } from "../diagnostics/code.ts";
 import { formatList } from "../diagnostics/wording.ts";
 import { existingFilesAt } from "../diagnostics/spell.ts";
 import { collapseRanges } from "../link/names/collapse-ranges.ts";
-import { isGlob } from "../link/names/glob.ts";
+import { compileGlob, isGlob } from "../link/names/glob.ts";
 import { expandPattern } from "../link/names/patterns.ts";
 import { membersOn, type Cluster, type Ensemble, type Member, type Node, type Role } from "../model/cluster.ts";
 import { blockSetting } from "../model/member-settings.ts";
@@ -161,10 +161,11 @@ function extendSelector(selector: SelectorSyntax, names: readonly string[]): Ste
     : editSelector(selector, endOf(last.span), `, ${collapse(names).join(", ")}`);
 }
 
-/** Undefined unless the selector only lists nodes, of which `name` is the last. */
+/** Undefined unless `name` is the last node that the selector lists, and no wildcard matches it. */
 function shortenSelector(selector: SelectorSyntax, name: string): Step | undefined {
   const names = selector.terms.flatMap(expandTerm);
-  if (selector.except.length > 0 || names.some(isGlob) || names.indexOf(name) !== names.length - 1) return undefined;
+  const isAlsoMatched = names.some((each) => isGlob(each) && compileGlob(each)(name));
+  if (selector.except.length > 0 || isAlsoMatched || names.indexOf(name) !== names.length - 1) return undefined;
   const terms = selector.terms.slice(0, -1).map(({ span }) => spanText(span));
   const rest = collapse(selector.terms.slice(-1).flatMap(expandTerm).slice(0, -1));
   return editSelector(selector, selector.span, [...terms, ...rest].join(", "));

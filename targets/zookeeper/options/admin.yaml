@@ -72,8 +72,8 @@ options:
           like: (^|,) *(?!(conf|cons|crst|dirs|dump|envi|gtmk|hash|isro|mntr|ruok|srst|srvr|stat|stmk|wchc|wchp|wchs|\*) *(,|$))[^, ]
           stated: true
         why: >-
-          ignores commands other than `conf`, `cons`, `crst`, `dirs`, `dump`, `envi`, `gtmk`, `hash`, `isro`, `mntr`,
-          `ruok`, `srst`, `srvr`, `stat`, `stmk`, `wchc`, `wchp`, `wchs` and `*`
+          needs commas between its commands, and ignores any other than `conf`, `cons`, `crst`, `dirs`, `dump`, `envi`,
+          `gtmk`, `hash`, `isro`, `mntr`, `ruok`, `srst`, `srvr`, `stat`, `stmk`, `wchc`, `wchp`, `wchs` and `*`
         sources:
           - >-
             apache/zookeeper: zookeeper-server/src/main/java/org/apache/zookeeper/server/command/FourLetterCommands.java

@@ -150,8 +150,11 @@ function doubtfulDuration(text: string, option: Option): string | undefined {
   const days = Number(amount) * (unit?.startsWith("y") === true ? 365 : 30);
   if (unit === "M") return `write \`${amount}min\` for minutes, or \`${days}d\` for months`;
   if (unit !== undefined) return `the largest unit is a week; write \`${days}d\``;
-  const isLong = (parseDuration(String(option.default)) ?? 0) >= 3_600_000 && optionUnit(option) === undefined;
-  return isLong ? `add a unit: \`${amount}s\`, \`${amount}min\`, \`${amount}h\` or \`${amount}d\`` : undefined;
+  if (option.unit === "ticks" || optionUnit(option) !== undefined) return undefined;
+  const isLong = (parseDuration(String(option.default)) ?? 0) >= 3_600_000;
+  if (isLong) return `add a unit: \`${amount}s\`, \`${amount}min\`, \`${amount}h\` or \`${amount}d\``;
+  // Other daemons take the same timeouts in milliseconds.
+  return Number(amount) >= 1000 ? `add a unit: \`${amount}ms\` or \`${amount}s\`` : undefined;
 }
 
 /** `"30s"` needs no quotes, `5S` should be lower case, and `30` probably means seconds if the option has no unit. */

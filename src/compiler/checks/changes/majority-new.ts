@@ -13,7 +13,7 @@ export default declareChangeCheck({
 
 A single existing server discards its data to follow the new leader, and logs only "Getting a snapshot from leader". The existing servers of a larger ensemble fail to join: "Leaders epoch, 1 is less than accepted epoch, 3".
 
-The generated files are correct, but the order of the rollout matters. \`mesosc plan\` lists steps that preserve the data, and \`mesosc apply\` runs them. If you start the servers manually, follow these steps. After each server, wait until \`echo srvr | nc SERVER 2181\` prints its mode, which means that it has synchronized.
+The generated files are correct, but the order of the rollout matters. \`mesosc plan\` lists steps that preserve the data, and \`mesosc apply\` runs them. If you start the servers manually, follow those steps. After each server, wait until \`echo srvr | nc SERVER 2181\` prints its mode, which means that it has synchronized.
 
 To recover, stop all servers. The original data is still in \`version-2\` in the data directory of an existing server. Back it up, then delete \`acceptedEpoch\`, \`currentEpoch\` and all files written after the change. Delete \`version-2\` on the new servers, and start all servers in the order of the plan.`,
   bad: {

@@ -78,6 +78,19 @@ export function previousIds(
   const own = all.filter(({ ensemble }) => (isKnown ? ensemble === name : !present.has(ensemble)));
   // IDs from several ensembles would be ambiguous.
   if (new Set(own.map(({ ensemble }) => ensemble)).size > 1) return new Map();
-  const names = new Map(nodes.map((node) => [previousNode(node, previous)?.name, node.name]));
-  return new Map(own.map(({ node, id }) => [names.get(node) ?? node, id]));
+  const names = findCurrentNames(nodes, previous);
+  // The ID of a host that has left remains taken, but its name may now belong to a different host.
+  return new Map(own.map(({ node, id }) => [names.get(node) ?? `former ${node}`, id]));
+}
+
+/** By previous name. If addresses have shifted among the names, a host is the node that has its address now. */
+function findCurrentNames(nodes: readonly Node[], previous: ClusterRecord): ReadonlyMap<string, string> {
+  const names = new Map<string, string>();
+  for (const node of nodes) {
+    const before = previousNode(node, previous);
+    if (before === undefined) continue;
+    const hasSameAddress = node.address !== undefined && before.address === node.address.text;
+    if (hasSameAddress || !names.has(before.name)) names.set(before.name, node.name);
+  }
+  return names;
 }

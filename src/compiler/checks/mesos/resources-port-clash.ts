@@ -52,7 +52,7 @@ agents on a* {
         label: isWritten ? `includes ${formatList(numbers.map(String))}` : "offered to tasks",
         help: advise`${
           isWritten
-            ? `exclude the ports in use: ${existingFilesAt(written)?.value("resources", rest) ?? rest}`
+            ? `exclude the ports in use: ${spellRanges(rest, written)}`
             : advise`use a different port, or exclude it from the offer: ${assignment(agent.role, ["resources", "ports"], `[${rest}]`)}`
         }; drain a running agent before you change its resources`,
         related: related.map((use) => ({ span: use.span, message: `port ${use.port}` })),
@@ -60,6 +60,14 @@ agents on a* {
     }
   },
 });
+
+/** A string has Mesos' own notation, `5000-6000`. */
+function spellRanges(ranges: string, written: Span): string {
+  const files = existingFilesAt(written);
+  if (files !== undefined) return files.value("resources", ranges) ?? ranges;
+  if (!/^\d+-\d+$/.test(spanText(written))) return ranges;
+  return ranges.replaceAll(/(\d+)(?:\.\.(\d+))?/g, (_, first: string, last: string = first) => `${first}-${last}`);
+}
 
 /** The service ports that an agent on the same node offers, each with the range that contains it. */
 function* clashesIn(cluster: Cluster) {

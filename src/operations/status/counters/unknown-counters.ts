@@ -32,7 +32,7 @@ function* findServerGaps(
   } as const;
   let remedy = "requires a newer version";
   if (whitelist !== undefined && samples.some(({ isRestricted }) => isRestricted))
-    remedy = `add \`${asks[0]?.pages[0] ?? ""}\` to \`${whitelist}\``;
+    remedy = `deploy a \`${whitelist}\` with \`${asks[0]?.pages[0] ?? ""}\``;
   else if (samples.some(({ values }) => values.watches === undefined)) remedy = "no response; raise `--timeout`";
   for (const [subject, name] of Object.entries(needs)) {
     if (samples.some(({ values }) => values[name] === undefined))

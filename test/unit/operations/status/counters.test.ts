@@ -282,7 +282,7 @@ describe("the output", () => {
     [{ isPlain: true }, "heap and disk space (use `--ssh`)"],
     [{ isPlain: true, mntr: pool("PS Old Gen", 20e6) }, "disk space (use `--ssh`); heap on z[2..3] (use `--ssh`)"],
     [{ isPlain: true, mntr: pool("PS Old Gen", 99e6) }, "heap and disk space (use `--ssh`)"],
-    [{ srvr: srvr(0, 5) }, "watches and response sizes on z1 (add `mntr` to `4lw.commands.whitelist`)"],
+    [{ srvr: srvr(0, 5) }, "watches and response sizes on z1 (deploy a `4lw.commands.whitelist` with `mntr`)"],
     [{ report: "" }, "heap and disk space on z1 (use `--sudo`)"],
     [
       { report: "process 7\ndisk 1 4096 9 9 9 0 0 /data" },

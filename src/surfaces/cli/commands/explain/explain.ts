@@ -41,7 +41,7 @@ export const explain: CliCommand = {
   configure(command) {
     command
       .argument("[name]", "diagnostic code (quorum-wrong), daemon (mesos-master), option or log message")
-      .argument("[option]", "option of the daemon, or file in which to find the code")
+      .argument("[option]", "option of the daemon, or the file that a code or a message concerns")
       // Accepts an unquoted log line.
       .allowExcessArguments()
       .addOption(new Option("--version <version>", "show only this version of the daemon"))
@@ -78,6 +78,9 @@ async function answerFor(words: readonly string[], flags: Flags, shell: Shell): 
   const code = version === undefined ? codeNamed(first) : undefined;
   if (code !== undefined) return codeAnswer(code, words.slice(1), flags, shell);
   const context = { targets: await loadTargets(flags, shell), version, flags, shell };
+  // A log line can be followed by the cluster file that it concerns.
+  if (words.length === 2 && /\s/.test(first) && second?.endsWith(".mesos") === true)
+    return answerForName(first, { ...context, file: second });
   if (second === undefined || words.length > 2) return answerForName(words.join(" "), context);
   return answerForPair(first, second, context);
 }
@@ -88,6 +91,7 @@ interface LookupContext {
   readonly version: string | undefined;
   readonly flags: Flags;
   readonly shell: Shell;
+  readonly file?: string;
 }
 
 /** Two words are either a daemon and its option, or an unquoted name or log message. */
@@ -177,8 +181,9 @@ async function messageAnswer(line: string, context: LookupContext): Promise<Answ
   };
 }
 
-/** The cluster in the current directory. Undefined unless there is exactly one cluster file. */
-async function findLocalCluster({ shell, flags }: LookupContext): Promise<Cluster | undefined> {
+/** The cluster in the given file, or else in the only cluster file of the current directory. */
+async function findLocalCluster({ shell, flags, file }: LookupContext): Promise<Cluster | undefined> {
+  if (file !== undefined) return (await analyzeFile(shell, file, flags)).cluster;
   try {
     return (await analyzeFile(shell, onlyClusterFile(shell.folder), flags)).cluster;
   } catch (error) {

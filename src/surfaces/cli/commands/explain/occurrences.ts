@@ -4,6 +4,7 @@ import { collectSecrets, printDiagnostic } from "../../../../compiler/diagnostic
 import { sortDiagnostics } from "../../../../compiler/diagnostics/sort.ts";
 import { visible } from "../../../../compiler/diagnostics/visible.ts";
 import { formatList } from "../../../../compiler/diagnostics/wording.ts";
+import { comparesStates } from "../../../../compiler/reporting.ts";
 import type { Shell } from "../../../../compiler/shell.ts";
 import { alreadyRead, analyzeFiles } from "../../analyze-files.ts";
 import { checkOperands } from "../../check-operands.ts";
@@ -15,6 +16,8 @@ export async function printOccurrences(
   flags: Flags,
   shell: Shell,
 ): Promise<string> {
+  if (comparesStates({ code: { code: wanted } }))
+    return "This diagnostic compares a cluster with its earlier state. `mesosc plan` shows how to deploy the change.\n";
   const { palette } = shell.results;
   const all = await checkPaths(paths, flags, shell);
   const found = sortDiagnostics(all.filter(({ code, allowed }) => code.code === wanted && allowed === undefined));

@@ -40,6 +40,12 @@ test("the cluster file in the directory names the nodes", async () => {
   );
 });
 
+test("a cluster file can follow the line", async () => {
+  const folder = temporaryFolder({ "a.mesos": ensemble, "b.mesos": "cluster b" });
+  const { results } = await mesosc(["explain", `${channel} /10.0.0.2:3888`, "a.mesos"], { folder });
+  expect(results).toContain("10.0.0.2 is node z2");
+});
+
 test("an address isn't called foreign if the nodes have names", async () => {
   const files = { "cluster.mesos": ensemble.replace(" at 10.0.0.[1..3]", "") };
   expect(await explain(`${channel} /10.0.0.3:3888`, files)).not.toContain("not the address");
