@@ -42,7 +42,9 @@ test("the editor's fixes work for the examples of the diagnostics", async () => 
       const added = after.filter(({ code: each }) => each.severity === "error" && count(before, each.code) === 0);
       if (count(after, code) >= count(before, code)) faults.push(`${code}: ${title}: remains`);
       for (const error of added) faults.push(`${code}: ${title}: adds ${error.code.code}`);
-      if (edits.some((each) => placeholder.test(each.text))) faults.push(`${code}: ${title}: has a placeholder`);
+      // A fix can copy the example's own text, such as the realm EXAMPLE.COM.
+      const words = edits.flatMap((each) => each.text.match(new RegExp(placeholder, "g")) ?? []);
+      if (words.some((word) => !text.includes(word))) faults.push(`${code}: ${title}: has a placeholder`);
     }
   }
   expect(faults).toEqual([]);
