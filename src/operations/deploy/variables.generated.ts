@@ -27,6 +27,13 @@ export const variableKinds: ReadonlyMap<string, string> = new Map([
   ["unsafe", "flag"],
 ]);
 
+export const variableDefaults: ReadonlyMap<string, number> = new Map([
+  ["drain_timeout", 600],
+  ["reboot_timeout", 600],
+  ["run_timeout", 3600],
+  ["tries", 300],
+]);
+
 export const unprefixedVariables: readonly string[] = [
   "adopt",
   "gone",

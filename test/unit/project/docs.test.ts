@@ -13,6 +13,7 @@ import { anchorOf } from "../../helpers/manual.ts";
 import { readmeFigures } from "../../helpers/readme-figures.ts";
 import { settingsTable } from "../../helpers/settings-table.ts";
 import { transitionsTable, upgradesTable } from "../../helpers/transition-tables.ts";
+import { variablesTable } from "../../helpers/variables-table.ts";
 import { javaDefaultsTable, javaRangesTable } from "../../helpers/java-tables.ts";
 import { linkedBuiltinTargets } from "../../../src/compiler/workspace/workspace.ts";
 
@@ -23,6 +24,7 @@ const daemons = [...linkedBuiltinTargets().daemons.values()];
 const tables = {
   figures: readmeFigures(daemons, read("docs/reference/performance.md")),
   settings: settingsTable(),
+  variables: variablesTable(),
   contracts: contractsTable(daemons),
   uniform: uniformOptions(daemons),
   transitions: transitionsTable(daemons),
@@ -94,14 +96,17 @@ function anchorsOf(page: string): string[] {
   return headings.map(anchorOf);
 }
 
-test.each(["CHANGELOG.md", ...manualPages])("the links of %s work", (page) => {
-  const links = [...read(page).matchAll(/\]\((?!https?:)([^)#]*)#?([^)]*)\)/g)];
-  const broken = links.filter(([, path = "", anchor = ""]) => {
-    const target = path === "" ? page : join(dirname(page), path);
-    return !existsSync(join(root, target)) || (anchor !== "" && !anchorsOf(target).includes(anchor));
-  });
-  expect(broken.map(([link]) => link)).toEqual([]);
-});
+test.each(["CHANGELOG.md", ...manualPages])(
+  "the links of %s work",
+  (page) => {
+    const links = [...read(page).matchAll(/\]\((?!https?:)([^)#]*)#?([^)]*)\)/g)];
+    const broken = links.filter(([, path = "", anchor = ""]) => {
+      const target = path === "" ? page : join(dirname(page), path);
+      return !existsSync(join(root, target)) || (anchor !== "" && !anchorsOf(target).includes(anchor));
+    });
+    expect(broken.map(([link]) => link)).toEqual([]);
+  },
+);
 
 test("docs/reference/platforms.md says where each tarball has to be", () => {
   const layouts = [...linkedBuiltinTargets().daemons.values()].flatMap(({ packagings }) =>

@@ -1,9 +1,8 @@
 // What the commands that run the executor have in common: their flags, and the way from those to a deployment.
-import { Help, type Command } from "commander";
+import type { Command } from "commander";
 import type { Analysis } from "../../../compiler/analysis.ts";
 import type { CheckedCluster } from "../../../compiler/model/cluster.ts";
 import { serviceGroups } from "../../../operations/deploy/service-groups.ts";
-import { variableKinds } from "../../../operations/deploy/variables.generated.ts";
 import { openOutputDirectory, rejectOutputOfBase } from "../../../compiler/output/output-directory.ts";
 import { recoverNode } from "../../../readers/hosts/stores/deployed-state.ts";
 import { requireOwnOutput } from "../../../operations/output/deployable-output.ts";
@@ -19,14 +18,15 @@ import { onlyClusterFile } from "../input-files.ts";
 import { sshSettings, withSshFlags } from "../ssh-flags.ts";
 import { allowedConsents, confirm, consentWords, impliedConsents, missingConsents } from "./confirm.ts";
 import { nextCommand } from "./next-command.ts";
+import { describeVariables, formatVariables } from "./variable-help.ts";
 
 /** `variables` matches the names that the help lists for `--set`. */
 export function withExecutorFlags(command: Command, others: readonly SharedFlag[], variables = /./): void {
   command.addOption(formatFlag("text", "json"));
   withClusterFlags(command, "--dry-run", "--set <name=value>", "-o, --output <dir>", ...others);
   withSshFlags(command);
-  const names = [...variableKinds.keys()].filter((name) => variables.test(name)).join(", ");
-  withSection(command, "Variables (see docs/reference/apply.md)", new Help().boxWrap(names, 78).split("\n"));
+  const shown = describeVariables().filter(({ name }) => variables.test(name));
+  withSection(command, "Variables (see docs/reference/apply.md)", formatVariables(shown));
 }
 
 interface Operation {

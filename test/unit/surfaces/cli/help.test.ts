@@ -40,6 +40,15 @@ test("the help of apply omits only the variables of other commands", () => {
   expect(unlistedVariables("apply")).toEqual(["reboot_timeout", "restore_again", "run_timeout"]);
 });
 
+test("the help of apply says what each variable does, within 80 columns", () => {
+  const [, variables = ""] = /^Variables .*\n([^]*?)\n\n/m.exec(pages.get("apply") ?? "") ?? [];
+  const lines = variables.split("\n");
+  expect(variables.replaceAll(/\s+/g, " ")).toContain(
+    "tries=600 allow this many seconds for a service to become healthy (default: 300)",
+  );
+  expect(lines.filter((line) => line.length > 80 || !/^ {2}(\S+=\S+)? {2,}\S/.test(line))).toEqual([]);
+});
+
 test.each(["restart", "stop", "start"])("the help of %s lists only the variables that it reads", (command) => {
   expect(pages.get(command)).toContain("run_timeout");
   expect(pages.get(command)).not.toContain("resync");
