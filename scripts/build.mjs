@@ -1,5 +1,5 @@
 // Builds the package into dist/: the command line with V8's code cache, the library for Node.js and for browsers, and the schemas.
-// docs/internals/development.md lists what each optimization saves.
+// bench/build.md lists what each optimization saves.
 import { execFile } from "node:child_process";
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";

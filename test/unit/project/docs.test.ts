@@ -96,7 +96,7 @@ function anchorsOf(page: string): string[] {
   return headings.map(anchorOf);
 }
 
-test.each(["CHANGELOG.md", ...manualPages])(
+test.each(["CHANGELOG.md", "CONTRIBUTING.md", "bench/README.md", "bench/build.md", ...manualPages])(
   "the links of %s work",
   (page) => {
     const links = [...read(page).matchAll(/\]\((?!https?:)([^)#]*)#?([^)]*)\)/g)];
