@@ -77,9 +77,17 @@ function remoteCode(words: readonly string[]): ReturnType<Interpreter["codeIn"]>
   return /^(?:sudo )?(?:\S*\/)?(?:ba|da)?sh(?: -\w*)*$/.test(text) ? [input] : [text];
 }
 
+/** watch joins its arguments, and passes them to `sh -c`, unless it has `--exec`. */
+function watchedCode(words: readonly string[]): ReturnType<Interpreter["codeIn"]> {
+  const valued = /^(?:-[a-z]*[nq]|--interval|--equexit)$/;
+  const isDirect = leadingOptions(words, valued).some((option) => /^(?:-[a-z]*x|--exec$)/.test(option));
+  return isDirect ? [] : [operands(words, valued).join(" ")];
+}
+
 const interpreters: readonly Interpreter[] = [
   { names: /^(?:a|ba|da|k|mk|z)?sh$/, language: "shell", codeIn: shellCode },
   { names: /^ssh$/, language: "shell", codeIn: remoteCode },
+  { names: /^watch$/, language: "shell", codeIn: watchedCode },
   { names: /^eval$/, language: "shell", codeIn: (words) => [words.join(" ")] },
   { names: /^trap$/, language: "shell", codeIn: (words) => operands(words).slice(0, 1) },
   {
@@ -130,7 +138,7 @@ const interpreters: readonly Interpreter[] = [
 
 /** Programs and keywords that run the rest of their arguments as a command. */
 const wrapper =
-  /^(?:[!{]|if|then|elif|else|while|until|do|time|exec|command|env|sudo|doas|runuser|setpriv|chroot|nsenter|unshare|ip|timeout|nice|ionice|nohup|setsid|stdbuf|taskset|flock|xargs|find|busybox|sshpass|gosu|su-exec|setuidgid|chpst|chrt|prlimit|chronic|cronic|run-one|systemd-run|systemd-cat|docker|podman|kubectl)$/;
+  /^(?:[!{]|if|then|elif|else|while|until|do|time|exec|command|env|sudo|doas|runuser|setpriv|chroot|nsenter|unshare|ip|timeout|nice|ionice|nohup|setsid|stdbuf|taskset|flock|watch|xargs|find|busybox|sshpass|gosu|su-exec|setuidgid|chpst|chrt|prlimit|chronic|cronic|run-one|systemd-run|systemd-cat|docker|podman|kubectl)$/;
 
 function nameOf(word: string): string {
   return word.slice(word.lastIndexOf("/") + 1);

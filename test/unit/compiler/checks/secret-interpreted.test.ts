@@ -45,6 +45,8 @@ test.for([
   "/bin/su - zk -s /bin/sh -c 'echo §'",
   "/sbin/runuser -l zk '--command=echo §'",
   "/usr/bin/ssh -i /key host -T echo §",
+  "/usr/bin/watch -g -n 5 'echo §'",
+  "/usr/bin/watch -x sh -c 'echo §'",
   "/usr/bin/docker exec app sh -c 'echo §'",
   "/bin/bash +x --rcfile /etc/rc -c 'echo §'",
   "/opt/wrapper bash -lc 'echo §'",
