@@ -1,6 +1,6 @@
 // Links parsed cluster files: resolves names and values, and builds the cluster model.
 import { diagnose, type Diagnostic } from "../diagnostics/code.ts";
-import type { Cluster } from "../model/cluster.ts";
+import type { Cluster, Node } from "../model/cluster.ts";
 import type { FileSyntax } from "../syntax/syntax.ts";
 import type { Targets } from "../targets/target.ts";
 import type { Source, Span } from "../text/source.ts";
@@ -22,7 +22,7 @@ import { withRemedies } from "./remedies.ts";
 import { deriveConsumerOptions } from "./roles/consumer-options.ts";
 import { checkUnusedDeploymentSettings } from "./roles/deployment.ts";
 import { deriveFeatureVariables } from "./roles/feature-variables.ts";
-import { linkRoles } from "./roles/link-roles.ts";
+import { linkRoles, type LinkedRoles } from "./roles/link-roles.ts";
 import { reportOverridden } from "./roles/overridden.ts";
 import { collectUses, findIdleNodes, reportUnused } from "./unused.ts";
 import { withAmbiguities } from "./values/ambiguous.ts";
@@ -39,7 +39,7 @@ import type { Includes } from "./includes.ts";
 export interface ClusterFileSyntax {
   readonly files: readonly FileSyntax[];
   readonly mainSource: Source;
-  /** Only `amend` and `drop` depend on it. */
+  /** Which files each file includes. Only `amend` and `drop` depend on it. */
   readonly includes?: Includes;
 }
 
@@ -55,7 +55,7 @@ export interface Linked {
   readonly selections: Selectors["selections"];
   /** The names of all `let` variables, which `-D` can override. */
   readonly lets: readonly string[];
-  /** Reported separately from `diagnostics`. */
+  /** Secrets that couldn't be read. Each has its own diagnostic, which isn't in `diagnostics`. */
   readonly missingSecrets: readonly MissingSecret[];
   readonly secretUses: readonly SecretUse[];
   readonly includes: Includes;
@@ -64,100 +64,87 @@ export interface Linked {
   readonly inheritance: Inheritance | undefined;
 }
 
-/** Invalid input produces diagnostics, never an exception. */
+/** Where each variable and interpolation path is used, by its name: `heap`, `node.rack`. */
+type Uses = ReadonlyMap<string, readonly Span[]>;
+
+/** The input of `link`, and the collector that all steps report to. */
+interface LinkInput extends Required<ClusterFileSyntax> {
+  readonly targets: Targets;
+  readonly host: CompilerHost;
+  readonly findings: Findings;
+}
+
+/** The declarations, before any value is resolved. */
+interface Names {
+  readonly amendments: Amendments;
+  /** The files with all amendments applied. */
+  readonly amendedFiles: readonly FileSyntax[];
+  readonly declarations: Declarations;
+  readonly clusterName: string;
+  readonly clusterSpan: Span;
+  readonly uses: Uses;
+}
+
+/** The nodes and the cluster-wide settings, which roles and clients refer to. */
+interface Infrastructure {
+  readonly nodes: Nodes;
+  readonly certificateSettings: ReturnType<typeof readCertificateSettings>;
+  readonly context: LinkContext;
+}
+
+/** What runs on the nodes. */
+interface Workloads {
+  /** All roles, in one list and by kind. */
+  readonly daemons: Omit<LinkedRoles, "selected" | "knownEnsembles">;
+  readonly clients: Cluster["clients"];
+  readonly idleNodes: ReadonlySet<Node>;
+}
+
+/**
+ * Invalid input produces diagnostics, never an exception.
+ *
+ * Values and selectors are resolved on first use, which also reports their errors and records their references and secrets.
+ * Of several diagnostics with the same code and span, only the first is kept. So the order of the steps affects the result.
+ */
 export function link(
   { files, mainSource, includes = new Map() }: ClusterFileSyntax,
   targets: Targets,
   host: CompilerHost,
 ): Linked {
   const findings = collectFindings();
-  const { report, note, diagnostics, references } = findings;
+  const input: LinkInput = { files, mainSource, includes, targets, host, findings };
 
-  const amendments = findAmendments(files, includes, report);
-  const merged = applyAmendments(files, includes, amendments);
-  const declarations = groupDeclarations(merged, targets, report);
-  const { lets, groups } = declarations;
-  const { name: clusterName, span: clusterSpan } = nameCluster(declarations, files, mainSource, findings);
-  const uses = collectUses(files);
-  recordUses(uses, declarations, findings);
+  // 1. Collect all declarations first, because a name can be used before it is declared.
+  const names = collectNames(input);
+  const { declarations, amendments } = names;
 
-  const resolver = createResolver(clusterName, declarations, host, findings);
-  const clusterBlock = readClusterBlock(declarations.cluster?.block, resolver, report);
-  const hasClients = declarations.clients.length > 0;
-  const nodes = makeNodes(merged, {
-    resolver,
-    report,
-    platformOf: (block, view) => platformOf(block, clusterBlock, view, targets, resolver, report),
-    firewallOf: createFirewallReader(clusterBlock, { resolver, report, hasClients, uses }),
-  });
-  const selectors = createSelectors(nodes, groups, findings);
-  const declared = { name: clusterName, span: clusterSpan, block: clusterBlock };
-  const certificateSettings = readCertificateSettings(mainSource, host, { cluster: declared, resolver, report });
-  const certificates = createCertificateReader(certificateSettings, host, report);
-  const context: LinkContext = {
-    targets,
-    report,
-    note,
-    resolver,
-    selectors,
-    certificates,
-    resolvePath: (path, from) => host.resolvePath?.(path, from) ?? path,
-    cluster: declared,
-    versions: host.versions ?? new Map(),
-    precedence: new Map(),
-  };
-  const { selected, knownEnsembles, ...roles } = linkRoles(declarations, context);
-  const { clients, hosts } = linkClients({
-    ...context,
-    declarations,
-    nodes,
-    roles: roles.roles,
-    ensembles: knownEnsembles,
-  });
+  // 2. Create the nodes. The selectors of roles and clients match them.
+  const infrastructure = linkInfrastructure(input, names);
+  const { resolver, selectors, certificates } = infrastructure.context;
 
-  const idleNodes = findIdleNodes(nodes, new Set([...selected, ...hosts]), selectors.selections);
-  reportUnused(declarations, nodes, roles, idleNodes, findings);
-  reportOverridden(context);
-  // Validate settings and declarations even if they are unused.
-  const nodeBlocks = new Set([...nodes.drafts.values()].map(({ block }) => block));
-  for (const block of [clusterBlock, ...nodeBlocks]) {
-    checkVersions(block, targets, resolver, report);
-    checkUnusedDeploymentSettings(block, diagnostics, context);
-  }
-  const owners = { cluster: declarations.cluster, roles: roles.roles };
-  checkLabels(nodes, owners, uses, context);
-  checkGroups(declarations, nodes, context);
-  checkLets(declarations, resolver);
-  for (const file of files) checkStrings(file, report);
+  // 3. Assign roles and clients to the nodes.
+  const workloads = linkWorkloads(declarations, infrastructure);
 
-  const cluster: Cluster = {
-    name: clusterName,
-    span: clusterSpan,
-    nodes: [...nodes.drafts.values()].map(({ node }) => node),
-    idleNodes,
-    ...roles,
-    clients,
-    install: readInstall(clusterBlock, resolver, report),
-    ssh: readSshSection(context),
-    certificates: {
-      ...certificateSettings,
-      names: readCertificateNames(nodes, roles.roles, context),
-      subjects: certificates.subjectsOf(clients),
-      unissued: certificates.unissued(clients),
-    },
-  };
-  // Queries cache their results for each cluster object, so steps that replace members get a copy.
-  deriveFeatureVariables({ ...cluster }, context);
-  deriveConsumerOptions({ ...cluster });
-  const placed = withMisplacedKeys(withRemedies(diagnostics, files), owners, nodes, declarations.clients, targets);
-  const explained = withAmbiguities(placed, files, declarations, resolver);
+  // 4. Report what step 3 didn't use. This precedes step 5, which resolves unused groups: their references would count as uses.
+  reportUnused(declarations, infrastructure.nodes, workloads.daemons, workloads.idleNodes, findings);
+  reportOverridden(infrastructure.context);
+
+  // 5. Validate everything else, because a declaration that nothing has resolved hasn't reported its errors yet.
+  validateRemaining(input, names, infrastructure, workloads);
+
+  // 6. Build the model, and add the settings that depend on other roles or on clients.
+  const cluster = buildCluster(infrastructure, workloads);
+  deriveDependentSettings(cluster, infrastructure.context);
+
+  // 7. Improve the diagnostics and list the secrets. This comes last, because step 6 still reads values and certificates.
+  const diagnostics = refineDiagnostics(input, declarations, infrastructure, workloads);
   return {
     cluster: declarations.cluster === undefined ? undefined : cluster,
-    diagnostics: withoutFollowOnErrors(explained, files).map((each) => suggestAmend(each, files, includes)),
-    errors: diagnostics.filter(({ code }) => code.severity === "error"),
-    references,
+    diagnostics,
+    errors: findings.diagnostics.filter(({ code }) => code.severity === "error"),
+    references: findings.references,
     selections: selectors.selections,
-    lets: [...lets.keys()],
+    lets: [...declarations.lets.keys()],
     missingSecrets: [...resolver.missingSecrets(), ...certificates.missingSecrets()],
     secretUses: [...resolver.secretUses(), ...certificates.secretUses()],
     includes,
@@ -166,52 +153,185 @@ export function link(
   };
 }
 
+function collectNames({ files, mainSource, includes, targets, findings }: LinkInput): Names {
+  // Amendments are applied first, so that the later steps get one declaration for each name.
+  const amendments = findAmendments(files, includes, findings.report);
+  const amendedFiles = applyAmendments(files, includes, amendments);
+  const declarations = groupDeclarations(amendedFiles, targets, findings.report);
+  const { name: clusterName, span: clusterSpan } = nameCluster(declarations, files, mainSource, findings);
+
+  // Uses come from the original files, so a variable counts as used even if an amendment replaces its only use.
+  const uses = collectUses(files);
+  recordUses(uses, declarations, findings);
+  return { amendments, amendedFiles, declarations, clusterName, clusterSpan, uses };
+}
+
+function linkInfrastructure(
+  { mainSource, targets, host, findings }: LinkInput,
+  { amendedFiles, declarations, clusterName, clusterSpan, uses }: Names,
+): Infrastructure {
+  const { report, note } = findings;
+  const resolver = createResolver(clusterName, declarations, host, findings);
+
+  // The cluster block precedes the nodes, because it has the defaults for their platform and their firewall.
+  const clusterBlock = readClusterBlock(declarations.cluster?.block, resolver, report);
+  const hasClients = declarations.clients.length > 0;
+  const nodes = makeNodes(amendedFiles, {
+    resolver,
+    report,
+    platformOf: (block, view) => platformOf(block, clusterBlock, view, targets, resolver, report),
+    firewallOf: createFirewallReader(clusterBlock, { resolver, report, hasClients, uses }),
+  });
+  const selectors = createSelectors(nodes, declarations.groups, findings);
+
+  const cluster: LinkContext["cluster"] = { name: clusterName, span: clusterSpan, block: clusterBlock };
+  const certificateSettings = readCertificateSettings(mainSource, host, { cluster, resolver, report });
+  const context: LinkContext = {
+    targets,
+    report,
+    note,
+    resolver,
+    selectors,
+    certificates: createCertificateReader(certificateSettings, host, report),
+    resolvePath: (path, from) => host.resolvePath?.(path, from) ?? path,
+    cluster,
+    versions: host.versions ?? new Map(),
+    precedence: new Map(),
+  };
+  return { nodes, certificateSettings, context };
+}
+
+function linkWorkloads(declarations: Declarations, { nodes, context }: Infrastructure): Workloads {
+  // Roles precede clients, because a client can refer to any role or ensemble.
+  const { selected: roleNodes, knownEnsembles, ...daemons } = linkRoles(declarations, context);
+  const { clients, hosts: clientNodes } = linkClients({
+    ...context,
+    declarations,
+    nodes,
+    roles: daemons.roles,
+    ensembles: knownEnsembles,
+  });
+  // Unused groups aren't resolved yet, so an `except` in one of them doesn't set a node aside.
+  const idleNodes = findIdleNodes(nodes, new Set([...roleNodes, ...clientNodes]), context.selectors.selections);
+  return { daemons, clients, idleNodes };
+}
+
+/** Validates the settings and declarations that no role or client has read, and the strings of all files. */
+function validateRemaining(
+  { files, findings }: LinkInput,
+  { declarations, uses }: Names,
+  { nodes, context }: Infrastructure,
+  { daemons }: Workloads,
+): void {
+  const { targets, resolver, report } = context;
+  // The nodes of one declaration, such as `m[1..3]`, share a block.
+  const nodeBlocks = new Set([...nodes.drafts.values()].map(({ block }) => block));
+  for (const block of [context.cluster.block, ...nodeBlocks]) {
+    checkVersions(block, targets, resolver, report);
+    // This skips the values for which a role has already reported an error, so it must follow the roles.
+    checkUnusedDeploymentSettings(block, findings.diagnostics, context);
+  }
+  checkLabels(nodes, { cluster: declarations.cluster, roles: daemons.roles }, uses, context);
+  checkGroups(declarations, nodes, context);
+  checkLets(declarations, resolver);
+  for (const file of files) checkStrings(file, report);
+}
+
+function buildCluster(
+  { nodes, certificateSettings, context }: Infrastructure,
+  { daemons, clients, idleNodes }: Workloads,
+): Cluster {
+  const { cluster, resolver, report, certificates } = context;
+  return {
+    name: cluster.name,
+    span: cluster.span,
+    nodes: [...nodes.drafts.values()].map(({ node }) => node),
+    idleNodes,
+    ...daemons,
+    clients,
+    install: readInstall(cluster.block, resolver, report),
+    ssh: readSshSection(context),
+    certificates: {
+      ...certificateSettings,
+      names: readCertificateNames(nodes, daemons.roles, context),
+      subjects: certificates.subjectsOf(clients),
+      unissued: certificates.unissued(clients),
+    },
+  };
+}
+
+/**
+ * Replaces members in the lists of the cluster's roles. Queries cache their results for each cluster object, so each step gets
+ * its own shallow copy. Otherwise, a later query could return a member that has been replaced.
+ */
+function deriveDependentSettings(cluster: Cluster, context: LinkContext): void {
+  deriveFeatureVariables({ ...cluster }, context);
+  deriveConsumerOptions({ ...cluster });
+}
+
+/** A step reports only the symptom that it finds. These passes have all diagnostics and files, so they can name the cause. */
+function refineDiagnostics(
+  { files, includes, targets, findings }: LinkInput,
+  declarations: Declarations,
+  { nodes, context }: Infrastructure,
+  { daemons }: Workloads,
+): readonly Diagnostic[] {
+  // Remedies come first, because the next two passes keep the advice that a remedy has given.
+  const remedied = withRemedies(findings.diagnostics, files);
+  const owners = { cluster: declarations.cluster, roles: daemons.roles };
+  const placed = withMisplacedKeys(remedied, owners, nodes, declarations.clients, targets);
+  const explained = withAmbiguities(placed, files, declarations, context.resolver);
+  // The passes above add diagnostics, which must be filtered too.
+  const independent = withoutFollowOnErrors(explained, files);
+  // This can move an error to another file, so it follows the filter, which depends on where errors were found.
+  return independent.map((diagnostic) => suggestAmend(diagnostic, files, includes));
+}
+
 /** The cluster's name, and the span for cluster-wide diagnostics (the first word, if no cluster is declared). */
 function nameCluster(
   { cluster }: Declarations,
   files: readonly FileSyntax[],
-  source: Source,
+  mainSource: Source,
   { report }: Findings,
 ): { readonly name: string; readonly span: Span } {
   if (cluster !== undefined) return { name: cluster.name?.text ?? "", span: cluster.name?.span ?? cluster.span };
-  const first = files.find(({ span }) => span.source === source)?.declarations[0];
-  const start = first?.span.start ?? 0;
-  const word = first === undefined ? "" : (/^[A-Za-z]*/.exec(source.text.slice(start))?.[0] ?? "");
-  const span = { source, start, end: start + word.length };
+  const firstDeclaration = files.find(({ span }) => span.source === mainSource)?.declarations[0];
+  const start = firstDeclaration?.span.start ?? 0;
+  const keyword = firstDeclaration === undefined ? "" : (/^[A-Za-z]*/.exec(mainSource.text.slice(start))?.[0] ?? "");
+  const span: Span = { source: mainSource, start, end: start + keyword.length };
   report(diagnose(missingCluster, span, null));
   return { name: "", span };
 }
 
-/** Records the targets of `$name`, `${name}` and `${cluster.name}`. */
-function recordUses(
-  uses: ReadonlyMap<string, readonly Span[]>,
-  { lets, cluster }: Declarations,
-  { note }: Findings,
-): void {
+/** Records the declarations that `$name`, `${name}` and `${cluster.name}` refer to. */
+function recordUses(uses: Uses, { lets, cluster }: Declarations, { note }: Findings): void {
   for (const [name, spans] of uses) {
     const kind = name === "cluster.name" ? "cluster" : "let";
-    const target = (kind === "cluster" ? cluster : lets.get(name))?.name?.span;
-    if (target !== undefined) for (const span of spans) note({ kind, span, target });
+    const declaration = kind === "cluster" ? cluster : lets.get(name);
+    const target = declaration?.name?.span;
+    if (target === undefined) continue;
+    for (const span of spans) note({ kind, span, target });
   }
 }
 
 /** Reports groups that have the same name as a node, and errors in unused groups. */
 function checkGroups({ groups }: Declarations, { drafts }: Nodes, { selectors, report }: LinkContext): void {
-  for (const [name, { name: word, selector }] of groups) {
+  for (const [name, { name: nameSyntax, selector }] of groups) {
     const sameNameNode = drafts.get(name)?.node;
-    if (word !== undefined && sameNameNode !== undefined) {
+    if (nameSyntax !== undefined && sameNameNode !== undefined) {
       const related = [{ span: sameNameNode.span, message: `${name} is declared here` }];
       const words = { message: `group \`${name}\` has the same name as a node`, label: "already declared" };
-      report(diagnose(duplicateName, word.span, words, { related }));
+      report(diagnose(duplicateName, nameSyntax.span, words, { related }));
     }
+    // Resolving a selector reports its errors.
     if (selector !== undefined && !selectors.selections.has(selector)) selectors.select(selector);
   }
 }
 
-/** Reports errors in unused variables. */
+/** Reports errors in unused variables, by resolving each variable. A value that depends on a node can't be resolved here. */
 function checkLets({ lets }: Declarations, resolver: Resolver): void {
-  for (const [name, { name: word, value }] of lets) {
-    if (word === undefined || value === undefined || resolver.dependsOnNode(value)) continue;
-    resolver.datum({ kind: "let-reference", name, span: word.span }, undefined);
+  for (const [name, { name: nameSyntax, value }] of lets) {
+    if (nameSyntax === undefined || value === undefined || resolver.dependsOnNode(value)) continue;
+    resolver.datum({ kind: "let-reference", name, span: nameSyntax.span }, undefined);
   }
 }
