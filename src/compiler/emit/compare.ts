@@ -1,8 +1,22 @@
 // Shows what a compile would change, for `compile --check`. Writes nothing and shows no secrets.
 import { lstatSync, readdirSync, readFileSync, readlinkSync } from "node:fs";
-import { compareNodes, directoryLookup, validateCluster, type OldTree } from "./compare-node.ts";
+import {
+  compareNodes,
+  directoryLookup,
+  validateCluster,
+  type FileComparison,
+  type NodeComparison,
+  type OldTree,
+} from "./compare-node.ts";
 import { createKey, digestWith, readKey } from "./digest.ts";
-import { commonRecord, createManifestWriter, headerText, readManifest, writtenFiles } from "./manifest.ts";
+import {
+  commonRecord,
+  createManifestWriter,
+  headerText,
+  readManifest,
+  writtenFiles,
+  type WrittenFile,
+} from "./manifest.ts";
 import { KEY, MANIFEST, parentOf, type ClusterOutput, type Output } from "./output.ts";
 import { locateFor } from "./output-folder.ts";
 import { damaged, unwritable } from "./output-codes.ts";
@@ -24,27 +38,52 @@ export interface ChangedFile {
 export interface CompareOptions extends Pick<WriteOptions, "version" | "nodes" | "keyFile"> {
   /** Receives numbers of secret files that can't be compared, because both they and the digest key are missing. */
   readonly onSkip?: (count: number) => void;
-  /** Called if files differ only in mesosc's own code, which that other version of mesosc wrote. They don't count as changes. */
+  /** Called with the version that wrote the directory, if files differ only in mesosc's own code. They don't count as changes. */
   readonly onOtherCode?: (version: string) => void;
 }
 
 type Changes = AsyncIterable<ChangedFile | OutputProblem>;
 
+/** The files that mesosc wrote for a node, by path. Undefined if the node's manifest entry is damaged. */
+type WrittenFiles = ReadonlyMap<string, WrittenFile> | undefined;
+
+/** The existing output directory, and the circumstances in which a difference from it isn't a change. */
+interface Baseline {
+  readonly old: OldTree;
+  /** Without the digest key, the digests of secrets can't be compared. */
+  readonly hasKey: boolean;
+  /** A fresh clone lacks the files that Git ignores, including the key. The manifest has their digests. */
+  readonly isClone: boolean;
+  /** The version of mesosc that wrote the directory. */
+  readonly writtenBy: string;
+  /** Whether that version differs from the running one, so that mesosc's own code in the directory may differ too. */
+  readonly isOtherVersion: boolean;
+  /** Whether both outputs have common files, such as a playbook, and a different version wrote the existing ones. */
+  readonly hasOtherPlaybook: boolean;
+  /** The header that the manifest has if nothing has changed. */
+  readonly expectedHeader: string;
+}
+
 /** The changes that `writeOutput` would make, and the problems that would stop it. */
 export async function* compareOutput(output: ClusterOutput, directory: string, options: CompareOptions): Changes {
   try {
     const folder = locateFor(output.trees, directory);
-    const manifest = "code" in folder ? undefined : readManifest(folder.root, directory);
-    if ("code" in folder) yield folder;
-    else if (manifest !== undefined && "code" in manifest) yield manifest;
-    else {
-      const { root, status } = folder;
-      const names = new Set(status === undefined ? [] : readdirSync(root));
-      const key = readKey({ root, keyFile: options.keyFile });
-      const digest = digestWith(key ?? createKey());
-      const old = { root, shown: directory, names, manifest, digest };
-      yield* compareWith(old, output, options, key !== undefined);
+    if ("code" in folder) {
+      yield folder;
+      return;
     }
+    const { root, status } = folder;
+    const manifest = readManifest(root, directory);
+    if (manifest !== undefined && "code" in manifest) {
+      yield manifest;
+      return;
+    }
+    const names = new Set(status === undefined ? [] : readdirSync(root));
+    const key = readKey({ root, keyFile: options.keyFile });
+    // Manifest entries can't be built without a key. The digests from a temporary key are ignored in the comparison.
+    const digest = digestWith(key ?? createKey());
+    const old: OldTree = { root, shown: directory, names, manifest, digest };
+    yield* compareWith(createBaseline(old, output, options, key !== undefined), output, options);
   } catch (error) {
     const errno = errnoOf(error);
     if (errno === undefined) throw error;
@@ -52,91 +91,155 @@ export async function* compareOutput(output: ClusterOutput, directory: string, o
   }
 }
 
-async function* compareWith(
+function createBaseline(
   old: OldTree,
   output: ClusterOutput,
-  { version, nodes, onSkip, onOtherCode }: CompareOptions,
+  { version, nodes }: CompareOptions,
   hasKey: boolean,
-): Changes {
-  // A fresh clone lacks the files that Git ignores, including the key. The manifest has their digests.
+): Baseline {
   const isClone = !old.names.has(KEY);
-  const [, writtenBy = version] = /"mesosc":"([^"]*)"/.exec(old.manifest?.header ?? "") ?? [];
-  const isUpgrade = writtenBy !== version;
-  const [oldCommon, newCommon] = [old.manifest?.common ?? "", commonRecord(output.common ?? [], old.digest)];
-  const hasOtherPlaybook = isUpgrade && oldCommon !== "" && newCommon !== "";
-  const common = nodes !== undefined || hasOtherPlaybook ? oldCommon : newCommon;
-  const header = headerText(writtenBy, output.trees.cluster, common);
-  const manifest = createManifestWriter(old.manifest, header, () => {});
-  const refusal = validateCluster(old.shown, old.manifest, output.trees.cluster);
-  if (refusal !== undefined) yield refusal;
-  let isEqual = true;
-  for await (const each of compareNodes(old, output, nodes)) {
-    if ("code" in each) {
-      yield each;
+  const writtenBy = readVersion(old.manifest?.header ?? "") ?? version;
+  const isOtherVersion = writtenBy !== version;
+
+  const oldCommon = old.manifest?.common ?? "";
+  const newCommon = commonRecord(output.common ?? [], old.digest);
+  const hasOtherPlaybook = isOtherVersion && oldCommon !== "" && newCommon !== "";
+  // The common files belong to no node, so they aren't compared if nodes are selected.
+  const keepsCommon = nodes !== undefined || hasOtherPlaybook;
+  // The header keeps the old version, because a different version alone is not a change.
+  const expectedHeader = headerText(writtenBy, output.trees.cluster, keepsCommon ? oldCommon : newCommon);
+  return { old, hasKey, isClone, writtenBy, isOtherVersion, hasOtherPlaybook, expectedHeader };
+}
+
+/** The version of mesosc in a manifest's header. The header isn't complete JSON, because it ends before the first node. */
+function readVersion(header: string): string | undefined {
+  return /"mesosc":"([^"]*)"/.exec(header)?.[1];
+}
+
+async function* compareWith(baseline: Baseline, output: ClusterOutput, options: CompareOptions): Changes {
+  const { old } = baseline;
+  // Only the writer's verdict is needed, so its text is discarded.
+  const manifest = createManifestWriter(old.manifest, baseline.expectedHeader, () => {});
+  const otherCluster = validateCluster(old.shown, old.manifest, output.trees.cluster);
+  if (otherCluster !== undefined) yield otherCluster;
+
+  let hasChangedFiles = false;
+  for await (const comparison of compareNodes(old, output, options.nodes)) {
+    if ("code" in comparison) {
+      yield comparison;
       continue;
     }
-    const { node, entry, files } = each;
-    const before = old.manifest?.entries.get(node) ?? "";
-    const comparable = (text: string): string => {
-      const own = isUpgrade ? withoutOwnCode(node, text) : text;
-      return hasKey ? own : withoutKeyedDigests(own);
-    };
-    const isSame = node === "" ? hasOtherPlaybook : comparable(before) === comparable(entry ?? "");
-    if (entry !== undefined) manifest.addNode(isSame ? before : entry);
+    const { node, entry, files } = comparison;
+    const oldEntry = old.manifest?.entries.get(node) ?? "";
+    // The common files have no entry. They are mesosc's own code, so those of a different version count as equivalent.
+    const isEquivalent = node === "" ? baseline.hasOtherPlaybook : areEquivalent(baseline, node, oldEntry, entry ?? "");
+    // The writer compares text, so it gets the old entry if the differences don't count.
+    if (entry !== undefined) manifest.addNode(isEquivalent ? oldEntry : entry);
     if (files === undefined) continue;
+
     // Edited and foreign files are shown as diffs instead of problems.
     yield* files.problems.filter(({ code }) => code === damaged.code);
+
     const written = writtenFiles(old.manifest, node);
-    const omitted = isClone ? each.ignored?.filter((path) => written?.has(path) && !onDisk(old.root, path)) : [];
-    const present = files.changed.filter(({ path }) => omitted?.includes(path) !== true);
-    if (!hasKey) onSkip?.(files.changed.length - present.length);
-    const changed = isClone ? present.flatMap((file) => changeInClone(old, file)) : present;
-    if (isUpgrade && isSame && files.problems.length === 0 && changed.every((file) => isIntact(old, file, written))) {
-      if (changed.length + files.removed.length > 0) onOtherCode?.(writtenBy);
+    const changed = selectChanges(baseline, files, comparison.ignored, written, options);
+    const hasDifferences = changed.length + files.removed.length > 0;
+    if (isEquivalent && differsOnlyInOwnCode(baseline, files, changed, written)) {
+      if (hasDifferences) options.onOtherCode?.(baseline.writtenBy);
       continue;
     }
     for (const file of changed) {
-      yield changedFile(old, file.path, sideOf(file), file.secret || written?.get(file.path)?.secret === true);
+      // The diff also shows the old content, which may be a secret even if the new content isn't.
+      const isSecret = file.secret || written?.get(file.path)?.secret === true;
+      yield describeChange(old, file.path, toSide(file), isSecret);
     }
-    for (const { path, secret } of files.removed) yield changedFile(old, path, undefined, secret);
-    isEqual &&= changed.length + files.removed.length === 0;
+    for (const { path, secret } of files.removed) yield describeChange(old, path, undefined, secret);
+    hasChangedFiles ||= hasDifferences;
   }
+
   // Any changed file also changes the manifest, so the manifest is reported only if nothing else differs.
-  if (isEqual && manifest.finish() === "changed") {
-    const text = `diff --git a/${MANIFEST} b/${MANIFEST}\nManifests a/${MANIFEST} and b/${MANIFEST} differ\n`;
-    yield { path: MANIFEST, change: old.manifest === undefined ? "add" : "change", text };
-  }
+  if (!hasChangedFiles && manifest.finish() === "changed") yield describeManifestChange(old);
 }
 
-/** Git doesn't store that a file is private. Unless the file has secrets, only a change of its text counts. */
-function changeInClone(old: OldTree, file: Output): readonly Output[] {
-  const found = file.mode === 0o600 && !file.secret ? onDisk(old.root, file.path) : undefined;
-  if (found?.kind !== "file" || file.kind !== "file") return [file];
-  return found.text === file.content ? [] : [{ ...file, mode: found.mode }];
+/** Whether two manifest entries of a node are equal, apart from the digests that can't be compared. */
+function areEquivalent(
+  { isOtherVersion, hasKey }: Baseline,
+  node: string,
+  oldEntry: string,
+  newEntry: string,
+): boolean {
+  const normalize = (entry: string): string => {
+    const comparable = isOtherVersion ? withoutOwnCode(node, entry) : entry;
+    return hasKey ? comparable : withoutKeyedDigests(comparable);
+  };
+  return normalize(oldEntry) === normalize(newEntry);
 }
 
-/** Whether a file was neither deleted nor given a different mode after mesosc wrote it. An edit is reported as a problem. */
-function isIntact(old: OldTree, { path, mode }: Output, written: ReadonlyMap<string, unknown> | undefined): boolean {
-  const found = onDisk(old.root, path);
-  return found === undefined ? written?.has(path) === false : found.mode === mode;
-}
-
+/** Edits the text instead of parsing it, because entries are compared as text: a different spelling is a change too. */
 function withoutKeyedDigests(entry: string): string {
   return entry.replaceAll(/"(hmac|secret)":"[\da-f:]+"/g, "$1");
 }
 
-function changedFile(old: OldTree, path: string, after: Side | undefined, isSecret: boolean): ChangedFile {
-  const before = onDisk(old.root, path);
+/** The changed files of a node, without those that differ only because Git doesn't store everything. */
+function selectChanges(
+  { old, isClone, hasKey }: Baseline,
+  { changed }: FileComparison,
+  ignoredByGit: NodeComparison["ignored"],
+  written: WrittenFiles,
+  { onSkip }: CompareOptions,
+): readonly Output[] {
+  const isMissing = (path: string): boolean => written?.has(path) === true && readSide(old.root, path) === undefined;
+  const notCloned = isClone ? (ignoredByGit?.filter(isMissing) ?? []) : [];
+  const remaining = changed.filter(({ path }) => !notCloned.includes(path));
+  // With the key, the digests in the manifest entry still show a change to a file that wasn't cloned.
+  if (!hasKey) onSkip?.(changed.length - remaining.length);
+  return isClone ? remaining.flatMap((file) => ignorePrivateMode(old, file)) : remaining;
+}
+
+/** Git doesn't store that a file is private. Unless the file has secrets, only a change of its text counts in a clone. */
+function ignorePrivateMode(old: OldTree, file: Output): readonly Output[] {
+  const isPrivateWithoutSecrets = file.mode === 0o600 && !file.secret;
+  const existing = isPrivateWithoutSecrets ? readSide(old.root, file.path) : undefined;
+  if (existing?.kind !== "file" || file.kind !== "file") return [file];
+  return existing.text === file.content ? [] : [{ ...file, mode: existing.mode }];
+}
+
+/** For a node with equivalent entries: if nobody has touched its files, only mesosc's version can explain their differences. */
+function differsOnlyInOwnCode(
+  { old, isOtherVersion }: Baseline,
+  { problems }: FileComparison,
+  changed: readonly Output[],
+  written: WrittenFiles,
+): boolean {
+  return isOtherVersion && problems.length === 0 && changed.every((file) => isIntact(old, file, written));
+}
+
+/** Whether a file was neither deleted nor given a different mode after mesosc wrote it. An edit is reported as a problem. */
+function isIntact(old: OldTree, { path, mode }: Output, written: WrittenFiles): boolean {
+  const existing = readSide(old.root, path);
+  if (existing !== undefined) return existing.mode === mode;
+  // A file that mesosc never wrote is new, not deleted.
+  return written?.has(path) === false;
+}
+
+/** `after` is undefined if the file would be removed. */
+function describeChange(old: OldTree, path: string, after: Side | undefined, isSecret: boolean): ChangedFile {
+  const before = readSide(old.root, path);
   const change = before === undefined ? "add" : after === undefined ? "remove" : "change";
   return { path, change, text: unifiedDifference(path, before, after, isSecret ? "secret" : "shown") };
 }
 
-function sideOf({ kind, mode, content }: Output): Side {
+function describeManifestChange({ manifest }: OldTree): ChangedFile {
+  const text = `diff --git a/${MANIFEST} b/${MANIFEST}\nManifests a/${MANIFEST} and b/${MANIFEST} differ\n`;
+  return { path: MANIFEST, change: manifest === undefined ? "add" : "change", text };
+}
+
+/** The new side of a diff. */
+function toSide({ kind, mode, content }: Output): Side {
   return { kind, mode, text: typeof content === "string" ? content : asText(content) };
 }
 
-/** Doesn't follow symbolic links. */
-function onDisk(root: string, path: string): Side | undefined {
+/** Reads the old side of a diff from the disk; undefined if the path doesn't exist. Doesn't follow symbolic links. */
+function readSide(root: string, path: string): Side | undefined {
   const isReachable = directoryLookup(root)(parentOf(path));
   const status = isReachable ? lstatSync(`${root}/${path}`, { throwIfNoEntry: false }) : undefined;
   if (status === undefined) return undefined;
