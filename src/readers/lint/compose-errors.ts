@@ -10,7 +10,15 @@ import { memoize } from "../../support/memoize.ts";
 import { mergeLayers, type Entry } from "../hosts/containers/compose/merge.ts";
 import { isFirstVersion, type Layer } from "../hosts/containers/compose/project.ts";
 import { interpolate } from "../hosts/containers/compose/variables.ts";
-import { entryOf, fieldsOf, textOf, traceText, withoutTag, type YamlEntry } from "../hosts/containers/compose/yaml.ts";
+import {
+  entryOf,
+  fieldsOf,
+  textOf,
+  traceText,
+  withoutTag,
+  type Fields,
+  type YamlEntry,
+} from "../hosts/containers/compose/yaml.ts";
 import { parseVolume } from "../hosts/containers/container-facts.ts";
 import { unknownText } from "../hosts/syntax/shell-words.ts";
 import { traceBack } from "../hosts/syntax/trace-back.ts";
@@ -21,6 +29,7 @@ import { finding } from "./finding.ts";
 import { locateDaemon, locateText, type Subject } from "./locate.ts";
 
 interface Mistake extends Problem {
+  /** Undefined if the mistake has no position of its own. It is then reported at the daemon. */
   readonly at: Traced | undefined;
   /** The text to suggest instead. */
   readonly replacement?: string | undefined;
@@ -28,74 +37,89 @@ interface Mistake extends Problem {
   readonly hidesVariables?: boolean;
 }
 
-/** Drops the other findings if a daemon's variables couldn't be read, because those would judge the defaults of its image. */
-export function withComposeErrors(subjects: readonly Subject[], others: readonly Diagnostic[]): readonly Diagnostic[] {
-  const found = subjects.flatMap((subject) => {
-    const { definition, name = "" } = subject.host.compose ?? {};
-    return definition === undefined ? [] : [...findMistakes(name, definition)].flatMap((each) => report(each, subject));
-  });
-  const diagnostics = found.map(({ diagnostic }) => diagnostic);
-  return found.some(({ hidesVariables }) => hidesVariables) ? diagnostics : [...diagnostics, ...others];
+interface LocatedMistake {
+  readonly diagnostic: Diagnostic;
+  readonly hidesVariables: boolean;
 }
 
-const templates = memoize((source: { readonly text: string }) =>
+/** Drops the other findings if a daemon's variables couldn't be read, because those would judge the defaults of its image. */
+export function withComposeErrors(subjects: readonly Subject[], others: readonly Diagnostic[]): readonly Diagnostic[] {
+  const mistakes = subjects.flatMap((subject): readonly LocatedMistake[] => {
+    const { definition, name = "" } = subject.host.compose ?? {};
+    if (definition === undefined) return [];
+    return [...checkService(name, definition)].flatMap((mistake) => locateMistake(mistake, subject) ?? []);
+  });
+  const diagnostics = mistakes.map(({ diagnostic }) => diagnostic);
+  return mistakes.some(({ hidesVariables }) => hidesVariables) ? diagnostics : [...diagnostics, ...others];
+}
+
+const classifySource = memoize((source: { readonly text: string }): "plain" | "template" =>
   withoutTemplateTags(source.text) === source.text ? "plain" : "template",
 );
 
-function report(mistake: Mistake, subject: Subject): readonly { diagnostic: Diagnostic; hidesVariables: boolean }[] {
+/** Undefined for a mistake in a template, which becomes valid only when it is rendered. */
+function locateMistake(mistake: Mistake, subject: Subject): LocatedMistake | undefined {
   const { at, replacement, hidesVariables = false, ...problem } = mistake;
-  const own = at && locateText(subject, at);
-  const span = own ?? locateDaemon(subject);
-  // A template becomes valid only when it is rendered.
-  if (templates(span.source) === "template") return [];
-  const fix = own === undefined || replacement === undefined ? undefined : replaceText(own, replacement);
+  const exactSpan = at && locateText(subject, at);
+  const span = exactSpan ?? locateDaemon(subject);
+  if (classifySource(span.source) === "template") return undefined;
+  const fix = exactSpan === undefined || replacement === undefined ? undefined : replaceText(exactSpan, replacement);
   const label = "Compose rejects this, and starts no service";
-  return [{ diagnostic: finding(composeInvalid, span, { label, fix, ...problem }), hidesVariables }];
+  return { diagnostic: finding(composeInvalid, span, { label, fix, ...problem }), hidesVariables };
 }
 
-function* findMistakes(name: string, definition: ComposeDefinition): Iterable<Mistake> {
+/** A layer is one definition of the service. An entry is a key and its value that remain after the layers are merged. */
+function* checkService(name: string, definition: ComposeDefinition): Iterable<Mistake> {
   const layers = definition.project.services.get(name) ?? [];
   const entries = mergeLayers(layers);
   for (const layer of layers) yield* checkKeys(layer, entries);
   for (const entry of entries) {
-    const shape = checkShape(entry);
-    if (shape !== undefined) yield shape;
+    // The shape is checked first, because the items of a value with the wrong shape would only cause follow-on errors.
+    const wrongShape = checkShape(entry);
+    if (wrongShape !== undefined) yield wrongShape;
     else for (const item of listItems(entry.yaml)) yield* checkItem(item, entry, definition);
   }
   yield* checkContainerName(name, definition);
 }
 
-/** Only a key that resembles one of these is reported, because Compose keeps adding keys. */
-const commonKeys =
-  `command container_name depends_on entrypoint env_file environment expose extends extra_hosts healthcheck hostname
-  image mem_limit network_mode networks ports profiles restart volumes`.split(/\s+/);
-
 function* checkKeys({ fields, parsed }: Layer, entries: readonly Entry[]): Iterable<Mistake> {
   for (const [key, value] of Object.entries(fields)) {
     const at = entryOf(parsed, key).key;
-    const meant =
-      commonKeys.includes(key) || key.startsWith("x-") ? undefined : (aliases.get(key) ?? mistyped(key, commonKeys));
+    const intendedKey = guessIntendedKey(key);
     const message = `a Compose service has no key \`${key}\``;
-    if (meant !== undefined)
-      yield {
-        at,
-        message,
-        help: didYouMean(meant, undefined),
-        replacement: meant,
-        hidesVariables: meant.startsWith("env"),
-      };
-    else if (/^[A-Z][A-Z\d_]+$/.test(key))
+    if (intendedKey !== undefined) {
+      // Both `environment` and `env_file` set variables.
+      const hidesVariables = intendedKey.startsWith("env");
+      yield { at, message, help: didYouMean(intendedKey, undefined), replacement: intendedKey, hidesVariables };
+    } else if (variableName.test(key)) {
       yield { at, message, help: "indent the variable below `environment`", hidesVariables: true };
-    else if (value === null && shapes.has(key) && !entries.some((entry) => entry.key === key))
-      yield { at, message: `\`${key}\` is empty`, help: "remove the key, or indent its entries below it" };
+    } else if (value === null && expectedShapes.has(key)) {
+      const isSetInOtherLayer = entries.some((entry) => entry.key === key);
+      const help = "remove the key, or indent its entries below it";
+      if (!isSetInOtherLayer) yield { at, message: `\`${key}\` is empty`, help };
+    }
   }
 }
 
-const aliases: ReadonlyMap<string, string> = new Map(Object.entries({ env: "environment", network: "networks" }));
+const variableName = /^[A-Z][A-Z\d_]+$/;
+
+/** Only a key that resembles one of these is reported, because Compose keeps adding keys. */
+const commonKeys: readonly string[] =
+  `command container_name depends_on entrypoint env_file environment expose extends extra_hosts healthcheck hostname
+  image mem_limit network_mode networks ports profiles restart volumes`.split(/\s+/);
+
+/** Options of `docker run` that have a different name in Compose. */
+const keyAliases: ReadonlyMap<string, string> = new Map(Object.entries({ env: "environment", network: "networks" }));
+
+/** Undefined if the key may be valid. Keys that start with `x-` are extensions, which Compose ignores. */
+function guessIntendedKey(key: string): string | undefined {
+  if (commonKeys.includes(key) || key.startsWith("x-")) return undefined;
+  return keyAliases.get(key) ?? mistyped(key, commonKeys);
+}
 
 type Shape = "a list" | "a list or a map" | "a string";
 
-const shapes = new Map<string, Shape>([
+const expectedShapes = new Map<string, Shape>([
   ...["ports", "expose", "volumes", "links", "profiles"].map((key) => [key, "a list"] as const),
   ...["environment", "networks", "depends_on", "extra_hosts"].map((key) => [key, "a list or a map"] as const),
   ...[
@@ -111,15 +135,29 @@ const shapes = new Map<string, Shape>([
 ]);
 
 function checkShape({ key, yaml: { key: at, value } }: Entry): Mistake | undefined {
-  const shape = shapes.get(key);
-  const fits =
-    shape === "a string" ? typeof value === "string" : Array.isArray(value) || (shape !== "a list" && isObject(value));
-  if (shape === undefined || fits) return undefined;
-  const forString = key.startsWith("healthcheck") ? "write a duration, such as `10s`" : "put the value in quotes";
-  const help = shape === "a string" ? forString : "write each entry on a line of its own, after a dash and a space";
-  return { at, message: `\`${at?.text ?? key}\` must be ${shape}`, help, hidesVariables: key === "environment" };
+  const shape = expectedShapes.get(key);
+  if (shape === undefined || hasShape(value, shape)) return undefined;
+  const message = `\`${at?.text ?? key}\` must be ${shape}`;
+  return { at, message, help: explainShape(key, shape), hidesVariables: key === "environment" };
 }
 
+function hasShape(value: unknown, shape: Shape): boolean {
+  switch (shape) {
+    case "a string":
+      return typeof value === "string";
+    case "a list":
+      return Array.isArray(value);
+    case "a list or a map":
+      return Array.isArray(value) || isObject(value);
+  }
+}
+
+function explainShape(key: string, shape: Shape): string {
+  if (shape !== "a string") return "write each entry on a line of its own, after a dash and a space";
+  return key.startsWith("healthcheck") ? "write a duration, such as `10s`" : "put the value in quotes";
+}
+
+/** The items of a list or a map. Any other value is its own only item. */
 function listItems(yaml: YamlEntry): readonly YamlEntry[] {
   const { value } = yaml;
   if (Array.isArray(value)) return value.map((_, index) => entryOf(value, index));
@@ -128,132 +166,182 @@ function listItems(yaml: YamlEntry): readonly YamlEntry[] {
 
 function* checkItem(item: YamlEntry, entry: Entry, definition: ComposeDefinition): Iterable<Mistake> {
   const { key, layer, yaml } = entry;
+  // Variable references are checked as they are written. Ports, volumes and names are checked after interpolation.
   const written = traceText(item);
-  // The part after a name is a closing brace, or an operator such as `:-`.
-  for (const [at] of matchAll(written ?? { text: "" }, /\$\$|\$\{(?![A-Za-z_]\w*(?:\}|:?[-+?]))/g)) {
-    const help = "write `${NAME}` or `${NAME:-default}`, or `$$` for a dollar sign that the container should get";
-    if (at.text !== "$$") yield { at, message: `invalid variable reference in \`${key}\``, help };
-  }
+  if (written !== undefined) yield* checkInterpolation(written, key);
   const text = written && interpolate(written, layer.variables);
-  const isInList = Array.isArray(yaml.value);
-  if (key === "environment") yield* checkVariable(item, yaml.key);
-  else if (key === "ports" || key === "volumes") yield* checkMapping(key, item, text, layer, definition);
-  else if (key === "networks" || key === "depends_on" || key === "links") {
-    const isOptional = fieldsOf(item.value)["required"] === false;
-    if (!isOptional) yield* checkReference(key === "networks" ? "network" : "service", item.key ?? text, definition);
-  } else if ((key === "command" || key === "entrypoint") && isInList && typeof item.value !== "string")
-    yield { at: item.written, message: `each item of \`${key}\` must be a string`, help: "put the item in quotes" };
-  else if (
-    key === "healthcheck.test" &&
-    isInList &&
-    !/^(?:CMD|CMD-SHELL|NONE)$|\$/.test(textOf(entryOf(yaml.value, 0).value) ?? "")
-  )
-    yield {
-      at: yaml.key,
-      message: "the list in `test` must start with `CMD`, `CMD-SHELL` or `NONE`",
-      help: "add `CMD` as the first item",
-    };
+  switch (key) {
+    case "environment":
+      yield* checkVariable(item, yaml.key);
+      break;
+    case "ports":
+      yield* checkAccidentalMap(item, key);
+      if (isResolved(text)) yield* checkPort(text);
+      break;
+    case "volumes":
+      yield* checkAccidentalMap(item, key);
+      if (isResolved(text)) yield* checkVolume(text, layer, definition);
+      break;
+    case "networks":
+      if (!isOptional(item)) yield* checkReference("network", item.key ?? text, definition);
+      break;
+    case "depends_on":
+    case "links":
+      if (!isOptional(item)) yield* checkReference("service", item.key ?? text, definition);
+      break;
+    case "command":
+    case "entrypoint":
+      if (Array.isArray(yaml.value)) yield* checkArgument(item, key);
+      break;
+    case "healthcheck.test":
+      if (Array.isArray(yaml.value)) yield* checkHealthTest(yaml);
+      break;
+  }
 }
 
-function* checkVariable({ key, value, written }: YamlEntry, list: Traced | undefined): Iterable<Mistake> {
-  const own = withoutTag(value);
+/** Whether there is a text, and the values of all variables in it are known. */
+function isResolved(text: Traced | undefined): text is Traced {
+  return text !== undefined && !text.text.includes(unknownText);
+}
+
+function isOptional({ value }: YamlEntry): boolean {
+  return fieldsOf(value)["required"] === false;
+}
+
+/**
+ * A valid `${` is followed by a name, and then by a closing brace or an operator such as `:-`. The pattern also consumes the
+ * escape `$$`, so that its second dollar sign can't start a reference.
+ */
+const escapeOrInvalidReference = /\$\$|\$\{(?![A-Za-z_]\w*(?:\}|:?[-+?]))/g;
+
+function* checkInterpolation(written: Traced, key: string): Iterable<Mistake> {
+  for (const [at] of matchAll(written, escapeOrInvalidReference)) {
+    if (at.text === "$$") continue;
+    const help = "write `${NAME}` or `${NAME:-default}`, or `$$` for a dollar sign that the container should get";
+    yield { at, message: `invalid variable reference in \`${key}\``, help };
+  }
+}
+
+function* checkArgument({ value, written }: YamlEntry, key: string): Iterable<Mistake> {
+  if (typeof value === "string") return;
+  yield { at: written, message: `each item of \`${key}\` must be a string`, help: "put the item in quotes" };
+}
+
+function* checkHealthTest(list: YamlEntry): Iterable<Mistake> {
+  const firstItem = textOf(entryOf(list.value, 0).value) ?? "";
+  // A variable may expand to one of the keywords.
+  if (/^(?:CMD|CMD-SHELL|NONE)$/.test(firstItem) || firstItem.includes("$")) return;
+  const message = "the list in `test` must start with `CMD`, `CMD-SHELL` or `NONE`";
+  yield { at: list.key, message, help: "add `CMD` as the first item" };
+}
+
+/** `environment` is either a map with `NAME: VALUE`, or a list with `- NAME=VALUE`. */
+function* checkVariable(item: YamlEntry, environmentKey: Traced | undefined): Iterable<Mistake> {
+  const { key, written } = item;
+  const value = withoutTag(item.value);
   if (key !== undefined) {
+    if (typeof value !== "object" || value === null) return;
     const message = `the value of \`${key.text}\` must be a string or a number`;
-    if (typeof own === "object" && own !== null)
-      yield { at: key, message, help: "write the value as one string, in quotes", hidesVariables: true };
-  } else if (isObject(own)) {
-    const [first = ""] = Object.keys(own);
-    // `- A=b: c` is a map too, and its key can have a secret.
-    const name = first.replace(/=.*/s, "");
-    const help =
-      name === first
-        ? `write \`- ${name}=VALUE\`, or remove the dashes from all variables`
-        : "put the whole item in quotes";
-    yield {
-      at: entryOf(own, first).key,
-      message: `\`${name}\` is followed by a colon, which makes this item of \`environment\` a map`,
-      help,
-      hidesVariables: name !== first,
-    };
-  } else if (typeof own !== "string")
-    yield {
-      at: traceBack(written) ? written : list,
-      message: "each item of `environment` must be a string",
-      help: "write `- NAME=VALUE`",
-    };
-  else
-    for (const [at, name = at] of matchAll(written, /^([\w.]+) +=/dg))
-      yield {
-        at,
-        message: `the variable \`${name.text}\` is followed by a space`,
-        help: "remove the spaces around `=`",
-        hidesVariables: true,
-      };
+    yield { at: key, message, help: "write the value as one string, in quotes", hidesVariables: true };
+  } else if (isObject(value)) {
+    yield describeMapInVariableList(value);
+  } else if (typeof value !== "string") {
+    const at = traceBack(written) === undefined ? environmentKey : written;
+    yield { at, message: "each item of `environment` must be a string", help: "write `- NAME=VALUE`" };
+  } else {
+    for (const [at, name = at] of matchAll(written, /^([\w.]+) +=/dg)) {
+      const message = `the variable \`${name.text}\` is followed by a space`;
+      yield { at, message, help: "remove the spaces around `=`", hidesVariables: true };
+    }
+  }
+}
+
+/** YAML reads both `- NAME: value` and `- NAME=some: value` as a map. */
+function describeMapInVariableList(map: Fields): Mistake {
+  const [key = ""] = Object.keys(map);
+  // The part after `=` can be a secret, so the message omits it.
+  const name = key.replace(/=.*/s, "");
+  const isColonInValue = name !== key;
+  return {
+    at: entryOf(map, key).key,
+    message: `\`${name}\` is followed by a colon, which makes this item of \`environment\` a map`,
+    help: isColonInValue
+      ? "put the whole item in quotes"
+      : `write \`- ${name}=VALUE\`, or remove the dashes from all variables`,
+    hidesVariables: isColonInValue,
+  };
+}
+
+/** YAML reads `- 2181: 2181` as a map with one key. Compose's long syntax is a map too, but its only key can be `target`. */
+function* checkAccidentalMap({ value }: YamlEntry, key: "ports" | "volumes"): Iterable<Mistake> {
+  const [firstKey, ...otherKeys] = Object.keys(fieldsOf(value));
+  if (firstKey === undefined || otherKeys.length > 0 || firstKey === "target") return;
+  const message = `a space follows the colon, which makes this item of \`${key}\` a map`;
+  yield { at: entryOf(value, firstKey).key, message, help: "remove the space" };
 }
 
 /** `[ADDRESS:][PUBLISHED:]TARGET[/PROTOCOL]`, where a port can be a range. */
 const portSyntax =
   /^(?:(?:(?:[\d.]*|\[?[\da-f:]*:[\da-f:.]*\]?):)?(?:\d+(?:-\d+)?)?:)?\d+(?:-\d+)?(?:\/(?:tcp|udp|sctp)?)?$/i;
 
-function* checkMapping(
-  key: "ports" | "volumes",
-  item: YamlEntry,
-  text: Traced | undefined,
-  { file }: Layer,
-  definition: ComposeDefinition,
-): Iterable<Mistake> {
-  const [first, ...others] = Object.keys(fieldsOf(item.value));
-  if (first !== undefined && others.length === 0 && first !== "target") {
-    const message = `a space follows the colon, which makes this item of \`${key}\` a map`;
-    yield { at: entryOf(item.value, first).key, message, help: "remove the space" };
-  }
-  if (text === undefined || text.text.includes(unknownText)) return;
-  if (key === "ports") {
-    const isValid =
-      portSyntax.test(text.text) && text.text.match(/\d+/g)?.every((port) => Number(port) <= 65_535) === true;
-    const help = "write `HOST_PORT:CONTAINER_PORT`, with numbers up to 65535";
-    if (!isValid) yield { at: text, message: `\`${text.text}\` is not a valid port mapping`, help };
-    return;
-  }
-  // Version 1 of the format has no declarations.
-  if (definition.project.documents.get(file)?.some(isFirstVersion) === true) return;
-  const { kind, source = "" } = parseVolume(text);
-  if (kind === "volume" && source.length > 1)
-    yield* checkReference("volume", slice(text, 0, source.length), definition);
+const maxPort = 65_535;
+
+function* checkPort(mapping: Traced): Iterable<Mistake> {
+  if (isValidPortMapping(mapping.text)) return;
+  const help = `write \`HOST_PORT:CONTAINER_PORT\`, with numbers up to ${maxPort}`;
+  yield { at: mapping, message: `\`${mapping.text}\` is not a valid port mapping`, help };
 }
 
-/** Only a warning if the user can pass another file that has the declaration. */
+function isValidPortMapping(text: string): boolean {
+  if (!portSyntax.test(text)) return false;
+  return text.match(/\d+/g)?.every((digits) => Number(digits) <= maxPort) === true;
+}
+
+function* checkVolume(mapping: Traced, { file }: Layer, definition: ComposeDefinition): Iterable<Mistake> {
+  // Version 1 of the format has no declarations.
+  if (definition.project.documents.get(file)?.some(isFirstVersion) === true) return;
+  const { kind, source = "" } = parseVolume(mapping);
+  // A single letter can be a Windows drive.
+  const isNamedVolume = kind === "volume" && source.length > 1;
+  if (isNamedVolume) yield* checkReference("volume", slice(mapping, 0, source.length), definition);
+}
+
+/** A suggestion compares a name with each candidate, so only the first declarations are candidates. */
+const maxCandidates = 50;
+
+/** Reports a name that isn't declared. That is only a warning if the user can pass another file that has the declaration. */
 function* checkReference(
   kind: "service" | "network" | "volume",
-  written: Traced | undefined,
+  reference: Traced | undefined,
   { project, isStandalone }: ComposeDefinition,
 ): Iterable<Mistake> {
-  const name = written?.text.replace(/:.*/s, "") ?? unknownText;
+  // A link can have an alias: `SERVICE:ALIAS`.
+  const name = reference?.text.replace(/:.*/s, "") ?? unknownText;
   const declared = project[`${kind}s`];
   const isImplicit = kind === "network" && name === "default";
-  if (declared.has(name) || isImplicit || name.includes(unknownText) || project.problems.length > 0) return;
+  if (declared.has(name) || isImplicit) return;
+  // The name may depend on an unknown variable, or be declared in a part of the project that couldn't be read.
+  if (name.includes(unknownText) || project.problems.length > 0) return;
+
+  const suggestion = nearest(name, [...declared.keys()].slice(0, maxCandidates));
   const orPath = kind === "volume" ? `, or write \`./${name}\` for a directory` : "";
   yield {
-    at: written,
+    at: reference,
     message: `the ${kind} \`${name}\` is not declared`,
-    help: didYouMean(
-      nearest(name, [...declared.keys()].slice(0, maxSuggested)),
-      `add it to the top-level \`${kind}s\`${orPath}`,
-    ),
+    help: didYouMean(suggestion, `add it to the top-level \`${kind}s\`${orPath}`),
     ...(!isStandalone && { severity: "warning", label: "Compose rejects this, unless another file declares it" }),
   };
 }
 
-const maxSuggested = 50;
-
+/** Of the services that share a container name, all but the first are reported. */
 function* checkContainerName(service: string, definition: ComposeDefinition): Iterable<Mistake> {
-  const at = findContainerName(definition.project.services.get(service) ?? []);
-  const same = indexContainerNames(definition).get(at?.text ?? "") ?? [];
-  const [first = service] = same.includes(service) ? same : [];
-  if (at === undefined || first === service || at.text.includes(unknownText)) return;
+  const name = findContainerName(definition.project.services.get(service) ?? []);
+  const servicesWithName = indexContainerNames(definition).get(name?.text ?? "") ?? [];
+  const [first = service] = servicesWithName.includes(service) ? servicesWithName : [];
+  if (first === service || !isResolved(name)) return;
   yield {
-    at,
-    message: `the services ${first} and ${service} have the same container name, \`${at.text}\``,
+    at: name,
+    message: `the services ${first} and ${service} have the same container name, \`${name.text}\``,
     help: "give each container its own name",
   };
 }
@@ -264,7 +352,7 @@ function findContainerName(layers: readonly Layer[]): Traced | undefined {
   return layer && text && interpolate(text, layer.variables);
 }
 
-/** A service with a profile need not start with the others. */
+/** The services by container name. Omits those with a profile, because they need not start with the others. */
 const indexContainerNames = memoize(
   ({ project, services }: ComposeDefinition): ReadonlyMap<string, readonly string[]> =>
     groupBy(services, (name) => {
