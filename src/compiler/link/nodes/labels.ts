@@ -12,7 +12,7 @@ import { excerpt } from "../../syntax/problem.ts";
 import type { NodeSyntax, ValueSyntax } from "../../syntax/syntax.ts";
 import { plainText } from "../../syntax/write-value.ts";
 import type { DaemonTarget, Targets } from "../../targets/target.ts";
-import { spanText } from "../../text/source.ts";
+import { spanText, type Span } from "../../text/source.ts";
 import { labelUnused, settingMisplaced, unknownSetting } from "../codes.ts";
 import type { LinkContext } from "../context.ts";
 import { nodesIn, type Declared } from "../keys/destinations.ts";
@@ -27,6 +27,33 @@ import type { Nodes } from "./nodes.ts";
 /** Short names are often similar by chance: `unit` isn't a misspelled `init`. */
 const minLength = 5;
 
+/** A setting in a node's block. */
+interface Label {
+  readonly key: string;
+  readonly keySpan: Span;
+  readonly value: ValueSyntax;
+  readonly block: Block;
+  readonly syntax: NodeSyntax;
+}
+
+interface Context extends Pick<LinkContext, "targets" | "report"> {
+  readonly nodes: Nodes;
+  readonly declared: Declared;
+  /** The daemons of the cluster's roles. */
+  readonly daemons: readonly DaemonTarget[];
+  /** The failure domains that some node sets. */
+  readonly domainsInUse: readonly string[];
+}
+
+/** What a key may have been meant as. These guesses don't depend on the node, so they are made once for each key. */
+interface Guesses {
+  /** The advice for a key from a different tool. */
+  readonly habit: Words | undefined;
+  readonly roleSetting: string | undefined;
+  readonly failureDomain: string | undefined;
+  readonly firewallSetting: string | undefined;
+}
+
 /** `uses` contains the paths of all interpolations: a key that is used, as in `${node.packging}`, is intentional. */
 export function checkLabels(
   nodes: Nodes,
@@ -34,57 +61,92 @@ export function checkLabels(
   uses: { has(path: string): boolean },
   { targets, report }: LinkContext,
 ): void {
-  const { drafts } = nodes;
-  const labels = firstOfEach([...drafts.values()], ({ block }) => block).flatMap(({ block, syntax }) =>
-    Array.from(block.settings.values(), ({ key, keySpan, value }) => ({ key, keySpan, value, block, syntax })),
-  );
+  const labels = collectLabels(nodes);
   const isRead = memoizeText(
     (key) => uses.has(`node.${key}`) || failureDomains.includes(key) || languageSetting(key, "node") !== undefined,
   );
-  const unread = groupBy(labels, ({ key }) => (isRead(key) ? undefined : key));
-  if (unread.size === 0) return;
+  const unreadByKey = groupBy(labels, ({ key }) => (isRead(key) ? undefined : key));
+  if (unreadByKey.size === 0) return;
+
   const daemons = [...new Set(declared.roles.map(({ target }) => target))];
   const domainsInUse = failureDomains.filter((domain) => labels.some(({ key }) => key === domain));
-
-  for (const [key, entries] of unread) {
-    const mistake = misspelledSetting(key);
-    if (mistake !== undefined) {
-      for (const { keySpan } of entries) report(diagnose(unknownSetting, keySpan, mistake));
-      continue;
-    }
-    const habit = describeHabit(key);
-    const setting = isKnownKey(key, declared) ? key : settingResembling(key, daemons);
-    // `ack` and `one` are words of their own, unless other nodes have a `rack` or a `zone`.
-    const domain = failureDomainFor(key) ?? domainsInUse.find((each) => each.slice(1) === key);
-    const firewallSetting = nearest(key, firewallSettings);
-    // At most one warning and one informational message for each name: thousands of nodes can have the same label.
-    let isMentioned = false;
-    for (const [index, { keySpan, value, block, syntax }] of entries.entries()) {
-      const address = describeAddress(key, value, syntax);
-      const intent = readIntent(key, plainText(value) ?? "");
-      const isOfRole = setting !== undefined || serverId.test(key) || intent !== undefined;
-      const owner = isOfRole ? nodeOwners(nodes).get(syntax) : undefined;
-      const words: (Words & Partial<Misplaced>) | undefined =
-        (address && { ...address, fix: moveToAt(key, syntax) }) ??
-        habit ??
-        (owner && intent && describeMembership(intent, key, owner, declared)) ??
-        (owner && (describeServerId(key, owner, declared) ?? describeSetting(key, setting, owner, declared))) ??
-        describeDomain(key, domain, block) ??
-        describeFirewall(key, firewallSetting, block) ??
-        describePlatform(key, value, block, targets);
-      if (words === undefined || (isMentioned && words.isCertain === false)) continue;
-      const others = entries.slice(index + 1, index + 4);
-      const related = others.map((other) => ({ span: other.keySpan, message: "also set here" }));
-      const code = words.isCertain === false ? settingMisplaced : labelUnused;
-      report(diagnose(code, keySpan, words, "fix" in words ? { related, fix: words.fix } : { related }));
-      if (code === labelUnused) break;
-      isMentioned = true;
-    }
+  const context: Context = { targets, report, nodes, declared, daemons, domainsInUse };
+  for (const [key, unread] of unreadByKey) {
+    const misspelling = describeMisspelling(key);
+    if (misspelling === undefined) reportIneffective(unread, guessMeaning(key, context), context);
+    else for (const { keySpan } of unread) report(diagnose(unknownSetting, keySpan, misspelling));
   }
 }
 
+/** The nodes of one declaration share a block, whose labels are listed once. */
+function collectLabels({ drafts }: Nodes): readonly Label[] {
+  return firstOfEach([...drafts.values()], ({ block }) => block).flatMap(({ block, syntax }) =>
+    Array.from(block.settings.values(), ({ key, keySpan, value }): Label => ({ key, keySpan, value, block, syntax })),
+  );
+}
+
+function guessMeaning(key: string, { declared, daemons, domainsInUse }: Context): Guesses {
+  return {
+    habit: describeHabit(key),
+    roleSetting: isKnownKey(key, declared) ? key : findSimilarSetting(key, daemons),
+    // `ack` and `one` are words of their own, unless other nodes have a `rack` or a `zone`.
+    failureDomain: failureDomainFor(key) ?? domainsInUse.find((domain) => domain.slice(1) === key),
+    firewallSetting: nearest(key, firewallSettings),
+  };
+}
+
+/** How many further labels with the same key a diagnostic points to. */
+const maxRelated = 3;
+
+/** Reports at most one warning and one informational message for a key, because thousands of nodes can have the same label. */
+function reportIneffective(labels: readonly Label[], guesses: Guesses, context: Context): void {
+  let hasReportedGuess = false;
+  for (const [index, label] of labels.entries()) {
+    const words = describeLabel(label, guesses, context);
+    if (words === undefined) continue;
+    const isGuess = words.isCertain === false;
+    if (isGuess && hasReportedGuess) continue;
+
+    const others = labels.slice(index + 1, index + 1 + maxRelated);
+    const related = others.map(({ keySpan }) => ({ span: keySpan, message: "also set here" }));
+    const extras = "fix" in words ? { related, fix: words.fix } : { related };
+    context.report(diagnose(isGuess ? settingMisplaced : labelUnused, label.keySpan, words, extras));
+    // After a guess, a later label with the same key may still justify the warning.
+    if (!isGuess) return;
+    hasReportedGuess = true;
+  }
+}
+
+/** The first explanation that applies. Undefined if the label is only documentation. */
+function describeLabel(label: Label, guesses: Guesses, context: Context): (Words & Partial<Misplaced>) | undefined {
+  const { key, value, block, syntax } = label;
+  const address = describeAddress(key, value, syntax);
+  if (address !== undefined) return { ...address, fix: moveToAt(key, syntax) };
+  return (
+    guesses.habit ??
+    describeRoleLabel(label, guesses.roleSetting, context) ??
+    describeDomain(key, guesses.failureDomain, block) ??
+    describeFirewall(key, guesses.firewallSetting, block) ??
+    describePlatform(key, value, block, context.targets)
+  );
+}
+
+/** Describes a label that was meant to assign a role to the node, or to configure one of its roles. */
+function describeRoleLabel(
+  { key, value, syntax }: Label,
+  setting: string | undefined,
+  { nodes, declared }: Context,
+): (Words & Partial<Misplaced>) | undefined {
+  const intent = readIntent(key, plainText(value) ?? "");
+  const isAboutRole = setting !== undefined || serverId.test(key) || intent !== undefined;
+  const owner = isAboutRole ? nodeOwners(nodes).get(syntax) : undefined;
+  if (owner === undefined) return undefined;
+  const membership = intent && describeMembership(intent, key, owner, declared);
+  return membership ?? describeServerId(key, owner, declared) ?? describeSetting(key, setting, owner, declared);
+}
+
 /** The data for `unknown-setting`, if the key looks like one of mesosc's own settings of a node. */
-function misspelledSetting(key: string) {
+function describeMisspelling(key: string) {
   const data = { key, place: "a node block", nearest: undefined };
   if (key === "name" || key === "address")
     return { ...data, advice: "write the name and address before the block: `node NAME at ADDRESS { … }`" };
@@ -108,6 +170,7 @@ function describeAddress(key: string, value: ValueSyntax, { addresses, pattern }
   };
 }
 
+/** Moves the value of a label to the node's address: `node NAME at VALUE`. */
 function moveToAt(key: string, { pattern, block }: NodeSyntax): Fix | undefined {
   const item = block?.items.find((each) => each.kind === "setting" && each.key.text === key);
   if (item?.kind !== "setting" || item.value === undefined || item.span.source !== pattern?.span.source)
@@ -155,19 +218,19 @@ function describeServerId(key: string, owner: Owner, { roles }: Declared): Words
 }
 
 /** `dataDir` for `data_dir`, `heap` for `jvm_heap`, and `home` for `java_home`. */
-function settingResembling(key: string, daemons: readonly DaemonTarget[]): string | undefined {
+function findSimilarSetting(key: string, daemons: readonly DaemonTarget[]): string | undefined {
   const [, prefix, name = ""] = /^(jvm|java|service|backup)[-_](.+)/.exec(key) ?? [];
   const section = prefix === "java" ? "jvm" : prefix;
   if (isBuiltInSection(section) && sectionOptions[section].has(name)) return name;
   if (key.length < minLength) return undefined;
   return mistyped(
     key,
-    daemons.flatMap((target) => optionResembling(target, key) ?? []),
+    daemons.flatMap((target) => findSimilarOption(target, key) ?? []),
   );
 }
 
 /** Cached, because an editor checks the same labels against hundreds of options after every keystroke. */
-const optionResembling = memoizeByText(({ optionNames }: DaemonTarget, key) =>
+const findSimilarOption = memoizeByText(({ optionNames }: DaemonTarget, key) =>
   mistyped(
     key,
     optionNames.filter((each) => isCompound(each) && !each.endsWith(".N")),
@@ -193,6 +256,7 @@ function describePlatform(key: string, value: ValueSyntax, { settings }: Block, 
   return { message: `\`${key}\` has no effect in a node block`, label: didYouMean(meant, undefined), nearest: meant };
 }
 
+/** A key that resembles `firewall`, such as `firewalld`, is reported only if it has one of that setting's values. */
 function describeFirewall(key: string, near: string | undefined, { settings }: Block): Words | undefined {
   const value = settings.get(key)?.value;
   const isFirewallValue = value?.kind === "word" && (value.text === "nftables" || value.text === "none");
