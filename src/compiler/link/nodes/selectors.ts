@@ -15,6 +15,7 @@ import type { NodeDraft, Nodes } from "./nodes.ts";
 
 export interface SelectedNode {
   readonly draft: NodeDraft;
+  /** The first term that selects the node. */
   readonly span: Span;
 }
 
@@ -39,164 +40,206 @@ const maxGlobs = 1000;
 /** Each suggestion compares a name with all declared names, so only the first unknown names get one. */
 const maxSuggestions = 100;
 
+/** The help omits a longer list of nodes. In characters. */
+const maxListLength = 80;
+
+const invalidSelection: Selection = { nodes: [], isValid: false };
+
+/** State that is shared by all selectors in a cluster file. */
+interface Context extends Pick<Findings, "report" | "note"> {
+  readonly nodes: Nodes;
+  readonly groups: ReadonlyMap<string, GroupSyntax>;
+  readonly selections: Map<SelectorSyntax | WordSyntax, Selection>;
+  /** Each group is resolved once, on first use. */
+  readonly resolvedGroups: Map<string, Selection>;
+  /** How often a term has failed to match so far; see `maxSuggestions`. */
+  unmatchedCount: number;
+}
+
+/** The names of the groups that are being resolved, outermost first. */
+type GroupStack = readonly string[];
+
 export function createSelectors(
   nodes: Nodes,
   groups: ReadonlyMap<string, GroupSyntax>,
   { report, note }: Findings,
 ): Selectors {
-  const selections = new Map<SelectorSyntax | WordSyntax, Selection>();
-  const resolvedGroups = new Map<string, Selection>();
-  let suggestions = 0;
-
-  /** `trail` is the stack of groups that are being resolved. */
-  function select(selector: SelectorSyntax, stack: readonly string[] = []): Selection {
-    const selection = combine(selector, selectTerms(selector.terms, stack), selectTerms(selector.except, stack));
-    selections.set(selector, selection);
-    return selection;
-  }
-
-  function combine({ terms, span }: SelectorSyntax, included: Selection, excluded: Selection): Selection {
-    const out = new Set(excluded.nodes.map(({ draft }) => draft));
-    const left = out.size === 0 ? included.nodes : included.nodes.filter(({ draft }) => !out.has(draft));
-    const isValid = included.isValid && excluded.isValid;
-    if (left.length > 0 || !isValid || terms.length === 0) return { nodes: left, isValid };
-    report(
-      diagnose(emptySelector, span, { message: "`except` removes every selected node", label: "selects no nodes" }),
-    );
-    return { nodes: left, isValid: false };
-  }
-
-  function selectTerms(terms: readonly WordSyntax[], stack: readonly string[]): Selection {
-    const nodes = new Map<NodeDraft, SelectedNode>();
-    let isValid = true;
-    for (const term of terms) {
-      const selection = selectTerm(term, stack);
-      isValid &&= selection.isValid;
-      for (const node of selection.nodes) if (!nodes.has(node.draft)) nodes.set(node.draft, node);
-    }
-    return { nodes: [...nodes.values()], isValid };
-  }
-
-  function selectTerm(term: WordSyntax, stack: readonly string[]): Selection {
-    const expansion = term.hasError === true ? undefined : expandPattern(term.text);
-    if (expansion === undefined || "problem" in expansion) {
-      const { problem } = expansion ?? {};
-      if (problem) report(diagnosePattern(term.text, problem, partOf(term.span, problem.start, problem.end)));
-      selections.set(term, invalidSelection);
-      return invalidSelection;
-    }
-    const selection = isGlob(term.text)
-      ? selectGlobs(term, expansion.names)
-      : selectNames(term, expansion.names, stack);
-    selections.set(term, selection);
-    return selection;
-  }
-
-  function selectGlobs(term: WordSyntax, patterns: readonly string[]): Selection {
-    if (patterns.length > maxGlobs) {
-      report(diagnose(patternMalformed, term.span, { pattern: term.text, fault: "too-many" }));
-      return invalidSelection;
-    }
-    const globs = patterns.map(compileGlob);
-    const drafts: NodeDraft[] = [];
-    nodes.drafts.forEach((draft, name) => {
-      if (globs.some((glob) => glob(name))) drafts.push(draft);
-    });
-    recordNodes(term, drafts);
-    const isComplete = !patterns.some(nodes.matchesRejected);
-    if (drafts.length === 0 && isComplete) {
-      const message = `no node matches \`${term.text}\``;
-      const near = suggestions++ < maxSuggestions ? nearestPattern(term.text, nodes.drafts.keys()) : undefined;
-      const label = didYouMean(near, "no matching node");
-      report(diagnose(emptySelector, term.span, { message, label, nearest: near, help: listNodesUnless(near) }));
-    }
-    return { nodes: drafts.map((draft) => ({ draft, span: term.span })), isValid: isComplete && drafts.length > 0 };
-  }
-
-  function selectNames(term: WordSyntax, names: readonly string[], stack: readonly string[]): Selection {
-    const drafts: NodeDraft[] = [];
-    const named: NodeDraft[] = [];
-    const unknown: string[] = [];
-    let isValid = true;
-    for (const name of names) {
-      const draft = nodes.drafts.get(name);
-      if (draft !== undefined) {
-        named.push(draft);
-        drafts.push(draft);
-      } else if (groups.has(name)) {
-        const group = selectGroup(name, term, stack);
-        isValid &&= group.isValid;
-        for (const selected of group.nodes) drafts.push(selected.draft);
-      } else {
-        isValid = false;
-        if (!nodes.isRejected(name)) unknown.push(name);
-      }
-    }
-    recordNodes(term, named);
-    if (unknown.length > 0) {
-      const near = suggestions++ < maxSuggestions ? similarName(term.text) : undefined;
-      report(
-        diagnose(unknownName, term.span, {
-          what: "node or group",
-          names: unknown,
-          nearest: near,
-          advice: listNodesUnless(near),
-        }),
-      );
-    }
-    return { nodes: drafts.map((draft) => ({ draft, span: term.span })), isValid };
-  }
-
-  /** A suggestion says more than the list, and a long list says nothing. */
-  function listNodesUnless(suggestion: string | undefined): string | undefined {
-    if (suggestion !== undefined || suggestions > maxSuggestions || nodes.drafts.size === 0) return undefined;
-    const names = joinNames([...nodes.drafts.keys()]);
-    return names.length > 80 ? undefined : `the declared nodes are ${names}`;
-  }
-
-  function similarName(name: string): string | undefined {
-    // Ansible's name for all hosts.
-    if (name === "all") return "*";
-    const [, stem, first, last] = /^(\D+)(\d+)(?:\.\.|-)\1?(\d+)$/.exec(name.slice(0, 256)) ?? [];
-    if (nodes.drafts.has(`${stem}${first}`) && nodes.drafts.has(`${stem}${last}`)) return `${stem}[${first}..${last}]`;
-    return nearestPattern(name, [...nodes.drafts.keys(), ...groups.keys()]);
-  }
-
-  function selectGroup(name: string, term: WordSyntax, stack: readonly string[]): Selection {
-    const group = groups.get(name);
-    if (group?.name !== undefined) note({ kind: "group", span: withoutQuotes(term.span), target: group.name.span });
-    if (stack.includes(name)) {
-      const path = [...stack.slice(stack.indexOf(name)), name];
-      report(diagnose(referenceCycle, term.span, { what: "group", path }));
-      return invalidSelection;
-    }
-    const known = resolvedGroups.get(name);
-    if (known !== undefined) return known;
-    if (stack.length >= maxReferences) {
-      const data = {
-        key: name,
-        found: "nested too deeply",
-        range: `nested at most ${maxReferences} levels deep`,
-      };
-      report(diagnose(outOfRange, term.span, data));
-      return invalidSelection;
-    }
-    const selection = group?.selector === undefined ? invalidSelection : select(group.selector, [...stack, name]);
-    resolvedGroups.set(name, selection);
-    return selection;
-  }
-
-  function recordNodes(term: WordSyntax, drafts: readonly NodeDraft[]): void {
-    const span = withoutQuotes(term.span);
-    for (const target of new Set(drafts.map(({ node }) => node.span))) note({ kind: "node", span, target });
-  }
-
+  const context: Context = {
+    nodes,
+    groups,
+    report,
+    note,
+    selections: new Map(),
+    resolvedGroups: new Map(),
+    unmatchedCount: 0,
+  };
   return {
-    select,
-    selectTerms: (terms) => selectTerms(terms, []),
-    selections,
+    select: (selector) => select(selector, [], context),
+    selectTerms: (terms) => selectTerms(terms, [], context),
+    selections: context.selections,
     namesGroup: (term) => groups.has(term.text),
   };
 }
 
-const invalidSelection: Selection = { nodes: [], isValid: false };
+function select(selector: SelectorSyntax, stack: GroupStack, context: Context): Selection {
+  const included = selectTerms(selector.terms, stack, context);
+  const excluded = selectTerms(selector.except, stack, context);
+  const selection = applyExcept(selector, included, excluded, context);
+  context.selections.set(selector, selection);
+  return selection;
+}
+
+function applyExcept(
+  { terms, span }: SelectorSyntax,
+  included: Selection,
+  excluded: Selection,
+  { report }: Context,
+): Selection {
+  const excludedDrafts = new Set(excluded.nodes.map(({ draft }) => draft));
+  const nodes =
+    excludedDrafts.size === 0 ? included.nodes : included.nodes.filter(({ draft }) => !excludedDrafts.has(draft));
+  const isValid = included.isValid && excluded.isValid;
+  // If a term is invalid or missing, `except` isn't the cause of an empty result.
+  const removesAll = nodes.length === 0 && isValid && terms.length > 0;
+  if (!removesAll) return { nodes, isValid };
+  report(diagnose(emptySelector, span, { message: "`except` removes every selected node", label: "selects no nodes" }));
+  return { nodes, isValid: false };
+}
+
+/** The union of the terms. Continues after an invalid term, so that all errors are reported. */
+function selectTerms(terms: readonly WordSyntax[], stack: GroupStack, context: Context): Selection {
+  const selected = new Map<NodeDraft, SelectedNode>();
+  let isValid = true;
+  for (const term of terms) {
+    const selection = selectTerm(term, stack, context);
+    context.selections.set(term, selection);
+    isValid &&= selection.isValid;
+    for (const node of selection.nodes) if (!selected.has(node.draft)) selected.set(node.draft, node);
+  }
+  return { nodes: [...selected.values()], isValid };
+}
+
+function selectTerm(term: WordSyntax, stack: GroupStack, context: Context): Selection {
+  // A syntax error was reported.
+  if (term.hasError === true) return invalidSelection;
+  // Brackets are expanded first, because a glob can have them too.
+  const expansion = expandPattern(term.text);
+  if ("problem" in expansion) {
+    const { problem } = expansion;
+    context.report(diagnosePattern(term.text, problem, partOf(term.span, problem.start, problem.end)));
+    return invalidSelection;
+  }
+  if (isGlob(term.text)) return selectGlobs(term, expansion.names, context);
+  return selectNames(term, expansion.names, stack, context);
+}
+
+/** Globs match only nodes, not groups. */
+function selectGlobs(term: WordSyntax, patterns: readonly string[], context: Context): Selection {
+  const { nodes, report } = context;
+  if (patterns.length > maxGlobs) {
+    report(diagnose(patternMalformed, term.span, { pattern: term.text, fault: "too-many" }));
+    return invalidSelection;
+  }
+  const globs = patterns.map(compileGlob);
+  const drafts: NodeDraft[] = [];
+  nodes.drafts.forEach((draft, name) => {
+    if (globs.some((glob) => glob(name))) drafts.push(draft);
+  });
+  recordReferences(term, drafts, context);
+  // A node whose declaration was rejected is absent from the result, and already has an error.
+  const isComplete = !patterns.some(nodes.matchesRejected);
+  if (drafts.length === 0 && isComplete) reportUnmatchedGlob(term, context);
+  return { nodes: drafts.map((draft) => ({ draft, span: term.span })), isValid: isComplete && drafts.length > 0 };
+}
+
+/** Each name is a node or, failing that, a group. */
+function selectNames(term: WordSyntax, names: readonly string[], stack: GroupStack, context: Context): Selection {
+  const { nodes, groups } = context;
+  const drafts: NodeDraft[] = [];
+  const namedDirectly: NodeDraft[] = [];
+  const unknownNames: string[] = [];
+  let isValid = true;
+  for (const name of names) {
+    const draft = nodes.drafts.get(name);
+    if (draft !== undefined) {
+      namedDirectly.push(draft);
+      drafts.push(draft);
+    } else if (groups.has(name)) {
+      const group = selectGroup(name, term, stack, context);
+      isValid &&= group.isValid;
+      for (const selected of group.nodes) drafts.push(selected.draft);
+    } else {
+      isValid = false;
+      // A node whose declaration was rejected already has an error.
+      if (!nodes.isRejected(name)) unknownNames.push(name);
+    }
+  }
+  recordReferences(term, namedDirectly, context);
+  if (unknownNames.length > 0) reportUnknownNames(term, unknownNames, context);
+  return { nodes: drafts.map((draft) => ({ draft, span: term.span })), isValid };
+}
+
+function selectGroup(name: string, term: WordSyntax, stack: GroupStack, context: Context): Selection {
+  const { groups, resolvedGroups, report, note } = context;
+  const group = groups.get(name);
+  // The reference is recorded first, because it also counts if the group is cached or part of a cycle.
+  if (group?.name !== undefined) note({ kind: "group", span: withoutQuotes(term.span), target: group.name.span });
+  if (stack.includes(name)) {
+    const path = [...stack.slice(stack.indexOf(name)), name];
+    report(diagnose(referenceCycle, term.span, { what: "group", path }));
+    return invalidSelection;
+  }
+  const cached = resolvedGroups.get(name);
+  if (cached !== undefined) return cached;
+  if (stack.length >= maxReferences) {
+    const data = { key: name, found: "nested too deeply", range: `nested at most ${maxReferences} levels deep` };
+    report(diagnose(outOfRange, term.span, data));
+    return invalidSelection;
+  }
+  const selection =
+    group?.selector === undefined ? invalidSelection : select(group.selector, [...stack, name], context);
+  resolvedGroups.set(name, selection);
+  return selection;
+}
+
+/** Records one reference for each declaration, however many of its nodes the term selects. */
+function recordReferences(term: WordSyntax, drafts: readonly NodeDraft[], { note }: Context): void {
+  const span = withoutQuotes(term.span);
+  for (const target of new Set(drafts.map(({ node }) => node.span))) note({ kind: "node", span, target });
+}
+
+function reportUnmatchedGlob({ text, span }: WordSyntax, context: Context): void {
+  const { suggestion, advice } = suggestRemedy(() => nearestPattern(text, context.nodes.drafts.keys()), context);
+  const label = didYouMean(suggestion, "no matching node");
+  const words = { message: `no node matches \`${text}\``, label, nearest: suggestion, help: advice };
+  context.report(diagnose(emptySelector, span, words));
+}
+
+function reportUnknownNames({ text, span }: WordSyntax, names: readonly string[], context: Context): void {
+  const { suggestion, advice } = suggestRemedy(() => findSimilarName(text, context), context);
+  context.report(diagnose(unknownName, span, { what: "node or group", names, nearest: suggestion, advice }));
+}
+
+/** For a term that matches nothing: a similar term or, if there is none, the list of nodes. */
+function suggestRemedy(
+  findSimilar: () => string | undefined,
+  context: Context,
+): { readonly suggestion?: string; readonly advice?: string } {
+  context.unmatchedCount += 1;
+  if (context.unmatchedCount > maxSuggestions) return {};
+  const suggestion = findSimilar();
+  if (suggestion !== undefined) return { suggestion };
+  const { drafts } = context.nodes;
+  if (drafts.size === 0) return {};
+  const names = joinNames([...drafts.keys()]);
+  return names.length > maxListLength ? {} : { advice: `the declared nodes are ${names}` };
+}
+
+function findSimilarName(name: string, { nodes: { drafts }, groups }: Context): string | undefined {
+  // Ansible's name for all hosts.
+  if (name === "all") return "*";
+  // A range without brackets, such as `m1..3` or `m1-m3`.
+  const [, stem, first, last] = /^(\D+)(\d+)(?:\.\.|-)\1?(\d+)$/.exec(name.slice(0, 256)) ?? [];
+  if (drafts.has(`${stem}${first}`) && drafts.has(`${stem}${last}`)) return `${stem}[${first}..${last}]`;
+  return nearestPattern(name, [...drafts.keys(), ...groups.keys()]);
+}
