@@ -85,7 +85,7 @@ export const serverSlow = declare<CounterData>({
   title: "high latency",
   why: `A server takes several times as long for a request as the other voters do, so its clients wait. The usual causes are packet loss, a slow disk and an overloaded host. This warning doesn't change the exit code of \`mesosc status\`.
 
-\`status\` compares the writes between two samples. If there were too few, or the servers don't report them, it compares the means since each server's start, and labels the warning as past. Observers and servers that have just started aren't judged.`,
+\`status\` compares the writes between two samples. If there were too few, or the servers don't report them, it compares the means since each server's start, and labels the warning "possibly in the past". Observers and servers that have just started aren't judged.`,
   bad: "ensemble main on a*",
   good: ["a*", "a*  # mesosc: allow server-slow a3 is in another region"],
   ...wording,
@@ -97,7 +97,7 @@ export const responseLarge = declare<CounterData>({
   title: "very large response",
   why: `The server has sent a response whose size is near \`jute.maxbuffer\`, or above it. The usual cause is a znode with very many children. A Java client disconnects if a response exceeds its own \`jute.maxbuffer\`, which should equal the server's, and the server logs nothing. This warning doesn't change the exit code of \`mesosc status\`.
 
-Split the znode, or raise \`jute.maxbuffer\` on all servers and clients. The server only reports its largest response since its start, so the warning is labelled as past, and remains until the server restarts.`,
+Split the znode, or raise \`jute.maxbuffer\` on all servers and clients. The server only reports its largest response since its start, so the warning is labeled "possibly in the past", and remains until the server restarts.`,
   bad: "ensemble main on a*",
   good: ["a*", "a*  # mesosc: allow response-large the queue was emptied on Monday"],
   ...wording,
