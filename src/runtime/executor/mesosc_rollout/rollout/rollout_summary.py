@@ -60,8 +60,7 @@ def _finished(run: Run) -> list[str]:
     finished = f"The rollout has finished in {elapsed_seconds(run)} s." if _completed(run) else ""
     title = " ".join(filter(None, [finished, stopped.deferred(run)])) or "No changes."
     health = [] if run.final_health.names() else review.health_lines(run)
-    reminder = ["Remember to update the clients, as the plan describes."] if _reviewed_advice(run) else []
-    return [title, *_completed(run), *health, *clients.final_lines(run), *reminder, *history.inherited_advice(run)]
+    return [title, *_completed(run), *health, *clients.final_lines(run), *history.inherited_advice(run)]
 
 
 def _pause_reason(run: Run, pending: list[int]) -> str:
