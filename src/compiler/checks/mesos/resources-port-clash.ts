@@ -64,7 +64,7 @@ agents on a* {
 /** A string has Mesos' own notation, `5000-6000`. */
 function spellRanges(ranges: string, written: Span): string {
   const files = existingFilesAt(written);
-  if (files !== undefined) return files.value("resources", ranges) ?? ranges;
+  if (files !== undefined) return files.value("resources", ranges);
   if (!/^\d+-\d+$/.test(spanText(written))) return ranges;
   return ranges.replaceAll(/(\d+)(?:\.\.(\d+))?/g, (_, first: string, last: string = first) => `${first}-${last}`);
 }
