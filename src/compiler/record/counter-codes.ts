@@ -23,7 +23,7 @@ export const gcConstant = declare<CounterData>({
   code: "gc-constant",
   severity: "error",
   title: "constant garbage collection",
-  why: `Between two samples, garbage collection paused the server for most of the time, and didn't free the heap. The server can still pass its health check, but its clients wait, and may lose their sessions. \`mesosc status\` exits with 1.
+  why: `Between two samples, garbage collection paused the server for most of the time, and didn't free the heap. The server can still pass its health check, but its clients see high latency, and may lose their sessions. \`mesosc status\` exits with 1.
 
 Raise \`jvm { heap }\`, and run \`mesosc apply\`. If \`watches-excessive\` is reported too, restart the client that leaks the watches first.`,
   bad: "ensemble main on a*",
@@ -83,7 +83,7 @@ export const serverSlow = declare<CounterData>({
   code: "server-slow",
   severity: "warning",
   title: "high latency",
-  why: `A server takes several times as long for a request as the other voters do, so its clients wait. The usual causes are packet loss, a slow disk and an overloaded host. This warning doesn't change the exit code of \`mesosc status\`.
+  why: `A server takes several times as long for a request as the other voters do. The usual causes are packet loss, a slow disk and an overloaded host. This warning doesn't change the exit code of \`mesosc status\`.
 
 \`status\` compares the writes between two samples. If there were too few, or the servers don't report them, it compares the means since each server's start, and labels the warning "possibly in the past". Observers and servers that have just started aren't judged.`,
   bad: "ensemble main on a*",
@@ -103,7 +103,7 @@ Split the znode, or raise \`jute.maxbuffer\` on all servers and clients. The ser
   ...wording,
 });
 
-/** In the order in which they are reported: first the errors, which mean that clients are waiting now. */
+/** In the order in which they are reported: first the errors, which mean that requests are delayed now. */
 export const counterCodes = [
   gcConstant,
   requestBacklog,

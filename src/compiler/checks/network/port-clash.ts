@@ -56,7 +56,7 @@ framework marathon on m[1..2] { http_port = 5050 }
       const advice = either([advise`use a free port, for example ${example} ${owner}`]) ?? "use a free port";
       const isSameDaemon = first.member !== second.member && other.target === role.target && !existingFilesAt(role);
       const help = isSameDaemon ? advise`${advice}, or select ${formatList(nodes)} in only one of them` : advice;
-      // Whoever wants a second agent on a node has usually chosen its port.
+      // A deliberate second agent on a node usually has an explicit port.
       const isOverride = isSameDaemon && role.kind === "agents" && second.origin !== "written";
       const remedy = isOverride ? adviseOverride(role, other, nodes, advice) : { help, fix: move(second, free) };
       yield {

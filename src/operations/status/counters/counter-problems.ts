@@ -70,7 +70,7 @@ function* findBacklog({ status, samples, thresholds }: Server): Iterable<Excess>
     value,
     threshold,
     problem: `${formatCount(value)} requests are outstanding (threshold: ${formatCount(threshold)})`,
-    cause: "requests arrive faster than the ensemble completes them, so the requests of all clients wait",
+    cause: "requests arrive faster than the ensemble completes them, which increases the latency for all clients",
     remedy: `Slow down or stop the client that sends the most. ${describeSockets(status, "-tn")} shows its connections with a large Recv-Q. If no client stands out, check the disk of the transaction log`,
   };
 }
@@ -110,7 +110,7 @@ function* findConstantCollection({ samples, thresholds }: Server): Iterable<Exce
     value,
     threshold,
     problem: `garbage collection pauses the server ${value}% of the time (threshold: ${threshold}%)`,
-    cause: "the heap is too small for the znodes and watches, so each collection frees little, and clients wait",
+    cause: "the heap is too small for the znodes and watches, so each collection frees little, and requests stall",
     remedy: raiseHeap,
   };
 }

@@ -40,7 +40,7 @@ const conditions: readonly Condition[] = [
     finding: codes.requestBacklog,
     source: "services",
     queryEndpoint: (endpoint) => `${select(endpoint, "outstanding")} >= ${endpoint.thresholds.outstandingRequests}`,
-    description: "The requests of all clients wait. Slow down the client that sends the most.",
+    description: "Latency increases for all clients. Slow down the client that sends the most.",
   },
   {
     alert: "ZooKeeperConstantGarbageCollection",
@@ -76,7 +76,7 @@ const conditions: readonly Condition[] = [
     finding: codes.serverSlow,
     source: "services",
     queryEndpoint: queryLatency,
-    description: "Its clients wait longer than those of its peers. Check its network, disk and CPU.",
+    description: "Its latency is higher than that of its peers. Check its network, disk and CPU.",
   },
   {
     alert: "ZooKeeperDiskNearlyFull",

@@ -240,8 +240,8 @@ describe("the output", () => {
 
       backlog of requests on z1 (request-backlog):
         z1      383 requests are outstanding (threshold: 100)
-        cause   requests arrive faster than the ensemble completes them, so the requests of all clients
-                wait
+        cause   requests arrive faster than the ensemble completes them, which increases the latency for
+                all clients
         remedy  Slow down or stop the client that sends the most. On z1, \`ss -tn sport = :2181\` shows its
                 connections with a large Recv-Q. If no client stands out, check the disk of the
                 transaction log.
@@ -272,7 +272,7 @@ describe("the output", () => {
     [{ jvm: { ...fullHeap, "gc.collector.1.time": [0, 750] } }, "degraded", false],
     [{ jvm: fullHeap, mntr: { ...large, watch_count: 190_000 } }, "warning", true],
     [{ mntr: { outstanding_requests: 383 }, comment: "# mesosc: allow request-backlog an import runs" }, "ok", true],
-  ])("only fails while clients wait: %j", async (given, level, passes) => {
+  ])("fails only while requests are delayed: %j", async (given, level, passes) => {
     const status = await check(given);
     expect([statusJson(status).verdict.level, openProblems(status).every(isAdvisory)]).toEqual([level, passes]);
   });
