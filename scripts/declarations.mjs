@@ -10,11 +10,30 @@ export function readDeclarations(path, text) {
   return statements
     .flatMap(valuesOf)
     .filter((value) => value !== undefined && isDeclaration(value))
-    .map((call) => ({ path, name: codeOf(path, call), isCheck: call.expression.text.endsWith("Check") }));
+    .map((call) => ({
+      path,
+      name: codeOf(path, call),
+      isCheck: call.expression.text.endsWith("Check"),
+      reporting: readReporting(call),
+    }));
+}
+
+/** The properties of `KnownCode` that control reporting. Only literals are read; a test compares them with the real values. */
+function readReporting(call) {
+  if (call.expression.text === "declareError") return { severity: "error", allowable: false };
+  return {
+    severity: findProperty(call, "severity")?.text,
+    ...(findProperty(call, "allowable") && { allowable: false }),
+    ...(findProperty(call, "isExact") && { isExact: true }),
+  };
+}
+
+function findProperty(call, name) {
+  return call.arguments[0]?.properties?.find((each) => each.name?.text === name)?.initializer;
 }
 
 function codeOf(path, call) {
-  const value = call.arguments[0]?.properties?.find((each) => each.name?.text === "code")?.initializer;
+  const value = findProperty(call, "code");
   if (value !== undefined && ts.isStringLiteral(value)) return value.text;
   throw new Error(`${path}: \`code\` must be a string literal in the argument of \`${call.expression.text}\``);
 }

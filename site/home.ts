@@ -1,5 +1,5 @@
 // The home page.
-import { codes } from "../src/compiler/codes.generated.ts";
+import { codes } from "../src/surfaces/explain/codes.generated.ts";
 import { codeBlock } from "./html.ts";
 import type { Page } from "./page.ts";
 import { playground } from "./playground.ts";

@@ -1,5 +1,5 @@
 // The reference: options, diagnostics and messages, from the same data as `mesosc explain`.
-import { codes } from "../src/compiler/codes.generated.ts";
+import { codes } from "../src/surfaces/explain/codes.generated.ts";
 import { outputProblems } from "../src/surfaces/cli/commands/explain/code-page.ts";
 import { capitalize } from "../src/compiler/diagnostics/wording.ts";
 import { daemonVersionsOf } from "../src/surfaces/cli/commands/explain/message-page.ts";
@@ -8,8 +8,8 @@ import { messagesOf } from "../src/surfaces/cli/commands/explain/log-messages.ts
 import type { ExampleFiles } from "../src/compiler/diagnostics/code.ts";
 import { allowingAdvice, examplesOf, withoutCarets, type Example } from "../src/compiler/diagnostics/examples.ts";
 import { type Block, blocksOf } from "../src/compiler/diagnostics/explanation.ts";
-import type { Citation } from "../src/compiler/targets/citation.ts";
-import { optionDetails } from "../src/compiler/targets/option-details.ts";
+import type { Citation } from "../src/surfaces/explain/citation.ts";
+import { optionDetails } from "../src/surfaces/explain/option-details.ts";
 import type { DaemonTarget } from "../src/compiler/targets/target.ts";
 import { linkedBuiltinTargets } from "../src/compiler/workspace/workspace.ts";
 import { codeBlock, escape, highlight, prose, words } from "./html.ts";

@@ -4,7 +4,7 @@ import { generate } from "../../src/compiler/generate/generate.ts";
 import type { Cluster } from "../../src/compiler/model/cluster.ts";
 import { drawCluster } from "../../src/surfaces/graph/draw-cluster.ts";
 import type { Theme } from "../../src/surfaces/graph/style.ts";
-import { memoryDisk } from "../../src/compiler/workspace/memory-disk.ts";
+import { memoryDisk } from "../../src/surfaces/library/memory-disk.ts";
 import { planChange } from "../../src/operations/plan/plan.ts";
 import { printPlan } from "../../src/operations/plan/output/print-plan.ts";
 import { recordOf } from "../../src/compiler/record/record-of.ts";

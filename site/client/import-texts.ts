@@ -1,5 +1,5 @@
 // Imports a daemon's own files into a state of the playground.
-import { memoryDisk } from "../../src/compiler/workspace/memory-disk.ts";
+import { memoryDisk } from "../../src/surfaces/library/memory-disk.ts";
 import { linkedBuiltinTargets } from "../../src/compiler/workspace/workspace.ts";
 import type { Imported } from "../../src/readers/import/import-cluster.ts";
 import { importPlain } from "../../src/readers/import/plain/import-plain.ts";

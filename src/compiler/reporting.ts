@@ -3,7 +3,7 @@ import { applyAllows } from "./checks/apply-allows.ts";
 import { checks } from "./checks/checks.ts";
 import { portShared } from "./checks/codes.ts";
 import { relocate } from "./checks/inherited/relocate.ts";
-import { codes } from "./codes.generated.ts";
+import { knownCodes } from "./codes.generated.ts";
 import type { Code, Diagnostic } from "./diagnostics/code.ts";
 import { sortDiagnostics } from "./diagnostics/sort.ts";
 import { secretMissing } from "./link/codes.ts";
@@ -63,14 +63,14 @@ function applyComments(raw: RawDiagnostics, files: readonly FileSyntax[], linked
   const ownFiles = files.filter((file) => !isInherited(file));
 
   const inherited = applyAllows(files.filter(isInherited), [...raw.fromSource, ...raw.fromChecks], {
-    codes,
+    codes: knownCodes,
     // An inherited comment is never reported as unused, because other clusters may need it.
     isComplete: false,
     skipped: new Set(),
   });
   const unsuppressed = [...inherited.diagnostics, ...raw.fromComparingBases];
   const own = applyAllows(ownFiles, relocate(unsuppressed, raw.sharedWithBase, files, linked), {
-    codes,
+    codes: knownCodes,
     // A comment may refer to a check that was skipped because a secret is missing.
     isComplete: raw.isComplete && linked.missingSecrets.length === 0,
     skipped: skippedCodes(options),
@@ -100,7 +100,9 @@ export function comparesStates({ code }: { readonly code: Pick<Code, "code"> }):
 const certificateCodes = checks.flatMap(({ code, readsCertificates }) => (readsCertificates === true ? [code] : []));
 
 /** Codes that only `preflight`, `status` and `plan` report. */
-const liveCodes = [...codes].flatMap(([code, { layer }]) => (["host", "record"].includes(layer) ? [code] : []));
+const liveCodes = [...knownCodes].flatMap(([code, { layer }]) =>
+  ["preflight", "status", "plan"].includes(layer) ? [code] : [],
+);
 
 /** A missing secret is reported only if the command or mesosc.json requires secrets. */
 function missingSecrets(linked: Linked, { needsSecrets, settings, host }: Options): readonly Diagnostic[] {

@@ -1,11 +1,11 @@
 // The examples of every diagnostic code, as cluster files.
-import { codes } from "../../src/compiler/codes.generated.ts";
+import { codes } from "../../src/surfaces/explain/codes.generated.ts";
 import type { Code } from "../../src/compiler/diagnostics/code.ts";
 import { examplesOf, withoutCarets } from "../../src/compiler/diagnostics/examples.ts";
 import { settingsWith, type Given } from "./analyze.ts";
 
 /** Layers whose codes aren't caused by the content of a cluster file. */
-const elsewhere = ["emit", "host", "plain", "record", "settings", "targets"];
+const elsewhere = ["emit", "lint", "plan", "preflight", "settings", "status", "targets"];
 
 type Files = Readonly<Record<string, string>>;
 

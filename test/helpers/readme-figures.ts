@@ -1,5 +1,5 @@
 // The figures in the README, which `npm run docs` takes from mesosc's data and from the page on performance.
-import { codes } from "../../src/compiler/codes.generated.ts";
+import { codes } from "../../src/surfaces/explain/codes.generated.ts";
 import type { DaemonTarget } from "../../src/compiler/targets/target.ts";
 
 export function readmeFigures(daemons: readonly DaemonTarget[], performancePage: string): string {

@@ -1,6 +1,6 @@
 // Generates the tables of docs/reference/transitions.md and docs/reference/upgrade-notes.md.
 import type { TransitionRule } from "../../src/compiler/catalog/option.ts";
-import { citationsIn } from "../../src/compiler/targets/citation.ts";
+import { citationsIn } from "../../src/surfaces/explain/citation.ts";
 import type { DaemonTarget } from "../../src/compiler/targets/target.ts";
 
 interface Row {

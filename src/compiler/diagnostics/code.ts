@@ -203,15 +203,22 @@ export function declareError<Data>(code: Omit<Code<Data>, "severity" | "allowabl
   return { severity: "error", allowable: false, ...code };
 }
 
-/** The codes that the modules of each layer export, sorted by name. */
-export function codesByName(
-  modules: readonly (readonly [layer: string, exports: Readonly<Record<string, unknown>>])[],
-): ReadonlyMap<string, Code & { readonly layer: string }> {
+/** The part of a declaration that is needed to validate `allow` comments and the severities in mesosc.json. */
+export interface KnownCode extends Pick<Code, "code" | "severity" | "allowable" | "isExact"> {
+  /** The source directory that declares the code, such as `link` or `status`. */
+  readonly layer: string;
+}
+
+/** Picks the declarations of codes from the exports of a module. */
+export function collectCodes(layer: string, exports: Readonly<Record<string, unknown>>): readonly (Code & KnownCode)[] {
   const isCode = (value: unknown): value is Code => isObject(value) && "why" in value;
-  const all = modules.flatMap(([layer, exports]) =>
-    Object.values(exports)
-      .filter(isCode)
-      .map((code) => ({ ...code, layer })),
-  );
-  return new Map(all.sort((left, right) => (left.code < right.code ? -1 : 1)).map((code) => [code.code, code]));
+  return Object.values(exports)
+    .filter(isCode)
+    .map((code) => ({ ...code, layer }));
+}
+
+/** The map is sorted by name, so lists and spelling suggestions don't depend on where a code is declared. */
+export function indexCodes<Entry extends KnownCode>(codes: readonly Entry[]): ReadonlyMap<string, Entry> {
+  const sorted = [...codes].sort((left, right) => (left.code < right.code ? -1 : 1));
+  return new Map(sorted.map((code) => [code.code, code]));
 }

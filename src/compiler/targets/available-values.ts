@@ -80,7 +80,7 @@ export const serviceNames: readonly string[] = [
   "stopOrder",
 ];
 
-/** The values that client templates can use. src/compiler/generate/connection-settings.ts computes them. */
+/** The values that client templates can use. src/operations/clients/connection-settings.ts computes them. */
 export const clientNames: readonly string[] = [
   "addresses",
   "connectString",

@@ -1,7 +1,7 @@
 // Verifies a fix before it is offered: applied in memory, it must remove its diagnostic without adding an error.
 import { groupBy } from "../../support/group-by.ts";
 import { analyze, type Analysis, type AnalysisInput } from "../analysis.ts";
-import { codes } from "../codes.generated.ts";
+import { knownCodes } from "../codes.generated.ts";
 import type { Diagnostic, Edit, Fix } from "../diagnostics/code.ts";
 import { applyEdits } from "../diagnostics/fixes.ts";
 import type { FindFiles, FoundFile } from "../link/includes.ts";
@@ -100,7 +100,7 @@ function countByCode(diagnostics: readonly Diagnostic[]): (like: Diagnostic) => 
 const stages = { syntax: 0, link: 1, checks: 2, generate: 3 };
 
 function findStage({ code }: Diagnostic): number {
-  const layer = codes.get(code.code)?.layer;
+  const layer = knownCodes.get(code.code)?.layer;
   return layer === "syntax" || layer === "checks" || layer === "generate" ? stages[layer] : stages.link;
 }
 

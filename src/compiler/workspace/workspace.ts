@@ -3,7 +3,7 @@ import { dirname, resolve } from "node:path";
 import { analyze, type Analysis, type AnalysisInput } from "../analysis.ts";
 import { builtinTargets } from "./builtin-targets.ts";
 import type { Version } from "../catalog/version.ts";
-import { codes } from "../codes.generated.ts";
+import { knownCodes } from "../codes.generated.ts";
 import type { Disk } from "../../support/disk.ts";
 import type { FoundFile } from "../link/includes.ts";
 import type { CompilerHost, FileRead } from "../link/values/compiler-host.ts";
@@ -80,7 +80,7 @@ export async function settingsOf(
   const found = findSettings(disk, start, folder);
   if (found === undefined) return noSettings;
   const { readSettings } = await import("../settings/read-settings.ts");
-  return { ...readSettings(found.source, codes), folder: found.folder };
+  return { ...readSettings(found.source, knownCodes), folder: found.folder };
 }
 
 /** The built-in targets and the user's targets. */

@@ -5,7 +5,7 @@ import type { Output } from "../../compiler/emit/output.ts";
 import { generateNode, inlinedTree } from "../../compiler/generate/generate.ts";
 import { render } from "../../compiler/targets/render.ts";
 import { membersOn, type CheckedCluster, type Node } from "../../compiler/model/cluster.ts";
-import { withNewNames } from "../../compiler/record/compare.ts";
+import { withNewNames } from "../../readers/records/compare.ts";
 import type { ClusterRecord, NodeRecord } from "../../compiler/record/record.ts";
 import { serviceLine } from "../../compiler/record/stored.ts";
 import { memoizeText } from "../../support/memoize.ts";

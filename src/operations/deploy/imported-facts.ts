@@ -3,7 +3,7 @@ import type { Predecessor, ServiceRecord } from "../../compiler/record/record.ts
 import { defaultOf } from "../../compiler/record/value.ts";
 import type { DaemonTarget } from "../../compiler/targets/target.ts";
 import { commandNames } from "../../readers/hosts/layouts/layouts.ts";
-import { describePredecessor, manualBootFiles } from "../../compiler/record/predecessor.ts";
+import { describePredecessor, manualBootFiles } from "../../readers/records/predecessor.ts";
 import { movedDirectories, type PlannedChange } from "../plan/changes/planned-change.ts";
 
 type Fact = readonly [name: string, value: string | undefined];

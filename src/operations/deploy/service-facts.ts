@@ -1,7 +1,7 @@
 // The facts about a service that the scripts in src/runtime/host/rollout read: its state, its files, and its health check.
 import type { InstalledService } from "../../compiler/generate/node-drafts.ts";
 import { loadVariables } from "../../compiler/generate/load-check.ts";
-import { overridesOf } from "../../compiler/generate/overrides.ts";
+import { overridesOf } from "../../readers/hosts/overrides.ts";
 import { rewrittenFiles } from "../../compiler/generate/service.ts";
 import type { Member } from "../../compiler/model/cluster.ts";
 import { stateDirectoriesOf } from "../../compiler/model/state-directories.ts";

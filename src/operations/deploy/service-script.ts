@@ -9,7 +9,7 @@ import { joinTexts, mapText, Secret, type Text } from "../../support/secret.ts";
 import type { AnsibleParts, ServiceScript } from "./ansible.ts";
 import { sha256 } from "../../compiler/emit/digest.ts";
 import { withFileDigests } from "../../compiler/emit/service-files.ts";
-import { loggedSecrets } from "../../compiler/record/logged-secrets.ts";
+import { loggedSecrets } from "./logged-secrets.ts";
 import { nodeRecord } from "../../compiler/record/record-of.ts";
 import { bundleLine, serviceLine, type DigestOf } from "../../compiler/record/stored.ts";
 import {

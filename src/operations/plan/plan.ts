@@ -3,14 +3,14 @@ import { isMovedByPlaybook } from "../../compiler/checks/changes/state-moved.ts"
 import type { Analysis } from "../../compiler/analysis.ts";
 import { applyAllows } from "../../compiler/checks/apply-allows.ts";
 import { checks } from "../../compiler/checks/checks.ts";
-import { codes } from "../../compiler/codes.generated.ts";
+import { knownCodes } from "../../compiler/codes.generated.ts";
 import { diagnose, type Diagnostic } from "../../compiler/diagnostics/code.ts";
 import type { CheckedCluster, Node } from "../../compiler/model/cluster.ts";
-import { wayUnsafe } from "../../compiler/record/codes.ts";
-import { compare, hostNameOf, withNewNames, type HostName, type NotCompared } from "../../compiler/record/compare.ts";
+import { wayUnsafe } from "./codes.ts";
+import { compare, hostNameOf, withNewNames, type HostName, type NotCompared } from "../../readers/records/compare.ts";
 import { recordOf } from "../../compiler/record/record-of.ts";
 import type { ClusterRecord, NodeRecord } from "../../compiler/record/record.ts";
-import { unreachableHosts, type UnreachableHost } from "../../compiler/record/unreachable-hosts.ts";
+import { unreachableHosts, type UnreachableHost } from "./unreachable-hosts.ts";
 import type { FileSyntax } from "../../compiler/syntax/syntax.ts";
 import { groupBy } from "../../support/group-by.ts";
 import { memoize } from "../../support/memoize.ts";
@@ -196,7 +196,11 @@ function blockersIn(groups: readonly GroupChange[], cluster: CheckedCluster): re
 
 /** Attaches the reason to each problem that a comment allows, and moves those problems to the end. */
 function withAllowReasons(problems: readonly Diagnostic[], files: readonly FileSyntax[]): readonly Diagnostic[] {
-  const { diagnostics, allowed } = applyAllows(files, problems, { codes, isComplete: false, skipped: new Set() });
+  const { diagnostics, allowed } = applyAllows(files, problems, {
+    codes: knownCodes,
+    isComplete: false,
+    skipped: new Set(),
+  });
   return [...diagnostics, ...allowed].filter(({ code }) => code.code === wayUnsafe.code);
 }
 

@@ -1,5 +1,5 @@
 // Requires that the node has its address, and that its names resolve.
-import { addressMissing, nameUnresolved } from "../../compiler/host/codes.ts";
+import { addressMissing, nameUnresolved } from "./codes.ts";
 import { settingOf, type Cluster, type Member, type Node } from "../../compiler/model/cluster.ts";
 import {
   listenAddress,

@@ -1,9 +1,9 @@
 // Applies allow comments and the severities in mesosc.json to the failures of requirements, and finds the unused comments.
 import type { Analysis } from "../../compiler/analysis.ts";
 import { allowUnused } from "../../compiler/checks/codes.ts";
-import { codes } from "../../compiler/codes.generated.ts";
+import { knownCodes } from "../../compiler/codes.generated.ts";
 import { diagnose, type Diagnostic } from "../../compiler/diagnostics/code.ts";
-import { hostUnreachable } from "../../compiler/host/codes.ts";
+import { hostUnreachable } from "./codes.ts";
 import type { Cluster, Node } from "../../compiler/model/cluster.ts";
 import { allowsNode, findAllows, type Allow } from "../../compiler/syntax/allows.ts";
 import type { FileSyntax } from "../../compiler/syntax/syntax.ts";
@@ -50,7 +50,7 @@ export function unusedAllows(results: readonly HostResult[], { files }: Policy):
     ),
   );
   return allowsIn(files)
-    .filter((allow) => codes.get(allow.code)?.layer === "host" && !used.has(allow))
+    .filter((allow) => knownCodes.get(allow.code)?.layer === "preflight" && !used.has(allow))
     .map(({ code, span }) => diagnose(allowUnused, span, { code, why: "no-finding" }));
 }
 

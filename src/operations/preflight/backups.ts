@@ -1,6 +1,6 @@
 // Requires a destination for a service's backups, and cron if that runs its backup script.
 import { archivePrefix, backupBundles } from "../../compiler/generate/backup.ts";
-import { diskFull, mountMissing, pathInaccessible, softwareMissing } from "../../compiler/host/codes.ts";
+import { diskFull, mountMissing, pathInaccessible, softwareMissing } from "./codes.ts";
 import type { Code } from "../../compiler/diagnostics/code.ts";
 import { backupOf } from "../../compiler/model/backup.ts";
 import type { BackupSettings } from "../../compiler/model/cluster.ts";

@@ -1,5 +1,5 @@
 // Requires `nft`, that the host's own firewall admits the cluster's ports, and that the peers admit the node's address.
-import { portFiltered } from "../../compiler/host/codes.ts";
+import { portFiltered } from "./codes.ts";
 import { membersOn, type Cluster, type Node } from "../../compiler/model/cluster.ts";
 import { addressKind, sourceAddressesOf } from "../../compiler/model/network/connection-sources.ts";
 import { ownPortsOn, restrictedPorts, type OwnPort } from "../../compiler/model/network/connections.ts";

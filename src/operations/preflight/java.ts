@@ -1,6 +1,6 @@
 // Requires a supported Java that accepts the service's JVM options.
 import { javaCommand } from "../../compiler/generate/load-check.ts";
-import { javaMismatch, jvmOptionRejected, softwareMissing } from "../../compiler/host/codes.ts";
+import { javaMismatch, jvmOptionRejected, softwareMissing } from "./codes.ts";
 import type { Member } from "../../compiler/model/cluster.ts";
 import { formatJavaRange, supportedJava } from "../../compiler/model/java/java-runtime.ts";
 import { launchOf, launchSetting, type LaunchName } from "../../compiler/model/launch.ts";

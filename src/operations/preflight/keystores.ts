@@ -1,6 +1,6 @@
 // Requires that the keystores and truststores on the host are usable. `check` inspects those that mesosc copies.
 import type { CertificateFacts } from "../../compiler/catalog/option.ts";
-import { keystoreUnusable } from "../../compiler/host/codes.ts";
+import { keystoreUnusable } from "./codes.ts";
 import { settingOf, settingsOf, type Member } from "../../compiler/model/cluster.ts";
 import { verifiesAddress } from "../../compiler/model/conditions.ts";
 import { findEnabled, tlsVariablesOf } from "../../compiler/model/tls/libprocess-tls.ts";

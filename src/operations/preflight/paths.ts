@@ -10,7 +10,7 @@ import {
   taskUserMissing,
   userMissing,
   userShared,
-} from "../../compiler/host/codes.ts";
+} from "./codes.ts";
 import { hasTrait } from "../../compiler/model/abilities.ts";
 import { settingOf, settingsOf, type Member, type Setting } from "../../compiler/model/cluster.ts";
 import { convertedKeystoreOf } from "../../compiler/model/tls/converted-keystore.ts";

@@ -1,5 +1,5 @@
 // Requires that the names of a service's peers resolve, and that their ports aren't filtered.
-import { portFiltered } from "../../compiler/host/codes.ts";
+import { portFiltered } from "./codes.ts";
 import { settingOf, type Cluster, type Member, type Role } from "../../compiler/model/cluster.ts";
 import { connectionsOf, restrictedPorts } from "../../compiler/model/network/connections.ts";
 import type { Destination, Endpoint } from "../../compiler/model/network/destinations.ts";

@@ -2,7 +2,7 @@
 import { daemonFiles } from "../../compiler/generate/daemon-files.ts";
 import { servicesOn, type InstalledService } from "../../compiler/generate/node-drafts.ts";
 import { Quoter } from "../../compiler/generate/quoter.ts";
-import { portTaken, requirementUnknown } from "../../compiler/host/codes.ts";
+import { portTaken, requirementUnknown } from "./codes.ts";
 import { membersOn, type Cluster, type Node } from "../../compiler/model/cluster.ts";
 import type { ClusterRecord, NodeRecord, ServiceRecord } from "../../compiler/record/record.ts";
 import { firstOfEach } from "../../support/group-by.ts";

@@ -1,5 +1,5 @@
 // Turns the output of the preflight script on each host into findings and verdicts.
-import { hostUnreachable } from "../../compiler/host/codes.ts";
+import { hostUnreachable } from "./codes.ts";
 import type { Node } from "../../compiler/model/cluster.ts";
 import type { Span } from "../../compiler/text/source.ts";
 import { groupBy } from "../../support/group-by.ts";

@@ -1,7 +1,7 @@
 // Requires the daemon in its planned version, and the other software that it depends on.
 import { compareVersions } from "../../compiler/catalog/version.ts";
 import { fillPath, prefixOf } from "../../compiler/generate/placeholders.ts";
-import { softwareMissing, versionMismatch } from "../../compiler/host/codes.ts";
+import { softwareMissing, versionMismatch } from "./codes.ts";
 import { settingOf, type Member, type Origin } from "../../compiler/model/cluster.ts";
 import { applies } from "../../compiler/model/conditions.ts";
 import { defaultSearchPath, generatedEnvironmentOf } from "../../compiler/model/java/java-environment.ts";

@@ -1,8 +1,8 @@
 // Requires enough memory, the declared operating system, init system and cgroups version, and a clock that agrees with the others.
-import { clockSkewed, memoryInsufficient, platformMismatch } from "../../compiler/host/codes.ts";
+import { clockSkewed, memoryInsufficient, platformMismatch } from "./codes.ts";
 import type { Member, Node } from "../../compiler/model/cluster.ts";
 import { applies } from "../../compiler/model/conditions.ts";
-import { heapIn } from "../../compiler/record/compare.ts";
+import { heapIn } from "../../readers/records/compare.ts";
 import { daemonTitle } from "../../compiler/model/role-title.ts";
 import { jvmArguments } from "../../compiler/model/service-settings.ts";
 import { settingSpan } from "../../compiler/model/spans.ts";

@@ -1,6 +1,6 @@
 // Requires the commands that mesosc's own scripts run on a host.
 import { endpointOf } from "../../compiler/generate/endpoint.ts";
-import { softwareMissing } from "../../compiler/host/codes.ts";
+import { softwareMissing } from "./codes.ts";
 import type { Cluster, Node } from "../../compiler/model/cluster.ts";
 import { daemonSoftware } from "../../compiler/model/software.ts";
 import packages from "../../compiler/targets/tools.generated.json" with { type: "json" };

@@ -1,7 +1,7 @@
 // Requests each host's report on its services, their logs and the earlier runs, for `status --ssh`.
 import { quoteShell } from "../../compiler/generate/quote/shell.ts";
 import { healthOf } from "../../compiler/model/health.ts";
-import { loggedSecrets } from "../../compiler/record/logged-secrets.ts";
+import { loggedSecrets } from "../deploy/logged-secrets.ts";
 import { hostScript } from "../runtime-files.ts";
 import { reveal } from "../../support/secret.ts";
 import { settingsIn } from "../deploy/service-script.ts";

@@ -1,13 +1,13 @@
 // Marks the problems that a comment in the cluster file allows: `# mesosc: allow service-down a7 gets a new disk`.
 import { applyAllows } from "../../compiler/checks/apply-allows.ts";
-import { codes } from "../../compiler/codes.generated.ts";
+import { knownCodes } from "../../compiler/codes.generated.ts";
 import type { Diagnostic } from "../../compiler/diagnostics/code.ts";
 import { allowsNode } from "../../compiler/syntax/allows.ts";
 import type { FileSyntax } from "../../compiler/syntax/syntax.ts";
 import { isKnownCertificate } from "./presented-certificates.ts";
 import type { ClusterStatus, Problem } from "./status.ts";
-import { counterCodes } from "../../compiler/record/counter-codes.ts";
-import { serviceDown, statusUnknown } from "../../compiler/record/codes.ts";
+import { counterCodes } from "./counters/codes.ts";
+import { serviceDown, statusUnknown } from "./codes.ts";
 
 /** Codes with causes that only one source can detect: probes, or the files of hosts (such as a difference in a variable). */
 const codesFrom = {
@@ -31,12 +31,12 @@ const codesFrom = {
 /** The codes that this kind of status can't produce. A comment that allows one of them isn't reported as unused. */
 function impossibleCodes({ from, services }: ClusterStatus): ReadonlySet<string> {
   const unseen = from === "both" ? [] : codesFrom[from === "files" ? "programs" : "files"];
-  const ofCheck = [...codes].filter(([, { layer }]) => layer !== "record").map(([code]) => code);
+  const ofOtherCommands = [...knownCodes].filter(([, { layer }]) => layer !== "status").map(([code]) => code);
   const hasAllCertificates = services.every(({ certificates = [] }) => certificates.every(isKnownCertificate));
   const unread = hasAllCertificates ? [] : ["certificate-differs", "certificate-expired", "certificate-expiring"];
   // The load varies, so a comment can be needed although nothing is found now.
   const transient = counterCodes.map(({ code }) => code);
-  return new Set([...ofCheck, ...unseen, ...unread, ...transient, "certificate-unknown", "way-unsafe"]);
+  return new Set([...ofOtherCommands, ...unseen, ...unread, ...transient, "certificate-unknown"]);
 }
 
 export interface AnnotatedStatus {
@@ -48,7 +48,7 @@ export interface AnnotatedStatus {
 export function allowProblems(status: ClusterStatus, files: readonly FileSyntax[]): AnnotatedStatus {
   const found = status.problems.flatMap(allowableForms);
   const { diagnostics, allowed } = applyAllows(files, found, {
-    codes,
+    codes: knownCodes,
     isComplete: true,
     skipped: impossibleCodes(status),
   });

@@ -2,12 +2,7 @@
 import { formatInstant } from "../../support/instant.ts";
 import { diagnose } from "../../compiler/diagnostics/code.ts";
 import { formatList } from "../../compiler/diagnostics/wording.ts";
-import {
-  certificateDiffers,
-  certificateExpired,
-  certificateExpiring,
-  certificateUnknown,
-} from "../../compiler/record/codes.ts";
+import { certificateDiffers, certificateExpired, certificateExpiring, certificateUnknown } from "./codes.ts";
 import { groupBy } from "../../support/group-by.ts";
 import { isKnownCertificate, type KnownCertificate, type PresentedCertificate } from "./presented-certificates.ts";
 import { isHealthy, type ClusterStatus, type Problem } from "./status.ts";

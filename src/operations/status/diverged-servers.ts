@@ -1,7 +1,7 @@
 // Samples the servers of each ensemble again if their first responses differ, and reports servers that lack the leader's data.
 import { setTimeout as pause } from "node:timers/promises";
 import { diagnose } from "../../compiler/diagnostics/code.ts";
-import { dataDiverged } from "../../compiler/record/codes.ts";
+import { dataDiverged } from "./codes.ts";
 import { groupBy } from "../../support/group-by.ts";
 import { probeService, type ProbeResult } from "./probe-service.ts";
 import { epochOf } from "../backup/restore/recommend.ts";

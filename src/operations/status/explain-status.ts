@@ -1,5 +1,5 @@
 // Adds the hosts' own evidence to a status: how each service has ended, and what earlier runs have left unfinished.
-import { serviceUnregistered } from "../../compiler/record/codes.ts";
+import { serviceUnregistered } from "./codes.ts";
 import { groupBy } from "../../support/group-by.ts";
 import { diagnosisOf } from "./diagnosis.ts";
 import type { Announcements } from "./exits.ts";

@@ -1,19 +1,13 @@
 // Finds the services of a running cluster that are unhealthy or out of sync with the cluster file.
 import { diagnose, type Diagnostic } from "../../compiler/diagnostics/code.ts";
-import { addressOf } from "../../compiler/generate/connection-settings.ts";
+import { addressOf } from "../clients/connection-settings.ts";
 import { groupBy } from "../../support/group-by.ts";
 import type { Cluster, Role } from "../../compiler/model/cluster.ts";
-import type { Change } from "../../compiler/record/compare.ts";
+import type { Change } from "../../readers/records/compare.ts";
 import type { RecordValue } from "../../compiler/record/record.ts";
 import { isAddress, isList, isRecordText, isServerList, printRecordValue } from "../../compiler/record/value.ts";
-import {
-  leaderMissing,
-  serviceDiffers,
-  serviceDown,
-  statusUnknown,
-  type DifferenceData,
-} from "../../compiler/record/codes.ts";
-import { isSameSetting, printSettingName } from "../../compiler/record/setting-name.ts";
+import { leaderMissing, serviceDiffers, serviceDown, statusUnknown, type DifferenceData } from "./codes.ts";
+import { isSameSetting, printSettingName } from "../../readers/records/setting-name.ts";
 import { withHiddenValues } from "../plan/changes/hidden-values.ts";
 import { isRecognized } from "./probe-service.ts";
 import { frameworkProblems, registeredAgents } from "./registrations.ts";

@@ -1,13 +1,7 @@
 // Checks the scheduled backups of a server, with the listing that the collector took on its host.
 import { diagnose, type Diagnostic } from "../../compiler/diagnostics/code.ts";
 import { formatInterval, isOnlyVoter } from "../../compiler/model/backup.ts";
-import {
-  backupFailed,
-  backupOverdue,
-  backupUnknown,
-  backupUnverified,
-  dataCorrupt,
-} from "../../compiler/record/codes.ts";
+import { backupFailed, backupOverdue, backupUnknown, backupUnverified, dataCorrupt } from "./codes.ts";
 import type { NodeFiles } from "../../readers/hosts/files/node-files.ts";
 import { formatAgo } from "../backup/amounts.ts";
 import { beforeChecks } from "../backup/backup-json.ts";

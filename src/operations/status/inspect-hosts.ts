@@ -14,16 +14,16 @@ import {
   serviceUnknown,
   serviceUnmanaged,
   statusUnknown,
-} from "../../compiler/record/codes.ts";
+} from "./codes.ts";
 import {
   compareServices,
   isSameService,
   unknownSettings,
   type Change,
   type HostName,
-} from "../../compiler/record/compare.ts";
+} from "../../readers/records/compare.ts";
 import type { ClusterRecord, ServiceRecord } from "../../compiler/record/record.ts";
-import { describePredecessor } from "../../compiler/record/predecessor.ts";
+import { describePredecessor } from "../../readers/records/predecessor.ts";
 import { emptyProbeResult, type ProbeResult } from "./probe-service.ts";
 import { collectedCertificates } from "./presented-certificates.ts";
 import { isOwnScript } from "./compare-files.ts";

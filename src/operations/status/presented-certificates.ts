@@ -1,8 +1,8 @@
 // Reads the certificates that services present in a TLS handshake, directly or through the collector.
-import { addressOf } from "../../compiler/generate/connection-settings.ts";
+import { addressOf } from "../clients/connection-settings.ts";
 import { quoteShell } from "../../compiler/generate/quote/shell.ts";
 import { membersOn, type Cluster, type Node } from "../../compiler/model/cluster.ts";
-import { tlsPortsOf, type TlsPort } from "../../compiler/model/tls/tls-ports.ts";
+import { tlsPortsOf, type TlsPort } from "./tls-ports.ts";
 import { readPem, type Certificate } from "../../support/pem.ts";
 import { ifKnown, isKnown } from "../../support/secret.ts";
 import type { NodeFiles } from "../../readers/hosts/files/node-files.ts";

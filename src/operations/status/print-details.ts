@@ -1,7 +1,7 @@
 // Prints everything that the services report, for the status of selected nodes.
 import type { Palette } from "../../compiler/diagnostics/palette.ts";
 import { visible } from "../../compiler/diagnostics/visible.ts";
-import { addressOf } from "../../compiler/generate/connection-settings.ts";
+import { addressOf } from "../clients/connection-settings.ts";
 import { formatAge, formatAgo } from "../backup/amounts.ts";
 import { lastBackup } from "../backup/listing.ts";
 import { formatDay, formatName } from "./certificate-problems.ts";

@@ -11,7 +11,7 @@ import { chooseApplyCommand } from "./apply-command.ts";
 import { recentHours } from "./diagnosis.ts";
 import { formatTime } from "./runs.ts";
 import { isHealthy, type Diagnosis, type LoggedTrouble, type RecordedRun, type ServiceStatus } from "./status.ts";
-import { wrapRow } from "../../compiler/text/wrap.ts";
+import { wrapRow } from "../../support/wrap.ts";
 
 type Rows = Readonly<Record<string, string | null>>;
 

@@ -2,12 +2,12 @@
 import { describe } from "../../compiler/diagnostics/describe.ts";
 import { visible } from "../../compiler/diagnostics/visible.ts";
 import { joinNames } from "../../compiler/link/names/collapse-ranges.ts";
-import { serviceDown, statusUnknown, type DifferenceData } from "../../compiler/record/codes.ts";
+import { serviceDown, statusUnknown, type DifferenceData } from "./codes.ts";
 import { position } from "../../compiler/text/line-column.ts";
 import { groupBy } from "../../support/group-by.ts";
 import { isHealthy, type Problem, type ServiceStatus } from "./status.ts";
 import { dependencyOrder } from "./verdict.ts";
-import { wrapTable } from "../../compiler/text/wrap.ts";
+import { wrapTable } from "../../support/wrap.ts";
 
 /** Unhealthy services come first, starting with those that others depend on. One that isn't ready may be waiting for its peers. */
 export function causalRank(status: ServiceStatus): number {

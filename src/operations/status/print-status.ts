@@ -1,5 +1,5 @@
 // Prints the status of a cluster as text: the verdict, a row for each role, and the problems of each host.
-import { unknownSettings } from "../../compiler/record/compare.ts";
+import { unknownSettings } from "../../readers/records/compare.ts";
 import { describeNotCompared } from "../plan/changes/hidden-values.ts";
 import { groupBy } from "../../support/group-by.ts";
 import type { Palette } from "../../compiler/diagnostics/palette.ts";
@@ -26,7 +26,7 @@ import {
 import { causalRank, printProblems } from "./print-problems.ts";
 import { printVerdict } from "./print-verdict.ts";
 import { conditionOfRole, summaryNotes, summarySentence } from "./summarize.ts";
-import { defaultWidth, wrapRow, wrapTable } from "../../compiler/text/wrap.ts";
+import { defaultWidth, wrapRow, wrapTable } from "../../support/wrap.ts";
 
 export interface Layout {
   readonly width?: number;

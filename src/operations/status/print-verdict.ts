@@ -16,7 +16,7 @@ import {
   type RoleVerdict,
   type Verdict,
 } from "./verdict.ts";
-import { wrapRow } from "../../compiler/text/wrap.ts";
+import { wrapRow } from "../../support/wrap.ts";
 
 /** If the cluster has several roles, a line for each follows. */
 export function printVerdict(status: ClusterStatus, palette: Palette, width: number): string {

@@ -5,7 +5,7 @@ import { runningProcesses } from "../../readers/hosts/processes/processes.ts";
 import { formatList } from "../../compiler/diagnostics/wording.ts";
 import { generateNode } from "../../compiler/generate/generate.ts";
 import { servicesOn } from "../../compiler/generate/node-drafts.ts";
-import { overridesOf } from "../../compiler/generate/overrides.ts";
+import { overridesOf } from "../../readers/hosts/overrides.ts";
 import {
   nodeWithoutFiles,
   readNode,

@@ -2,7 +2,7 @@
 import { diagnose } from "../../compiler/diagnostics/code.ts";
 import type { Cluster, Role } from "../../compiler/model/cluster.ts";
 import { frameworkName } from "../../compiler/model/health.ts";
-import { agentUnknown, serviceUnregistered, statusUnknown } from "../../compiler/record/codes.ts";
+import { agentUnknown, serviceUnregistered, statusUnknown } from "./codes.ts";
 import { isObject, itemsOf } from "../../support/json.ts";
 import { isAt } from "./service.ts";
 import { isResponding, type Problem, type Registration, type ServiceStatus } from "./status.ts";

@@ -1,7 +1,7 @@
 // Adds the settings that the running services report to the state file.
 import { serverKey } from "../../compiler/record/server-line.ts";
 import { groupBy } from "../../support/group-by.ts";
-import { isSameService } from "../../compiler/record/compare.ts";
+import { isSameService } from "../../readers/records/compare.ts";
 import type { StateLine } from "../../compiler/record/state-file.ts";
 import { serviceLine, type DigestOf } from "../../compiler/record/stored.ts";
 import { driftedFiles, type ServiceRecord } from "../../compiler/record/record.ts";

@@ -3,7 +3,7 @@ import { inVersionRange } from "../../compiler/catalog/version.ts";
 import { effectiveText } from "../../compiler/model/member-settings.ts";
 import { portsOf, portsOfAll } from "../../compiler/model/network/ports.ts";
 import { installationOf } from "../../compiler/generate/installation.ts";
-import { tlsPortsOf } from "../../compiler/model/tls/tls-ports.ts";
+import { tlsPortsOf } from "./tls-ports.ts";
 import type { Certificate } from "../../support/pem.ts";
 import {
   featureOf,
@@ -16,7 +16,7 @@ import {
 import { healthOf } from "../../compiler/model/health.ts";
 import { passedText } from "../../compiler/model/secret-settings.ts";
 import { endpointOf, type HealthEndpoint } from "../../compiler/generate/endpoint.ts";
-import type { HostName } from "../../compiler/record/compare.ts";
+import type { HostName } from "../../readers/records/compare.ts";
 import { serviceRecord } from "../../compiler/record/record-of.ts";
 import type { ServiceRecord } from "../../compiler/record/record.ts";
 import { ifKnown, isKnown, matches, type Text } from "../../support/secret.ts";

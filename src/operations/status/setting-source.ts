@@ -1,6 +1,6 @@
 // Finds the source of a service's setting: a location in the cluster file, or a default.
 import type { Member, Setting, Origin } from "../../compiler/model/cluster.ts";
-import { heapIn, type Change } from "../../compiler/record/compare.ts";
+import { heapIn, type Change } from "../../readers/records/compare.ts";
 import type { ServiceRecord } from "../../compiler/record/record.ts";
 import type { Span } from "../../compiler/text/source.ts";
 

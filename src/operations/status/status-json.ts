@@ -1,8 +1,8 @@
 // The output of `mesosc status --format json`. `npm run generate` derives its JSON Schema from these types.
 import { describe } from "../../compiler/diagnostics/describe.ts";
 import { fileRange, type FileRange } from "../../compiler/diagnostics/file-range.ts";
-import type { DifferenceData } from "../../compiler/record/codes.ts";
-import type { CounterData } from "../../compiler/record/counter-codes.ts";
+import type { DifferenceData } from "./codes.ts";
+import type { CounterData } from "./counters/codes.ts";
 import { scheduleJson, type ScheduleJson } from "../backup/backups-json.ts";
 import { formatInstant } from "../../support/instant.ts";
 import { formatName } from "./certificate-problems.ts";

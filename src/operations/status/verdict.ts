@@ -1,6 +1,6 @@
 // Decides whether each role and the cluster serve, and how many more failures they tolerate.
 import type { Role } from "../../compiler/model/cluster.ts";
-import { serviceUnregistered } from "../../compiler/record/codes.ts";
+import { serviceUnregistered } from "./codes.ts";
 import { groupBy } from "../../support/group-by.ts";
 import { leadersOf } from "./find-problems.ts";
 import { findRunningMembers, type RunningMembers, type Seat } from "./running-members.ts";

@@ -17,7 +17,7 @@ import { parseProperties } from "./syntax/properties.ts";
 import { unresolvedLogs, readJava } from "./read-java.ts";
 import { launchToKeep, resolveRelativePaths } from "./read-launch.ts";
 import { hasVariables, readSettingsFile } from "./read-settings.ts";
-import { siblingPath } from "../../compiler/generate/overrides.ts";
+import { siblingPath } from "./overrides.ts";
 import { expanded, setting, trim, type Setting } from "./syntax/traced.ts";
 
 /** Later sources take precedence: the environment, then the files, then the command. */

@@ -4,7 +4,7 @@ import { analyze, type Analysis, type AnalysisInput } from "../../compiler/analy
 import { parseFiles } from "../../compiler/link/includes.ts";
 import { link } from "../../compiler/link/link.ts";
 import type { Cluster, SshSection } from "../../compiler/model/cluster.ts";
-import { compare } from "../../compiler/record/compare.ts";
+import { compare } from "../records/compare.ts";
 import { recordOf } from "../../compiler/record/record-of.ts";
 import type { ClusterRecord } from "../../compiler/record/record.ts";
 import type { Targets } from "../../compiler/targets/target.ts";

@@ -7,7 +7,7 @@ import { resolveOption } from "../hosts/given-option.ts";
 import { findOption } from "../../compiler/link/roles/option-lookup.ts";
 import { isWildcard } from "../../compiler/model/network/loopback.ts";
 import { lacksSuffixOf } from "../../compiler/model/software.ts";
-import { isSameService, isSameValue, withHosts, type HostName } from "../../compiler/record/compare.ts";
+import { isSameService, isSameValue, withHosts, type HostName } from "../records/compare.ts";
 import type { ClusterRecord, NodeRecord, RecordValue, ServiceRecord } from "../../compiler/record/record.ts";
 import { isAddress, isServerList } from "../../compiler/record/value.ts";
 import { stripArtifacts } from "../../compiler/text/decode.ts";

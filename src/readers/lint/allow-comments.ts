@@ -1,6 +1,6 @@
 // Applies the `# allow` comments of existing files.
 import { applyAllows } from "../../compiler/checks/apply-allows.ts";
-import { codes } from "../../compiler/codes.generated.ts";
+import { knownCodes } from "../../compiler/codes.generated.ts";
 import type { Diagnostic } from "../../compiler/diagnostics/code.ts";
 import { isError } from "../../compiler/reporting.ts";
 import type { FileSyntax } from "../../compiler/syntax/syntax.ts";
@@ -10,7 +10,7 @@ export function withAllows(found: readonly Diagnostic[]): ReturnType<typeof appl
   const sources = [...new Set(found.map(({ span }) => span.source))];
   // Some errors of cluster files are only warnings here, such as an option that ZooKeeper ignores.
   const errors = new Set(found.filter(isError).map(({ code }) => code.code));
-  const allowable = new Map([...codes].map(([name, code]) => [name, errors.has(name) ? code : {}]));
+  const allowable = new Map([...knownCodes].map(([name, code]) => [name, errors.has(name) ? code : {}]));
   return applyAllows(sources.map(commentsOf), found, { codes: allowable, isComplete: false, skipped: new Set() });
 }
 

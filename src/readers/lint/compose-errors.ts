@@ -3,7 +3,7 @@ import type { Problem } from "../../compiler/checks/check.ts";
 import { replaceText, type Diagnostic } from "../../compiler/diagnostics/code.ts";
 import { mistyped, nearest } from "../../compiler/diagnostics/nearest.ts";
 import { didYouMean } from "../../compiler/diagnostics/wording.ts";
-import { composeInvalid } from "../../compiler/plain/codes.ts";
+import { composeInvalid } from "./codes.ts";
 import { groupBy } from "../../support/group-by.ts";
 import { isObject } from "../../support/json.ts";
 import { memoize } from "../../support/memoize.ts";

@@ -2,7 +2,7 @@
 import directiveBreaksService from "../../compiler/checks/hosts/directive-breaks-service.ts";
 import versionEndOfLife from "../../compiler/checks/versions/version-end-of-life.ts";
 import type { Diagnostic } from "../../compiler/diagnostics/code.ts";
-import { fileUnrecognized } from "../../compiler/plain/codes.ts";
+import { fileUnrecognized } from "./codes.ts";
 import { parseImage } from "../hosts/containers/container-images.ts";
 import type { Assumptions } from "./assumptions.ts";
 import { finding } from "./finding.ts";

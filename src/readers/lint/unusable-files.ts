@@ -2,7 +2,7 @@
 import type { Diagnostic } from "../../compiler/diagnostics/code.ts";
 import { formatList } from "../../compiler/diagnostics/wording.ts";
 import { limitExceeded } from "../../compiler/link/codes.ts";
-import { fileUnrecognized } from "../../compiler/plain/codes.ts";
+import { fileUnrecognized } from "./codes.ts";
 import { syntaxError } from "../../compiler/syntax/codes.ts";
 import { withoutMark } from "../../compiler/text/decode.ts";
 import { lineAt, lineStart } from "../../compiler/text/line-column.ts";

@@ -1,6 +1,6 @@
 // The part of `mesosc check` for the files of daemons. It is loaded only if an operand isn't a cluster file.
 import { dirname, relative, resolve } from "node:path";
-import { codes } from "../../compiler/codes.generated.ts";
+import { knownCodes } from "../../compiler/codes.generated.ts";
 import type { Diagnostic } from "../../compiler/diagnostics/code.ts";
 import type { Skipped } from "../../compiler/diagnostics/format.ts";
 import { visible } from "../../compiler/diagnostics/visible.ts";
@@ -135,7 +135,7 @@ function settingsFinder(workingFolder: string): (folder: string) => LocatedSetti
     // The search reports a directory that can't be entered.
     const canEnter = realDisk.kind(`${folder}/.`) !== undefined;
     const found = canEnter ? settingsIn(realDisk, folder, workingFolder) : undefined;
-    if (found !== undefined) return { ...readSettings(found.source, codes), folder };
+    if (found !== undefined) return { ...readSettings(found.source, knownCodes), folder };
     return dirname(folder) === folder ? { ...noSettings, folder } : settingsAt(dirname(folder));
   });
   return settingsAt;

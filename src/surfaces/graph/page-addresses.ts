@@ -6,7 +6,7 @@ import {
   connectionSettings,
   declaredSettings,
   hostInUrl,
-} from "../../compiler/generate/connection-settings.ts";
+} from "../../operations/clients/connection-settings.ts";
 import type { Cluster, Ensemble, Node } from "../../compiler/model/cluster.ts";
 import { findEnabled, tlsVariablesOf } from "../../compiler/model/tls/libprocess-tls.ts";
 import type { Targets } from "../../compiler/targets/target.ts";

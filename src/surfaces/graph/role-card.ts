@@ -1,6 +1,6 @@
 // Draws a role: its daemon, its quorum and its fault tolerance.
 import { formatList } from "../../compiler/diagnostics/wording.ts";
-import { addressOf } from "../../compiler/generate/connection-settings.ts";
+import { addressOf } from "../../operations/clients/connection-settings.ts";
 import { backupGroups, formatInterval } from "../../compiler/model/backup.ts";
 import type { Cluster, Role } from "../../compiler/model/cluster.ts";
 import { destinationsOf } from "../../compiler/model/network/destinations.ts";

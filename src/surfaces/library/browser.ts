@@ -14,7 +14,7 @@ import {
 import { printSnapshot } from "../../compiler/emit/snapshot.ts";
 import { generate } from "../../compiler/generate/generate.ts";
 import { exportJson, type ExportJson } from "../../operations/export/export-json.ts";
-import { memoryDisk } from "../../compiler/workspace/memory-disk.ts";
+import { memoryDisk } from "./memory-disk.ts";
 
 export * from "./shared-exports.ts";
 export type { Compiled } from "./library.ts";

@@ -1,6 +1,6 @@
 // Finds the block around a position, and the daemon and version that its settings apply to.
 import { optionIn } from "../../compiler/catalog/option.ts";
-import type { Step } from "../../compiler/catalog/parts.ts";
+import type { Step } from "./value-parts.ts";
 import type { Version } from "../../compiler/catalog/version.ts";
 import type { SectionArea } from "../../compiler/link/values/blocks.ts";
 import { asMap } from "../../compiler/link/values/block-forms.ts";

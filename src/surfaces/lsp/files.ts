@@ -1,6 +1,6 @@
 // Reads files from the open documents first, then from disk. Disk reads are cached until `refresh`.
 import { basename, dirname, join, relative, resolve } from "node:path";
-import { codes } from "../../compiler/codes.generated.ts";
+import { knownCodes } from "../../compiler/codes.generated.ts";
 import type { Disk } from "../../support/disk.ts";
 import { isGlob } from "../../compiler/link/names/glob.ts";
 import type { FindFiles, FoundFile } from "../../compiler/link/includes.ts";
@@ -106,7 +106,7 @@ function settingsFor(disk: Disk, identity: string) {
     return { settings: unreadableSettings(error, folder), isExcluded: false };
   }
   if (found === undefined) return { settings: noSettings, isExcluded: false };
-  const settings = readSettings({ ...found.source, uri: uriOf(resolve(folder, found.source.uri)) }, codes);
+  const settings = readSettings({ ...found.source, uri: uriOf(resolve(folder, found.source.uri)) }, knownCodes);
   return { settings, isExcluded: matchesExclude(settings.exclude, relative(found.folder, identity), identity) };
 }
 

@@ -1,7 +1,7 @@
 // The origins of the lines of a generated file, as `mesosc why` reports them.
 import type { InlayHint, Position, Range } from "vscode-languageserver";
 import { describeOrigin, formatPosition, summarizeOrigin } from "../../compiler/generate/describe-origin.ts";
-import { originsOf } from "../../compiler/generate/why.ts";
+import { originsOf } from "../explain/why.ts";
 import { firstOfEach } from "../../support/group-by.ts";
 import type { Origin } from "../../compiler/model/cluster.ts";
 import { lineAt as textOfLine, position } from "../../compiler/text/line-column.ts";

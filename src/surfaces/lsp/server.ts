@@ -15,7 +15,7 @@ import {
   type WorkspaceFolder,
 } from "vscode-languageserver";
 import type { Disk } from "../../support/disk.ts";
-import type { TemporaryFiles } from "../../compiler/emit/temporary-files.ts";
+import type { TemporaryFiles } from "./temporary-files.ts";
 import { type ReadBaseline, createSession, type Session } from "./session.ts";
 import { version } from "../../support/version.ts";
 import { clientOf, type Client } from "./client.ts";

@@ -1,6 +1,6 @@
 // Runs the language server on standard input and output.
 import { createConnection } from "vscode-languageserver/node";
-import { createTemporaryFiles } from "../../compiler/emit/temporary-files.ts";
+import { createTemporaryFiles } from "./temporary-files.ts";
 import { realDisk } from "../../compiler/workspace/real-disk.ts";
 import { serve, type ServerOptions } from "./server.ts";
 

@@ -1,6 +1,6 @@
 // Documents that aren't on disk: the page of a diagnostic code, the plan, and the files that `mesosc compile` would write for a node.
 import type { Connection } from "vscode-languageserver";
-import type { TemporaryFiles } from "../../compiler/emit/temporary-files.ts";
+import type { TemporaryFiles } from "./temporary-files.ts";
 import { tryTo } from "../../support/try-to.ts";
 import type { Client } from "./client.ts";
 import type { NodeFile } from "./commands.ts";

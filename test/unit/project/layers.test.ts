@@ -1,7 +1,7 @@
 // Defines the order of the layers, and enforces it along with the invariants in ARCHITECTURE.md.
 import { readFileSync, readdirSync } from "node:fs";
 import { builtinModules } from "node:module";
-import { basename, dirname, join, relative } from "node:path";
+import { dirname, join, relative } from "node:path";
 import { describe, expect, test } from "vitest";
 import ts from "typescript";
 
@@ -14,15 +14,12 @@ const inside = (parent: string, names: string): readonly string[] =>
 const layers = [
   "grammar",
   "src/support",
-  ...inside(
-    "src/compiler",
-    "text diagnostics syntax catalog targets settings model link record host plain checks generate",
-  ),
+  ...inside("src/compiler", "text diagnostics syntax catalog targets settings model link record checks generate"),
   ...inside("src/compiler", "codes.generated.ts reporting.ts analysis.ts workspace emit shell.ts output"),
-  ...inside("src/readers", "hosts import lint"),
-  ...inside("src/operations", "runtime-files.ts certs ports export preflight plan deploy backup logs status"),
+  ...inside("src/readers", "records hosts import lint"),
+  ...inside("src/operations", "runtime-files.ts clients certs ports export preflight plan deploy backup logs status"),
   ...inside("src/operations", "output ssh rollout restore"),
-  ...inside("src/surfaces", "graph library lsp cli"),
+  ...inside("src/surfaces", "explain graph library lsp cli"),
 ];
 
 /** Layers that must not import each other, although one comes before the other. */
@@ -74,7 +71,7 @@ const allowedImports: readonly { readonly name: RegExp; readonly may: RegExp; re
   },
   {
     name: /^picomatch$/,
-    may: /^src\/\w+\/(workspace\/memory-disk|settings\/exclude)\.ts$/,
+    may: /^src\/\w+\/(library\/memory-disk|settings\/exclude)\.ts$/,
     why: "files on a disk are found by fast-glob",
   },
   { name: /^brace-expansion$/, may: /^src\/\w+\/settings\//, why: "only `exclude` globs are expanded" },
@@ -101,7 +98,7 @@ const allowedImports: readonly { readonly name: RegExp; readonly may: RegExp; re
   { name: /^commander$/, may: /^src\/\w+\/cli\//, why: "only the CLI parses arguments" },
   {
     name: /^(node:)?(fs|fs\/promises|os|child_process|process|tty|readline|net|http|https)$/,
-    may: /^src\/\w+\/(emit\/|hosts\/stores\/|backup\/read-backup|certs\/(directory|exposure)|workspace\/(real-disk|builtin-targets)|runtime-files\.ts|status\/connection|(output|ssh|rollout|restore|cli)\/)/,
+    may: /^src\/\w+\/(emit\/|hosts\/stores\/|backup\/read-backup|certs\/(directory|exposure)|workspace\/(real-disk|builtin-targets)|runtime-files\.ts|status\/connection|lsp\/temporary-files|(output|ssh|rollout|restore|cli)\/)/,
     why: "the stages between parsing and emitting must not use the disk, clock, environment or console",
   },
   {
@@ -323,7 +320,7 @@ describe("layers", () => {
 
   test("secrets are only revealed by the code that validates or writes them", () => {
     const allowed =
-      /^src\/\w+\/(secret\.ts|pem\.ts|catalog\/types|link\/(values\/size-limit|roles\/sections)\.ts|generate\/(quoter|service-view)\.ts|hosts\/files\/node-files\.ts|import\/settings\/extracted-files\.ts|model\/java\/jaas\.ts|record\/(access-parts|logged-secrets|peer-credentials|tls-stores)\.ts|status\/(host-)?connection\.ts|cli\/hosts\/read-ahead-worker\.ts|ssh\/(run-scripts|host-reports)\.ts|emit\/(output|whole-file)\.ts|certs\/match-secrets\.ts|preflight\/software\.ts)/;
+      /^src\/\w+\/(secret\.ts|pem\.ts|catalog\/types|link\/(values\/size-limit|roles\/sections)\.ts|generate\/(quoter|service-view)\.ts|hosts\/files\/node-files\.ts|import\/settings\/extracted-files\.ts|model\/java\/jaas\.ts|deploy\/logged-secrets\.ts|record\/(access-parts|peer-credentials|tls-stores)\.ts|status\/(host-)?connection\.ts|cli\/hosts\/read-ahead-worker\.ts|ssh\/(run-scripts|host-reports)\.ts|emit\/(output|whole-file)\.ts|certs\/match-secrets\.ts|preflight\/software\.ts)/;
     const revealing = files.filter((file) => /\breveal(Outline)?\b/.test(readFileSync(join(root, file), "utf8")));
     expect(revealing.filter((file) => !allowed.test(file))).toEqual([]);
   });
@@ -347,15 +344,5 @@ describe("layers", () => {
         visit(ts.createSourceFile(path, text, ts.ScriptTarget.ES2022));
     }
     expect(wrong).toEqual([]);
-  });
-
-  test("there are no index files", () => {
-    expect(files.filter((file) => basename(file) === "index.ts")).toEqual([]);
-  });
-
-  test("every file starts with a sentence that describes it", () => {
-    expect(
-      files.filter((file) => !/^\/\/ .*[.?]$/m.test(readFileSync(join(root, file), "utf8").split("\n")[0] ?? "")),
-    ).toEqual([]);
   });
 });

@@ -1,6 +1,6 @@
 // Reads back the generated files of every cluster file in the repository. These tests share a file, so each compiles once.
 import { expect, test } from "vitest";
-import { compare } from "../../../src/compiler/record/compare.ts";
+import { compare } from "../../../src/readers/records/compare.ts";
 import { recordOf } from "../../../src/compiler/record/record-of.ts";
 import { analysisOf } from "../../helpers/analyze.ts";
 import { corpus } from "../../helpers/corpus.ts";

@@ -5,7 +5,7 @@ import { fileURLToPath } from "node:url";
 import fastGlob from "fast-glob";
 import { expect, test } from "vitest";
 import { firstOfEach } from "../../../src/support/group-by.ts";
-import { codes } from "../../../src/compiler/codes.generated.ts";
+import { codes } from "../../../src/surfaces/explain/codes.generated.ts";
 import { assignment, clusterOwner } from "../../../src/compiler/diagnostics/advice.ts";
 import { linkedBuiltinTargets } from "../../../src/compiler/workspace/workspace.ts";
 import { diagnosticsOf, offByDefault } from "../../helpers/analyze.ts";

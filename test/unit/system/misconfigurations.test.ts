@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import fastGlob from "fast-glob";
 import { describe, expect, test } from "vitest";
-import { codes } from "../../../src/compiler/codes.generated.ts";
+import { codes } from "../../../src/surfaces/explain/codes.generated.ts";
 import { describe as inWords } from "../../../src/compiler/diagnostics/describe.ts";
 import { diagnosticsOf } from "../../helpers/analyze.ts";
 import { drawMarked, markOf, readMarked } from "../../helpers/marked.ts";

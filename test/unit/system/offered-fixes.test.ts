@@ -1,7 +1,7 @@
 // Every edit that is offered removes its diagnostic, adds no error, and leaves no placeholder.
 import { expect, test } from "vitest";
 import type { CodeAction, TextDocumentEdit, TextEdit } from "vscode-languageserver";
-import { codes } from "../../../src/compiler/codes.generated.ts";
+import { codes } from "../../../src/surfaces/explain/codes.generated.ts";
 import type { Diagnostic } from "../../../src/compiler/diagnostics/code.ts";
 import { describe } from "../../../src/compiler/diagnostics/describe.ts";
 import { examplesOf, withoutCarets } from "../../../src/compiler/diagnostics/examples.ts";

@@ -5,7 +5,7 @@ import { describe, expect, test } from "vitest";
 import { printSnapshot } from "../../../src/compiler/emit/snapshot.ts";
 import { maskAsVersion07 } from "../../../src/compiler/emit/snapshot-masks.ts";
 import { generate } from "../../../src/compiler/generate/generate.ts";
-import { loggedSecrets } from "../../../src/compiler/record/logged-secrets.ts";
+import { loggedSecrets } from "../../../src/operations/deploy/logged-secrets.ts";
 import { recordOf } from "../../../src/compiler/record/record-of.ts";
 import { serviceLines } from "../../../src/compiler/record/stored.ts";
 import { settingsIn } from "../../../src/operations/deploy/service-script.ts";

@@ -6,7 +6,7 @@ import { compile } from "../../../src/surfaces/library/api.ts";
 import { plain } from "../../../src/compiler/diagnostics/palette.ts";
 import { printText } from "../../../src/compiler/diagnostics/formats/text.ts";
 import { describeOrigin } from "../../../src/compiler/generate/describe-origin.ts";
-import { originsOf } from "../../../src/compiler/generate/why.ts";
+import { originsOf } from "../../../src/surfaces/explain/why.ts";
 import { type Analysis } from "../../../src/compiler/analysis.ts";
 import { realDisk } from "../../../src/compiler/workspace/real-disk.ts";
 import { analyzeOnDisk } from "../../../src/compiler/workspace/workspace.ts";

@@ -1,9 +1,9 @@
 // Finds the ensembles and masters whose data no member keeps after the change.
 import { joinNames } from "../../../compiler/link/names/collapse-ranges.ts";
-import { isSameService, type HostName } from "../../../compiler/record/compare.ts";
+import { isSameService, type HostName } from "../../../readers/records/compare.ts";
 import type { NodeRecord, ServiceRecord } from "../../../compiler/record/record.ts";
 import { serverKey } from "../../../compiler/record/server-line.ts";
-import { peersOf, shareEndpoint } from "../../../compiler/record/server-lists.ts";
+import { peersOf, shareEndpoint } from "../../../readers/records/server-lists.ts";
 import { groupBy } from "../../../support/group-by.ts";
 import { groupOf } from "../groups.ts";
 import type { Blocker } from "../strategy/blockers.ts";

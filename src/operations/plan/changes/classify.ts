@@ -5,7 +5,7 @@ import { invalidatedState } from "../../../compiler/checks/changes/state-invalid
 import { losesState } from "../../../compiler/checks/changes/state-moved.ts";
 import type { Diagnostic } from "../../../compiler/diagnostics/code.ts";
 import { membersOf, type Cluster } from "../../../compiler/model/cluster.ts";
-import type { ServiceChange } from "../../../compiler/record/compare.ts";
+import type { ServiceChange } from "../../../readers/records/compare.ts";
 import { transitionRulesFor } from "../strategy/transition-rules.ts";
 import { byStartOrder, serviceName } from "../groups.ts";
 import { memberOf, type PlannedChange } from "./planned-change.ts";

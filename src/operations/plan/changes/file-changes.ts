@@ -1,6 +1,6 @@
 // Finds the services that restart because of their files, whether or not a setting changes.
 import type { CheckedCluster, Node } from "../../../compiler/model/cluster.ts";
-import type { ServiceChange, ServicePairing } from "../../../compiler/record/compare.ts";
+import type { ServiceChange, ServicePairing } from "../../../readers/records/compare.ts";
 import { driftedFiles, withoutLibraryDigest, type FileDigests } from "../../../compiler/record/record.ts";
 import type { BundleChange } from "./bundle-changes.ts";
 

@@ -1,6 +1,6 @@
 // Servers that move between ensembles. They must not bring their data, so they leave the old ensemble and join the new one empty.
-import type { HostName } from "../../../compiler/record/compare.ts";
-import { peersOf } from "../../../compiler/record/server-lists.ts";
+import type { HostName } from "../../../readers/records/compare.ts";
+import { peersOf } from "../../../readers/records/server-lists.ts";
 import { groupBy, without } from "../../../support/group-by.ts";
 import { groupOf } from "../groups.ts";
 import type { PlannedChange } from "./planned-change.ts";

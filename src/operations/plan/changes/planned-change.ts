@@ -2,7 +2,7 @@
 import { inVersionRange, type Version } from "../../../compiler/catalog/version.ts";
 import type { InvalidatedState } from "../../../compiler/checks/changes/state-invalidated.ts";
 import { membersOn, type Cluster, type Member } from "../../../compiler/model/cluster.ts";
-import type { ServiceChange } from "../../../compiler/record/compare.ts";
+import type { ServiceChange } from "../../../readers/records/compare.ts";
 import { productVersions } from "../../../compiler/targets/facts/product-versions.ts";
 import { memoize } from "../../../support/memoize.ts";
 import { serviceName } from "../groups.ts";

@@ -1,8 +1,8 @@
 // Detects servers that form one ensemble in the cluster file, but are deployed as separate ensembles with their own data.
 import { formatList } from "../../../compiler/diagnostics/wording.ts";
-import { isSameService, type HostName } from "../../../compiler/record/compare.ts";
+import { isSameService, type HostName } from "../../../readers/records/compare.ts";
 import { driftedFiles, otherFiles, type NodeRecord } from "../../../compiler/record/record.ts";
-import { peersOf, separateEnsembles, shareEndpoint, type ServerPeers } from "../../../compiler/record/server-lists.ts";
+import { peersOf, separateEnsembles, shareEndpoint, type ServerPeers } from "../../../readers/records/server-lists.ts";
 import type { Ensemble } from "../../../compiler/model/cluster.ts";
 import { allowEvenAdvice, type Blocker } from "../strategy/blockers.ts";
 import { nodesOf, type PlannedChange } from "./planned-change.ts";

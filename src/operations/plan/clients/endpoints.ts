@@ -1,6 +1,6 @@
 // The addresses at which clients reach a role, and when a client has to switch from the old ones to the new ones.
 import { formatList } from "../../../compiler/diagnostics/wording.ts";
-import { addressOf } from "../../../compiler/generate/connection-settings.ts";
+import { addressOf } from "../../clients/connection-settings.ts";
 import { joinNames } from "../../../compiler/link/names/collapse-ranges.ts";
 import { isOtherNetwork } from "../../../compiler/model/clients/client-access.ts";
 import { isWildcard } from "../../../compiler/model/network/loopback.ts";

@@ -1,5 +1,5 @@
 // The changes to a client's ZooKeeper session.
-import { addressOf } from "../../../compiler/generate/connection-settings.ts";
+import { addressOf } from "../../clients/connection-settings.ts";
 import { accessValue } from "../../../compiler/record/access-parts.ts";
 import type { ClientRecord } from "../../../compiler/record/record.ts";
 import { parseClientAddress } from "../../../compiler/record/server-line.ts";

@@ -2,7 +2,7 @@
 import { diagnose, type Diagnostic } from "../../../compiler/diagnostics/code.ts";
 import { messageOf } from "../../../compiler/diagnostics/describe.ts";
 import type { CheckedCluster, Cluster } from "../../../compiler/model/cluster.ts";
-import { wayUnsafe } from "../../../compiler/record/codes.ts";
+import { wayUnsafe } from "../codes.ts";
 import { intermediateVersion } from "../strategy/intermediate-version.ts";
 import { isDeployed, mixedCluster, problemsIn, type GroupState, type GroupStates } from "./mixed-cluster.ts";
 import type { Step } from "../steps/step.ts";

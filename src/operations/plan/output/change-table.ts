@@ -2,10 +2,10 @@
 import { visible } from "../../../compiler/diagnostics/visible.ts";
 import { formatList } from "../../../compiler/diagnostics/wording.ts";
 import { joinNames } from "../../../compiler/link/names/collapse-ranges.ts";
-import { printSettingName } from "../../../compiler/record/setting-name.ts";
+import { printSettingName } from "../../../readers/records/setting-name.ts";
 import { groupBy, type Group } from "../../../support/group-by.ts";
 import { describeChanges } from "./describe-change.ts";
-import { describePredecessor } from "../../../compiler/record/predecessor.ts";
+import { describePredecessor } from "../../../readers/records/predecessor.ts";
 import { movedDirectories, type PlannedChange } from "../changes/planned-change.ts";
 
 export interface Row {

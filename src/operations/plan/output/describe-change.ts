@@ -1,10 +1,10 @@
 // Summarizes the changed settings of a service.
 import { pluralize } from "../../../compiler/diagnostics/wording.ts";
 import { visible } from "../../../compiler/diagnostics/visible.ts";
-import type { Change } from "../../../compiler/record/compare.ts";
+import type { Change } from "../../../readers/records/compare.ts";
 import type { Parts, RecordText, RecordValue, ServerList } from "../../../compiler/record/record.ts";
 import { withoutRole } from "../../../compiler/record/server-address.ts";
-import { printSettingName } from "../../../compiler/record/setting-name.ts";
+import { printSettingName } from "../../../readers/records/setting-name.ts";
 import { isAddress, isList, isSecret, isServerList, printRecordValue } from "../../../compiler/record/value.ts";
 import { without } from "../../../support/group-by.ts";
 import { sourceSetting, withoutPasswords } from "../changes/hidden-values.ts";

@@ -1,6 +1,6 @@
 // The output of `mesosc plan --format json`. `npm run generate` derives its JSON Schema from these types.
 import { messageOf } from "../../../compiler/diagnostics/describe.ts";
-import { printSettingName } from "../../../compiler/record/setting-name.ts";
+import { printSettingName } from "../../../readers/records/setting-name.ts";
 import type { RecordValue } from "../../../compiler/record/record.ts";
 import { printRecordValue } from "../../../compiler/record/value.ts";
 import { abandonedDataText, type AbandonedData } from "../changes/abandoned-data.ts";

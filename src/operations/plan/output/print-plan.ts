@@ -1,10 +1,10 @@
 // Prints a plan as text, as JSON, or as Markdown for pull requests.
 import { describe } from "../../../compiler/diagnostics/describe.ts";
 import type { Diagnostic } from "../../../compiler/diagnostics/code.ts";
-import { codeCell, codeSpan, prose } from "../../../compiler/diagnostics/markdown.ts";
+import { codeCell, codeSpan, prose } from "../../../support/markdown.ts";
 import { pluralize } from "../../../compiler/diagnostics/wording.ts";
 import { paragraphs } from "../../../compiler/text/columns.ts";
-import { wrapRow } from "../../../compiler/text/wrap.ts";
+import { wrapRow } from "../../../support/wrap.ts";
 import { groupBy } from "../../../support/group-by.ts";
 import { abandonedDataText } from "../changes/abandoned-data.ts";
 import { describeNotCompared } from "../changes/hidden-values.ts";

@@ -4,7 +4,7 @@ import type { CheckedCluster, Member, Role } from "../../../compiler/model/clust
 import { effectiveText, optionOf } from "../../../compiler/model/member-settings.ts";
 import { identityDeletedBy } from "../../../compiler/model/state-directories.ts";
 import { durationOf, formatTime } from "../../../compiler/model/timing.ts";
-import { wayUnsafe } from "../../../compiler/record/codes.ts";
+import { wayUnsafe } from "../codes.ts";
 import type { DowntimeLimitFacts } from "../../../compiler/targets/target.ts";
 import { roleOfStep } from "./dependents.ts";
 import { serviceName } from "../groups.ts";

@@ -1,7 +1,7 @@
 // Handovers: the first step that stops an imported daemon also stops and disables its predecessor.
-import { codeSpan } from "../../../compiler/diagnostics/markdown.ts";
+import { codeSpan } from "../../../support/markdown.ts";
 import { joinNames } from "../../../compiler/link/names/collapse-ranges.ts";
-import { describePredecessor, manualBootFiles } from "../../../compiler/record/predecessor.ts";
+import { describePredecessor, manualBootFiles } from "../../../readers/records/predecessor.ts";
 import { groupBy } from "../../../support/group-by.ts";
 import { groupOf } from "../groups.ts";
 import type { PlannedChange } from "../changes/planned-change.ts";

@@ -1,6 +1,6 @@
 // The kinds of steps: the sentence of each, and its effect on the services. mesosc_rollout/inputs/kinds.py has the executor's side.
 import { formatList } from "../../../compiler/diagnostics/wording.ts";
-import { readOptionOrVariable } from "../../../compiler/record/setting-name.ts";
+import { readOptionOrVariable } from "../../../readers/records/setting-name.ts";
 import type { FinalSettings, Phase, RotationStage } from "../strategy/phase.ts";
 import type { Risk, Step } from "./step.ts";
 

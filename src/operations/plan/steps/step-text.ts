@@ -1,5 +1,5 @@
 // Describes a step in one sentence, for the plan and as the name of its play in the playbook.
-import { codeSpan } from "../../../compiler/diagnostics/markdown.ts";
+import { codeSpan } from "../../../support/markdown.ts";
 import { formatList } from "../../../compiler/diagnostics/wording.ts";
 import { joinNames } from "../../../compiler/link/names/collapse-ranges.ts";
 import { handoverText } from "./handovers.ts";

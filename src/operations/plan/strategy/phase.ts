@@ -1,13 +1,13 @@
 // A phase of a rollout, and the interim settings that a service has during it.
 import type { PhaseFacts } from "../../../compiler/catalog/option.ts";
-import { isSameValue, type Change } from "../../../compiler/record/compare.ts";
+import { isSameValue, type Change } from "../../../readers/records/compare.ts";
 import type { RecordText, RecordValue } from "../../../compiler/record/record.ts";
 import {
   isSameSetting,
   printSettingName,
   readOptionOrVariable,
   type SettingName,
-} from "../../../compiler/record/setting-name.ts";
+} from "../../../readers/records/setting-name.ts";
 import { defaultOf, isRecordText, printRecordValue } from "../../../compiler/record/value.ts";
 import type { DaemonTarget } from "../../../compiler/targets/target.ts";
 import { isKnown, Secret } from "../../../support/secret.ts";

@@ -1,8 +1,8 @@
 // Plans the phases of a change: restarts with interim settings, for cases where the old and the new settings are incompatible.
 import type { TransitionRule } from "../../../compiler/catalog/option.ts";
 import { majority } from "../../../compiler/model/voters.ts";
-import type { Change } from "../../../compiler/record/compare.ts";
-import { isSameSetting, readOptionOrVariable } from "../../../compiler/record/setting-name.ts";
+import type { Change } from "../../../readers/records/compare.ts";
+import { isSameSetting, readOptionOrVariable } from "../../../readers/records/setting-name.ts";
 import { printRecordValue } from "../../../compiler/record/value.ts";
 import { quorumOption, votersByPhase } from "./membership.ts";
 import { lastPhasesOf } from "./transition-rules.ts";

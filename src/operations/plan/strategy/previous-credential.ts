@@ -1,7 +1,7 @@
 // Checks whether the masters' new `credentials` include the deployed credential of an agent or framework, given only its digest.
 import { credentials, credentialsIn, type SecretCredential } from "../../../compiler/catalog/types/credentials.ts";
 import { findOption } from "../../../compiler/link/roles/option-lookup.ts";
-import { isSameValue, type Change } from "../../../compiler/record/compare.ts";
+import { isSameValue, type Change } from "../../../readers/records/compare.ts";
 import type { RecordValue } from "../../../compiler/record/record.ts";
 import { contentValue } from "../../../compiler/record/value.ts";
 import { joinTexts, Secret } from "../../../support/secret.ts";

@@ -1,7 +1,7 @@
 // Compares the counters of each server with the thresholds of its target.
 import { diagnose } from "../../../compiler/diagnostics/code.ts";
 import { formatList } from "../../../compiler/diagnostics/wording.ts";
-import * as codes from "../../../compiler/record/counter-codes.ts";
+import * as codes from "./codes.ts";
 import type { CounterThresholds } from "../../../compiler/targets/target.ts";
 import { formatAge, formatSize } from "../../backup/amounts.ts";
 import type { ClusterStatus, Problem, ServiceStatus } from "../status.ts";

@@ -2,7 +2,7 @@
 import type { Member } from "../../../compiler/model/cluster.ts";
 import { effectiveValue, numericValue } from "../../../compiler/model/member-settings.ts";
 import { bufferProperty } from "../../../compiler/model/service-settings.ts";
-import * as codes from "../../../compiler/record/counter-codes.ts";
+import * as codes from "../counters/codes.ts";
 import type { CounterThresholds, LoadSeries } from "../../../compiler/targets/target.ts";
 import {
   alertNode,

@@ -1,13 +1,13 @@
 // Generates a Prometheus scrape configuration for the daemons' built-in metrics endpoints.
 import { formatList } from "../../../compiler/diagnostics/wording.ts";
-import { hostInUrl } from "../../../compiler/generate/connection-settings.ts";
+import { hostInUrl } from "../../clients/connection-settings.ts";
 import { certificatePath } from "../../../compiler/model/tls/certificates.ts";
 import type { Cluster, Member, Role } from "../../../compiler/model/cluster.ts";
 import { featureLimit } from "../../../compiler/model/conditions.ts";
 import { isLoopback, isWildcard } from "../../../compiler/model/network/loopback.ts";
 import { metricsPortOf } from "../../../compiler/model/network/metrics.ts";
 import { nodeNames, roleTitle } from "../../../compiler/model/role-title.ts";
-import { tlsPortsOf, type TlsPort } from "../../../compiler/model/tls/tls-ports.ts";
+import { tlsPortsOf, type TlsPort } from "../tls-ports.ts";
 import { groupBy } from "../../../support/group-by.ts";
 import { TRUST } from "../../certs/layout.ts";
 import { jobName, monitoredRoles, roleLabel } from "./series.ts";

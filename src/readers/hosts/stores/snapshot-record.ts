@@ -2,7 +2,7 @@
 import type { Entry } from "../../../compiler/emit/snapshot.ts";
 import { unescapeText } from "../../../compiler/emit/snapshot-lines.ts";
 import type { ClusterRecord, NodeRecord, RecordValue, ServiceRecord } from "../../../compiler/record/record.ts";
-import { isSameService } from "../../../compiler/record/compare.ts";
+import { isSameService } from "../../records/compare.ts";
 import { parseServerId } from "../../../compiler/record/server-line.ts";
 import { isAddress, isServerList, printRecordValue } from "../../../compiler/record/value.ts";
 import type { Targets } from "../../../compiler/targets/target.ts";

@@ -1,7 +1,7 @@
 // Compares each existing service with the one that the imported cluster file describes.
-import { isSameService, type Change, type ServiceChange } from "../../../compiler/record/compare.ts";
+import { isSameService, type Change, type ServiceChange } from "../../records/compare.ts";
 import type { ClusterRecord, Predecessor, ServiceRecord } from "../../../compiler/record/record.ts";
-import { printSettingName, singleSetting } from "../../../compiler/record/setting-name.ts";
+import { printSettingName, singleSetting } from "../../records/setting-name.ts";
 import type { ImportedDaemon } from "../nodes/imported-node.ts";
 import type { ImportedCluster } from "../roles/infer-roles.ts";
 import { limitText } from "../settings/setting-values.ts";

@@ -3,7 +3,7 @@ import { fillNames } from "../../hosts/layouts/layouts.ts";
 import type { NodeFiles } from "../../hosts/files/node-files.ts";
 import type { DaemonArguments } from "../../hosts/daemon-arguments.ts";
 import { formatList } from "../../../compiler/diagnostics/wording.ts";
-import { overridesIn, type Override } from "../../../compiler/generate/overrides.ts";
+import { overridesIn, type Override } from "../../hosts/overrides.ts";
 import { compileGlob, isGlob } from "../../../compiler/link/names/glob.ts";
 import type { InitFlavor, Platform, Targets } from "../../../compiler/targets/target.ts";
 import { settingsIn, type Unread } from "./unread-files.ts";

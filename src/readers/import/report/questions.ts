@@ -1,6 +1,6 @@
 // Generates questions for the user about facts that the hosts' files don't establish.
 import { collapseRanges, joinNames } from "../../../compiler/link/names/collapse-ranges.ts";
-import { peersOf, separateEnsembles } from "../../../compiler/record/server-lists.ts";
+import { peersOf, separateEnsembles } from "../../records/server-lists.ts";
 import { groupBy, groupsOfSeveral } from "../../../support/group-by.ts";
 import { daemonRecord } from "../../hosts/daemon-record.ts";
 import { withoutPort } from "../nodes/host-names.ts";

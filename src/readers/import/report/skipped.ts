@@ -1,5 +1,5 @@
 // Builds the "not imported" list: configuration that was read but isn't in the cluster file.
-import { manualBootFiles } from "../../../compiler/record/predecessor.ts";
+import { manualBootFiles } from "../../records/predecessor.ts";
 import type { ServiceComparison } from "./compare-services.ts";
 import type { ImportedCluster } from "../roles/infer-roles.ts";
 import type { Unread } from "./unread-files.ts";

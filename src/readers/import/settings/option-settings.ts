@@ -3,7 +3,7 @@ import type { Option } from "../../../compiler/catalog/option.ts";
 import { readText } from "../../../compiler/catalog/types.ts";
 import { splitZkUrl } from "../../../compiler/catalog/zk-url.ts";
 import type { Ensemble, Member } from "../../../compiler/model/cluster.ts";
-import { isSameValue, withHosts, type HostName } from "../../../compiler/record/compare.ts";
+import { isSameValue, withHosts, type HostName } from "../../records/compare.ts";
 import type { RecordValue } from "../../../compiler/record/record.ts";
 import { isServerKey } from "../../../compiler/record/server-line.ts";
 import { isServerList, optionValue } from "../../../compiler/record/value.ts";

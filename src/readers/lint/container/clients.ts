@@ -3,7 +3,7 @@ import type { Problem } from "../../../compiler/checks/check.ts";
 import type { Diagnostic } from "../../../compiler/diagnostics/code.ts";
 import { nearestNode } from "../../../compiler/diagnostics/nearest.ts";
 import { didYouMean } from "../../../compiler/diagnostics/wording.ts";
-import { connectionStringWrong } from "../../../compiler/plain/codes.ts";
+import { connectionStringWrong } from "../codes.ts";
 import type { ContainerFacts } from "../../hosts/containers/container-facts.ts";
 import type { Traced } from "../../hosts/syntax/traced.ts";
 import { isAddress, isReachable } from "../../import/nodes/host-names.ts";

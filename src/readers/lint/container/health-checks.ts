@@ -3,7 +3,7 @@ import { optionIn } from "../../../compiler/catalog/option.ts";
 import type { Version } from "../../../compiler/catalog/version.ts";
 import type { Diagnostic } from "../../../compiler/diagnostics/code.ts";
 import { isLoopback } from "../../../compiler/model/network/loopback.ts";
-import { endpointUnavailable } from "../../../compiler/plain/codes.ts";
+import { endpointUnavailable } from "../codes.ts";
 import { parsePort } from "../../../compiler/record/server-line.ts";
 import type { HealthCheck } from "../../hosts/containers/container-facts.ts";
 import { unknownText } from "../../hosts/syntax/shell-words.ts";

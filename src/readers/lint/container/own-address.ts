@@ -3,7 +3,7 @@ import { inVersionRange } from "../../../compiler/catalog/version.ts";
 import addressLoopback from "../../../compiler/checks/network/address-loopback.ts";
 import { replaceText, type Diagnostic } from "../../../compiler/diagnostics/code.ts";
 import { isWildcard } from "../../../compiler/model/network/loopback.ts";
-import { addressNotLocal } from "../../../compiler/plain/codes.ts";
+import { addressNotLocal } from "../codes.ts";
 import { spanText, type Span } from "../../../compiler/text/source.ts";
 import type { ContainerNetwork } from "../../hosts/containers/container-facts.ts";
 import { unknownText } from "../../hosts/syntax/shell-words.ts";

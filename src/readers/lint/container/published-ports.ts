@@ -1,7 +1,7 @@
 // Reports the published ports of a container that lead to nothing.
 import type { Diagnostic } from "../../../compiler/diagnostics/code.ts";
 import { isLoopback } from "../../../compiler/model/network/loopback.ts";
-import { endpointUnavailable } from "../../../compiler/plain/codes.ts";
+import { endpointUnavailable } from "../codes.ts";
 import { parsePort } from "../../../compiler/record/server-line.ts";
 import { memoize } from "../../../support/memoize.ts";
 import type { ContainerFacts, ContainerPort } from "../../hosts/containers/container-facts.ts";

@@ -1,7 +1,7 @@
 // Reports the data of a server that doesn't outlive its container.
 import type { Diagnostic } from "../../../compiler/diagnostics/code.ts";
 import { formatList } from "../../../compiler/diagnostics/wording.ts";
-import { dataNotPersisted } from "../../../compiler/plain/codes.ts";
+import { dataNotPersisted } from "../codes.ts";
 import { memoize } from "../../../support/memoize.ts";
 import type { Mount } from "../../hosts/containers/container-facts.ts";
 import { unknownText } from "../../hosts/syntax/shell-words.ts";

@@ -3,7 +3,7 @@ import type { Diagnostic } from "../../../compiler/diagnostics/code.ts";
 import { nearestNode } from "../../../compiler/diagnostics/nearest.ts";
 import { didYouMean } from "../../../compiler/diagnostics/wording.ts";
 import { isLoopback } from "../../../compiler/model/network/loopback.ts";
-import { serverListMismatch } from "../../../compiler/plain/codes.ts";
+import { serverListMismatch } from "../codes.ts";
 import { isReachable } from "../../import/nodes/host-names.ts";
 import { isPlaceholderHost } from "../../import/plain/placeholders.ts";
 import { isValidLine, namesHost, type Server, type ServerLine } from "../../import/plain/server-lines.ts";

@@ -4,7 +4,7 @@ import myidDuplicate from "../../../compiler/checks/zookeeper/myid-duplicate.ts"
 import { replaceText, type Diagnostic } from "../../../compiler/diagnostics/code.ts";
 import { formatList, pluralize } from "../../../compiler/diagnostics/wording.ts";
 import { describeEvenCount, majority, toleratedFailures } from "../../../compiler/model/voters.ts";
-import { myidWrong, serverListMismatch } from "../../../compiler/plain/codes.ts";
+import { myidWrong, serverListMismatch } from "../codes.ts";
 import { serverKey } from "../../../compiler/record/server-line.ts";
 import type { Span } from "../../../compiler/text/source.ts";
 import { groupBy } from "../../../support/group-by.ts";

@@ -1,7 +1,7 @@
 // Reports standalone servers in a project that another container uses as one ensemble.
 import type { Diagnostic } from "../../../compiler/diagnostics/code.ts";
 import { formatList } from "../../../compiler/diagnostics/wording.ts";
-import { serverListMismatch } from "../../../compiler/plain/codes.ts";
+import { serverListMismatch } from "../codes.ts";
 import { serverKey } from "../../../compiler/record/server-line.ts";
 import { locateOrDaemon } from "../container/context.ts";
 import type { ContainerProject } from "../container/project.ts";

@@ -3,7 +3,7 @@ import type { Problem } from "../../../compiler/checks/check.ts";
 import myidDuplicate from "../../../compiler/checks/zookeeper/myid-duplicate.ts";
 import { replaceText, type Diagnostic } from "../../../compiler/diagnostics/code.ts";
 import { formatList } from "../../../compiler/diagnostics/wording.ts";
-import { myidWrong } from "../../../compiler/plain/codes.ts";
+import { myidWrong } from "../codes.ts";
 import { spanText, type Span } from "../../../compiler/text/source.ts";
 import { groupsOfSeveral } from "../../../support/group-by.ts";
 import { isValidNumber, splitList } from "../../hosts/containers/image-lists.ts";

@@ -1,7 +1,7 @@
 // Reports what only separate files can get wrong about an ensemble, starting with lines that disagree.
 import { replaceText, type Diagnostic, type Related, type Severity } from "../../../compiler/diagnostics/code.ts";
 import { formatList } from "../../../compiler/diagnostics/wording.ts";
-import { serverListMismatch } from "../../../compiler/plain/codes.ts";
+import { serverListMismatch } from "../codes.ts";
 import { spanText } from "../../../compiler/text/source.ts";
 import { isAddress, isReachable, shortName } from "../../import/nodes/host-names.ts";
 import type { PlainEnsemble } from "../../import/plain/ensembles.ts";

@@ -1,6 +1,6 @@
 // Reports neighboring servers that were checked as separate ensembles, although their differing lists have a server in common.
 import type { Diagnostic } from "../../../compiler/diagnostics/code.ts";
-import { serverListMismatch } from "../../../compiler/plain/codes.ts";
+import { serverListMismatch } from "../codes.ts";
 import { groupBy } from "../../../support/group-by.ts";
 import { isReachable } from "../../import/nodes/host-names.ts";
 import { parentOf, type PlainEnsemble } from "../../import/plain/ensembles.ts";

@@ -1,6 +1,6 @@
 // Finds the places where Java's parser reads zoo.cfg or its dynamic file differently from how an editor shows them.
 import type { Diagnostic, Edit, Fix } from "../../../compiler/diagnostics/code.ts";
-import { textMisread } from "../../../compiler/plain/codes.ts";
+import { textMisread } from "../codes.ts";
 import { isServerKey } from "../../../compiler/record/server-line.ts";
 import { codePointName } from "../../../compiler/text/look-alikes.ts";
 import type { Range, Span } from "../../../compiler/text/source.ts";

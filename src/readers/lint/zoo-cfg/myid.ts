@@ -1,6 +1,6 @@
 // Judges the bytes of `myid`. ZooKeeper passes its first line to `Long.parseLong`, without trimming it.
 import type { Diagnostic, Fix } from "../../../compiler/diagnostics/code.ts";
-import { myidWrong } from "../../../compiler/plain/codes.ts";
+import { myidWrong } from "../codes.ts";
 import { partOf, spanText, type Span } from "../../../compiler/text/source.ts";
 import { isJavaLong } from "../../hosts/cleaned-text.ts";
 import { unknownText } from "../../hosts/syntax/shell-words.ts";

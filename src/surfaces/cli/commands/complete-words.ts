@@ -1,6 +1,6 @@
 // `mesosc complete-words`: prints the candidates for the last word of a command line. The completion scripts call it.
 import type { Command, Option } from "commander";
-import { codes } from "../../../compiler/codes.generated.ts";
+import { knownCodes } from "../../../compiler/codes.generated.ts";
 import { requiredCertificates } from "../../../compiler/model/tls/certificates.ts";
 import type { Cluster } from "../../../compiler/model/cluster.ts";
 import { linkedBuiltinTargets } from "../../../compiler/workspace/workspace.ts";
@@ -90,7 +90,7 @@ async function operandValues(
     case undefined:
       return [];
     case "name":
-      return named([...codes.keys(), ...outputProblems.map(({ code }) => code), ...daemons.keys()]);
+      return named([...knownCodes.keys(), ...outputProblems.map(({ code }) => code), ...daemons.keys()]);
     case "option":
       return named(daemons.get(taken[0] ?? "")?.optionNames ?? []);
     case "names":

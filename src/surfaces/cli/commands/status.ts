@@ -18,7 +18,7 @@ import { printNotCompared, printStatus } from "../../../operations/status/print-
 import { headline } from "../../../operations/status/print-verdict.ts";
 import { summarySentence } from "../../../operations/status/summarize.ts";
 import { verdictOf } from "../../../operations/status/verdict.ts";
-import { defaultWidth } from "../../../compiler/text/wrap.ts";
+import { defaultWidth } from "../../../support/wrap.ts";
 import { withStatus } from "../../../operations/status/save-status.ts";
 import { judgeCheckout } from "../../../operations/rollout/staleness.ts";
 import type { CheckedCluster } from "../../../compiler/model/cluster.ts";
@@ -31,9 +31,9 @@ import {
   type Problem,
 } from "../../../operations/status/status.ts";
 import { statusMetrics } from "../../../operations/status/monitoring/status-metrics.ts";
-import { printPendingHandovers } from "../../../compiler/record/predecessor.ts";
+import { printPendingHandovers } from "../../../readers/records/predecessor.ts";
 import { printPendingRemovals } from "../../../operations/status/pending-removals.ts";
-import { printUnreached, unreachableHosts } from "../../../compiler/record/unreachable-hosts.ts";
+import { printUnreached, unreachableHosts } from "../../../operations/plan/unreachable-hosts.ts";
 import { TextUnknown } from "../../../support/secret.ts";
 import { defaultOutputDirectory } from "../../../compiler/workspace/workspace.ts";
 import { analyzeWithoutCertificates } from "../analyze-files.ts";

@@ -2,7 +2,7 @@
 import { dirname, relative, resolve } from "node:path";
 import type { Version } from "../../../compiler/catalog/version.ts";
 import type { Diagnostic, Fix } from "../../../compiler/diagnostics/code.ts";
-import { fileUnrecognized } from "../../../compiler/plain/codes.ts";
+import { fileUnrecognized } from "../../../readers/lint/codes.ts";
 import type { DaemonTarget } from "../../../compiler/targets/target.ts";
 import type { Source } from "../../../compiler/text/source.ts";
 import { plainFilesOn } from "../../../readers/import/plain/disk-files.ts";

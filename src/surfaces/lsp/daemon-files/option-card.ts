@@ -1,7 +1,7 @@
 // Documents an option as the daemon's own file has it, without the notation and the rollouts of a cluster file.
 import type { OptionFacts, Unit } from "../../../compiler/catalog/option.ts";
 import type { Version } from "../../../compiler/catalog/version.ts";
-import { optionDetails } from "../../../compiler/targets/option-details.ts";
+import { optionDetails } from "../../explain/option-details.ts";
 import type { DaemonTarget } from "../../../compiler/targets/target.ts";
 import { detailsCard } from "../hover/option-card.ts";
 

@@ -2,7 +2,7 @@
 import { backupGroups, formatInterval, type BackupSettings } from "../../../compiler/model/backup.ts";
 import type { Client } from "../../../compiler/model/clients/client.ts";
 import { portsOf } from "../../../compiler/model/network/ports.ts";
-import { addressOf } from "../../../compiler/generate/connection-settings.ts";
+import { addressOf } from "../../../operations/clients/connection-settings.ts";
 import { formatList, pluralize } from "../../../compiler/diagnostics/wording.ts";
 import {
   membersOn,

@@ -1,5 +1,5 @@
 // Documentation of diagnostic codes in Markdown: a summary for hovers and completions, and a full page.
-import { codes } from "../../../compiler/codes.generated.ts";
+import { codes } from "../../explain/codes.generated.ts";
 import { allowingAdvice, exampleText, examplesOf } from "../../../compiler/diagnostics/examples.ts";
 import type { Code } from "../../../compiler/diagnostics/code.ts";
 

@@ -1,6 +1,6 @@
 // Hover texts that show how to connect to an ensemble. They contain no credentials.
 import { plainText } from "../../../compiler/catalog/datum.ts";
-import { connectString, declaredSettings } from "../../../compiler/generate/connection-settings.ts";
+import { connectString, declaredSettings } from "../../../operations/clients/connection-settings.ts";
 import { isEnsemblePath } from "../../../compiler/link/values/zk.ts";
 import { clientAccess, ensembleAccess, type ClientAccess } from "../../../compiler/model/clients/client-access.ts";
 import type { Client } from "../../../compiler/model/clients/client.ts";

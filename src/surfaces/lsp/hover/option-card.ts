@@ -2,7 +2,7 @@
 import type { Option, OptionFacts } from "../../../compiler/catalog/option.ts";
 import { inVersionRange, type Version } from "../../../compiler/catalog/version.ts";
 import { expectedOf } from "../../../compiler/catalog/types.ts";
-import { optionDetails } from "../../../compiler/targets/option-details.ts";
+import { optionDetails } from "../../explain/option-details.ts";
 import type { DaemonTarget } from "../../../compiler/targets/target.ts";
 
 const maxInBrief = 4;

@@ -1,6 +1,6 @@
 // Hovers for settings: their keys, the fields of structured values, and how a value is passed to the daemon.
 import { optionIn } from "../../../compiler/catalog/option.ts";
-import { partAt } from "../../../compiler/catalog/parts.ts";
+import { partAt } from "../value-parts.ts";
 import { formatVersions, versionIntervals } from "../../../compiler/catalog/availability.ts";
 import { withoutQuotes } from "../../../compiler/link/names/findings.ts";
 import { findOption } from "../../../compiler/link/roles/option-lookup.ts";

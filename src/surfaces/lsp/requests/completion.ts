@@ -24,7 +24,7 @@ import { suggestMapKeys } from "../suggest/nested-values.ts";
 import { suggestKeys } from "../suggest/keys.ts";
 import { suggestIncludes, suggestInString } from "../suggest/strings.ts";
 import { optionAt, suggestAddresses, suggestValues } from "../suggest/values.ts";
-import { codes } from "../../../compiler/codes.generated.ts";
+import { codes } from "../../explain/codes.generated.ts";
 import { codeSummary } from "../hover/code-card.ts";
 import { titleOf } from "../../../compiler/link/amend/heads.ts";
 import { keyOf } from "../../../compiler/link/amend/merge.ts";

@@ -1,6 +1,6 @@
 // `textDocument/hover`: documents the syntax at the cursor, or shows the origin of a line in a generated file.
 import { HoverRequest, type Hover } from "vscode-languageserver";
-import { codes } from "../../../compiler/codes.generated.ts";
+import { codes } from "../../explain/codes.generated.ts";
 import { declarationDocs } from "../../../compiler/link/values/language-settings.ts";
 import { isRole, type DeclarationSyntax } from "../../../compiler/syntax/syntax.ts";
 import { syntaxAt } from "../../../compiler/syntax/walk.ts";

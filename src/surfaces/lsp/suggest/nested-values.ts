@@ -1,6 +1,6 @@
 // Completions inside structured values: map keys and list items.
 import type { Option } from "../../../compiler/catalog/option.ts";
-import { partAt, type Step } from "../../../compiler/catalog/parts.ts";
+import { partAt, type Step } from "../value-parts.ts";
 import { inVersionRange } from "../../../compiler/catalog/version.ts";
 import { withoutQuotes } from "../../../compiler/link/names/findings.ts";
 import { asMap } from "../../../compiler/link/values/block-forms.ts";

@@ -1,7 +1,7 @@
 // An error in one role neither hides problems in others nor causes follow-on errors.
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { codes } from "../../../../src/compiler/codes.generated.ts";
+import { knownCodes } from "../../../../src/compiler/codes.generated.ts";
 import type { Diagnostic } from "../../../../src/compiler/diagnostics/code.ts";
 import { parse } from "../../../../src/compiler/syntax/parse.ts";
 import { isRole, type Syntax } from "../../../../src/compiler/syntax/syntax.ts";
@@ -153,9 +153,7 @@ function damagedVariants(program: string): string[] {
   });
 }
 
-const checkCodes = new Set(
-  [...codes].filter(([, { layer }]) => ["checks", "plan"].includes(layer)).map(([code]) => code),
-);
+const checkCodes = new Set([...knownCodes].filter(([, { layer }]) => layer === "checks").map(([code]) => code));
 
 /** The codes that checks report for the damaged file but not for the original. Syntax and link errors don't count. */
 function followOnErrors(damaged: string, before: readonly string[]): string[] {

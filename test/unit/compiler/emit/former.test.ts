@@ -5,7 +5,7 @@ import { describe, expect, test } from "vitest";
 import { digestWith, readKey, secretDigests } from "../../../../src/compiler/emit/digest.ts";
 import { readDeployedCluster } from "../../../../src/readers/hosts/stores/deployed-state.ts";
 import { generate } from "../../../../src/compiler/generate/generate.ts";
-import { compare } from "../../../../src/compiler/record/compare.ts";
+import { compare } from "../../../../src/readers/records/compare.ts";
 import { recordOf } from "../../../../src/compiler/record/record-of.ts";
 import type { ClusterRecord } from "../../../../src/compiler/record/record.ts";
 import { serviceLine } from "../../../../src/compiler/record/stored.ts";

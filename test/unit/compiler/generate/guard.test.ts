@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { generateNode } from "../../../../src/compiler/generate/generate.ts";
 import type { NodeTree } from "../../../../src/compiler/generate/tree.ts";
-import { originsOf } from "../../../../src/compiler/generate/why.ts";
+import { originsOf } from "../../../../src/surfaces/explain/why.ts";
 import type { CheckedCluster, Node } from "../../../../src/compiler/model/cluster.ts";
 import { spanText } from "../../../../src/compiler/text/source.ts";
 import { analysisOf } from "../../../helpers/analyze.ts";

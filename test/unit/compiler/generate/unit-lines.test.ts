@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { describe } from "../../../../src/compiler/diagnostics/describe.ts";
 import { generate } from "../../../../src/compiler/generate/generate.ts";
-import { originsOf } from "../../../../src/compiler/generate/why.ts";
+import { originsOf } from "../../../../src/surfaces/explain/why.ts";
 import type { CheckedCluster } from "../../../../src/compiler/model/cluster.ts";
 import { spanText } from "../../../../src/compiler/text/source.ts";
 import { parseUnit } from "../../../../src/readers/hosts/syntax/unit.ts";

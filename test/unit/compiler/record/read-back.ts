@@ -3,7 +3,7 @@ import { createNodeFiles, storeOf } from "../../../../src/readers/hosts/files/no
 import { daemonRecord } from "../../../../src/readers/hosts/daemon-record.ts";
 import { readDaemons } from "../../../../src/readers/hosts/read-daemons.ts";
 import type { CheckedCluster } from "../../../../src/compiler/model/cluster.ts";
-import { compare } from "../../../../src/compiler/record/compare.ts";
+import { compare } from "../../../../src/readers/records/compare.ts";
 import { recordOf } from "../../../../src/compiler/record/record-of.ts";
 import type { ClusterRecord } from "../../../../src/compiler/record/record.ts";
 import { targets } from "../../../helpers/init.ts";

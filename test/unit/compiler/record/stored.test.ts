@@ -1,9 +1,9 @@
 // The state file detects changed secrets without revealing them.
 import { expect, test } from "vitest";
 import { digestWith, secretDigests } from "../../../../src/compiler/emit/digest.ts";
-import { compare } from "../../../../src/compiler/record/compare.ts";
+import { compare } from "../../../../src/readers/records/compare.ts";
 import { recordOf } from "../../../../src/compiler/record/record-of.ts";
-import { printSettingName } from "../../../../src/compiler/record/setting-name.ts";
+import { printSettingName } from "../../../../src/readers/records/setting-name.ts";
 import type { DigestOf } from "../../../../src/compiler/record/stored.ts";
 import { analysisOf } from "../../../helpers/analyze.ts";
 import { targets } from "../../../helpers/init.ts";

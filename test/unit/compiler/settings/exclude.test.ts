@@ -4,7 +4,7 @@ import fastGlob from "fast-glob";
 import { expect, test } from "vitest";
 import * as v5 from "../../../../fixtures/released/3b8df33c/exclude.ts";
 import * as v4 from "../../../../fixtures/released/9857d54/exclude.ts";
-import { codes } from "../../../../src/compiler/codes.generated.ts";
+import { knownCodes } from "../../../../src/compiler/codes.generated.ts";
 import { matchesExclude } from "../../../../src/compiler/settings/exclude.ts";
 import { readSettings } from "../../../../src/compiler/settings/read-settings.ts";
 import { temporaryFolder } from "../../../helpers/folder.ts";
@@ -70,7 +70,7 @@ test.each([
   ["an ambiguous repetition", "+(a|aa|ab|b)c"],
 ])("a glob with %s is accepted, and doesn't hang", (_, glob) => {
   const text = JSON.stringify({ exclude: [glob] });
-  const settings = readSettings({ uri: "mesosc.json", name: "mesosc.json", text }, codes);
+  const settings = readSettings({ uri: "mesosc.json", name: "mesosc.json", text }, knownCodes);
   expect(settings).toMatchObject({ exclude: [glob], diagnostics: [] });
   expect(isExcluded(glob, `${"a".repeat(60)}.mesos`)).toBe(false);
 });

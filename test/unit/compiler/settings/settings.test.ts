@@ -1,7 +1,7 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { codes } from "../../../../src/compiler/codes.generated.ts";
+import { knownCodes } from "../../../../src/compiler/codes.generated.ts";
 import { describe as inWords } from "../../../../src/compiler/diagnostics/describe.ts";
 import { examplesOf } from "../../../../src/compiler/diagnostics/examples.ts";
 import { settingsInvalid } from "../../../../src/compiler/settings/codes.ts";
@@ -12,7 +12,7 @@ import { temporaryFolder } from "../../../helpers/folder.ts";
 import { drawMarked, markOf, readMarked } from "../../../helpers/marked.ts";
 
 function read(text: string) {
-  return readSettings({ uri: "mesosc.json", name: "mesosc.json", text }, codes);
+  return readSettings({ uri: "mesosc.json", name: "mesosc.json", text }, knownCodes);
 }
 
 test("severities and globs are read", () => {

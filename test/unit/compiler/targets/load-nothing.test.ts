@@ -7,7 +7,7 @@ const root = join(import.meta.dirname, "../../../..");
 
 const script = `import { createRequire } from "node:module";
 import { loadTargets } from "${root}/src/compiler/targets/load.ts";
-import { memoryDisk } from "${root}/src/compiler/workspace/memory-disk.ts";
+import { memoryDisk } from "${root}/src/surfaces/library/memory-disk.ts";
 const none = { targets: [], platforms: [], shapes: [], variables: [], clients: [] };
 for (const folders of [[], ["own"]]) {
   const { diagnostics } = await loadTargets(memoryDisk(new Map()), folders, none);

@@ -1,6 +1,6 @@
 // A plan states what happens, what performs it, and what the operator has to do.
 import { expect, test } from "vitest";
-import { prose } from "../../../../src/compiler/diagnostics/markdown.ts";
+import { prose } from "../../../../src/support/markdown.ts";
 import { printPlan } from "../../../../src/operations/plan/output/print-plan.ts";
 import { planBetween, stepsBetween } from "../../../helpers/plan.ts";
 

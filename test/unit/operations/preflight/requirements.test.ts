@@ -1,6 +1,6 @@
 // The requirements that the compiler derives, and the findings that their outcomes become.
 import { describe, expect, test } from "vitest";
-import { codes } from "../../../../src/compiler/codes.generated.ts";
+import { codes } from "../../../../src/surfaces/explain/codes.generated.ts";
 import { recordOf } from "../../../../src/compiler/record/record-of.ts";
 import type { ClusterRecord, ServiceRecord } from "../../../../src/compiler/record/record.ts";
 import { spanText } from "../../../../src/compiler/text/source.ts";
@@ -320,7 +320,7 @@ test("every requirement has a test in the script, outcomes that it documents, an
   for (const { test: name, failures } of requirements) {
     const comment = new RegExp(`(?:^#.*\\n)+(?=test_${name}\\(\\))`, "m").exec(script)?.[0];
     for (const [outcome, { code }] of Object.entries(failures)) {
-      expect(codes.get(code)?.layer).toBe("host");
+      expect(codes.get(code)?.layer).toBe("preflight");
       expect(`${comment} unknown skewed`).toContain(outcome);
     }
     expect(comment).toContain(`# ${name}`);

@@ -10,7 +10,7 @@ import schema from "../../../../src/operations/status/status.schema.generated.js
 import { recordOf } from "../../../../src/compiler/record/record-of.ts";
 import { printPendingRemovals } from "../../../../src/operations/status/pending-removals.ts";
 import { analysisOf } from "../../../helpers/analyze.ts";
-import { printUnreached } from "../../../../src/compiler/record/unreachable-hosts.ts";
+import { printUnreached } from "../../../../src/operations/plan/unreachable-hosts.ts";
 import { mesosc } from "../../../helpers/cli.ts";
 import { temporaryFolder } from "../../../helpers/folder.ts";
 import { problemLines } from "../../../helpers/status-output.ts";

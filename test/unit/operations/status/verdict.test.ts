@@ -10,7 +10,7 @@ import { emptyProbeResult, type ProbeResult } from "../../../../src/operations/s
 import { servicesOf } from "../../../../src/operations/status/service.ts";
 import { statusJson } from "../../../../src/operations/status/status-json.ts";
 import type { ClusterStatus, ServiceStatus } from "../../../../src/operations/status/status.ts";
-import { wrapTable } from "../../../../src/compiler/text/wrap.ts";
+import { wrapTable } from "../../../../src/support/wrap.ts";
 import { analysisOf } from "../../../helpers/analyze.ts";
 
 const probes: Readonly<Record<string, Partial<ProbeResult>>> = {

@@ -6,7 +6,7 @@ import { messageOf } from "../../../../src/compiler/diagnostics/describe.ts";
 import type { CheckedCluster, Member } from "../../../../src/compiler/model/cluster.ts";
 import { isRequired } from "../../../../src/compiler/model/conditions.ts";
 import { isWritten } from "../../../../src/compiler/model/spans.ts";
-import { compare } from "../../../../src/compiler/record/compare.ts";
+import { compare } from "../../../../src/readers/records/compare.ts";
 import { recordOf } from "../../../../src/compiler/record/record-of.ts";
 import { analysisOf } from "../../../helpers/analyze.ts";
 import { fewOf, runs } from "../../../helpers/fuzz.ts";

@@ -1,6 +1,6 @@
 // Tests that an import keeps the names and addresses at which daemons reach the ZooKeeper servers.
 import { expect, test } from "vitest";
-import { compare } from "../../../../src/compiler/record/compare.ts";
+import { compare } from "../../../../src/readers/records/compare.ts";
 import { recordOf } from "../../../../src/compiler/record/record-of.ts";
 import { printRecordValue } from "../../../../src/compiler/record/value.ts";
 import { analysisOf } from "../../../helpers/analyze.ts";

@@ -1,7 +1,7 @@
 // The completions that the server suggests, and their order.
 import { expect, test } from "vitest";
 import { optionIn } from "../../../../src/compiler/catalog/option.ts";
-import { codes } from "../../../../src/compiler/codes.generated.ts";
+import { codes } from "../../../../src/surfaces/explain/codes.generated.ts";
 import { isLaunchName } from "../../../../src/compiler/model/launch.ts";
 import { linkedBuiltinTargets } from "../../../../src/compiler/workspace/workspace.ts";
 import { accept, labelsAt, offered, offeredAt } from "./accept.ts";

@@ -15,7 +15,7 @@ import {
   type PublishDiagnosticsParams,
   type Range,
 } from "vscode-languageserver/node";
-import { createTemporaryFiles } from "../../../../src/compiler/emit/temporary-files.ts";
+import { createTemporaryFiles } from "../../../../src/surfaces/lsp/temporary-files.ts";
 import { realDisk } from "../../../../src/compiler/workspace/real-disk.ts";
 import { serve } from "../../../../src/surfaces/lsp/server.ts";
 import { temporaryFolder } from "../../../helpers/folder.ts";

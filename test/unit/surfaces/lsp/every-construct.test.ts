@@ -6,7 +6,7 @@ import { rules } from "../../../../grammar/rules.ts";
 import { tokenize } from "../../../../grammar/tokens.ts";
 import { messageOf } from "../../../../src/compiler/diagnostics/describe.ts";
 import { describeOrigin } from "../../../../src/compiler/generate/describe-origin.ts";
-import { originsOf, pathsOf } from "../../../../src/compiler/generate/why.ts";
+import { originsOf, pathsOf } from "../../../../src/surfaces/explain/why.ts";
 import { functionNames } from "../../../../src/compiler/link/values/functions.ts";
 import * as language from "../../../../src/compiler/link/values/language-settings.ts";
 import { completion } from "../../../../src/surfaces/lsp/requests/completion.ts";

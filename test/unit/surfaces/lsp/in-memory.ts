@@ -5,7 +5,7 @@ import { createDocuments } from "../../../../src/surfaces/lsp/documents.ts";
 import { createFiles } from "../../../../src/surfaces/lsp/files.ts";
 import { createProject } from "../../../../src/surfaces/lsp/project.ts";
 import { createSession, type Session } from "../../../../src/surfaces/lsp/session.ts";
-import { memoryDisk } from "../../../../src/compiler/workspace/memory-disk.ts";
+import { memoryDisk } from "../../../../src/surfaces/library/memory-disk.ts";
 import { realDisk } from "../../../../src/compiler/workspace/real-disk.ts";
 import { definitionValues, linkedBuiltinTargets } from "../../../../src/compiler/workspace/workspace.ts";
 import { capableEditor } from "./editor.ts";

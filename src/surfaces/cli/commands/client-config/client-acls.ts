@@ -1,7 +1,7 @@
 // `mesosc client-config --acls`: prints the commands that confine each declared client to its path.
 import { join } from "node:path";
 import { visible } from "../../../../compiler/diagnostics/visible.ts";
-import { aclsOf } from "../../../../compiler/generate/acls.ts";
+import { aclsOf } from "../../../../operations/clients/acls.ts";
 import {
   clientAccess,
   endpointOf,

@@ -6,7 +6,7 @@ import { clusterFilesIn } from "../../../../compiler/workspace/cluster-files.ts"
 import { realDisk } from "../../../../compiler/workspace/real-disk.ts";
 import { visible } from "../../../../compiler/diagnostics/visible.ts";
 import { formatList } from "../../../../compiler/diagnostics/wording.ts";
-import { connectionSettings } from "../../../../compiler/generate/connection-settings.ts";
+import { connectionSettings } from "../../../../operations/clients/connection-settings.ts";
 import { ensembleAccess, requestOf } from "../../../../compiler/model/clients/client-access.ts";
 import type { Client } from "../../../../compiler/model/clients/client.ts";
 import type { CheckedCluster, Ensemble } from "../../../../compiler/model/cluster.ts";

@@ -8,7 +8,7 @@ import {
   javaOptions,
   prefixesOf,
   presentsCertificate,
-} from "../../../../compiler/generate/connection-settings.ts";
+} from "../../../../operations/clients/connection-settings.ts";
 import type { ClientAccess } from "../../../../compiler/model/clients/client-access.ts";
 import { certificateSubject, clientFiles, type ClientFiles } from "../../../../compiler/model/clients/client-files.ts";
 import { needsExistingPath, type Client } from "../../../../compiler/model/clients/client.ts";

@@ -80,11 +80,12 @@ const headings = new Map([
   ["link", "Names and settings"],
   ["catalog", "Values"],
   ["checks", "Cluster"],
-  ["plain", "zoo.cfg and other files of daemons"],
+  ["lint", "zoo.cfg and other files of daemons"],
   ["generate", "Generated files"],
   ["emit", "Output directory"],
-  ["host", "Hosts"],
-  ["record", "Running services"],
+  ["preflight", "Hosts"],
+  ["status", "Running services"],
+  ["plan", "Running services"],
   ["backup", "Backup archives"],
   ["certs", "Certificate directory"],
   ["targets", "Targets"],
@@ -95,9 +96,9 @@ const letters = { error: "E", warning: "W", information: "I" };
 /** Prints one line per code, grouped by `layer`, the source directory that declares it. */
 export function listOfCodes(all: readonly (PageCode & { readonly layer: string })[], palette: Palette): string {
   const column = Math.max(0, ...all.map(({ code }) => code.length));
-  const sections = [...headings].map(([folder, heading]) => {
+  const sections = [...new Set(headings.values())].map((heading) => {
     const lines = all
-      .filter(({ layer }) => layer === folder)
+      .filter(({ layer }) => headings.get(layer) === heading)
       .map(({ code, severity, title }) => `  ${palette[severity](letters[severity])} ${code.padEnd(column)}  ${title}`);
     return `${palette.strong(heading)}\n${lines.join("\n")}\n`;
   });

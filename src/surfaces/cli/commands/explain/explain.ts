@@ -1,7 +1,7 @@
 // `mesosc explain`: prints documentation for a diagnostic code, a daemon's option or a log message.
-import { describeOption } from "../../../../compiler/catalog/describe-option.ts";
+import { describeOption } from "../../../explain/describe-option.ts";
 import { Option } from "commander";
-import { codes } from "../../../../compiler/codes.generated.ts";
+import { codes } from "../../../explain/codes.generated.ts";
 import { visible } from "../../../../compiler/diagnostics/visible.ts";
 import { errnoOf } from "../../../../compiler/emit/system.ts";
 import { analyzeFile } from "../../analyze-files.ts";
@@ -32,7 +32,7 @@ import { wordDocs, wordPage, type WordDocs } from "./word-page.ts";
 import { formatFlag, single, withClusterFlags, type Flags } from "../../flags.ts";
 import type { ClientFacts, DaemonTarget, Targets } from "../../../../compiler/targets/target.ts";
 import type { Version } from "../../../../compiler/catalog/version.ts";
-import { readOptionOrVariable } from "../../../../compiler/record/setting-name.ts";
+import { readOptionOrVariable } from "../../../../readers/records/setting-name.ts";
 import { isFeature, levelNames } from "../../../../compiler/link/values/language-settings.ts";
 
 export const explain: CliCommand = {

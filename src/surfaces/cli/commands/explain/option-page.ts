@@ -1,10 +1,10 @@
 // Prints the documentation of an option, and the list of a daemon's options.
-import { describeOption, type OptionDescription } from "../../../../compiler/catalog/describe-option.ts";
+import { describeOption, type OptionDescription } from "../../../explain/describe-option.ts";
 import type { OptionFacts } from "../../../../compiler/catalog/option.ts";
 import { formatVersions } from "../../../../compiler/catalog/availability.ts";
 import type { Version } from "../../../../compiler/catalog/version.ts";
 import type { Palette } from "../../../../compiler/diagnostics/palette.ts";
-import { optionDetails, shownValue } from "../../../../compiler/targets/option-details.ts";
+import { optionDetails, shownValue } from "../../../explain/option-details.ts";
 import type { DaemonTarget } from "../../../../compiler/targets/target.ts";
 import { alignColumns, wrapText } from "../../../../compiler/text/columns.ts";
 

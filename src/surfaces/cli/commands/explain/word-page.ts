@@ -1,5 +1,5 @@
 // Prints the documentation of a keyword, a section, one of mesosc's own settings or a procedure.
-import { describeOption } from "../../../../compiler/catalog/describe-option.ts";
+import { describeOption } from "../../../explain/describe-option.ts";
 import type { Option } from "../../../../compiler/catalog/option.ts";
 import type { Targets } from "../../../../compiler/targets/target.ts";
 import {

@@ -6,10 +6,10 @@ import { didYouMean, formatList } from "../../../../compiler/diagnostics/wording
 import { describeOrigin } from "../../../../compiler/generate/describe-origin.ts";
 import { servicesOn } from "../../../../compiler/generate/node-drafts.ts";
 import { optionFolders } from "../../../../compiler/generate/daemon-files.ts";
-import { pathsOf } from "../../../../compiler/generate/why.ts";
+import { pathsOf } from "../../../explain/why.ts";
 import { settingOf, type CheckedCluster, type Node } from "../../../../compiler/model/cluster.ts";
 import { optionOf } from "../../../../compiler/model/member-settings.ts";
-import { shownValue } from "../../../../compiler/targets/option-details.ts";
+import { shownValue } from "../../../explain/option-details.ts";
 import { unknownName, UsageError } from "../../../../compiler/shell.ts";
 
 export interface FileLocation {

@@ -1,7 +1,7 @@
 // `mesosc why`: shows where each value in a generated file comes from.
 import { visible } from "../../../../compiler/diagnostics/visible.ts";
 import { describeOrigin } from "../../../../compiler/generate/describe-origin.ts";
-import { originsOf, pathsOf, type FileOrigins, type Variables } from "../../../../compiler/generate/why.ts";
+import { originsOf, pathsOf, type FileOrigins, type Variables } from "../../../explain/why.ts";
 import type { CheckedCluster } from "../../../../compiler/model/cluster.ts";
 import { analyzeFile } from "../../analyze-files.ts";
 import { checkedOrReported } from "../../../../compiler/output/print-diagnostics.ts";

@@ -3,7 +3,7 @@ import { spawnSync } from "node:child_process";
 import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { codes } from "../../../../../src/compiler/codes.generated.ts";
+import { codes } from "../../../../../src/surfaces/explain/codes.generated.ts";
 import { builtinTargets } from "../../../../../src/compiler/workspace/builtin-targets.ts";
 import { isClusterSource } from "../../../../../src/compiler/workspace/cluster-source.ts";
 import { linkTargets } from "../../../../../src/compiler/targets/link.ts";

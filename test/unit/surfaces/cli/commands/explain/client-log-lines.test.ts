@@ -1,6 +1,6 @@
 // `explain` recognizes the messages of ZooKeeper's clients.
 import { expect, test } from "vitest";
-import { codes } from "../../../../../../src/compiler/codes.generated.ts";
+import { codes } from "../../../../../../src/surfaces/explain/codes.generated.ts";
 import { linkedBuiltinTargets } from "../../../../../../src/compiler/workspace/workspace.ts";
 import { messagesLike } from "../../../../../../src/surfaces/cli/commands/explain/log-messages.ts";
 import { mesosc } from "../../../../../helpers/cli.ts";

@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { inVersionRange } from "../../../../../../src/compiler/catalog/version.ts";
 import { messagesLike, messagesOf } from "../../../../../../src/surfaces/cli/commands/explain/log-messages.ts";
-import { codes } from "../../../../../../src/compiler/codes.generated.ts";
+import { codes } from "../../../../../../src/surfaces/explain/codes.generated.ts";
 import { linkedBuiltinTargets } from "../../../../../../src/compiler/workspace/workspace.ts";
 
 interface StartupCheck {

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { codes } from "../../../../../../src/compiler/codes.generated.ts";
+import { codes } from "../../../../../../src/surfaces/explain/codes.generated.ts";
 import { mesosc } from "../../../../../helpers/cli.ts";
 
 test("a page has a title, an explanation, a bad and a good example", async () => {

@@ -1,7 +1,7 @@
 // `explain` separates the causes of a log message, and shows each caution of an option with its condition.
 import { expect, test } from "vitest";
 import { listOf, type Conditional } from "../../../../../../src/compiler/catalog/condition.ts";
-import { describeOption } from "../../../../../../src/compiler/catalog/describe-option.ts";
+import { describeOption } from "../../../../../../src/surfaces/explain/describe-option.ts";
 import { linkedBuiltinTargets } from "../../../../../../src/compiler/workspace/workspace.ts";
 import { messagesLike } from "../../../../../../src/surfaces/cli/commands/explain/log-messages.ts";
 import { mesosc } from "../../../../../helpers/cli.ts";
