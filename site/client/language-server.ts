@@ -1,12 +1,12 @@
 // Runs the language server in a web worker, so no input leaves the browser.
 import { BrowserMessageReader, BrowserMessageWriter, createConnection } from "vscode-languageserver/browser";
 import { serve, type ServerOptions } from "../../src/surfaces/lsp/server.ts";
-import { knownCodes } from "../../src/compiler/codes.generated.ts";
+import { codes } from "../../src/surfaces/explain/codes.generated.ts";
 import { memoryDisk } from "../../src/surfaces/library/memory-disk.ts";
 import type { Requests } from "./compile.ts";
 
 // Like the picture next to it, the list of problems omits suggestions. A cluster's own mesosc.json is closer, and takes precedence.
-const suggestions = [...knownCodes.values()].filter(({ rank }) => rank === "suggestion");
+const suggestions = [...codes.values()].filter(({ rank }) => rank === "suggestion");
 const settings = JSON.stringify({ severities: Object.fromEntries(suggestions.map(({ code }) => [code, "off"])) });
 
 /** Answers the page's own requests, too. */
