@@ -6,7 +6,7 @@ import { daemonVersionsOf } from "../src/surfaces/cli/commands/explain/message-p
 import type { LogMessage } from "../src/operations/logs/known-messages.ts";
 import { messagesOf } from "../src/surfaces/cli/commands/explain/log-messages.ts";
 import type { ExampleFiles } from "../src/compiler/diagnostics/code.ts";
-import { allowingAdvice, examplesOf, withoutCarets, type Example } from "../src/compiler/diagnostics/examples.ts";
+import { examplesOf, withoutCarets, type Example } from "../src/compiler/diagnostics/examples.ts";
 import { type Block, blocksOf } from "../src/compiler/diagnostics/explanation.ts";
 import type { Citation } from "../src/surfaces/explain/citation.ts";
 import { optionDetails } from "../src/surfaces/explain/option-details.ts";
@@ -14,6 +14,7 @@ import type { DaemonTarget } from "../src/compiler/targets/target.ts";
 import { linkedBuiltinTargets } from "../src/compiler/workspace/workspace.ts";
 import { codeBlock, escape, highlight, prose, words } from "./html.ts";
 import { linkFrom, type Entry, type Page, type Section, playgroundLink } from "./page.ts";
+import { allowingAdvice } from "../src/surfaces/explain/allowing-advice.ts";
 
 export const daemons = [...linkedBuiltinTargets().daemons.values()];
 

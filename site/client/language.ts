@@ -1,6 +1,6 @@
 // Syntax highlighting for cluster files, in pages and in the editor.
 import { StreamLanguage } from "@codemirror/language";
-import { declarationDocs } from "../../src/compiler/link/values/language-settings.ts";
+import { declarationDocs } from "../../src/surfaces/explain/language-docs.ts";
 
 interface State {
   /** Matches the end of a string or comment that continues from the previous line. */

@@ -1,4 +1,4 @@
-// Wraps the rows of a report, so that one long text doesn't widen the others.
+// Wraps paragraphs and the rows of reports to the width of a terminal.
 
 /** For output that isn't a terminal. */
 export const defaultWidth = 100;
@@ -35,4 +35,30 @@ export function wrapTable(rows: readonly (readonly string[])[], width: number): 
     if (prefix.length <= width * 0.6) return wrapRow(prefix, text, width, indent);
     return [...wrapRow("", prefix, width, 2), ...wrapRow(" ".repeat(indent), text, width)];
   });
+}
+
+/** Wraps text at word boundaries into the longest lines that fit. A single word may exceed the limit. */
+export function wrapWords(text: string, fits: (line: string) => boolean): readonly string[] {
+  const lines: string[] = [];
+  let line = "";
+  for (const word of text.split(/\s+/)) {
+    const longer = line === "" ? word : `${line} ${word}`;
+    if (line === "" || fits(longer)) line = longer;
+    else {
+      lines.push(line);
+      line = word;
+    }
+  }
+  return [...lines, line];
+}
+
+/** Breaks a paragraph into lines for the terminal. */
+export function wrapText(paragraph: string, width = 80): string {
+  return wrapWords(paragraph, (line) => line.length <= width).join("\n");
+}
+
+/** Separates the groups of lines with blank lines, and omits the empty groups. */
+export function paragraphs(all: readonly (readonly string[])[]): string {
+  const texts = all.filter((lines) => lines.length > 0).map((lines) => `${lines.join("\n")}\n`);
+  return texts.join("\n");
 }

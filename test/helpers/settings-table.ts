@@ -1,7 +1,8 @@
 // Generates the table of mesosc's own settings in docs/reference/settings.md.
 import type { OptionFacts } from "../../src/compiler/catalog/option.ts";
-import { isBuiltInSection, sectionDocs, sectionsIn } from "../../src/compiler/link/values/language-settings.ts";
+import { isBuiltInSection, sectionsIn } from "../../src/compiler/link/values/language-settings.ts";
 import language from "../../src/compiler/targets/language.generated.json" with { type: "json" };
+import { sectionDocs } from "../../src/surfaces/explain/language-docs.ts";
 
 export function settingsTable(): string {
   const settings = language.settings.map(({ facts, places }) => settingRow(facts as OptionFacts, placeNames(places)));

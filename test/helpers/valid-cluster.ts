@@ -1,9 +1,9 @@
 // Generates valid clusters of many sizes, versions and packagings, with values that try to break out of their quotes.
 import fc from "fast-check";
 import { isPrintable } from "../../src/compiler/catalog/types/text.ts";
-import { findArtifact } from "../../src/compiler/text/decode.ts";
 import { hostileText } from "./hostile-text.ts";
 import { targets } from "./init.ts";
+import { findArtifact } from "../../src/readers/hosts/files/encoding.ts";
 
 /** Compatible versions, oldest first. */
 const releases = [

@@ -4,11 +4,11 @@ import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { readState } from "../../src/compiler/emit/state-file.ts";
 import type { ServiceRecord } from "../../src/compiler/record/record.ts";
-import { serviceLine } from "../../src/compiler/record/stored.ts";
 import { Secret } from "../../src/support/secret.ts";
 import { temporaryFolder } from "../helpers/folder.ts";
 import { lacks } from "../helpers/needs.ts";
 import { simulate } from "./driver.ts";
+import { serviceLine } from "../../src/operations/state/lines.ts";
 
 function fixtures(kind: "released" | "valid" | "invalid"): string[] {
   const folder = join(import.meta.dirname, "../../fixtures/state-files", kind);

@@ -19,7 +19,6 @@ import type { Span } from "../text/source.ts";
 import { firstOfEach, groupBy } from "../../support/group-by.ts";
 import { spanKey } from "../model/spans.ts";
 import { ifKnown, whileKnown } from "../../support/secret.ts";
-import { memoizeByText } from "../../support/memoize.ts";
 
 /** A problem that a check found. */
 export interface Finding extends Words {
@@ -153,19 +152,3 @@ export function mergeNodes<Item extends { readonly member: Member }>(
   const groups = [...groupBy(items, keyOf).values()];
   return groups.map((group) => ({ ...group[0], nodes: group.map(({ member }) => member.node.name) }));
 }
-
-/** The check's findings among `diagnostics` that name the node. */
-export function findingsOn(node: string, { code }: Check, diagnostics: readonly Diagnostic[]): readonly Finding[] {
-  return findingsByNode(diagnostics, code).get(node) ?? [];
-}
-
-/** Indexed, because the planner looks up findings for thousands of nodes. */
-const findingsByNode = memoizeByText((diagnostics: readonly Diagnostic[], code) => {
-  const byNode = new Map<string, Finding[]>();
-  for (const diagnostic of diagnostics) {
-    if (diagnostic.code.code !== code) continue;
-    const finding = diagnostic.data as Finding;
-    for (const node of finding.nodes ?? []) byNode.set(node, [...(byNode.get(node) ?? []), finding]);
-  }
-  return byNode;
-});

@@ -58,13 +58,3 @@ export function exampleText(files: ExampleFiles, block = (text: string): string 
   const all = Object.entries(files);
   return all.map(([name, text]) => `${all.length > 1 ? `${name}:\n\n` : ""}${block(text.trimEnd())}`).join("\n\n");
 }
-
-/** Instructions for suppressing a diagnostic, and the comment to add. */
-export function allowingAdvice({ code, allowable }: Pick<Code, "code" | "allowable">) {
-  return allowable === false
-    ? { text: "This error cannot be allowed. mesosc writes no files until it is fixed." }
-    : {
-        text: "To allow it, add this comment and your reason to the line or above it:",
-        comment: `# mesosc: allow ${code}`,
-      };
-}

@@ -1,7 +1,6 @@
-// Applies fixes, and creates the fix that suppresses a diagnostic with an `allow` comment.
+// Applies the edits of a fix to the source text.
 import type { Source } from "../text/source.ts";
-import type { Diagnostic, Edit, Fix } from "./code.ts";
-import { lineStart, position } from "../text/line-column.ts";
+import type { Edit, Fix } from "./code.ts";
 
 /** The new text of each source that a fix changes. Its edits must not overlap; those at the same offset apply in order. */
 export function applyFix(fix: Fix): Map<Source, string> {
@@ -19,15 +18,4 @@ export function applyEdits(source: Source, edits: readonly Edit[]): string {
     done = span.end;
   }
   return result + source.text.slice(done);
-}
-
-/** Inserts an allow comment above a line. Without a reason, the comment is an error until the user has written one. */
-export function allowFix({ code, span }: Diagnostic, reason = ""): Fix | undefined {
-  if (code.allowable === false) return undefined;
-  const { source } = span;
-  const start = lineStart(source, position(source, span.start).line);
-  const indent = /^[ \t]*/.exec(source.text.slice(start, span.start))?.[0] ?? "";
-  const lineEnd = source.text.includes("\r\n") ? "\r\n" : "\n";
-  const text = `${indent}# mesosc: allow ${code.code} ${reason}${lineEnd}`;
-  return { title: `Allow ${code.code} here`, edits: [{ span: { source, start, end: start }, text }] };
 }

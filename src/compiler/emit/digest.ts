@@ -1,13 +1,11 @@
 // The digests that let the next compile recognize generated files.
 import * as crypto from "node:crypto";
-import { mkdirSync, readFileSync, rmSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { memoize } from "../../support/memoize.ts";
 import type { DigestOf } from "../record/stored.ts";
-import { ignoreText } from "./ignore-file.ts";
-import { IGNORE, KEY, type Digest } from "./output.ts";
+import { KEY, type Digest } from "./output.ts";
 import { keyFileOf, writeSecretFile } from "./secrets-directory.ts";
 import { attempt } from "./system.ts";
-import { createFile, replaceFile } from "./whole-file.ts";
 
 export function digestWith(key: string): Digest {
   return (content, secret) =>
@@ -40,18 +38,6 @@ export function readKey({ root, keyFile = keyFileOf(root) }: KeyLocation): strin
 export function readKeyFile(path: string, ...ignored: readonly string[]): string | undefined {
   const key = attempt(() => readFileSync(path, "utf8"), "ENOENT", "ENOTDIR", ...ignored);
   return typeof key === "string" && key !== "" ? key : undefined;
-}
-
-/** Saves the key that a state file depends on. Throws system errors. */
-export function saveKey(location: KeyLocation, key: string): void {
-  if (readKeyFile(`${location.root}/${KEY}`) === undefined) {
-    mkdirSync(location.root, { recursive: true });
-    const ignoreFile = ignoreText(location.root, [], () => true);
-    if (ignoreFile !== undefined) replaceFile(`${location.root}/${IGNORE}`, ignoreFile);
-    rmSync(`${location.root}/${KEY}`, { force: true });
-    createFile(`${location.root}/${KEY}`, key, 0o600);
-  }
-  keepKey(location);
 }
 
 /** Copies the output directory's key to secrets/, unless the checkout is read-only. A key in secrets/ may be the only copy, so it stays. */

@@ -1,16 +1,14 @@
-// Reads and writes the state file, which is next to the output directory. The playbook also writes it.
-import { mkdirSync, readFileSync, statSync } from "node:fs";
-import { dirname } from "node:path";
-import { lineOfOtherCluster, parseState, withSeen, type StateLine } from "../record/state-file.ts";
+// Reads the state file next to the output directory, so that the checks can compare a cluster with the deployed state.
+import { readFileSync, statSync } from "node:fs";
+import { lineOfOtherCluster, parseState, type StateLine } from "../record/state-file.ts";
 import type { DigestOf } from "../record/stored.ts";
 import { decodeText } from "../text/decode.ts";
-import { createKey, digestWith, readAliases, readKey, saveKey, secretDigests, type KeyLocation } from "./digest.ts";
+import { readAliases, type KeyLocation } from "./digest.ts";
 import { stateDamaged, stateNewer, stateOtherCluster, stateUnreadable } from "./output-codes.ts";
 import { STATE_SUFFIX } from "./output.ts";
 import { OutputError, outputProblem } from "./problem.ts";
 import { errnoOf, pathExists, kindOf } from "./system.ts";
 import { systemReason } from "./system-reason.ts";
-import { replaceFile } from "./whole-file.ts";
 
 /** An output directory, which doesn't have to exist. */
 export interface OutputLocation extends KeyLocation {
@@ -51,20 +49,4 @@ export function requireCluster(lines: readonly StateLine[], shown: string, clust
   if (other === undefined) return;
   const data = { path: shown + STATE_SUFFIX, line: other.number, found: other.cluster ?? "", cluster };
   throw new OutputError(outputProblem(stateOtherCluster, data));
-}
-
-/** `change` receives the current lines and returns the new content. A damaged file is never overwritten. */
-export function updateState(
-  output: OutputLocation,
-  change: (lines: readonly StateLine[], digestOf: DigestOf) => string,
-): void {
-  const { root } = output;
-  const key = readKey(output) ?? createKey();
-  const digestOf = secretDigests(digestWith(key));
-  const lines = readState(output, digestOf);
-  const text = withSeen(change(lines, digestOf), lines);
-  mkdirSync(dirname(root), { recursive: true });
-  // The next compile needs the same key to compare the secrets.
-  if (text.includes('{"secret":')) saveKey(output, key);
-  replaceFile(root + STATE_SUFFIX, text);
 }

@@ -1,6 +1,5 @@
 // The backup settings of a service.
-import { groupBy } from "../../support/group-by.ts";
-import type { BackupSettings, Cluster, Member, Node } from "./cluster.ts";
+import type { BackupSettings, Cluster, Member } from "./cluster.ts";
 import { effectiveText } from "./member-settings.ts";
 import { stateDirectoriesOf } from "./state-directories.ts";
 import { usesEnsemble } from "./clients/zk-uses.ts";
@@ -45,20 +44,6 @@ export function isOnlyVoter(member: Member): boolean {
   return role.kind === "ensemble" && !observer && role.servers.filter((server) => !server.observer).length === 1;
 }
 
-function keepsLogs(server: Member): boolean {
+export function keepsLogs(server: Member): boolean {
   return !server.observer || effectiveText(server, "syncEnabled") === "true";
-}
-
-/** Groups the nodes of the members that take backups by a description of their settings. */
-export function backupGroups(
-  members: readonly Member[],
-  describe: (backup: BackupSettings) => string,
-): readonly { readonly key: string; readonly nodes: readonly Node[] }[] {
-  const described = members
-    .filter(keepsLogs)
-    .flatMap(({ node, backup }) => (backup === undefined ? [] : { node, key: describe(backup) }));
-  return Array.from(
-    groupBy(described, ({ key }) => key),
-    ([key, group]) => ({ key, nodes: group.map(({ node }) => node) }),
-  );
 }

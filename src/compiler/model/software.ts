@@ -2,7 +2,6 @@
 import type { Text } from "../../support/secret.ts";
 import { entryForVersion } from "../catalog/version.ts";
 import type { Member } from "./cluster.ts";
-import { inferredJavaRuntime, isInJavaRange, javaRuntimeOf, supportedJava } from "./java/java-runtime.ts";
 import { layoutOf } from "./layout-of.ts";
 import { daemonTitle } from "./role-title.ts";
 
@@ -36,22 +35,6 @@ export function daemonSoftware(member: Member): DaemonSoftware {
   return { packages: [...(layoutOf(member)?.packages ?? []), ...packages], command, tarball: tarballOf(member) };
 }
 
-/** Whether packages or a command provide the daemon. An unpinned package would be upgraded to the newest version, not the planned one. */
-export function hasPackageSource(member: Member, isUpgrade: boolean): boolean {
-  const { packages, command } = daemonSoftware(member);
-  return command !== "" || packages.some((name) => !isUpgrade || name.includes(withoutSuffix(member.release)));
-}
-
-/** `1.11.0` for `1.11.0-0.5.1`: daemons don't report the suffix of their package. */
-export function withoutSuffix(version: string): string {
-  return version.replace(/[^\d.].*/, "");
-}
-
-/** Every release of ClusterD reports 1.11.0, which neither confirms nor contradicts a version such as `1.11.0-0.9.0`. */
-export function lacksSuffixOf(reported: string | undefined, version = ""): boolean {
-  return reported !== version && reported === withoutSuffix(version);
-}
-
 export function namedPackages(member: Member): readonly string[] {
   return textOf(member, "packages").split(",").filter(Boolean);
 }
@@ -77,14 +60,6 @@ function tarballOf(member: Member): Tarball | undefined {
     sha512: textOf(member, "sha512").toLowerCase(),
     prefix: (member.prefix ?? fill(usual)).replace(/\/+$/, ""),
   };
-}
-
-/** Undefined unless the service runs on the default Java of its operating system. */
-export function javaPackageOf(member: Member): string | undefined {
-  const [supported, runtime] = [supportedJava(member.role.target, member.version), inferredJavaRuntime(member)];
-  if (supported === undefined || runtime?.source !== "platform") return undefined;
-  const fits = isInJavaRange(supported, runtime.version) && javaRuntimeOf(member)?.version === runtime.version;
-  return fits ? member.node.platform.javaPackage : undefined;
 }
 
 function textOf({ software }: Member, key: string): string {

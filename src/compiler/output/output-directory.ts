@@ -15,7 +15,7 @@ import { deployedRecord, type StateLine } from "../record/state-file.ts";
 import { defaultOutputDirectory, linkedBuiltinTargets } from "../workspace/workspace.ts";
 import { openOutput, readBaseline, type OpenedOutput, type RecoverNode } from "./read-output.ts";
 import { UsageError, type Shell } from "../shell.ts";
-import { locationOf } from "./deployed-state.ts";
+import { locationOf } from "./output-location.ts";
 
 export interface OutputDirectory {
   /** The path as typed. */

@@ -1,11 +1,10 @@
 // What records store for the declared clients, so that the next plan can tell which of them have to change.
-import { groupBy } from "../../support/group-by.ts";
 import { memoize } from "../../support/memoize.ts";
 import { isIPv6 } from "../catalog/ip-address.ts";
 import { clientAccess } from "../model/clients/client-access.ts";
 import type { Cluster, Role } from "../model/cluster.ts";
 import { accessFiles, accessParts } from "./access-parts.ts";
-import type { ClientRecord, NodeRecord, ServiceRecord } from "./record.ts";
+import type { ClientRecord, ServiceRecord } from "./record.ts";
 
 /** The clients that open a ZooKeeper session. How the others connect follows from the records of the services. */
 export const clientRecords = memoize((cluster: Cluster): readonly ClientRecord[] =>
@@ -41,17 +40,3 @@ export function withClients(service: ServiceRecord, { kind, target }: Role, clus
     ...(access.length > 0 && { access: Object.fromEntries(access) }),
   };
 }
-
-/** Undefined if the nodes don't record the client. After an interrupted rollout, new servers already have `next`. */
-export function earlierClient(deployed: readonly NodeRecord[], next: ClientRecord): ClientRecord | undefined {
-  const records = recordedClients(deployed).get(next.name);
-  return records?.find((each) => JSON.stringify(each) !== JSON.stringify(next)) ?? records?.[0];
-}
-
-const recordedClients = memoize((nodes: readonly NodeRecord[]) => {
-  const services = nodes.filter(({ unreached }) => unreached === undefined).flatMap((node) => node.services);
-  return groupBy(
-    services.flatMap(({ clients = [] }) => clients),
-    ({ name }) => name,
-  );
-});

@@ -80,21 +80,6 @@ export function deployedRecord(lines: readonly StateLine[]): ClusterRecord | und
   return { cluster: lines.find(namesItsCluster)?.cluster, nodes: [...nodes.values()] };
 }
 
-/** The goal of the latest deployment that the checkout includes, or "unknown" if the file was rebuilt from the hosts. */
-function seenIn(lines: readonly StateLine[]): string | undefined {
-  return lines.map((line) => readLineFields(parseJson(line.text), "").seen).find(Boolean);
-}
-
-/** Copies `seen` from the previous lines to the new contents, unless those are from an import, which starts anew. */
-export function withSeen(text: string, previous: readonly StateLine[]): string {
-  const seen = seenIn(previous);
-  if (seen === undefined) return text;
-  return text.replace(/^[^\n]+/, (first) => {
-    const fields = parseJson(first);
-    return isObject(fields) && "cluster" in fields ? JSON.stringify({ ...fields, seen }) : first;
-  });
-}
-
 /** The first line that belongs to a different cluster. */
 export function lineOfOtherCluster(lines: readonly StateLine[], cluster: string): StateLine | undefined {
   return lines.find((line) => namesItsCluster(line) && line.cluster !== cluster);

@@ -1,7 +1,7 @@
 // Serializes records as JSON, with a digest in place of each secret.
 import { Secret, SecretDigest } from "../../support/secret.ts";
 import { readBundleRecord, readServiceRecord } from "./readers.generated.ts";
-import type { BundleRecord, ClusterRecord, NodeRecord, RecordText, RecordValue, ServiceRecord } from "./record.ts";
+import type { BundleRecord, RecordText, RecordValue, ServiceRecord } from "./record.ts";
 import { isList } from "./value.ts";
 
 /** Computes the digest of a secret; see `SecretDigest`. */
@@ -37,33 +37,6 @@ export interface LineFields {
 /** In a line with `ended`, only the identity of the service is read. */
 export type EndedService = Pick<ServiceRecord, "name" | "instance">;
 
-type LineNode = Omit<NodeRecord, "services">;
-
-/** The record that a host stores for a service. */
-export function serviceLine(
-  cluster: string | undefined,
-  node: LineNode,
-  service: ServiceRecord,
-  digestOf: DigestOf,
-): string {
-  return stateLine(cluster, node, { format: recordFormat, service: storedService(service, digestOf) });
-}
-
-/** The same for a bundle. */
-export function bundleLine(
-  cluster: string | undefined,
-  node: LineNode,
-  bundle: BundleRecord,
-  digestOf: DigestOf,
-): string {
-  return stateLine(cluster, node, { format: bundleFormat, bundle: storedBundle(bundle, digestOf) });
-}
-
-/** One line of JSON that starts with `{"node":"NAME",`. */
-function stateLine(cluster: string | undefined, { name, address, os, unreached }: LineNode, record: object): string {
-  return JSON.stringify({ node: name, address, os, unreached, cluster, ...record } satisfies LineFields);
-}
-
 export function storedBundle({ name, service, settings, files }: BundleRecord, digestOf: DigestOf): object {
   const stored = Object.entries(settings).map(([key, text]) => [key, storedText(text, digestOf)] as const);
   return { name, service, settings: Object.fromEntries(stored), files } satisfies Record<keyof BundleRecord, unknown>;
@@ -77,12 +50,6 @@ function storedText(text: RecordText, digestOf: DigestOf): unknown {
 /** Like `readService`. */
 export function readBundle(value: unknown, digestOf?: DigestOf): BundleRecord {
   return readBundleRecord(value, "bundle", digestOf);
-}
-
-export function serviceLines({ cluster, nodes }: ClusterRecord, digestOf: DigestOf): string {
-  return nodes
-    .flatMap((node) => node.services.map((service) => `${serviceLine(cluster, node, service, digestOf)}\n`))
-    .join("");
 }
 
 /** The service as plain JSON. */

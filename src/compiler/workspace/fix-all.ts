@@ -168,14 +168,3 @@ function settingsText({ cluster }: Analysis): string {
   const texts = members.map(({ settings }) => [...settings].map(([name, { text }]) => `${name}=${text}`).join("\n"));
   return texts.join("\n\n");
 }
-
-/** The errors that an edit introduces. They are matched by code, because the edit moves them. */
-export function addedErrors(before: Analysis, after: Analysis): readonly Diagnostic[] {
-  const errorsByCode = ({ diagnostics }: Analysis) =>
-    groupBy(
-      diagnostics.filter(({ code }) => code.severity === "error"),
-      ({ code }) => code.code,
-    );
-  const known = errorsByCode(before);
-  return [...errorsByCode(after)].flatMap(([code, errors]) => errors.slice(known.get(code)?.length ?? 0));
-}

@@ -3,11 +3,12 @@ import type { Palette } from "../../compiler/diagnostics/palette.ts";
 import { visible } from "../../compiler/diagnostics/visible.ts";
 import { pluralize } from "../../compiler/diagnostics/wording.ts";
 import { quoteShell } from "../../compiler/generate/quote/shell.ts";
-import { alignColumns, paragraphs } from "../../compiler/text/columns.ts";
+import { alignColumns } from "../../compiler/text/columns.ts";
 import { groupBy } from "../../support/group-by.ts";
 import { formatAgo, formatSize } from "./amounts.ts";
 import type { BackupJson } from "./backup-json.ts";
 import type { BackupsJson, ServiceBackupsJson } from "./backups-json.ts";
+import { paragraphs } from "../../support/wrap.ts";
 
 export function printBackups({ services }: BackupsJson, palette: Palette): string {
   const tables = [...groupBy(services, ({ role }) => role).values()].map((alike) => table(alike, palette));

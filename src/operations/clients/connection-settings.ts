@@ -2,12 +2,12 @@
 import { isIPv6 } from "../../compiler/catalog/ip-address.ts";
 import type { HostPort } from "../../compiler/catalog/value.ts";
 import type { ClientAccess } from "../../compiler/model/clients/client-access.ts";
-import { certificateSubject, clientFiles, type ClientFiles } from "../../compiler/model/clients/client-files.ts";
-import type { Client } from "../../compiler/model/clients/client.ts";
+import { type Client, certificateSubject } from "../../compiler/model/clients/client.ts";
 import { kerberosLogin } from "../../compiler/model/java/jaas.ts";
 import type { ClientFacts } from "../../compiler/targets/target.ts";
 import { quote } from "../../compiler/generate/quote.ts";
 import { clientTemplate, render } from "../../compiler/targets/render.ts";
+import { clientFiles, type ClientFiles } from "./client-files.ts";
 
 /** `10.0.0.1:2181`, `[2001:db8::1]:2181`: Java's and ClickHouse's clients both need the brackets. */
 export function addressOf({ host, port }: HostPort): string {

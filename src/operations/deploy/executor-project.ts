@@ -7,7 +7,6 @@ import { render } from "../../compiler/targets/render.ts";
 import { membersOn, type CheckedCluster, type Node } from "../../compiler/model/cluster.ts";
 import { withNewNames } from "../../readers/records/compare.ts";
 import type { ClusterRecord, NodeRecord } from "../../compiler/record/record.ts";
-import { serviceLine } from "../../compiler/record/stored.ts";
 import { memoizeText } from "../../support/memoize.ts";
 import { version } from "../../support/version.ts";
 import type { Policy } from "../preflight/allows.ts";
@@ -21,6 +20,7 @@ import type { Plan } from "../plan/plan.ts";
 import type { Phase } from "../plan/strategy/phase.ts";
 import { groupName, serviceGroups } from "./service-groups.ts";
 import { serviceScripts } from "./service-script.ts";
+import { serviceLine } from "../state/lines.ts";
 
 /** plan.json. `npm run generate` derives the executor's types from this one. */
 export interface PlanFile extends ExecutorPlan {

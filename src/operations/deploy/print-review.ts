@@ -2,10 +2,10 @@
 import type { Palette } from "../../compiler/diagnostics/palette.ts";
 import { visible } from "../../compiler/diagnostics/visible.ts";
 import { pluralize } from "../../compiler/diagnostics/wording.ts";
-import { paragraphs } from "../../compiler/text/columns.ts";
 import { listItems, section, textTable } from "../plan/output/print-plan.ts";
 import type { PlanEvent } from "./apply-json.ts";
 import type { Consent, ReviewStep } from "./protocol.ts";
+import { paragraphs } from "../../support/wrap.ts";
 
 const consentLabels = { downtime: "Downtime", "data-loss": "Data loss", revert: "Revert" } as const;
 

@@ -6,13 +6,13 @@ import { rewrittenFiles } from "../../compiler/generate/service.ts";
 import type { Member } from "../../compiler/model/cluster.ts";
 import { stateDirectoriesOf } from "../../compiler/model/state-directories.ts";
 import { findEnabled, tlsVariablesOf } from "../../compiler/model/tls/libprocess-tls.ts";
-import { ownPeerHost } from "../../compiler/model/network/listen-addresses.ts";
 import { effectiveText } from "../../compiler/model/member-settings.ts";
 import { healthOf } from "../../compiler/model/health.ts";
 import { serviceUser } from "../../compiler/model/service-settings.ts";
 import { portsOf } from "../../compiler/model/network/ports.ts";
 import type { Text } from "../../support/secret.ts";
 import { endpointOf, type HealthEndpoint } from "../../compiler/generate/endpoint.ts";
+import { ownPeerHost } from "../preflight/peer-address.ts";
 
 /** Shell variables. Every service has all of them; a variable that doesn't apply is empty. */
 type Facts = Readonly<Record<string, Text>>;

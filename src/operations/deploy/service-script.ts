@@ -11,7 +11,7 @@ import { sha256 } from "../../compiler/emit/digest.ts";
 import { withFileDigests } from "../../compiler/emit/service-files.ts";
 import { loggedSecrets } from "./logged-secrets.ts";
 import { nodeRecord } from "../../compiler/record/record-of.ts";
-import { bundleLine, serviceLine, type DigestOf } from "../../compiler/record/stored.ts";
+import type { DigestOf } from "../../compiler/record/stored.ts";
 import {
   bundleId,
   type FileDigests,
@@ -20,6 +20,7 @@ import {
   type ServiceRecord,
 } from "../../compiler/record/record.ts";
 import { factsOf } from "./service-facts.ts";
+import { bundleLine, serviceLine } from "../state/lines.ts";
 
 /** The executor replaces this line with the file when it sends the script (mesosc_rollout/inputs/scripts.py). */
 const commonCode = '. "${0%.services/*}../tasks/host.sh"\n';

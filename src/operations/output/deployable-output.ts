@@ -5,19 +5,20 @@ import { STATE_SUFFIX, topOf, type ClusterOutput } from "../../compiler/emit/out
 import { otherCluster } from "../../compiler/emit/output-codes.ts";
 import { OutputError, outputProblem } from "../../compiler/emit/problem.ts";
 import { fileDigestsOf } from "../../compiler/emit/service-files.ts";
-import { requireCluster, updateState } from "../../compiler/emit/state-file.ts";
+import { requireCluster } from "../../compiler/emit/state-file.ts";
 import type { ClusterTrees } from "../../compiler/generate/tree.ts";
 import type { CheckedCluster } from "../../compiler/model/cluster.ts";
 import type { OutputDirectory } from "../../compiler/output/output-directory.ts";
 import { plainOutput } from "../../compiler/output/write-output.ts";
 import type { ClusterRecord } from "../../compiler/record/record.ts";
-import { serviceLines } from "../../compiler/record/stored.ts";
 import { UsageError } from "../../compiler/shell.ts";
 import { ansibleOutput, type AnsibleParts } from "../deploy/ansible.ts";
 import { executorProject, type PreviousState } from "../deploy/executor-project.ts";
 import { planChange } from "../plan/plan.ts";
 import type { Policy } from "../preflight/allows.ts";
 import { ansibleFiles } from "../runtime-files.ts";
+import { serviceLines } from "../state/lines.ts";
+import { updateState } from "../state/update-state.ts";
 
 /** For commands that change the hosts before they write the directory. */
 export function requireOwnOutput({ compiled, state }: OutputDirectory, { name: cluster }: CheckedCluster): void {

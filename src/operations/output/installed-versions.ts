@@ -2,13 +2,15 @@
 import type { Version } from "../../compiler/catalog/version.ts";
 import { visible } from "../../compiler/diagnostics/visible.ts";
 import { formatList } from "../../compiler/diagnostics/wording.ts";
-import { updateState, type OutputLocation } from "../../compiler/emit/state-file.ts";
+import type { OutputLocation } from "../../compiler/emit/state-file.ts";
 import type { ClusterRecord, ServiceRecord } from "../../compiler/record/record.ts";
 import type { StateLine } from "../../compiler/record/state-file.ts";
-import { serviceLine, type DigestOf } from "../../compiler/record/stored.ts";
+import type { DigestOf } from "../../compiler/record/stored.ts";
 import type { Targets } from "../../compiler/targets/target.ts";
 import { UsageError } from "../../compiler/shell.ts";
 import { knownVersion } from "../../compiler/catalog/newer-version.ts";
+import { serviceLine } from "../state/lines.ts";
+import { updateState } from "../state/update-state.ts";
 
 /** Versions keyed by target name, such as `mesos-agent`. */
 export type InstalledVersions = ReadonlyMap<string, Version>;

@@ -3,9 +3,10 @@ import type { Palette } from "../../compiler/diagnostics/palette.ts";
 import { visible } from "../../compiler/diagnostics/visible.ts";
 import { joinNames } from "../../compiler/link/names/collapse-ranges.ts";
 import { formatPorts } from "../../compiler/model/network/destinations.ts";
-import { alignColumns, wrapText } from "../../compiler/text/columns.ts";
+import { alignColumns } from "../../compiler/text/columns.ts";
 import { groupBy } from "../../support/group-by.ts";
 import type { PortJson, PortsJson } from "./ports-json.ts";
+import { wrapText } from "../../support/wrap.ts";
 
 export function printPorts({ ports, sources }: PortsJson, palette: Palette): string {
   if (ports.length === 0) return "No service listens on a port.\n";

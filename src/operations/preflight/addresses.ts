@@ -1,18 +1,14 @@
 // Requires that the node has its address, and that its names resolve.
 import { addressMissing, nameUnresolved } from "./codes.ts";
 import { settingOf, type Cluster, type Member, type Node } from "../../compiler/model/cluster.ts";
-import {
-  listenAddress,
-  listensOnAllAddresses,
-  ownPeerHost,
-  withoutBrackets,
-} from "../../compiler/model/network/listen-addresses.ts";
+import { listenAddress, withoutBrackets } from "../../compiler/model/network/listen-addresses.ts";
 import { healthOf } from "../../compiler/model/health.ts";
 import { isLoopback, isWildcard } from "../../compiler/model/network/loopback.ts";
 import { settingSpan } from "../../compiler/model/spans.ts";
 import type { Span } from "../../compiler/text/source.ts";
 import { failure, type Failure, type Requirement, type ServiceContext } from "./requirement.ts";
 import { variableOf } from "./software.ts";
+import { listensOnAllAddresses, ownPeerHost } from "./peer-address.ts";
 
 /** An address or name that has to belong to the host. */
 interface OwnAddress {

@@ -12,7 +12,7 @@ import type { Span } from "../../compiler/text/source.ts";
 import { accessRequirement, type Access } from "./paths.ts";
 import { softwareFailure, type Failure, type ServiceContext, type ServiceRequirement } from "./requirement.ts";
 import { daemonInstallation, searchPathOf } from "./software.ts";
-import { javaPackageOf } from "../../compiler/model/software.ts";
+import { javaPackageOf } from "./packages.ts";
 
 export function javaRequirements(context: ServiceContext): readonly ServiceRequirement[] {
   const { member, layout, service } = context;

@@ -22,7 +22,9 @@ import {
   type Software,
 } from "./requirement.ts";
 import { revealOutline } from "../../support/secret.ts";
-import { daemonSoftware, hasPackageSource, namedPackages, withoutSuffix } from "../../compiler/model/software.ts";
+import { daemonSoftware, namedPackages } from "../../compiler/model/software.ts";
+import { hasPackageSource } from "./packages.ts";
+import { withoutSuffix } from "../../readers/records/version-suffix.ts";
 
 export function softwareRequirements(context: ServiceContext): readonly ServiceRequirement[] {
   const { member, layout } = context;

@@ -9,7 +9,6 @@ import {
   digestWith,
   readAliases,
   readKey,
-  saveKey,
   secretDigests,
   type DigestAliases,
 } from "../../compiler/emit/digest.ts";
@@ -25,7 +24,6 @@ import type { ClusterTrees, NodeTree } from "../../compiler/generate/tree.ts";
 import type { CheckedCluster, Node } from "../../compiler/model/cluster.ts";
 import type { ClusterRecord } from "../../compiler/record/record.ts";
 import { deployedRecord } from "../../compiler/record/state-file.ts";
-import { serviceLines } from "../../compiler/record/stored.ts";
 import type { PreviousState } from "../deploy/executor-project.ts";
 import { withoutComments } from "../deploy/without-comments.ts";
 import { memoize } from "../../support/memoize.ts";
@@ -34,6 +32,8 @@ import type { OutputDirectory } from "../../compiler/output/output-directory.ts"
 import { deployedBaseline, outputIn } from "../output/deployable-output.ts";
 import { writeOutput } from "../../compiler/output/write-output.ts";
 import type { Shell } from "../../compiler/shell.ts";
+import { serviceLines } from "../state/lines.ts";
+import { saveKey } from "../state/update-state.ts";
 
 /** A cluster, and its comparison with the deployed state. */
 export interface Planned {

@@ -7,10 +7,10 @@ import { rewrittenFiles } from "../../compiler/generate/service.ts";
 import type { NodeTree, Service, TreeFile } from "../../compiler/generate/tree.ts";
 import type { CheckedCluster, Node } from "../../compiler/model/cluster.ts";
 import { otherFiles, withLibraryDigest, type FileDigests } from "../../compiler/record/record.ts";
-import { stripArtifacts } from "../../compiler/text/decode.ts";
 import { ifKnown, isSameText, mapText, Secret } from "../../support/secret.ts";
 import type { NodeFiles } from "../../readers/hosts/files/node-files.ts";
 import { hasOmittedKey } from "../../readers/hosts/files/omitted-keys.ts";
+import { stripArtifacts } from "../../readers/hosts/files/encoding.ts";
 
 /**
  * The `files` of each service's record: the digest of the generated files if the host has them. If the collection or the host's

@@ -1,5 +1,4 @@
 // Builds the record of a running service from its probe. An unreported setting is assumed to be in sync, and is listed as unknown.
-import { lacksSuffixOf } from "../../compiler/model/software.ts";
 import { normalHost } from "../../compiler/checks/inherited/compare-with-base.ts";
 import type { Option } from "../../compiler/catalog/option.ts";
 import { entryForVersion, type Version } from "../../compiler/catalog/version.ts";
@@ -23,6 +22,7 @@ import { mentionsPassword } from "../../support/plain-passwords.ts";
 import type { ProbeResult, ReportedOptions } from "./probe-service.ts";
 import type { LiveService } from "./service.ts";
 import type { ServiceStatus } from "./status.ts";
+import { lacksSuffixOf } from "../../readers/records/version-suffix.ts";
 
 type RunningService = Pick<ServiceStatus, "record" | "notKnown">;
 

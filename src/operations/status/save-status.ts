@@ -3,10 +3,11 @@ import { serverKey } from "../../compiler/record/server-line.ts";
 import { groupBy } from "../../support/group-by.ts";
 import { isSameService } from "../../readers/records/compare.ts";
 import type { StateLine } from "../../compiler/record/state-file.ts";
-import { serviceLine, type DigestOf } from "../../compiler/record/stored.ts";
+import type { DigestOf } from "../../compiler/record/stored.ts";
 import { driftedFiles, type ServiceRecord } from "../../compiler/record/record.ts";
 import { isAddress } from "../../compiler/record/value.ts";
 import type { ClusterStatus, ServiceStatus } from "./status.ts";
+import { serviceLine } from "../state/lines.ts";
 
 /** The new contents of the state file. Lines of services that reported nothing are unchanged. */
 export function withStatus(

@@ -1,6 +1,6 @@
 // Adds `allow` comments for the errors in a running cluster. A setting whose error can't be allowed becomes a question.
 import type { Analysis } from "../../compiler/analysis.ts";
-import { allowFix, applyFix } from "../../compiler/diagnostics/fixes.ts";
+import { applyFix } from "../../compiler/diagnostics/fixes.ts";
 import type { Diagnostic, Edit } from "../../compiler/diagnostics/code.ts";
 import { format } from "../../compiler/syntax/format.ts";
 import { syntaxAt } from "../../compiler/syntax/walk.ts";
@@ -8,6 +8,7 @@ import { spanText, type Span } from "../../compiler/text/source.ts";
 import { firstOfEach } from "../../support/group-by.ts";
 import type { Question } from "./report/question.ts";
 import { unknownDirectory } from "../hosts/unknown-values.ts";
+import { allowFix } from "./allow-fix.ts";
 
 export interface AllowedSource {
   /** Formatted. Includes the invalid settings, so `compile` fails until the user replaces them. */

@@ -1,5 +1,4 @@
 // Generates a cluster file from the files of a running cluster, and verifies that the two are equivalent.
-import type { NewFile } from "../../compiler/emit/whole-file.ts";
 import { analyze, type Analysis, type AnalysisInput } from "../../compiler/analysis.ts";
 import { parseFiles } from "../../compiler/link/includes.ts";
 import { link } from "../../compiler/link/link.ts";
@@ -26,6 +25,7 @@ import { printQuestion } from "./report/question.ts";
 import { withoutStopped } from "./roles/stopped-services.ts";
 import { compareNames } from "../../compiler/link/names/collapse-ranges.ts";
 import { hostsUsedBy, isLocalOn } from "./nodes/host-names.ts";
+import type { NewFile } from "../hosts/stores/create-files.ts";
 
 export interface ImportOptions {
   readonly name: string;

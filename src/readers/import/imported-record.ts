@@ -6,15 +6,15 @@ import { daemonRecord } from "../hosts/daemon-record.ts";
 import { resolveOption } from "../hosts/given-option.ts";
 import { findOption } from "../../compiler/link/roles/option-lookup.ts";
 import { isWildcard } from "../../compiler/model/network/loopback.ts";
-import { lacksSuffixOf } from "../../compiler/model/software.ts";
 import { isSameService, isSameValue, withHosts, type HostName } from "../records/compare.ts";
 import type { ClusterRecord, NodeRecord, RecordValue, ServiceRecord } from "../../compiler/record/record.ts";
 import { isAddress, isServerList } from "../../compiler/record/value.ts";
-import { stripArtifacts } from "../../compiler/text/decode.ts";
 import { ifKnown, mapText, Secret } from "../../support/secret.ts";
 import type { ImportedNode, ImportedDaemon } from "./nodes/imported-node.ts";
 import type { ImportedCluster } from "./roles/infer-roles.ts";
 import { unlessManaged } from "./nodes/predecessor.ts";
+import { lacksSuffixOf } from "../records/version-suffix.ts";
+import { stripArtifacts } from "../hosts/files/encoding.ts";
 
 /** `written` is the cluster file's record. It also supplies the records of servers whose files weren't provided. */
 export function importedRecord(

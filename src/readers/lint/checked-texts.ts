@@ -1,5 +1,5 @@
 // Reads each checked file once, so that all diagnostics in a file share one `Source`.
-import { decodeUnmarkedUtf16, withoutMark } from "../../compiler/text/decode.ts";
+import { withoutMark } from "../../compiler/text/decode.ts";
 import type { Source } from "../../compiler/text/source.ts";
 import { memoizeText } from "../../support/memoize.ts";
 import { tryTo } from "../../support/try-to.ts";
@@ -7,6 +7,7 @@ import type { FileStore } from "../hosts/files/node-files.ts";
 import { unknownText } from "../hosts/syntax/shell-words.ts";
 import type { PlainFiles } from "../import/plain/search.ts";
 import { encodingAt, type RawFile } from "./zoo-cfg/raw-file.ts";
+import { decodeUnmarkedUtf16 } from "../hosts/files/encoding.ts";
 
 export interface CheckedTexts {
   /** Never throws. A file that can't be read has an unknown content. */

@@ -1,5 +1,4 @@
 // Compares two records of a cluster: which services are added, changed and removed, and which settings differ.
-import { memoryIn } from "../../compiler/model/java/java-options.ts";
 import { isUnitSetting } from "../../compiler/model/unit-directives.ts";
 import { launchNames } from "../../compiler/model/launch.ts";
 import { ifKnown, isKnown, isSameText, missingIn, SecretDigest, type Text } from "../../support/secret.ts";
@@ -357,4 +356,13 @@ export function withHosts(value: RecordValue, hostName: HostName): RecordValue {
 export function heapIn(words: RecordValue | undefined): number | undefined {
   if (words === undefined || !isList(words)) return undefined;
   return words.map((word) => memoryIn(String(word))).findLast((memory) => memory?.name === "-Xmx")?.megabytes;
+}
+
+const kilobytes: Readonly<Record<string, number>> = { k: 1, m: 1024, g: 1024 * 1024 };
+
+/** `-Xmx2g` is 2048 megabytes. Undefined for other arguments. */
+function memoryIn(word: string) {
+  const [, name, size, unit = ""] = /^(-Xm[nsx])(\d+)([kmg])$/i.exec(word) ?? [];
+  if (name === undefined) return undefined;
+  return { name, megabytes: (Number(size) * (kilobytes[unit.toLowerCase()] ?? 1)) / 1024 };
 }

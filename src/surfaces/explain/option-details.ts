@@ -5,8 +5,8 @@ import { formatVersions, type VersionInterval } from "../../compiler/catalog/ava
 import { compareVersions, type Version } from "../../compiler/catalog/version.ts";
 import { groupBy } from "../../support/group-by.ts";
 import { citationsIn } from "./citation.ts";
-import { describeDefault } from "../../compiler/targets/defaults.ts";
 import type { DaemonTarget } from "../../compiler/targets/target.ts";
+import { describeDefault } from "./defaults.ts";
 
 /** Describes an option in one version, or in all versions. */
 export function optionDetails(target: DaemonTarget, facts: OptionFacts, version?: Version) {

@@ -1,7 +1,7 @@
 // Draws a role: its daemon, its quorum and its fault tolerance.
 import { formatList } from "../../compiler/diagnostics/wording.ts";
 import { addressOf } from "../../operations/clients/connection-settings.ts";
-import { backupGroups, formatInterval } from "../../compiler/model/backup.ts";
+import { formatInterval } from "../../compiler/model/backup.ts";
 import type { Cluster, Role } from "../../compiler/model/cluster.ts";
 import { destinationsOf } from "../../compiler/model/network/destinations.ts";
 import { portsOf } from "./arrows.ts";
@@ -11,6 +11,7 @@ import type { DrawCard, RoleView } from "./picture.ts";
 import { verdictLine } from "./marks.ts";
 import { nodeNames, serviceName } from "./short-names.ts";
 import { textLine, type Drawing } from "./svg.ts";
+import { backupGroups } from "../explain/backup-groups.ts";
 
 export function roleCard(view: RoleView, cluster: Cluster, width: number, card: DrawCard): Drawing {
   const { role, tolerance, verdicts, connectsTo, findings } = view;

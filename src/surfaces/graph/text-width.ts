@@ -1,5 +1,5 @@
 // Measures and fits text without a browser. The estimates are for DejaVu Sans, which is wider than most fonts.
-import { wrapWords } from "../../compiler/text/columns.ts";
+import { wrapWords } from "../../support/wrap.ts";
 
 /** Character widths as fractions of the font size. All other Latin characters are at most 0.64 wide. */
 const widths: readonly (readonly [characters: string, width: number])[] = [

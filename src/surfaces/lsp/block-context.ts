@@ -4,7 +4,7 @@ import type { Step } from "./value-parts.ts";
 import type { Version } from "../../compiler/catalog/version.ts";
 import type { SectionArea } from "../../compiler/link/values/blocks.ts";
 import { asMap } from "../../compiler/link/values/block-forms.ts";
-import { sectionDocs, sectionsIn, type Place as SettingScope } from "../../compiler/link/values/language-settings.ts";
+import { sectionsIn, type Place as SettingScope } from "../../compiler/link/values/language-settings.ts";
 import type { Client } from "../../compiler/model/clients/client.ts";
 import { membersOf, type Cluster, type Member, type Node, type Role } from "../../compiler/model/cluster.ts";
 import { withoutQuotes } from "../../compiler/link/names/findings.ts";
@@ -26,6 +26,7 @@ import { isWithin, lastBefore, spanText, type Span } from "../../compiler/text/s
 import type { Analysis } from "../../compiler/analysis.ts";
 import { knownVersion } from "../../compiler/catalog/newer-version.ts";
 import { amended } from "../../compiler/link/amend/amendments.ts";
+import { sectionDocs } from "../explain/language-docs.ts";
 
 export type Surroundings = ReturnType<typeof surroundingsOf>;
 

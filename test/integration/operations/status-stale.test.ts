@@ -3,7 +3,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { assert, describe, expect, test } from "vitest";
 import { plain } from "../../../src/compiler/diagnostics/palette.ts";
-import { locationOf } from "../../../src/compiler/output/deployed-state.ts";
+import { locationOf } from "../../../src/compiler/output/output-location.ts";
 import { judgeCheckout, type Verdict } from "../../../src/operations/rollout/staleness.ts";
 import type { Shell } from "../../../src/compiler/shell.ts";
 import { analyzeWithoutCertificates } from "../../../src/surfaces/cli/analyze-files.ts";

@@ -17,7 +17,10 @@ const layers = [
   ...inside("src/compiler", "text diagnostics syntax catalog targets settings model link record checks generate"),
   ...inside("src/compiler", "codes.generated.ts reporting.ts analysis.ts workspace emit shell.ts output"),
   ...inside("src/readers", "records hosts import lint"),
-  ...inside("src/operations", "runtime-files.ts clients certs ports export preflight plan deploy backup logs status"),
+  ...inside(
+    "src/operations",
+    "runtime-files.ts state clients certs ports export preflight plan deploy backup logs status",
+  ),
   ...inside("src/operations", "output ssh rollout restore"),
   ...inside("src/surfaces", "explain graph library lsp cli"),
 ];
@@ -98,7 +101,7 @@ const allowedImports: readonly { readonly name: RegExp; readonly may: RegExp; re
   { name: /^commander$/, may: /^src\/\w+\/cli\//, why: "only the CLI parses arguments" },
   {
     name: /^(node:)?(fs|fs\/promises|os|child_process|process|tty|readline|net|http|https)$/,
-    may: /^src\/\w+\/(emit\/|hosts\/stores\/|backup\/read-backup|certs\/(directory|exposure)|workspace\/(real-disk|builtin-targets)|runtime-files\.ts|status\/connection|lsp\/temporary-files|(output|ssh|rollout|restore|cli)\/)/,
+    may: /^src\/\w+\/(emit\/|hosts\/stores\/|backup\/read-backup|certs\/(directory|exposure)|workspace\/(real-disk|builtin-targets)|runtime-files\.ts|status\/connection|lsp\/temporary-files|(state|output|ssh|rollout|restore|cli)\/)/,
     why: "the stages between parsing and emitting must not use the disk, clock, environment or console",
   },
   {
@@ -108,7 +111,7 @@ const allowedImports: readonly { readonly name: RegExp; readonly may: RegExp; re
   },
   {
     name: /^(node:)?(path|path\/posix|stream|stream\/promises|url|util|events|buffer)$/,
-    may: /^src\/\w+\/(emit|hosts\/stores|backup\/read-backup|status\/connection|runtime-files|certs|targets|settings|workspace|output|ssh|rollout|restore|cli|lsp|library)[/.]/,
+    may: /^src\/\w+\/(emit|hosts\/stores|backup\/read-backup|status\/connection|runtime-files|certs|targets|settings|workspace|state|output|ssh|rollout|restore|cli|lsp|library)[/.]/,
     why: "only the outer layers may handle local paths",
   },
 ];
@@ -320,7 +323,7 @@ describe("layers", () => {
 
   test("secrets are only revealed by the code that validates or writes them", () => {
     const allowed =
-      /^src\/\w+\/(secret\.ts|pem\.ts|catalog\/types|link\/(values\/size-limit|roles\/sections)\.ts|generate\/(quoter|service-view)\.ts|hosts\/files\/node-files\.ts|import\/settings\/extracted-files\.ts|model\/java\/jaas\.ts|deploy\/logged-secrets\.ts|record\/(access-parts|peer-credentials|tls-stores)\.ts|status\/(host-)?connection\.ts|cli\/hosts\/read-ahead-worker\.ts|ssh\/(run-scripts|host-reports)\.ts|emit\/(output|whole-file)\.ts|certs\/match-secrets\.ts|preflight\/software\.ts)/;
+      /^src\/\w+\/(secret\.ts|pem\.ts|catalog\/types|link\/(values\/size-limit|roles\/sections)\.ts|generate\/(quoter|service-view)\.ts|hosts\/files\/node-files\.ts|import\/settings\/extracted-files\.ts|model\/java\/jaas\.ts|deploy\/logged-secrets\.ts|record\/(access-parts|peer-credentials|tls-stores)\.ts|status\/(host-)?connection\.ts|cli\/hosts\/read-ahead-worker\.ts|ssh\/(run-scripts|host-reports)\.ts|emit\/output\.ts|hosts\/stores\/create-files\.ts|certs\/match-secrets\.ts|preflight\/software\.ts)/;
     const revealing = files.filter((file) => /\breveal(Outline)?\b/.test(readFileSync(join(root, file), "utf8")));
     expect(revealing.filter((file) => !allowed.test(file))).toEqual([]);
   });

@@ -7,7 +7,6 @@ import { maskAsVersion07 } from "../../../src/compiler/emit/snapshot-masks.ts";
 import { generate } from "../../../src/compiler/generate/generate.ts";
 import { loggedSecrets } from "../../../src/operations/deploy/logged-secrets.ts";
 import { recordOf } from "../../../src/compiler/record/record-of.ts";
-import { serviceLines } from "../../../src/compiler/record/stored.ts";
 import { settingsIn } from "../../../src/operations/deploy/service-script.ts";
 import { reveal } from "../../../src/support/secret.ts";
 import { analysisOf } from "../../helpers/analyze.ts";
@@ -16,6 +15,7 @@ import { goldenCaseInputs } from "../../helpers/corpus.ts";
 import { contentsOf, temporaryFolder } from "../../helpers/folder.ts";
 import { someOf } from "../../helpers/fuzz.ts";
 import { startEditorInProcess } from "../surfaces/lsp/editor.ts";
+import { serviceLines } from "../../../src/operations/state/lines.ts";
 
 /** Each `%` becomes a different password that contains "planted". */
 const template = String.raw`cluster c { os = debian12  versions { mesos = 1.11.0 } }

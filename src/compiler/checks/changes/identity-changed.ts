@@ -17,10 +17,11 @@ import { optionValue, printRecordValue } from "../../record/value.ts";
 import type { IdentityOption } from "../../targets/target.ts";
 import { meets } from "../../model/conditions.ts";
 import { isAddition, isEquivalent } from "./additions.ts";
-import { type Finding, declareChangeCheck, findingsOn } from "../check.ts";
+import { type Finding, declareChangeCheck } from "../check.ts";
 import { groupBy } from "../../../support/group-by.ts";
 import { previousService, previousValue, movedState } from "./previous.ts";
 import { isWritten, settingSpan, spanKey } from "../../model/spans.ts";
+import { findingsOn } from "../../../operations/plan/changes/node-findings.ts";
 
 type Change = ReturnType<typeof changesOf>[number];
 

@@ -8,8 +8,9 @@ import { nodeNames, roleTitle } from "../../model/role-title.ts";
 import { settingSpan } from "../../model/spans.ts";
 import { optionValue, printRecordValue } from "../../record/value.ts";
 import { isEquivalent } from "./additions.ts";
-import { declareChangeCheck, type Finding, findingsOn } from "../check.ts";
+import { declareChangeCheck, type Finding } from "../check.ts";
 import { previousService, previousValue, movedState } from "./previous.ts";
+import { findingsOn } from "../../../operations/plan/changes/node-findings.ts";
 
 interface Refusal extends Finding {
   /** The name of the framework. */

@@ -12,8 +12,9 @@ import { serviceUser } from "../../model/service-settings.ts";
 import { settingSpan } from "../../model/spans.ts";
 import type { ClusterRecord, RecordValue, ServiceRecord } from "../../record/record.ts";
 import { defaultOf, isSecret, optionValue, printRecordValue } from "../../record/value.ts";
-import { declareChangeCheck, findingsOn, mergeNodes, type Finding } from "../check.ts";
+import { declareChangeCheck, mergeNodes, type Finding } from "../check.ts";
 import { previousService, previousValue, movedState } from "./previous.ts";
+import { findingsOn } from "../../../operations/plan/changes/node-findings.ts";
 
 export interface InvalidatedState {
   /** Completes "restart, after which …". */

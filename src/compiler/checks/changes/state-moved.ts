@@ -4,9 +4,10 @@ import type { Diagnostic } from "../../diagnostics/code.ts";
 import { formatList } from "../../diagnostics/wording.ts";
 import { type Role, settingOf } from "../../model/cluster.ts";
 import { roleWithVerb, roleTitle } from "../../model/role-title.ts";
-import { declareChangeCheck, findingsOn, mergeNodes, type Finding } from "../check.ts";
+import { declareChangeCheck, mergeNodes, type Finding } from "../check.ts";
 import { previousService, movedState } from "./previous.ts";
 import { settingSpan, spanKey } from "../../model/spans.ts";
+import { findingsOn } from "../../../operations/plan/changes/node-findings.ts";
 
 interface Loss extends Finding {
   /** The option that sets the new location. */

@@ -1,4 +1,4 @@
-// mesosc's built-in settings, sections and keywords: where each is allowed, and its documentation for the editor.
+// mesosc's built-in settings and sections, and where each is allowed.
 import language from "../../targets/language.generated.json" with { type: "json" };
 import { directiveOption, directives } from "../../targets/directives.ts";
 import { optionIn, type Option, type OptionFacts } from "../../catalog/option.ts";
@@ -6,7 +6,6 @@ import type { RoleKind } from "../../catalog/data-types.ts";
 import type { DaemonTarget } from "../../targets/target.ts";
 import type { SectionArea } from "./blocks.ts";
 import { memoize, memoizeText } from "../../../support/memoize.ts";
-import type { declarationWords, modifierWords } from "../../syntax/syntax.ts";
 
 export type Place = "cluster" | "node" | RoleKind;
 
@@ -92,12 +91,6 @@ export const sectionOptions: Readonly<Record<BuiltInSection, ReadonlyMap<string,
   backup: asOptions(language.backup as readonly OptionFacts[]),
 };
 
-/** The settings that a section requires, each with an example value. */
-export const requiredSettings: Readonly<Partial<Record<SectionArea, Readonly<Record<string, string>>>>> = {
-  backup: { to: "/backup/zookeeper" },
-  kerberos: { principal: "zookeeper/_HOST@EXAMPLE.COM", keytab: "/etc/zookeeper/zookeeper.keytab" },
-};
-
 /** The settings of a `client` block. */
 export const clientOptions: ReadonlyMap<string, Option> = asOptions(language.client as readonly OptionFacts[]);
 
@@ -121,33 +114,5 @@ export const sectionsOf = memoize(({ role, packagings }: DaemonTarget): readonly
   const runsOnJava = files.some(({ view = {} }) => Object.values(view).some((path) => path.startsWith("jvm.")));
   return sectionsIn[role].filter((area) => area !== "jvm" || runsOnJava);
 });
-
-export interface KeywordDoc {
-  /** The syntax. */
-  readonly form: string;
-  readonly summary: string;
-  /** The inserted text, with placeholders (`$1`, `$0`). */
-  readonly snippet: string;
-}
-
-type DeclarationWord = (typeof declarationWords | typeof modifierWords)[number];
-export const declarationDocs: Readonly<Record<DeclarationWord, KeywordDoc>> = language.declarations;
-export const sectionDocs: Readonly<Record<SectionArea, string>> = language.sections;
 /** The predefined Mesos resources. Users can define others. */
 export const resourceDocs: Readonly<Record<string, string>> = language.resources;
-
-export interface WordDoc {
-  readonly kind: "keyword" | "function" | "value";
-  /** The syntax. */
-  readonly form: string;
-  readonly summary: string;
-  /** The inserted text of a function. */
-  readonly snippet?: string;
-}
-
-/** The keywords that don't start a declaration, the functions, and the built-in words. */
-export const builtInWords = language.words as Readonly<Record<string, WordDoc>>;
-
-export function wordDoc(word: string): WordDoc | undefined {
-  return Object.hasOwn(builtInWords, word) ? builtInWords[word] : undefined;
-}

@@ -1,7 +1,6 @@
 // Finds the declared client that an ensemble's X.509 superuser refers to.
 import type { ClientAccess } from "./client-access.ts";
-import { certificateSubject } from "./client-files.ts";
-import type { Client } from "./client.ts";
+import { type Client, certificateSubject } from "./client.ts";
 
 export const x509SuperuserOption = "X509AuthenticationProvider.superUser";
 

@@ -1,10 +1,11 @@
 // The declared clients that must restart after a restore, and the settings that they must change first.
 import type { Cluster, Ensemble } from "../../../compiler/model/cluster.ts";
-import { clientRecords, earlierClient } from "../../../compiler/record/client-records.ts";
+import { clientRecords } from "../../../compiler/record/client-records.ts";
 import { nodeRecord } from "../../../compiler/record/record-of.ts";
 import type { ClientRecord, NodeRecord } from "../../../compiler/record/record.ts";
 import { sessionChanges } from "../../plan/clients/sessions.ts";
 import type { Servers } from "../../plan/clients/timeline.ts";
+import { earlierClient } from "../../clients/deployed-clients.ts";
 
 export interface DeclaredClient {
   readonly name: string;

@@ -1,9 +1,10 @@
 // Prints the copies of an ensemble's data as text: the servers, a numbered list, and the advice.
 import type { Palette } from "../../../compiler/diagnostics/palette.ts";
 import { visible } from "../../../compiler/diagnostics/visible.ts";
-import { alignColumns, paragraphs } from "../../../compiler/text/columns.ts";
+import { alignColumns } from "../../../compiler/text/columns.ts";
 import { formatAgo } from "../amounts.ts";
 import type { CopiesJson, CopyJson } from "./copies-json.ts";
+import { paragraphs } from "../../../support/wrap.ts";
 
 const healths = { healthy: "is healthy", down: "is down", unknown: "may be serving" };
 const states = {

@@ -2,9 +2,10 @@
 import type { Palette } from "../../../compiler/diagnostics/palette.ts";
 import { visible } from "../../../compiler/diagnostics/visible.ts";
 import { joinNames } from "../../../compiler/link/names/collapse-ranges.ts";
-import { alignColumns, paragraphs } from "../../../compiler/text/columns.ts";
+import { alignColumns } from "../../../compiler/text/columns.ts";
 import { formatAgo, formatSize } from "../amounts.ts";
 import type { RestoreJson } from "./restore-json.ts";
+import { paragraphs } from "../../../support/wrap.ts";
 
 /** A review of the hosts states the steps, the loss and the downtime itself, and the summary lists the declared clients. */
 export function printRestore(restore: RestoreJson, palette: Palette, { precedesReview = false } = {}): string {

@@ -1,7 +1,7 @@
 // Finds the changes that a rollout requires of clients, and the steps after which it has to wait for them.
 import { needsExistingPath, type Client } from "../../../compiler/model/clients/client.ts";
 import type { Cluster, Role } from "../../../compiler/model/cluster.ts";
-import { clientRecords, earlierClient } from "../../../compiler/record/client-records.ts";
+import { clientRecords } from "../../../compiler/record/client-records.ts";
 import { firstOfEach, groupBy } from "../../../support/group-by.ts";
 import { memoizeByText } from "../../../support/memoize.ts";
 import type { BundleChange } from "../changes/bundle-changes.ts";
@@ -20,6 +20,7 @@ import { addressKind } from "../../../compiler/model/network/connection-sources.
 import { isFirewall, parseRule } from "../../../compiler/record/firewall-rules.ts";
 import type { NodeRecord } from "../../../compiler/record/record.ts";
 import { tryTo } from "../../../support/try-to.ts";
+import { earlierClient } from "../../clients/deployed-clients.ts";
 
 export interface ClientPlan {
   readonly changes: readonly ClientChange[];

@@ -1,12 +1,13 @@
 // The steps that install the software of new and upgraded services, with `install = true`.
 // A rollout derives the same steps from preflight (mesosc_rollout/run/software.py), and omits the software that a host has.
 import type { Cluster, Member } from "../../../compiler/model/cluster.ts";
-import { daemonSoftware, hasPackageSource, javaPackageOf } from "../../../compiler/model/software.ts";
+import { daemonSoftware } from "../../../compiler/model/software.ts";
 import { groupBy } from "../../../support/group-by.ts";
 import { changesVersion, memberOf, needsInstallation, type PlannedChange } from "../changes/planned-change.ts";
 import { groupOf } from "../groups.ts";
 import { kindOf } from "./step-kinds.ts";
 import { nodeLevelStep, type Step } from "./step.ts";
+import { hasPackageSource, javaPackageOf } from "../../preflight/packages.ts";
 
 interface Installation {
   readonly node: string;

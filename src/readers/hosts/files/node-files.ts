@@ -3,9 +3,9 @@ import { parentOf } from "../../../compiler/emit/output.ts";
 import { compileGlob, isGlob } from "../../../compiler/link/names/glob.ts";
 import { memoize, memoizeLast } from "../../../support/memoize.ts";
 import { mapText, reveal, Secret, type Text } from "../../../support/secret.ts";
-import { detectEncoding, stripArtifacts, findArtifact, type TextArtifact } from "../../../compiler/text/decode.ts";
 import { groupBy } from "../../../support/group-by.ts";
 import { decoded, fromFile, type Traced } from "../syntax/traced.ts";
+import { detectEncoding, stripArtifacts, findArtifact, type TextArtifact } from "./encoding.ts";
 
 export type FileKind = "file" | "directory" | "link";
 

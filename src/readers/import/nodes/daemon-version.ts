@@ -1,7 +1,6 @@
 // Detects the installed version of a daemon, and maps it to a supported version.
 import { compareVersions, entryForVersion, type Version } from "../../../compiler/catalog/version.ts";
 import type { Launch } from "../../../compiler/model/launch.ts";
-import { lacksSuffixOf } from "../../../compiler/model/software.ts";
 import { productVersions } from "../../../compiler/targets/facts/product-versions.ts";
 import type { DaemonTarget } from "../../../compiler/targets/target.ts";
 import { memoize, memoizeByText } from "../../../support/memoize.ts";
@@ -11,6 +10,7 @@ import type { DaemonArguments } from "../../hosts/daemon-arguments.ts";
 import { installationOf } from "../../hosts/processes/process-installation.ts";
 import { stateOf } from "./node-facts.ts";
 import { knownVersion } from "../../../compiler/catalog/newer-version.ts";
+import { lacksSuffixOf } from "../../records/version-suffix.ts";
 
 /** Finds a daemon's version in the list of installed packages, under names such as `zookeeper` and `mesosphere-zookeeper`. */
 export function packagedVersion(files: NodeFiles, { program, name }: DaemonTarget): string | undefined {

@@ -2,12 +2,12 @@
 import { findOption } from "../../../compiler/link/roles/option-lookup.ts";
 import { isServerKey, serverKeyPattern } from "../../../compiler/record/server-line.ts";
 import type { DaemonTarget, Targets } from "../../../compiler/targets/target.ts";
-import { stripArtifacts } from "../../../compiler/text/decode.ts";
 import { memoize } from "../../../support/memoize.ts";
 import { nameOf } from "../../hosts/files/node-files.ts";
 import { layoutsOf } from "../../hosts/layouts/layouts.ts";
 import { unknownText } from "../../hosts/syntax/shell-words.ts";
 import { withoutPlaceholders } from "./placeholders.ts";
+import { stripArtifacts } from "../../hosts/files/encoding.ts";
 
 /** A file or a directory that configures a daemon. */
 export interface Piece {

@@ -1,7 +1,7 @@
 // Collects the files that are written next to an imported cluster file: secrets and daemon configuration.
-import type { NewFile } from "../../../compiler/emit/whole-file.ts";
 import { reveal, Secret, type Text } from "../../../support/secret.ts";
 import type { NewValue } from "../../../compiler/syntax/write-value.ts";
+import type { NewFile } from "../../hosts/stores/create-files.ts";
 
 export interface ExtractedFiles {
   readonly all: () => readonly NewFile[];

@@ -1,9 +1,9 @@
 // Gives the checks a file as it is on disk, because the readers see it without byte order marks and invisible characters.
 import { invisible } from "../../../../grammar/scan.ts";
-import { detectEncoding, type Encoding } from "../../../compiler/text/decode.ts";
 import { codePointName } from "../../../compiler/text/look-alikes.ts";
 import type { Source } from "../../../compiler/text/source.ts";
 import type { FileStore } from "../../hosts/files/node-files.ts";
+import { detectEncoding, type Encoding } from "../../hosts/files/encoding.ts";
 
 export interface RawFile {
   /** Its text has no byte order mark, as in an editor. */

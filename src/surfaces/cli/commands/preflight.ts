@@ -17,7 +17,6 @@ import { preflightScript, standaloneScript } from "../../../operations/preflight
 import { analyzeFile } from "../analyze-files.ts";
 import { checkedOrReported } from "../../../compiler/output/print-diagnostics.ts";
 import { withExamples, type CliCommand } from "../command.ts";
-import { deployedState } from "../../../compiler/output/deployed-state.ts";
 import { formatFlag, repeated, single, withClusterFlags, type Flags } from "../flags.ts";
 import { clusterFileHelp, onlyClusterFile } from "../input-files.ts";
 import { selectedNodes } from "../node-selection.ts";
@@ -26,6 +25,7 @@ import { sshSettings, withSshFlags } from "../ssh-flags.ts";
 import type { SshSettings } from "../../../operations/ssh/settings.ts";
 import { runOverSsh, scriptOn, type RemoteResult } from "../../../operations/ssh/run-scripts.ts";
 import { lastLine } from "../../../operations/ssh/failure.ts";
+import { deployedState } from "../../../operations/state/deployed-state.ts";
 
 export const preflight: CliCommand = {
   name: "preflight",

@@ -7,7 +7,7 @@ import type { Analysis } from "../../../compiler/analysis.ts";
 import { describe } from "../../../compiler/diagnostics/describe.ts";
 import { printText } from "../../../compiler/diagnostics/formats/text.ts";
 import { visible } from "../../../compiler/diagnostics/visible.ts";
-import { updateState, requireCluster } from "../../../compiler/emit/state-file.ts";
+import { requireCluster } from "../../../compiler/emit/state-file.ts";
 import { STATE_SUFFIX, MANIFEST } from "../../../compiler/emit/output.ts";
 import type { AnnotatedStatus } from "../../../operations/status/allow-problems.ts";
 import { checkStatus, type StatusSource } from "../../../operations/status/check-status.ts";
@@ -38,7 +38,7 @@ import { TextUnknown } from "../../../support/secret.ts";
 import { defaultOutputDirectory } from "../../../compiler/workspace/workspace.ts";
 import { analyzeWithoutCertificates } from "../analyze-files.ts";
 import { checkedOrReported } from "../../../compiler/output/print-diagnostics.ts";
-import { deployedState, locationOf } from "../../../compiler/output/deployed-state.ts";
+import { locationOf } from "../../../compiler/output/output-location.ts";
 import { clusterFileHelp, onlyClusterFile } from "../input-files.ts";
 import { withExamples, type CliCommand } from "../command.ts";
 import { collectNodes, relayTo } from "../../../operations/ssh/collect.ts";
@@ -49,6 +49,8 @@ import { hostsIn } from "../hosts/node-sources.ts";
 import { selectedNodes } from "../node-selection.ts";
 import { terminalWidth, UsageError, type ExitCode, type Shell, type Stream } from "../../../compiler/shell.ts";
 import { formatFlag, repeated, single, withClusterFlags, type Flags } from "../flags.ts";
+import { updateState } from "../../../operations/state/update-state.ts";
+import { deployedState } from "../../../operations/state/deployed-state.ts";
 
 export const status: CliCommand = {
   name: "status",

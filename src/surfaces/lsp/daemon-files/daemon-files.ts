@@ -11,7 +11,6 @@ import {
   type Hover,
   type TextDocumentPositionParams,
 } from "vscode-languageserver";
-import { allowFix } from "../../../compiler/diagnostics/fixes.ts";
 import { sortDiagnostics } from "../../../compiler/diagnostics/sort.ts";
 import { maxVerifications } from "../../../compiler/workspace/verify-fixes.ts";
 import { firstOfEach, groupBy } from "../../../support/group-by.ts";
@@ -22,6 +21,7 @@ import { workspaceEdit } from "../session.ts";
 import { createChecker, type CheckedDocument } from "./check-document.ts";
 import { completeProperty, documentOption, hoverProperty } from "./properties.ts";
 import type { DaemonFiles, DaemonFilesContext } from "./router.ts";
+import { allowFix } from "../../../readers/import/allow-fix.ts";
 
 export function createDaemonFiles(context: DaemonFilesContext): DaemonFiles {
   let check = createChecker(context);

@@ -2,7 +2,6 @@
 import { listOf } from "../../../compiler/catalog/condition.ts";
 import type { Option } from "../../../compiler/catalog/option.ts";
 import type { Change } from "../../../compiler/diagnostics/advice.ts";
-import { requiredSettings } from "../../../compiler/link/values/language-settings.ts";
 import type { Member, Role } from "../../../compiler/model/cluster.ts";
 import { effectiveValue, optionOf, wordsOf } from "../../../compiler/model/member-settings.ts";
 import { optionsWith, relationsOf } from "../../../compiler/model/option-relations.ts";
@@ -12,6 +11,7 @@ import { firstOfEach } from "../../../support/group-by.ts";
 import { itemsIn } from "../amended-items.ts";
 import { keyOf } from "../../../compiler/link/amend/merge.ts";
 import { areaOf } from "../block-context.ts";
+import type { SectionArea } from "../../../compiler/link/values/blocks.ts";
 
 interface Missing extends Pick<Change, "section" | "key"> {
   /** Undefined if only the user has the value. A placeholder would compile. */
@@ -76,3 +76,9 @@ function usualValue({ name, type, values, facts }: Option): string | undefined {
   const usual = facts.suggestions?.[0]?.name ?? values?.[0];
   return usual === undefined ? undefined : written(usual);
 }
+
+/** The settings that a section requires, each with an example value. */
+export const requiredSettings: Readonly<Partial<Record<SectionArea, Readonly<Record<string, string>>>>> = {
+  backup: { to: "/backup/zookeeper" },
+  kerberos: { principal: "zookeeper/_HOST@EXAMPLE.COM", keytab: "/etc/zookeeper/zookeeper.keytab" },
+};

@@ -1,5 +1,5 @@
 // Hover texts for clusters, nodes, roles and clients.
-import { backupGroups, formatInterval, type BackupSettings } from "../../../compiler/model/backup.ts";
+import { formatInterval, type BackupSettings } from "../../../compiler/model/backup.ts";
 import type { Client } from "../../../compiler/model/clients/client.ts";
 import { portsOf } from "../../../compiler/model/network/ports.ts";
 import { addressOf } from "../../../operations/clients/connection-settings.ts";
@@ -16,6 +16,7 @@ import {
 import type { Span } from "../../../compiler/text/source.ts";
 import { roleTitle } from "../../../compiler/model/role-title.ts";
 import { maskPasswords } from "../../../support/plain-passwords.ts";
+import { backupGroups } from "../../explain/backup-groups.ts";
 
 /** Markdown, and the span that it describes. */
 export interface HoverText {

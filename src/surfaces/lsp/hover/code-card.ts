@@ -1,7 +1,8 @@
 // Documentation of diagnostic codes in Markdown: a summary for hovers and completions, and a full page.
 import { codes } from "../../explain/codes.generated.ts";
-import { allowingAdvice, exampleText, examplesOf } from "../../../compiler/diagnostics/examples.ts";
+import { exampleText, examplesOf } from "../../../compiler/diagnostics/examples.ts";
 import type { Code } from "../../../compiler/diagnostics/code.ts";
+import { allowingAdvice } from "../../explain/allowing-advice.ts";
 
 export function codeSummary({ code, severity, title, why }: Pick<Code, "code" | "severity" | "title" | "why">): string {
   return `**\`${code}\`** · ${severity}: ${title}\n\n${why.split(/\n{2,}/)[0] ?? ""}`;

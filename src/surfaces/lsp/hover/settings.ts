@@ -4,7 +4,6 @@ import { partAt } from "../value-parts.ts";
 import { formatVersions, versionIntervals } from "../../../compiler/catalog/availability.ts";
 import { withoutQuotes } from "../../../compiler/link/names/findings.ts";
 import { findOption } from "../../../compiler/link/roles/option-lookup.ts";
-import { sectionDocs } from "../../../compiler/link/values/language-settings.ts";
 import { spanText } from "../../../compiler/text/source.ts";
 import { formatPosition } from "../../../compiler/generate/describe-origin.ts";
 import { changedBy, counterparts } from "../amended-items.ts";
@@ -17,6 +16,7 @@ import { platformCard, versionCard } from "./version-card.ts";
 import type { FilePosition } from "../session.ts";
 import { keysIn, resourceCard } from "../suggest/keys.ts";
 import { languageValues } from "../suggest/values.ts";
+import { sectionDocs } from "../../explain/language-docs.ts";
 
 export function hoverKey(position: FilePosition, context: BlockContext): HoverText | undefined {
   const { section, setting, leaf } = context;

@@ -1,5 +1,4 @@
 // Hovers for the words of the language that are neither names nor keys: clauses, `drop` in a block, functions and `unset`.
-import { declarationDocs, wordDoc, type WordDoc } from "../../../compiler/link/values/language-settings.ts";
 import type { Syntax } from "../../../compiler/syntax/syntax.ts";
 import { isUnset } from "../../../compiler/syntax/write-value.ts";
 import type { BlockContext } from "../block-context.ts";
@@ -8,6 +7,7 @@ import { canUnset } from "../suggest/values.ts";
 import { paragraphs, type HoverText } from "./cluster-cards.ts";
 import { evaluatedText } from "./evaluated.ts";
 import { meaningOf } from "./meaning.ts";
+import { declarationDocs, wordDoc, type WordDoc } from "../../explain/language-docs.ts";
 
 export function keywordCard({ form, summary }: Pick<WordDoc, "form" | "summary">): string {
   return `\`${form}\`\n\n${summary}`;

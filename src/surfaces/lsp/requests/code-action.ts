@@ -6,7 +6,6 @@ import {
   type CodeAction,
   type CodeActionParams,
 } from "vscode-languageserver";
-import { allowFix } from "../../../compiler/diagnostics/fixes.ts";
 import type { Diagnostic, Edit, Fix } from "../../../compiler/diagnostics/code.ts";
 import { sortDiagnostics } from "../../../compiler/diagnostics/sort.ts";
 import { remediesOf } from "../../../compiler/diagnostics/advice.ts";
@@ -26,6 +25,7 @@ import { fixFor } from "../fixes/remedies.ts";
 import { spanOf } from "../positions.ts";
 import { declareRequest } from "../request.ts";
 import { type AnalyzedFile, type Session, workspaceEdit } from "../session.ts";
+import { allowFix } from "../../../readers/import/allow-fix.ts";
 
 /** Editors can run this action on save. */
 const fixAllKind = `${CodeActionKind.SourceFixAll}.mesosc`;

@@ -1,7 +1,6 @@
 // `textDocument/completion`, and `completionItem/resolve`: documentation of the selected option.
 import { CompletionRequest, CompletionResolveRequest, type CompletionItem } from "vscode-languageserver";
 import { Clause, isOf, LeftBrace, Word } from "../../../../grammar/tokens.ts";
-import { declarationDocs, wordDoc } from "../../../compiler/link/values/language-settings.ts";
 import { declarationWords, modifierWords } from "../../../compiler/syntax/syntax.ts";
 import { syntaxAt } from "../../../compiler/syntax/walk.ts";
 import { changedBy, counterparts, itemsIn } from "../amended-items.ts";
@@ -29,6 +28,7 @@ import { codeSummary } from "../hover/code-card.ts";
 import { titleOf } from "../../../compiler/link/amend/heads.ts";
 import { keyOf } from "../../../compiler/link/amend/merge.ts";
 import { includedBy } from "../../../compiler/link/includes.ts";
+import { declarationDocs, wordDoc } from "../../explain/language-docs.ts";
 
 export const completion = declareRequest(
   CompletionRequest.type,

@@ -1,7 +1,6 @@
 // `textDocument/hover`: documents the syntax at the cursor, or shows the origin of a line in a generated file.
 import { HoverRequest, type Hover } from "vscode-languageserver";
 import { codes } from "../../explain/codes.generated.ts";
-import { declarationDocs } from "../../../compiler/link/values/language-settings.ts";
 import { isRole, type DeclarationSyntax } from "../../../compiler/syntax/syntax.ts";
 import { syntaxAt } from "../../../compiler/syntax/walk.ts";
 import { keywordAt, surroundingsOf } from "../block-context.ts";
@@ -13,6 +12,7 @@ import { hoverField, hoverKey, hoverRemoval, hoverValue } from "../hover/setting
 import { hoverWord, keywordCard } from "../hover/words.ts";
 import { declareRequest } from "../request.ts";
 import type { FilePosition } from "../session.ts";
+import { declarationDocs } from "../../explain/language-docs.ts";
 
 export const hover = declareRequest(
   HoverRequest.type,

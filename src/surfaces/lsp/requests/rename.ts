@@ -9,7 +9,7 @@ import {
 } from "vscode-languageserver";
 import type { Analysis } from "../../../compiler/analysis.ts";
 import { applyEdits } from "../../../compiler/diagnostics/fixes.ts";
-import type { Edit } from "../../../compiler/diagnostics/code.ts";
+import type { Edit, Diagnostic } from "../../../compiler/diagnostics/code.ts";
 import { describe } from "../../../compiler/diagnostics/describe.ts";
 import { declarationAround, subjectOf } from "../../../compiler/link/amend/heads.ts";
 import { findProduct, scraper } from "../../../compiler/link/clients/clients.ts";
@@ -17,7 +17,7 @@ import { expandPattern } from "../../../compiler/link/names/patterns.ts";
 import { roleTitle } from "../../../compiler/model/role-title.ts";
 import { position } from "../../../compiler/text/line-column.ts";
 import { spanText, type Span } from "../../../compiler/text/source.ts";
-import { addedErrors, analyzeEdited } from "../../../compiler/workspace/fix-all.ts";
+import { analyzeEdited } from "../../../compiler/workspace/fix-all.ts";
 import { firstOfEach, groupBy } from "../../../support/group-by.ts";
 import { historyOf } from "../amended-items.ts";
 import { isLabel, namedAt, namesIn, sameSpan, type Named } from "../name-at.ts";
@@ -189,4 +189,15 @@ function lineOf({ source, start }: Span): string {
 
 function reject(message: string): never {
   throw new ResponseError(LSPErrorCodes.RequestFailed, message);
+}
+
+/** The errors that an edit introduces. They are matched by code, because the edit moves them. */
+function addedErrors(before: Analysis, after: Analysis): readonly Diagnostic[] {
+  const errorsByCode = ({ diagnostics }: Analysis) =>
+    groupBy(
+      diagnostics.filter(({ code }) => code.severity === "error"),
+      ({ code }) => code.code,
+    );
+  const known = errorsByCode(before);
+  return [...errorsByCode(after)].flatMap(([code, errors]) => errors.slice(known.get(code)?.length ?? 0));
 }

@@ -1,8 +1,8 @@
 // `textDocument/signatureHelp`: shows the forms of `secret(…)`, `file(…)` and `json(…)` inside their parentheses.
 import { SignatureHelpRequest, type SignatureHelp } from "vscode-languageserver";
-import { wordDoc } from "../../../compiler/link/values/language-settings.ts";
 import { cursorAt } from "../cursor.ts";
 import { declareRequest } from "../request.ts";
+import { wordDoc } from "../../explain/language-docs.ts";
 
 export const signatureHelp = declareRequest(
   SignatureHelpRequest.type,

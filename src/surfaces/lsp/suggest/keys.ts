@@ -7,23 +7,20 @@ import {
   languageNames,
   languageOption,
   languageSetting,
-  requiredSettings,
   resourceDocs,
-  sectionDocs,
   sectionOptions,
   sectionsIn,
   sectionsOf,
 } from "../../../compiler/link/values/language-settings.ts";
 import type { SectionArea } from "../../../compiler/link/values/blocks.ts";
 import { isLaunchName, launchOf } from "../../../compiler/model/launch.ts";
-import { defaultValue } from "../../../compiler/targets/defaults.ts";
 import { memoize } from "../../../support/memoize.ts";
 import type { DaemonTarget } from "../../../compiler/targets/target.ts";
 import { areaOf, settingScopeOf, daemonOf, roleOf, scopeAt, variablesOf, type Surroundings } from "../block-context.ts";
 import { changedBy, counterparts, itemsIn } from "../amended-items.ts";
 import { keyOf } from "../../../compiler/link/amend/merge.ts";
 import { directives } from "../../../compiler/targets/directives.ts";
-import { findMissingSettings } from "../fixes/missing-settings.ts";
+import { findMissingSettings, requiredSettings } from "../fixes/missing-settings.ts";
 import { inheritedText } from "../hover/meaning.ts";
 import type { BlockItemSyntax } from "../../../compiler/syntax/syntax.ts";
 import { keyFilter } from "./valid.ts";
@@ -35,6 +32,8 @@ import type { FilePosition } from "../session.ts";
 import { otherEntries } from "./nested-values.ts";
 import { listedWords } from "./values.ts";
 import { nodeKeys } from "./declared-names.ts";
+import { sectionDocs } from "../../explain/language-docs.ts";
+import { defaultValue } from "../../explain/defaults.ts";
 
 export function suggestKeys(position: FilePosition, cursor: Cursor): Suggestions {
   const used = otherEntries(position, cursor);

@@ -8,7 +8,6 @@ import {
   languageSetting,
   levelNames,
   sectionOptions,
-  wordDoc,
 } from "../../../compiler/link/values/language-settings.ts";
 import { functionNames } from "../../../compiler/link/values/functions.ts";
 import { canUnsetOption, canUnsetVariable } from "../../../compiler/link/values/unset.ts";
@@ -19,7 +18,6 @@ import { isRequired } from "../../../compiler/model/conditions.ts";
 import { firstOfEach } from "../../../support/group-by.ts";
 import type { Platform } from "../../../compiler/targets/facts/platform-facts.ts";
 import type { Targets } from "../../../compiler/targets/target.ts";
-import { defaultValue } from "../../../compiler/targets/defaults.ts";
 import type { DeclarationSyntax } from "../../../compiler/syntax/syntax.ts";
 import { inSequence, literal, rankIn, type Suggestion, type Suggestions } from "../completion-items.ts";
 import type { Cursor } from "../cursor.ts";
@@ -29,6 +27,8 @@ import { suggestAmounts } from "./amounts.ts";
 import { suggestedIn, suggestId, wordsInside } from "./nested-values.ts";
 import { takesSecret, valueFilter } from "./valid.ts";
 import { declarationsOf, letsOf, suggestEnsembles, suggestTerms } from "./declared-names.ts";
+import { wordDoc } from "../../explain/language-docs.ts";
+import { defaultValue } from "../../explain/defaults.ts";
 
 export function suggestValues(position: FilePosition, cursor: Cursor): Suggestions {
   const { callee, section, setting, steps, declaration } = cursor;

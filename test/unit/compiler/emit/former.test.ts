@@ -8,11 +8,11 @@ import { generate } from "../../../../src/compiler/generate/generate.ts";
 import { compare } from "../../../../src/readers/records/compare.ts";
 import { recordOf } from "../../../../src/compiler/record/record-of.ts";
 import type { ClusterRecord } from "../../../../src/compiler/record/record.ts";
-import { serviceLine } from "../../../../src/compiler/record/stored.ts";
 import { analysisOf } from "../../../helpers/analyze.ts";
 import { temporaryFolder } from "../../../helpers/folder.ts";
 import { targets } from "../../../helpers/init.ts";
 import { writeTars, writeTree } from "../../../helpers/write-trees.ts";
+import { serviceLine } from "../../../../src/operations/state/lines.ts";
 
 const text = `cluster c { os = debian12  versions { mesos = 1.9.0 } }
 node m[1..3] at 10.0.0.[1..3]

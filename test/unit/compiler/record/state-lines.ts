@@ -2,7 +2,8 @@
 import { digestWith, secretDigests } from "../../../../src/compiler/emit/digest.ts";
 import type { ClusterRecord } from "../../../../src/compiler/record/record.ts";
 import { deployedRecord, parseState } from "../../../../src/compiler/record/state-file.ts";
-import { serviceLine, type DigestOf } from "../../../../src/compiler/record/stored.ts";
+import type { DigestOf } from "../../../../src/compiler/record/stored.ts";
+import { serviceLine } from "../../../../src/operations/state/lines.ts";
 
 export const digestOf = secretDigests(digestWith("a key"));
 

@@ -4,7 +4,6 @@ import { digestWith, secretDigests } from "../../../../src/compiler/emit/digest.
 import { recordOf } from "../../../../src/compiler/record/record-of.ts";
 import type { ClusterRecord } from "../../../../src/compiler/record/record.ts";
 import { deployedRecord, parseState } from "../../../../src/compiler/record/state-file.ts";
-import { serviceLines } from "../../../../src/compiler/record/stored.ts";
 import { messageOf } from "../../../../src/compiler/diagnostics/describe.ts";
 import { planJson } from "../../../../src/operations/plan/output/plan-json.ts";
 import { planChange, type Plan } from "../../../../src/operations/plan/plan.ts";
@@ -12,6 +11,7 @@ import { countChanges, printPlan } from "../../../../src/operations/plan/output/
 import { declaredClients } from "../../../../src/operations/backup/restore/declared-clients.ts";
 import { analysisOf } from "../../../helpers/analyze.ts";
 import { planBetween } from "../../../helpers/plan.ts";
+import { serviceLines } from "../../../../src/operations/state/lines.ts";
 
 /** Otherwise, adding or moving Solr would change this option. */
 const commands = "4lw.commands.whitelist = [srvr, ruok, mntr, conf]";

@@ -2,9 +2,10 @@
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { withSeen, parseState, type StateLine } from "../../../../src/compiler/record/state-file.ts";
+import { parseState, type StateLine } from "../../../../src/compiler/record/state-file.ts";
 import { mesosc } from "../../../helpers/cli.ts";
 import { temporaryFolder } from "../../../helpers/folder.ts";
+import { withSeen } from "../../../../src/operations/state/update-state.ts";
 
 async function compiled(settings = "") {
   const folder = temporaryFolder({

@@ -9,6 +9,7 @@ import { describeOrigin } from "../../../../src/compiler/generate/describe-origi
 import { originsOf, pathsOf } from "../../../../src/surfaces/explain/why.ts";
 import { functionNames } from "../../../../src/compiler/link/values/functions.ts";
 import * as language from "../../../../src/compiler/link/values/language-settings.ts";
+import { builtInWords, declarationDocs, sectionDocs } from "../../../../src/surfaces/explain/language-docs.ts";
 import { completion } from "../../../../src/surfaces/lsp/requests/completion.ts";
 import { definition } from "../../../../src/surfaces/lsp/requests/definition.ts";
 import { hover } from "../../../../src/surfaces/lsp/requests/hover.ts";
@@ -478,8 +479,8 @@ describe.each(keywords)("the keyword `%s`", (keyword) => {
   test("has a hover and completion", async () => {
     if (params === undefined) throw new Error("add the keyword to the examples");
     const docs: Readonly<Record<string, { summary: string }>> = {
-      ...language.declarationDocs,
-      ...language.builtInWords,
+      ...declarationDocs,
+      ...builtInWords,
     };
     const card = await hover.answer(params, session);
     expect(card?.contents).toMatchObject({ value: expect.stringContaining(docs[keyword]?.summary ?? "no summary") });
@@ -494,7 +495,7 @@ test("every keyword, function, built-in word, section and setting has a page in 
   const words = [
     ...keywords,
     ...functionNames,
-    ...[language.builtInWords, language.sectionDocs, language.resourceDocs].flatMap(Object.keys),
+    ...[builtInWords, sectionDocs, language.resourceDocs].flatMap(Object.keys),
     ...(Object.keys(language.sectionsIn) as language.Place[]).flatMap(language.languageNames),
     ...sections.flatMap(([section, options]) => [...options.keys()].map((key) => `${section}.${key}`)),
   ];

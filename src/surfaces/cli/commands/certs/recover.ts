@@ -3,18 +3,10 @@ import { dirname, join, relative, resolve } from "node:path";
 import type { Analysis } from "../../../../compiler/analysis.ts";
 import { visible } from "../../../../compiler/diagnostics/visible.ts";
 import { formatList } from "../../../../compiler/diagnostics/wording.ts";
-import {
-  createKey,
-  digestWith,
-  readKey,
-  saveAliases,
-  saveKey,
-  secretDigests,
-} from "../../../../compiler/emit/digest.ts";
+import { createKey, digestWith, readKey, saveAliases, secretDigests } from "../../../../compiler/emit/digest.ts";
 import { isInside, prepareSecretsDirectory, writeSecretFile } from "../../../../compiler/emit/secrets-directory.ts";
 import { readState, requireCluster, type OutputLocation } from "../../../../compiler/emit/state-file.ts";
 import { pathExists } from "../../../../compiler/emit/system.ts";
-import { createFiles } from "../../../../compiler/emit/whole-file.ts";
 import { createCache } from "../../../../compiler/generate/generate.ts";
 import { quoteShell } from "../../../../compiler/generate/quote/shell.ts";
 import { joinNames } from "../../../../compiler/link/names/collapse-ranges.ts";
@@ -42,9 +34,11 @@ import {
   type RemoteResult,
 } from "../../../../operations/ssh/run-scripts.ts";
 import { lastLine } from "../../../../operations/ssh/failure.ts";
-import { locationOf } from "../../../../compiler/output/deployed-state.ts";
+import { locationOf } from "../../../../compiler/output/output-location.ts";
 import { unignoredSecretsNote } from "../../output/unignored-secrets.ts";
 import type { Shell } from "../../../../compiler/shell.ts";
+import { saveKey } from "../../../../operations/state/update-state.ts";
+import { createFiles } from "../../../../readers/hosts/stores/create-files.ts";
 
 export interface RecoveryRequest {
   readonly shell: Shell;

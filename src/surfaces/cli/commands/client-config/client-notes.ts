@@ -10,8 +10,7 @@ import {
   presentsCertificate,
 } from "../../../../operations/clients/connection-settings.ts";
 import type { ClientAccess } from "../../../../compiler/model/clients/client-access.ts";
-import { certificateSubject, clientFiles, type ClientFiles } from "../../../../compiler/model/clients/client-files.ts";
-import { needsExistingPath, type Client } from "../../../../compiler/model/clients/client.ts";
+import { needsExistingPath, type Client, certificateSubject } from "../../../../compiler/model/clients/client.ts";
 import type { Cluster, Ensemble } from "../../../../compiler/model/cluster.ts";
 import type { ClientFacts, ClientSetting } from "../../../../compiler/targets/target.ts";
 import { valueLiteral } from "../init/starter-file.ts";
@@ -19,6 +18,7 @@ import { existsSync } from "node:fs";
 import { isAbsolute, join, relative } from "node:path";
 import { clientCertificate } from "../../../../compiler/model/tls/certificates.ts";
 import { companionsOf, isPrivate, TRUST } from "../../../../operations/certs/layout.ts";
+import { clientFiles, type ClientFiles } from "../../../../operations/clients/client-files.ts";
 
 /** An interactive client reads its files from the working directory, which must not be the checkout. */
 const privateFolder = "~/.zookeeper-client";

@@ -1,14 +1,15 @@
 // Prints the documentation of a diagnostic code, and the list of all codes.
 import type { Code } from "../../../../compiler/diagnostics/code.ts";
-import { allowingAdvice, exampleText, examplesOf } from "../../../../compiler/diagnostics/examples.ts";
+import { exampleText, examplesOf } from "../../../../compiler/diagnostics/examples.ts";
 import { type Block, blocksOf } from "../../../../compiler/diagnostics/explanation.ts";
 import type { Palette } from "../../../../compiler/diagnostics/palette.ts";
 import * as outputCodes from "../../../../compiler/emit/output-codes.ts";
-import { wrapText } from "../../../../compiler/text/columns.ts";
 import * as archiveCodes from "../../../../operations/backup/archive-codes.ts";
 import * as certsCodes from "../../../../operations/certs/codes.ts";
 import { messageJson, messageList } from "./message-page.ts";
 import type { LogMessage } from "../../../../operations/logs/known-messages.ts";
+import { allowingAdvice } from "../../../explain/allowing-advice.ts";
+import { wrapText } from "../../../../support/wrap.ts";
 
 /** A diagnostic code, or the code of an output problem, which has no examples. */
 export type PageCode = Pick<Code, "code" | "severity" | "allowable" | "title" | "why"> &

@@ -18,7 +18,6 @@ import {
   unknownOption,
   type FoundOption,
 } from "../../daemon-lookup.ts";
-import { describeDefault } from "../../../../compiler/targets/defaults.ts";
 import { describeValues } from "./line-values.ts";
 import type { Cluster } from "../../../../compiler/model/cluster.ts";
 import { messageJson, messagePage } from "./message-page.ts";
@@ -34,6 +33,7 @@ import type { ClientFacts, DaemonTarget, Targets } from "../../../../compiler/ta
 import type { Version } from "../../../../compiler/catalog/version.ts";
 import { readOptionOrVariable } from "../../../../readers/records/setting-name.ts";
 import { isFeature, levelNames } from "../../../../compiler/link/values/language-settings.ts";
+import { describeDefault } from "../../../explain/defaults.ts";
 
 export const explain: CliCommand = {
   name: "explain",

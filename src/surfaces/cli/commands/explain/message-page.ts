@@ -3,9 +3,10 @@ import { capitalize } from "../../../../compiler/diagnostics/wording.ts";
 import { firstOfEach, groupBy } from "../../../../support/group-by.ts";
 import type { Palette } from "../../../../compiler/diagnostics/palette.ts";
 import { codes as allCodes } from "../../../explain/codes.generated.ts";
-import { alignColumns, wrapText } from "../../../../compiler/text/columns.ts";
+import { alignColumns } from "../../../../compiler/text/columns.ts";
 import type { LogMessage } from "../../../../operations/logs/known-messages.ts";
 import type { MessageFacts } from "../../../../compiler/catalog/message.ts";
+import { wrapText } from "../../../../support/wrap.ts";
 
 /** Merges identical messages of several daemons. */
 function merge(messages: readonly LogMessage[]) {

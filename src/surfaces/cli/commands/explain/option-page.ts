@@ -6,7 +6,8 @@ import type { Version } from "../../../../compiler/catalog/version.ts";
 import type { Palette } from "../../../../compiler/diagnostics/palette.ts";
 import { optionDetails, shownValue } from "../../../explain/option-details.ts";
 import type { DaemonTarget } from "../../../../compiler/targets/target.ts";
-import { alignColumns, wrapText } from "../../../../compiler/text/columns.ts";
+import { alignColumns } from "../../../../compiler/text/columns.ts";
+import { wrapText } from "../../../../support/wrap.ts";
 
 export function optionPage(
   target: DaemonTarget,

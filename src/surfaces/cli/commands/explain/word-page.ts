@@ -4,19 +4,17 @@ import type { Option } from "../../../../compiler/catalog/option.ts";
 import type { Targets } from "../../../../compiler/targets/target.ts";
 import {
   clientOptions,
-  declarationDocs,
-  sectionDocs,
   describeSetting,
   isFeature,
   languageOption,
   sectionOptions,
   resourceDocs,
-  wordDoc,
-  type WordDoc,
 } from "../../../../compiler/link/values/language-settings.ts";
 import { commandText } from "../../../../compiler/workspace/builtin-targets.ts";
 import type { Palette } from "../../../../compiler/diagnostics/palette.ts";
-import { alignColumns, paragraphs, wrapText } from "../../../../compiler/text/columns.ts";
+import { alignColumns } from "../../../../compiler/text/columns.ts";
+import { declarationDocs, sectionDocs, wordDoc, type WordDoc } from "../../../explain/language-docs.ts";
+import { paragraphs, wrapText } from "../../../../support/wrap.ts";
 
 export interface WordDocs {
   readonly word: string;

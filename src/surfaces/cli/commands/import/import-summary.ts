@@ -12,8 +12,9 @@ import { joinNames } from "../../../../compiler/link/names/collapse-ranges.ts";
 import type { RecordValue } from "../../../../compiler/record/record.ts";
 import { isUnknownText, printRecordValue } from "../../../../compiler/record/value.ts";
 import { Secret } from "../../../../support/secret.ts";
-import { alignColumns, paragraphs } from "../../../../compiler/text/columns.ts";
+import { alignColumns } from "../../../../compiler/text/columns.ts";
 import { withoutPasswords } from "../../../../operations/plan/changes/hidden-values.ts";
+import { paragraphs } from "../../../../support/wrap.ts";
 
 export interface WrittenFiles {
   /** The cluster file. */

@@ -4,15 +4,13 @@ import { basename, dirname, join, resolve } from "node:path";
 import { hostScript } from "../../../../operations/runtime-files.ts";
 import { visible } from "../../../../compiler/diagnostics/visible.ts";
 import { pluralize } from "../../../../compiler/diagnostics/wording.ts";
-import { updateState, readState } from "../../../../compiler/emit/state-file.ts";
+import { readState } from "../../../../compiler/emit/state-file.ts";
 import { prepareSecretsDirectory } from "../../../../compiler/emit/secrets-directory.ts";
-import { locationOf } from "../../../../compiler/output/deployed-state.ts";
-import { createFiles } from "../../../../compiler/emit/whole-file.ts";
+import { locationOf } from "../../../../compiler/output/output-location.ts";
 import { STATE_SUFFIX, MANIFEST } from "../../../../compiler/emit/output.ts";
 import { importFiles } from "./import-files.ts";
 import { importCluster, type Imported } from "../../../../readers/import/import-cluster.ts";
 import { deployedRecord } from "../../../../compiler/record/state-file.ts";
-import { serviceLines } from "../../../../compiler/record/stored.ts";
 import { realDisk } from "../../../../compiler/workspace/real-disk.ts";
 import { defaultOutputDirectory } from "../../../../compiler/workspace/workspace.ts";
 import { collectHosts, printOtherMembers, usedSsh } from "../../../../operations/ssh/collect.ts";
@@ -25,6 +23,9 @@ import { UsageError, type Shell } from "../../../../compiler/shell.ts";
 import { unignoredSecretsNote } from "../../output/unignored-secrets.ts";
 import { Secret, secretsDirectory } from "../../../../support/secret.ts";
 import { sharedFlag, single } from "../../flags.ts";
+import { serviceLines } from "../../../../operations/state/lines.ts";
+import { updateState } from "../../../../operations/state/update-state.ts";
+import { createFiles } from "../../../../readers/hosts/stores/create-files.ts";
 
 const import_: CliCommand = {
   name: "import",

@@ -23,7 +23,7 @@ import {
   saveInstalled,
   withInstalled,
 } from "../../../../operations/output/installed-versions.ts";
-import { locationOf } from "../../../../compiler/output/deployed-state.ts";
+import { locationOf } from "../../../../compiler/output/output-location.ts";
 import { outsideFiles } from "./outside-files.ts";
 import { atRevision, isRevision } from "./revision.ts";
 import { analyzeFile, analyzeFiles, diskWithoutPem } from "../../analyze-files.ts";

@@ -6,11 +6,11 @@ import { describe, expect, test } from "vitest";
 import { describe as wordsOf } from "../../../../../src/compiler/diagnostics/describe.ts";
 import { sectionOptions } from "../../../../../src/compiler/link/values/language-settings.ts";
 import { recordOf } from "../../../../../src/compiler/record/record-of.ts";
-import { serviceLines } from "../../../../../src/compiler/record/stored.ts";
 import { analysisOf } from "../../../../helpers/analyze.ts";
 import { mesosc } from "../../../../helpers/cli.ts";
 import { contentsOf, temporaryFolder } from "../../../../helpers/folder.ts";
 import { lacks } from "../../../../helpers/needs.ts";
+import { serviceLines } from "../../../../../src/operations/state/lines.ts";
 
 const environment = { PW: "hunter2" };
 const declaration = 'let password = secret("env:PW")\n';

@@ -1,5 +1,5 @@
 // Where a client keeps its certificates and credentials on its own hosts.
-import type { ClientFacts } from "../../targets/target.ts";
+import type { ClientFacts } from "../../compiler/targets/target.ts";
 
 export interface ClientFiles {
   /** PEM: the certificate of the CA that signed the servers' certificates. */
@@ -24,9 +24,4 @@ export function clientFiles(name: string, product: ClientFacts | undefined): Cli
     jaasFile: `${directory}login.conf`,
     keytab: `${directory}client.keytab`,
   };
-}
-
-/** ACLs refer to the subject of a client's certificate, so it is the same on all hosts of the client. */
-export function certificateSubject(name: string): string {
-  return `CN=${name}`;
 }

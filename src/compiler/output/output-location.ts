@@ -1,0 +1,11 @@
+// Locates an output directory and the file with its key.
+import { dirname, resolve } from "node:path";
+import { keyFileOf } from "../emit/secrets-directory.ts";
+import type { OutputLocation } from "../emit/state-file.ts";
+import type { Shell } from "../shell.ts";
+
+/** Without `file`, the cluster file is in the working directory. */
+export function locationOf({ folder }: Shell, output: string, file = "."): OutputLocation {
+  const root = resolve(folder, output);
+  return { root, shown: output.replace(/(?<=.)\/+$/, ""), keyFile: keyFileOf(root, resolve(folder, dirname(file))) };
+}

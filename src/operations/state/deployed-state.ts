@@ -1,0 +1,13 @@
+// Reads the state file of an output directory, for commands that work without one too.
+import { readState } from "../../compiler/emit/state-file.ts";
+import type { ClusterRecord } from "../../compiler/record/record.ts";
+import { deployedRecord, lineOfOtherCluster } from "../../compiler/record/state-file.ts";
+import type { Shell } from "../../compiler/shell.ts";
+import { locationOf } from "../../compiler/output/output-location.ts";
+
+/** The state file may belong to another cluster file in the same directory, and is then ignored. */
+export function deployedState(shell: Shell, output: string, cluster: string): ClusterRecord {
+  const lines = readState(locationOf(shell, output));
+  const own = lineOfOtherCluster(lines, cluster) === undefined ? deployedRecord(lines) : undefined;
+  return own ?? { cluster: undefined, nodes: [] };
+}

@@ -1,0 +1,43 @@
+// Prints records as the lines of JSON that the hosts and the state file store.
+import type { BundleRecord, ClusterRecord, NodeRecord, ServiceRecord } from "../../compiler/record/record.ts";
+import {
+  storedService,
+  storedBundle,
+  type LineFields,
+  bundleFormat,
+  recordFormat,
+  type DigestOf,
+} from "../../compiler/record/stored.ts";
+
+type LineNode = Omit<NodeRecord, "services">;
+
+/** The record that a host stores for a service. */
+export function serviceLine(
+  cluster: string | undefined,
+  node: LineNode,
+  service: ServiceRecord,
+  digestOf: DigestOf,
+): string {
+  return stateLine(cluster, node, { format: recordFormat, service: storedService(service, digestOf) });
+}
+
+/** The same for a bundle. */
+export function bundleLine(
+  cluster: string | undefined,
+  node: LineNode,
+  bundle: BundleRecord,
+  digestOf: DigestOf,
+): string {
+  return stateLine(cluster, node, { format: bundleFormat, bundle: storedBundle(bundle, digestOf) });
+}
+
+/** One line of JSON that starts with `{"node":"NAME",`. */
+function stateLine(cluster: string | undefined, { name, address, os, unreached }: LineNode, record: object): string {
+  return JSON.stringify({ node: name, address, os, unreached, cluster, ...record } satisfies LineFields);
+}
+
+export function serviceLines({ cluster, nodes }: ClusterRecord, digestOf: DigestOf): string {
+  return nodes
+    .flatMap((node) => node.services.map((service) => `${serviceLine(cluster, node, service, digestOf)}\n`))
+    .join("");
+}

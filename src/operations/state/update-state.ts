@@ -1,0 +1,63 @@
+// Writes the state file, which the compiler only reads. The executor also writes it, during a rollout.
+import { mkdirSync, rmSync } from "node:fs";
+import { dirname } from "node:path";
+import type { StateLine } from "../../compiler/record/state-file.ts";
+import type { DigestOf } from "../../compiler/record/stored.ts";
+import {
+  createKey,
+  digestWith,
+  readKey,
+  secretDigests,
+  keepKey,
+  readKeyFile,
+  type KeyLocation,
+} from "../../compiler/emit/digest.ts";
+import { STATE_SUFFIX, IGNORE, KEY } from "../../compiler/emit/output.ts";
+import { replaceFile, createFile } from "../../compiler/emit/whole-file.ts";
+import { readState, type OutputLocation } from "../../compiler/emit/state-file.ts";
+import { isObject, parseJson } from "../../support/json.ts";
+import { readLineFields } from "../../compiler/record/readers.generated.ts";
+import { ignoreText } from "../../compiler/emit/ignore-file.ts";
+
+/** `change` receives the current lines and returns the new content. A damaged file is never overwritten. */
+export function updateState(
+  output: OutputLocation,
+  change: (lines: readonly StateLine[], digestOf: DigestOf) => string,
+): void {
+  const { root } = output;
+  const key = readKey(output) ?? createKey();
+  const digestOf = secretDigests(digestWith(key));
+  const lines = readState(output, digestOf);
+  const text = withSeen(change(lines, digestOf), lines);
+  mkdirSync(dirname(root), { recursive: true });
+  // The next compile needs the same key to compare the secrets.
+  if (text.includes('{"secret":')) saveKey(output, key);
+  replaceFile(root + STATE_SUFFIX, text);
+}
+
+/** The goal of the latest deployment that the checkout includes, or "unknown" if the file was rebuilt from the hosts. */
+function seenIn(lines: readonly StateLine[]): string | undefined {
+  return lines.map((line) => readLineFields(parseJson(line.text), "").seen).find(Boolean);
+}
+
+/** Copies `seen` from the previous lines to the new contents, unless those are from an import, which starts anew. */
+export function withSeen(text: string, previous: readonly StateLine[]): string {
+  const seen = seenIn(previous);
+  if (seen === undefined) return text;
+  return text.replace(/^[^\n]+/, (first) => {
+    const fields = parseJson(first);
+    return isObject(fields) && "cluster" in fields ? JSON.stringify({ ...fields, seen }) : first;
+  });
+}
+
+/** Saves the key that a state file depends on. Throws system errors. */
+export function saveKey(location: KeyLocation, key: string): void {
+  if (readKeyFile(`${location.root}/${KEY}`) === undefined) {
+    mkdirSync(location.root, { recursive: true });
+    const ignoreFile = ignoreText(location.root, [], () => true);
+    if (ignoreFile !== undefined) replaceFile(`${location.root}/${IGNORE}`, ignoreFile);
+    rmSync(`${location.root}/${KEY}`, { force: true });
+    createFile(`${location.root}/${KEY}`, key, 0o600);
+  }
+  keepKey(location);
+}
