@@ -1,68 +1,83 @@
 // Puts the conditions of a fact into words, so that documentation never shows a conditional fact as a general one.
 import { listOf, type Condition, type Conditional } from "../../compiler/catalog/condition.ts";
 import type { OptionFacts } from "../../compiler/catalog/option.ts";
+import type { DaemonOptions } from "./option-context.ts";
 
-type Options = ReadonlyMap<string, OptionFacts>;
-
-/**
- * ``if the value is inside `/tmp`, unless `users` is set``. Empty if the fact is unconditional. A condition without an
- * option, or with the option `own`, is about the value of the option that the fact belongs to.
- */
-export function describeConditions({ when, unless }: Conditional, own: OptionFacts, all: Options): string {
-  const required = listOf(when).flatMap((condition) => describeCondition(condition, own, all) || []);
-  const exceptions = listOf(unless).flatMap((condition) => describeCondition(condition, own, all) || []);
-  return [
-    ...(required.length === 0 ? [] : [`if ${required.join(" and ")}`]),
-    ...(exceptions.length === 0 ? [] : [`unless ${exceptions.join(" or ")}`]),
-  ].join(", ");
+/** For example, ``if the value is inside `/tmp`, unless `users` is set``. Empty if the fact is unconditional. */
+export function describeConditions({ when, unless }: Conditional, owner: OptionFacts, options: DaemonOptions): string {
+  const describeAll = (conditions: readonly Condition[]): readonly string[] =>
+    conditions.map((condition) => describeCondition(condition, owner, options)).filter((text) => text !== "");
+  return joinConditions(describeAll(listOf(when)), describeAll(listOf(unless)));
 }
 
-/** The type of `clauses` requires words for every kind of condition. */
-export function describeCondition(condition: Condition, own: OptionFacts | undefined, all: Options): string {
+export function joinConditions(required: readonly string[], exceptions: readonly string[]): string {
+  const parts: string[] = [];
+  if (required.length > 0) parts.push(`if ${required.join(" and ")}`);
+  if (exceptions.length > 0) parts.push(`unless ${exceptions.join(" or ")}`);
+  return parts.join(", ");
+}
+
+/**
+ * `owner` is the option that the fact belongs to, which the text calls "the value". The result is empty if the fact's
+ * own text states the condition.
+ */
+export function describeCondition(
+  condition: Condition,
+  owner: OptionFacts | undefined,
+  options: DaemonOptions,
+): string {
   if (condition.stated === true) return "";
-  const {
-    option,
-    is,
-    not,
-    like,
-    unlike,
-    lacking,
-    below,
-    powerOfTwo,
-    section,
-    packaging,
-    kernel,
-    idAbove,
-    members,
-    observers,
-    means,
-  } = condition;
-  const subject = option === undefined || option === own?.name ? "the value" : `\`${option}\``;
-  const isList = (option === undefined ? own : all.get(option))?.type === "list";
-  const tests = { is, not, like, unlike, lacking, below, powerOfTwo };
-  const isOnlySet = option !== undefined && Object.values(tests).every((test) => test === undefined);
-  const clauses: Record<Exclude<keyof Condition, "stated">, string | false> = {
-    option: isOnlySet && `\`${option}\` is set`,
-    is: is !== undefined && `${subject} ${isList ? "contains" : "is"} ${anyOf(listOf(is))}`,
-    not: not !== undefined && `${subject} ${isList ? "doesn't contain" : "is not"} \`${not}\``,
-    means: means !== undefined && `${subject} ${means}`,
-    like: like !== undefined && means === undefined && `${subject} matches \`${like}\``,
-    unlike: unlike !== undefined && means === undefined && `${subject} doesn't match \`${unlike}\``,
-    lacking: lacking !== undefined && `${subject} doesn't contain \`${lacking}\``,
-    below: below !== undefined && `${subject} is inside \`${below}\``,
-    powerOfTwo: powerOfTwo === true && `${subject} is a power of two`,
-    section: section !== undefined && "`jvm` sets `heap` or `options`",
-    packaging: packaging !== undefined && `\`packaging\` is ${anyOf(packaging)}`,
-    kernel: kernel !== undefined && `the kernel is ${kernel} or newer`,
-    idAbove: idAbove !== undefined && `the server ID is greater than ${idAbove}`,
-    members: members !== undefined && `the role has at least ${members} members`,
-    observers: observers === true && "the ensemble has observers",
-  };
+  const clauses = { ...describeValueTests(condition, owner, options), ...describeServiceTests(condition) };
   return Object.values(clauses)
     .filter((clause) => clause !== false)
     .join(" and ");
 }
 
-function anyOf(values: readonly string[]): string {
+/** A clause for each property of a condition, or `false` if there is nothing to say about it. */
+type Clauses<Test extends keyof Condition> = Record<Test, string | false>;
+
+type ServiceTest = "section" | "packaging" | "kernel" | "idAbove" | "members" | "observers";
+
+/** Defined by exclusion, so that a new property of `Condition` is a type error until it has a clause. */
+type ValueTest = Exclude<keyof Condition, ServiceTest | "stated">;
+
+function describeValueTests(
+  condition: Condition,
+  owner: OptionFacts | undefined,
+  options: DaemonOptions,
+): Clauses<ValueTest> {
+  const { option, is, not, means, like, unlike, lacking, below, powerOfTwo } = condition;
+  const subject = option === undefined || option === owner?.name ? "the value" : `\`${option}\``;
+  const tested = option === undefined ? owner : options.get(option);
+  const [verb, negatedVerb] = tested?.type === "list" ? ["contains", "doesn't contain"] : ["is", "is not"];
+  const acceptsAnyValue = [is, not, like, unlike, lacking, below, powerOfTwo].every((test) => test === undefined);
+  // `means` says in words what the regular expressions in `like` and `unlike` match.
+  const showsPatterns = means === undefined;
+  return {
+    option: option !== undefined && acceptsAnyValue && `\`${option}\` is set`,
+    is: is !== undefined && `${subject} ${verb} ${formatAlternatives(listOf(is))}`,
+    not: not !== undefined && `${subject} ${negatedVerb} \`${not}\``,
+    means: means !== undefined && `${subject} ${means}`,
+    like: like !== undefined && showsPatterns && `${subject} matches \`${like}\``,
+    unlike: unlike !== undefined && showsPatterns && `${subject} doesn't match \`${unlike}\``,
+    lacking: lacking !== undefined && `${subject} doesn't contain \`${lacking}\``,
+    below: below !== undefined && `${subject} is inside \`${below}\``,
+    powerOfTwo: powerOfTwo === true && `${subject} is a power of two`,
+  };
+}
+
+function describeServiceTests(condition: Condition): Clauses<ServiceTest> {
+  const { section, packaging, kernel, idAbove, members, observers } = condition;
+  return {
+    section: section !== undefined && "`jvm` sets `heap` or `options`",
+    packaging: packaging !== undefined && `\`packaging\` is ${formatAlternatives(packaging)}`,
+    kernel: kernel !== undefined && `the kernel is ${kernel} or newer`,
+    idAbove: idAbove !== undefined && `the server ID is greater than ${idAbove}`,
+    members: members !== undefined && `the role has at least ${members} members`,
+    observers: observers === true && "the ensemble has observers",
+  };
+}
+
+function formatAlternatives(values: readonly string[]): string {
   return values.map((value) => `\`${value}\``).join(" or ");
 }
