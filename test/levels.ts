@@ -181,7 +181,7 @@ const areaParts: readonly Part[] = [
     name: "integration",
     contents: "slow tests with real programs, and those with generated inputs",
     area: [
-      "src/{compiler/generate,operations/status/monitoring,readers,surfaces/lsp}/**",
+      "src/{compiler/generate,operations/clients,operations/status/monitoring,readers,surfaces/lsp}/**",
       "targets/{clients,systemd,sysv,upstart}/**",
       "src/runtime/adapters/ansible/**",
       `${host}/{copies,rollout}/**`,
@@ -231,7 +231,7 @@ const areaParts: readonly Part[] = [
     contents: "authentication, secrets and the firewall",
     area: [
       "src/compiler/{generate/firewall.ts,model/clients/**,model/commands/**,model/network/**}",
-      "src/operations/plan/{clients,strategy}/**",
+      "src/operations/{clients,plan/clients,plan/strategy}/**",
       "targets/zookeeper/options/**",
       `${treeScripts}/firewall/**`,
       `${host}/rollout/{credentials,firewall}.sh`,
@@ -244,6 +244,7 @@ const areaParts: readonly Part[] = [
     contents: "certificates and lost keys",
     area: [
       "src/{compiler/model/tls,operations/certs}/**",
+      "src/operations/status/tls-ports.ts",
       "src/operations/plan/{certificates,clients,strategy}/**",
       `${executor}/run/clients.py`,
     ],
@@ -273,7 +274,7 @@ const areaParts: readonly Part[] = [
     name: "adoption",
     contents: "imported clusters",
     area: [
-      "src/readers/{hosts,import}/**",
+      "src/readers/{hosts,import,records}/**",
       `${host}/{collect,rollout/handover,rollout/launchers,rollout/predecessor}.sh`,
     ],
     ...scenarios("imports"),
@@ -309,7 +310,10 @@ const areaParts: readonly Part[] = [
   {
     name: "clients",
     contents: "Kafka, Solr, ClickHouse and Patroni, in every mode",
-    area: ["{src/compiler/link,src/compiler/model,targets}/clients/**", "test/integration/compiler/clients/**"],
+    area: [
+      "{src/compiler/link,src/compiler/model,src/operations,targets}/clients/**",
+      "test/integration/compiler/clients/**",
+    ],
     ...scenarios("clients"),
   },
   {
