@@ -16,6 +16,7 @@ import {
 import { edited, foreign, otherCluster, stray } from "./output-codes.ts";
 import { outputProblem, type OutputProblem } from "./problem.ts";
 import { attempt, kindOf } from "./system.ts";
+import { isNewerThanManifest } from "../compat/emit/undigested-secrets.ts";
 
 /** The existing output directory. */
 export interface OldTree {
@@ -236,8 +237,7 @@ function lossOf(
   }
   const isWritten = (): boolean =>
     written.secret && written.digest === undefined
-      ? // Older manifests have no digests of secrets, and were written after all files.
-        status.mtimeMs <= lstatSync(`${root}/${MANIFEST}`).mtimeMs
+      ? !isNewerThanManifest(status, root)
       : digest(readFileSync(`${root}/${path}`), written.secret) === written.digest;
   const isSame =
     written.target === undefined

@@ -6,6 +6,7 @@ import { directoryLookup } from "./compare-node.ts";
 import { sha256 } from "./digest.ts";
 import { isSafePath, parentOf } from "./output.ts";
 import { attempt, pathExists, stopSignals } from "./system.ts";
+import { upgradeJournal } from "../compat/emit/interrupted-compiles.ts";
 
 /** A file or directory. Its new version is in `stage/` of the staging directory; the old one is moved to `old/`. */
 export interface Exchange {
@@ -58,8 +59,7 @@ export function writeJournal(staging: string, exchanges: readonly Exchange[]): v
 export function recover(staging: string, folder: string): "done" | "damaged" {
   if (!pathExists(journalPath(staging))) return "done";
   const journal = parseJson(readFileSync(journalPath(staging), "utf8"));
-  // The journal of mesosc 0.1.0 wraps the list in an object.
-  const exchanges = isObject(journal) ? journal["exchanges"] : journal;
+  const exchanges = upgradeJournal(journal);
   if (!Array.isArray(exchanges) || !exchanges.every(isExchange)) return "damaged";
   if (exchanges.every((each) => isDone(staging, each))) removeEmptied(folder, exchanges);
   else for (const each of exchanges.toReversed()) undo(staging, folder, each);

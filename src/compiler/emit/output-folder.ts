@@ -1,6 +1,6 @@
 // Resolves the output directory, and rolls it back if a compile was interrupted while replacing files.
 import { lstatSync, readlinkSync, realpathSync, statSync, type Stats } from "node:fs";
-import { basename, dirname, isAbsolute, join, relative, resolve, sep } from "node:path";
+import { dirname, isAbsolute, join, relative, resolve, sep } from "node:path";
 import type { ClusterTrees } from "../generate/tree.ts";
 import { journalPath } from "./exchange.ts";
 import { STAGING } from "./output.ts";
@@ -8,6 +8,7 @@ import { containsCertificates, notDirectory } from "./output-codes.ts";
 import { outputProblem, type OutputProblem } from "./problem.ts";
 import { closeStaging, openStaging } from "./staging.ts";
 import { attempt, pathExists, physicalPath, kindOf } from "./system.ts";
+import { locateVersion03Staging } from "../compat/emit/interrupted-compiles.ts";
 
 export interface OutputFolder {
   /** The path as the user typed it, for messages. */
@@ -41,8 +42,7 @@ export function locateFor({ certificateDirectory }: ClusterTrees, directory: str
 
 /** Cleans up after interrupted compiles. A running compile is a problem only while it is exchanging files. */
 function repair(shown: string, root: string): OutputProblem | undefined {
-  // mesosc 0.1.0 to 0.3.0 stage next to the output directory, and exchange the whole directory.
-  for (const place of [`${dirname(root)}/.${basename(root)}${STAGING}`, `${root}/${STAGING}`]) {
+  for (const place of [locateVersion03Staging(root), `${root}/${STAGING}`]) {
     if (!pathExists(place)) continue;
     const staging = attempt(() => openStaging(place, shown), "EACCES", "EPERM", "EROFS");
     if ("path" in staging) closeStaging(staging);

@@ -1,7 +1,7 @@
 // The files of a service or a bundle, and the digest by which `plan` predicts that the playbook will replace them.
 import { memoize } from "../../support/memoize.ts";
 import { ifKnown, Secret } from "../../support/secret.ts";
-import { createCache, generateNode, inlinedTree } from "../generate/generate.ts";
+import { createCache, generateNode } from "../generate/generate.ts";
 import { isSourced } from "../generate/library.ts";
 import type { Bundle, NodeTree, Service, TreeFile } from "../generate/tree.ts";
 import type { CheckedCluster, Node } from "../model/cluster.ts";
@@ -90,13 +90,14 @@ export function treeOf(cluster: CheckedCluster, node: Node): NodeTree {
   return generateNode(cluster, node, cacheOf(cluster));
 }
 
-/** Empty if the node's files require a secret that is missing. For `form`, see `inlinedTree`. */
-export function fileDigestsOf(cluster: CheckedCluster, node: Node, form?: "inlined", generate = treeOf): FileDigests {
-  const digests = ifKnown(() => {
-    const tree = generate(cluster, node);
-    return fileDigests(form === "inlined" ? inlinedTree(cluster, node, tree) : tree);
-  });
-  return digests ?? new Map<string, string>();
+/** Empty if the node's files require a secret that is missing. `convert` changes the tree before it is hashed. */
+export function fileDigestsOf(
+  cluster: CheckedCluster,
+  node: Node,
+  convert = (tree: NodeTree): NodeTree => tree,
+  generate = treeOf,
+): FileDigests {
+  return ifKnown(() => fileDigests(convert(generate(cluster, node)))) ?? new Map<string, string>();
 }
 
 export function withFileDigests(node: NodeRecord, digests: FileDigests): NodeRecord {

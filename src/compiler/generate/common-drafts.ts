@@ -28,7 +28,7 @@ interface Common {
 }
 
 /** The services of a node, and the files of their daemons. */
-export function daemonsOn(
+export function draftDaemons(
   cluster: Cluster,
   node: Node,
   samples: CommonDrafts,

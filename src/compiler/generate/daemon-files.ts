@@ -29,11 +29,9 @@ export interface Draft extends Omit<TreeFile, "content" | "origins"> {
   /** Decides how values are quoted. */
   readonly reader: Reader;
   write(quoter: Quoter): string;
-  /** The content in mesosc 0.5, if that included the code of a library. */
-  readonly writeInlined?: (quoter: Quoter) => string;
 }
 
-type Metadata = Omit<Draft, "write" | "writeInlined" | "setting">;
+type Metadata = Omit<Draft, "write" | "setting">;
 
 /** Lists the properties, because a spread is several times slower, and this runs for every file of every node. */
 export function createDraft(metadata: Metadata, write: Draft["write"], setting?: Setting, path = metadata.path): Draft {

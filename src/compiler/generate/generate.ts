@@ -1,28 +1,25 @@
 // Generates the files of every node from a checked cluster.
+//
+// The result is a tree for each node: its files in memory, and the facts that are needed to deploy them. The next stage,
+// emit/write.ts, writes the trees to the disk.
+import type { CheckedCluster, Node } from "../model/cluster.ts";
 import { requiredCertificates } from "../model/tls/certificates.ts";
-import type { CheckedCluster, Member, Node } from "../model/cluster.ts";
-import { isSameList } from "../../support/group-by.ts";
-import { memoizeByText } from "../../support/memoize.ts";
 import { nodeRecord } from "../record/record-of.ts";
-import type { RecordValue } from "../record/record.ts";
-import { defaultOf, isServerList, printRecordValue, settingValue } from "../record/value.ts";
-import { Secret } from "../../support/secret.ts";
-import type { DaemonTarget } from "../targets/target.ts";
 import { bundlesOn } from "./bundles.ts";
-import { daemonsOn, type CommonDrafts } from "./common-drafts.ts";
-import { summarizeOrigin } from "./describe-origin.ts";
-import { isSourced } from "./library.ts";
-import { draftsOf, servicesOn, type InstalledService } from "./node-drafts.ts";
-import { optionFolders, type Draft } from "./daemon-files.ts";
-import { Quoter } from "./quoter.ts";
-import type { ClusterTrees, NodeTree, TreeFile } from "./tree.ts";
+import { draftDaemons, type CommonDrafts } from "./common-drafts.ts";
+import { optionFolders } from "./daemon-files.ts";
+import { listFixedSettings } from "./fixed-settings.ts";
+import { collectDrafts, type InstalledService } from "./node-drafts.ts";
+import { renderOrReuse, type LatestFiles } from "./render-file.ts";
+import type { ClusterTrees, NodeTree } from "./tree.ts";
 
-/** Nodes are generated lazily during iteration, and aren't retained. A node without a role has an empty tree. */
+/** Each node is generated when the caller's loop reaches it, so the trees of a large cluster needn't fit in memory together. */
 export function generate(cluster: CheckedCluster): ClusterTrees {
+  const usesCertificates = requiredCertificates(cluster).length > 0;
   return {
     cluster: cluster.name,
     nodeNames: cluster.nodes.map(({ name }) => name),
-    certificateDirectory: requiredCertificates(cluster).length > 0 ? cluster.certificates.root : undefined,
+    certificateDirectory: usesCertificates ? cluster.certificates.root : undefined,
     *nodes() {
       const cache = createCache();
       for (const node of cluster.nodes) yield generateNode(cluster, node, cache);
@@ -30,126 +27,51 @@ export function generate(cluster: CheckedCluster): ClusterTrees {
   };
 }
 
-/** The file that was last generated for each path. Most nodes share most settings, and therefore most files. */
-type LatestFiles = Map<string, { readonly draft: Draft; readonly file: TreeFile }>;
+/** A node without a role has an empty tree. */
+export function generateNode(cluster: CheckedCluster, node: Node, cache: NodeCache = createCache()): NodeTree {
+  // 1. Find the node's services, and draft their files, such as `zoo.cfg` and its systemd unit. A draft has a path and an
+  //    owner, but no content yet.
+  const { installed, drafts: daemonDrafts } = draftDaemons(cluster, node, cache.commonDrafts);
 
-/** What the nodes of one cluster reuse from earlier ones. */
-export interface NodeCache {
-  readonly latest: LatestFiles;
-  readonly common: CommonDrafts;
-}
+  // 2. Add the bundles, which are files that belong to no daemon, such as the firewall's rules. If several services need the
+  //    same file, merge their drafts.
+  const drafts = collectDrafts(installed, daemonDrafts);
 
-export function createCache(): NodeCache {
-  return { latest: new Map(), common: new Map() };
-}
+  // 3. Render the content of each draft.
+  const files = drafts.map((draft) => renderOrReuse(draft, cache.latestFiles));
 
-export function generateNode(cluster: CheckedCluster, node: Node, { latest, common } = createCache()): NodeTree {
-  const { installed, drafts } = daemonsOn(cluster, node, common);
-  const ids = installed.flatMap(({ member }) =>
-    member.id === undefined ? [] : [[member.role.name, member.id] as const],
-  );
   return {
     node: node.name,
-    files: draftsOf(installed, drafts).map((draft) => finish(draft, latest)),
+    files,
     address: node.address?.text,
     os: node.platform.name,
     services: installed.map(({ service }) => service),
     bundles: bundlesOn(installed),
     releases: Object.fromEntries(installed.map(({ service, member }) => [service.name, member.release])),
-    // Only the manifest and users of the library read this.
+    // Computed on demand, because only the manifest and users of the library read it.
     get fixed() {
-      return fixedByDaemon(installed);
+      return listFixedSettings(installed);
     },
-    ids: Object.fromEntries(ids),
+    ids: listServerIds(installed),
     optionFolders: installed.flatMap(optionFolders),
     record: nodeRecord(cluster, node),
   };
 }
 
-/** The files of the node's services as mesosc 0.5 generated them, with library code in each script. `tree` has the current ones. */
-export function inlinedTree(cluster: CheckedCluster, node: Node, tree: NodeTree): NodeTree {
-  const inlined = new Map<string, TreeFile>();
-  for (const draft of draftsOf(servicesOn(cluster, node)))
-    if (draft.writeInlined !== undefined) inlined.set(draft.path, write({ ...draft, write: draft.writeInlined }));
-  const files = tree.files.filter((file) => !isSourced(file));
-  return { ...tree, files: files.map((file) => inlined.get(file.path) ?? file) };
+/** `{ main: 2 }` if the node is server 2 of the ZooKeeper ensemble `main`. */
+function listServerIds(installed: readonly InstalledService[]): NodeTree["ids"] {
+  const ids = new Map<string, number>();
+  for (const { member } of installed) if (member.id !== undefined) ids.set(member.role.name, member.id);
+  return Object.fromEntries(ids);
 }
 
-function fixedByDaemon(installed: readonly InstalledService[]): NodeTree["fixed"] {
-  const fixed: Record<string, Record<string, Readonly<Record<string, string>>>> = {};
-  for (const { member, service } of installed) {
-    const services = (fixed[member.role.target.name] ??= {});
-    services[service.name] = fixedSettings(member);
-  }
-  return fixed;
+/** Most nodes share most settings, and therefore most files, so each node reuses the work for the nodes before it. */
+export interface NodeCache {
+  readonly commonDrafts: CommonDrafts;
+  readonly latestFiles: LatestFiles;
 }
 
-function fixedSettings({ role, version, settings }: Member): Readonly<Record<string, string>> {
-  const fixed: Record<string, string> = {};
-  for (const [name, fallback] of fixedDefaults(role.target, version)) {
-    const setting = settings.get(name);
-    const text = setting === undefined ? fallback : fixedText(settingValue(setting));
-    if (text !== undefined) fixed[name] = text;
-  }
-  return fixed;
-}
-
-/** The defaults of the options that can't change on an existing service. */
-const fixedDefaults = memoizeByText((target: DaemonTarget, version) => {
-  const names = [...target.stateDirectories, ...target.statePaths, ...target.identity.map(({ option }) => option)];
-  return names.map((name) => [name, fixedText(defaultOf(target, version, name))] as const);
-});
-
-function fixedText(value: RecordValue | undefined): string | undefined {
-  return isServerList(value) ? value.path : value && printRecordValue(value);
-}
-
-function finish(draft: Draft, latest: LatestFiles): TreeFile {
-  const other = latest.get(draft.path);
-  if (other !== undefined && (other.draft === draft || isSame(other.draft, draft))) return other.file;
-  const written = write(draft);
-  // Reusing the object lets all nodes share what is cached for the file, such as its digest.
-  const file = other !== undefined && isEqual(other.file, written) ? other.file : written;
-  latest.set(draft.path, { draft, file });
-  return file;
-}
-
-/** Two secrets are never equal. */
-function isEqual(left: TreeFile, right: TreeFile): boolean {
-  return (
-    left.content === right.content &&
-    left.kind === right.kind &&
-    left.mode === right.mode &&
-    left.owner === right.owner &&
-    left.group === right.group &&
-    left.bundle === right.bundle &&
-    isSameList(left.services, right.services) &&
-    isSameList(left.origins, right.origins)
-  );
-}
-
-/** Whether two drafts of one path contain the same setting and have the same owners and services. */
-function isSame(left: Draft, right: Draft): boolean {
-  return (
-    left.setting !== undefined &&
-    left.setting === right.setting &&
-    left.owner === right.owner &&
-    left.secretOwner === right.secretOwner &&
-    isSameList(left.services, right.services)
-  );
-}
-
-function write(draft: Draft): TreeFile {
-  const { path, kind, mode, owner, group, secretOwner, services, bundle, reader } = draft;
-  const quoter = new Quoter(reader, "unmarked");
-  const content = draft.write(quoter);
-  const origins = [...new Set(quoter.origins.map(summarizeOrigin))];
-  const file = { kind, path, mode, owner, group, content, services, origins, ...(bundle !== undefined && { bundle }) };
-  if (isSourced(draft)) return { ...file, isLibrary: true };
-  if (!quoter.hasSecret) return draft.isLibrary === true ? { ...file, isLibrary: true } : file;
-  // Only the daemon may read a secret: 0644 becomes 0600, and 0755 becomes 0700.
-  const readers = secretOwner === undefined ? {} : { owner: secretOwner, group: secretOwner };
-  const redacted = draft.write(new Quoter(reader, "redacted"));
-  const masked = (): string => draft.write(new Quoter(reader, "masked"));
-  return { ...file, ...readers, mode: mode & 0o700, content: new Secret(content, masked), redacted };
+/** A cache is valid for one cluster. */
+export function createCache(): NodeCache {
+  return { commonDrafts: new Map(), latestFiles: new Map() };
 }

@@ -18,17 +18,22 @@ interface Context {
   readonly quoter: Quoter;
 }
 
-/** The guard and its library, if the service has state. `drafts` are the daemon's files. */
-export function guardFiles(installation: Installation, service: Service, drafts: readonly Draft[]): Draft[] {
+/** The guard and its library, if the service has state. `drafts` are the daemon's files. `template` overrides the guard's own. */
+export function guardFiles(
+  installation: Installation,
+  service: Service,
+  drafts: readonly Draft[],
+  template?: Template,
+): Draft[] {
   if (service.stateDirectories === undefined) return [];
   const { member } = installation;
   const { guard, start = "service {service} start" } = member.init;
 
-  function write(template: Template, quoter: Quoter): string {
+  function write(quoter: Quoter): string {
     quoter.addOrigin({ kind: "written", span: member.role.span });
     const directories = stateDirectoriesOf(member);
     const context = { installation, drafts, directories, quoter };
-    return render(template, {
+    return render(template ?? guard.values, {
       name: service.name,
       user: quoter.quote({ text: service.user }),
       startCommand: quoter.quote({ text: start.replaceAll("{service}", service.name) }),
@@ -39,11 +44,7 @@ export function guardFiles(installation: Installation, service: Service, drafts:
 
   const facts = { path: guardPath(service.name), reader: "shell" } as const;
   const metadata = draftMetadata(facts, member, service.name, (text) => text);
-  const script = createDraft(metadata, (quoter) => write(guard.values, quoter));
-  return [
-    { ...script, writeInlined: (quoter) => write(guard.inlined, quoter) },
-    libraryDraft("guard.sh", codeOf(guard), member, service.name),
-  ];
+  return [createDraft(metadata, write), libraryDraft("guard.sh", codeOf(guard), member, service.name)];
 }
 
 /** `code` reads the files on each access. */

@@ -15,22 +15,34 @@ import type { Service } from "./tree.ts";
 import { installDirectories } from "./unit-lines.ts";
 
 /** "files" define a service and start it on boot; "switchedOff" are the files that prevent it from running. */
-export function initFiles(installation: Installation, service: Service, part: "files" | "switchedOff"): Draft[] {
+export type InitPart = "files" | "switchedOff";
+
+export function initFiles(installation: Installation, service: Service, part: InitPart): Draft[] {
+  const files = selectInitFiles(installation, part);
+  if (part === "switchedOff") return draftInitFiles(installation, service, files);
+  const links = installDirectories(installation.member).map((directory) => ({
+    path: `${directory}/{service}.service`,
+    link: "../{service}.service",
+  }));
+  return [...draftInitFiles(installation, service, [...files, ...links]), ...secretsFile(installation, service)];
+}
+
+export function selectInitFiles({ member, platform }: Installation, part: InitPart): readonly InitFile[] {
+  const files = member.init.flavours[member.initFlavor]?.[part] ?? [];
+  // `when` names another init system that would start the package's service, if the platform has that init system.
+  return files.filter(({ when }) => when === undefined || Object.hasOwn(platform.inits, when));
+}
+
+export function draftInitFiles(installation: Installation, service: Service, files: readonly InitFile[]): Draft[] {
   const { member, platform } = installation;
-  const { init, initFlavor, role } = member;
+  const { init, role } = member;
   const position = service.after.length;
   const { order, stopOrder } = orderDigits(position);
   const names: Readonly<Record<string, string>> = { service: service.name, order, stopOrder };
   const fill = (text: string): string =>
     text.includes("{") ? text.replace(/\{(\w+)\}/g, (written, name: string) => names[name] ?? written) : text;
 
-  function draft(facts: InitFile): Draft {
-    const own = createDraft(draftMetadata(facts, member, service.name, fill), writer(facts, facts.template));
-    if (facts.isLibrary === true) return { ...own, isLibrary: true };
-    return facts.inlinedTemplate === undefined ? own : { ...own, writeInlined: writer(facts, facts.inlinedTemplate) };
-  }
-
-  function writer({ path, link, reader }: InitFile, name = ""): Draft["write"] {
+  function createWriter({ path, link, reader, template: name = "" }: InitFile): Draft["write"] {
     const template = init.templates.get(name);
     if (path.startsWith(libraryDirectory)) return () => template?.text ?? "";
     return (quoter) => {
@@ -52,15 +64,10 @@ export function initFiles(installation: Installation, service: Service, part: "f
     };
   }
 
-  // `when` names another init system that would start the package's service, if the platform has that init system.
-  const files = (init.flavours[initFlavor]?.[part] ?? []).filter(
-    ({ when }) => when === undefined || Object.hasOwn(platform.inits, when),
-  );
-  const links = (part === "files" ? installDirectories(member) : []).map((directory) => ({
-    path: `${directory}/{service}.service`,
-    link: "../{service}.service",
-  }));
-  return [...[...files, ...links].map(draft), ...(part === "files" ? secretsFile(installation, service) : [])];
+  return files.map((facts) => {
+    const draft = createDraft(draftMetadata(facts, member, service.name, fill), createWriter(facts));
+    return facts.isLibrary === true ? { ...draft, isLibrary: true } : draft;
+  });
 }
 
 function secretsFile({ member }: Installation, { name: service }: Service): Draft[] {

@@ -9,7 +9,6 @@ import { serviceOf } from "./service.ts";
 import { convertedKeystoreOf, keystoreScriptPath } from "../model/tls/converted-keystore.ts";
 import { passedText } from "../model/secret-settings.ts";
 import { render } from "../targets/render.ts";
-import type { Template } from "../targets/target.ts";
 import { libraryDraft } from "./library.ts";
 import type { Quoter } from "./quoter.ts";
 
@@ -57,7 +56,7 @@ export function daemonDrafts(installed: readonly InstalledService[], except?: Re
 }
 
 /** The files of a node without duplicates, sorted by path. `fileClashes` has checked that duplicates have the same content. */
-export function draftsOf(installed: readonly InstalledService[], daemons?: readonly Draft[]): Draft[] {
+export function collectDrafts(installed: readonly InstalledService[], daemons?: readonly Draft[]): Draft[] {
   const byPath = new Map<string, Draft>();
   for (const draft of allDrafts(installed, daemons)) {
     const other = byPath.get(draft.path);
@@ -67,19 +66,22 @@ export function draftsOf(installed: readonly InstalledService[], daemons?: reado
   return [...byPath.values()].sort((left, right) => (left.path < right.path ? -1 : 1));
 }
 
-/** The script that builds a service's Java keystore, and its library. Init systems run it in place of a guard. */
-function keystoreFiles({ member, service }: InstalledService): Draft[] {
+/**
+ * The script that builds a service's Java keystore, and its library. Init systems run it in place of a guard.
+ * `templateName` overrides the script's own template.
+ */
+export function keystoreFiles({ member, service }: InstalledService, templateName?: string): Draft[] {
   const keystore = convertedKeystoreOf(member);
   const { name, templates } = member.role.target;
-  const template = keystore && templates.get(keystore.facts.template);
+  const template = keystore && templates.get(templateName ?? keystore.facts.template);
   if (keystore === undefined || template === undefined) return [];
   const { facts, path, key, certificate, authorities } = keystore;
   const password = member.settings.get(facts.password);
   const home = member.jvm.get("home") ?? member.environment.find((each) => each.name === "JAVA_HOME");
-  const [code, inlined] = [templates.get(facts.library ?? ""), templates.get(facts.inlinedTemplate ?? "")];
+  const code = templates.get(facts.library ?? "");
   const library = code && libraryDraft(`${name}-keystore.sh`, code.text, member, service.name);
-  const write = (source: Template, quoter: Quoter): string =>
-    render(source, {
+  const write = (quoter: Quoter): string =>
+    render(template, {
       library: library?.path ?? "",
       store: quoter.quote({ text: path, origin: member.settings.get(facts.option)?.origin }),
       user: quoter.quote({ text: service.user }),
@@ -91,7 +93,6 @@ function keystoreFiles({ member, service }: InstalledService): Draft[] {
     });
   const file = { path: keystoreScriptPath(service.name), reader: "shell" } as const;
   const metadata = draftMetadata(file, member, service.name, (text) => text);
-  const script = createDraft(metadata, (quoter) => write(template, quoter));
-  if (library === undefined) return [script];
-  return [inlined === undefined ? script : { ...script, writeInlined: (quoter) => write(inlined, quoter) }, library];
+  const script = createDraft(metadata, write);
+  return library === undefined ? [script] : [script, library];
 }

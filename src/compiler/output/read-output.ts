@@ -1,5 +1,5 @@
 // Reads the manifest of an output directory, and the records that a compile is compared with.
-import { listOf, MalformedRecord, mapOf, optionalString, readString, requiredObject } from "../record/fields.ts";
+import { listOf, MalformedRecord, mapOf, optionalString, readString } from "../record/fields.ts";
 import type { ClusterRecord, NodeRecord } from "../record/record.ts";
 import { deployedRecord, type StateLine } from "../record/state-file.ts";
 import { readBundle, readService, type DigestOf } from "../record/stored.ts";
@@ -14,20 +14,20 @@ import { locate } from "../emit/output-folder.ts";
 import { OutputError, outputProblem, type OutputProblem } from "../emit/problem.ts";
 import { attempt, errnoOf } from "../emit/system.ts";
 import { systemReason } from "../emit/system-reason.ts";
-import { digestOfService, type FileSummary } from "../emit/service-files.ts";
+import { addServiceDigests } from "../compat/output/service-digests.ts";
 
-/** Names a node whose compiled files are missing. They are needed because its manifest is from an earlier mesosc version. */
+/** Names a node whose compiled files are missing. They are needed because its entry in the manifest has no records. */
 export interface MissingFiles {
   readonly gone: string;
 }
 
-/** A node in a manifest from mesosc 0.1.0, which has no records. */
+/** A node whose entry in the manifest has no records. */
 export interface UnrecordedNode extends NodeFacts {
   readonly name: string;
   readonly entry: Entry;
 }
 
-/** Recovers a node's records from its files below `root`. That takes the readers of `import`, so the caller supplies it. */
+/** Recovers a node's records from its files below `root`. It is in src/readers/compat, so the caller supplies it. */
 export type RecoverNode = (node: UnrecordedNode, root: string, targets: Targets) => Promise<NodeRecord | MissingFiles>;
 
 export interface OpenedOutput extends OutputLocation {
@@ -69,7 +69,7 @@ async function compiledCluster(
       (await recoverNode(unrecordedNode(name, entry), root, targets));
     if ("gone" in node) return node;
     const hasDigests = node.services.every(({ files }) => files !== undefined);
-    const addDigests = (): NodeRecord => withManifestDigests(node, entryOf(name, entry)?.["files"], targets);
+    const addDigests = (): NodeRecord => addServiceDigests(node, entryOf(name, entry)?.["files"], targets);
     nodes.push(hasDigests ? node : validated(output, name, addDigests));
   }
   return { cluster: manifest.cluster, nodes };
@@ -171,7 +171,7 @@ function factsIn({ address, os, releases = {} }: Entry): NodeFacts {
   };
 }
 
-/** Returns undefined for a manifest from mesosc 0.1.0, which has no records. */
+/** Undefined if the entry has no records. */
 function readNode(
   name: string,
   line: string,
@@ -192,44 +192,4 @@ function readNode(
 function unrecordedNode(name: string, line: string): UnrecordedNode {
   const entry = parsePrefix(name, line);
   return { ...factsIn(entry), name, entry };
-}
-
-interface ListedFile {
-  /** Undefined in the manifests of 0.1.0. */
-  readonly services: readonly string[] | undefined;
-  /** Undefined for a file with a secret, whose digest in the manifest depends on the secret. */
-  readonly summary: FileSummary | undefined;
-}
-
-/**
- * Computes the digest of each service's files from the manifest's file list. Records from mesosc 0.4.0 and earlier lack it.
- * The files of a service stay unknown if one of them contains a secret. Throws `MalformedRecord`.
- */
-function withManifestDigests(node: NodeRecord, list: unknown, { daemons }: Targets): NodeRecord {
-  const listed = listOf(readFile)(list, "files");
-  if (listed.some(({ services }) => services === undefined)) return node;
-  const running = node.services.map(({ name }) => name);
-  const services = node.services.map((service) => {
-    const { packagings = {} } = daemons.get(service.program) ?? {};
-    const off =
-      service.switchedOff?.split(" ") ??
-      Object.values(packagings)
-        .flat()
-        .flatMap(({ switchedOff = [] }) => switchedOff);
-    const names = [service.name, ...off.filter((name) => !running.includes(name))];
-    const own = listed.filter((file) => file.services?.some((name) => names.includes(name)));
-    const summaries = own.flatMap(({ summary }) => summary ?? []);
-    return summaries.length < own.length ? service : { ...service, files: digestOfService(summaries) };
-  });
-  return { ...node, services };
-}
-
-function readFile(value: unknown, field: string): ListedFile {
-  const file = requiredObject(value, field);
-  const text = (name: string): string => readString(file[name], `${field}.${name}`);
-  const services =
-    file["services"] === undefined ? undefined : listOf(readString)(file["services"], `${field}.services`);
-  if (services === undefined || file["secret"] === true) return { services, summary: undefined };
-  const [mode, content] = file["kind"] === "link" ? ["", text("target")] : [text("mode"), text("sha256")];
-  return { services, summary: { path: text("path"), mode, owner: text("owner"), group: text("group"), content } };
 }

@@ -1,12 +1,11 @@
 // Loads the built-in targets and those in the directories given with `--targets`.
 import type { Disk } from "../../support/disk.ts";
 import { diagnose, type Diagnostic } from "../diagnostics/code.ts";
-import type { Source } from "../text/source.ts";
 import { targetInvalid } from "./codes.ts";
-import { manifestInCurrentForm, optionsInCurrentForm } from "./legacy-format.ts";
+import { upgradeTargetFiles } from "../compat/targets/target-files.ts";
 import { linkTargets } from "./link.ts";
 import type { Targets } from "./target.ts";
-import type { RawTarget, RawTargets } from "./target-files.ts";
+import type { RawTargets } from "./target-files.ts";
 
 export interface LoadedTargets {
   /** Excludes targets with errors. */
@@ -34,10 +33,11 @@ export async function loadTargets(disk: Disk, folders: readonly string[], builti
     }
     const { valid, diagnostics: errors } = validateTargets(raw, existingTargets(targets, all.shapes));
     diagnostics.push(...errors);
+    const upgraded = upgradeTargetFiles(valid);
     all = {
-      targets: [...all.targets, ...valid.targets.map(withCurrentFiles)],
+      targets: [...all.targets, ...upgraded.targets],
       platforms: [...all.platforms, ...valid.platforms],
-      variables: [...all.variables, ...valid.variables.map((file) => converted(file, optionsInCurrentForm))],
+      variables: [...all.variables, ...upgraded.variables],
       shapes: [...all.shapes, ...valid.shapes],
       clients: [...all.clients, ...valid.clients],
       guard: builtin.guard,
@@ -47,17 +47,4 @@ export async function loadTargets(disk: Disk, folders: readonly string[], builti
     targets = linkTargets(all);
   }
   return { targets, diagnostics };
-}
-
-/** Only users' targets are converted. Converting the built-in ones would slow down every start. */
-function withCurrentFiles(target: RawTarget): RawTarget {
-  return {
-    ...target,
-    manifest: converted(target.manifest, manifestInCurrentForm),
-    options: target.options.map((file) => converted(file, optionsInCurrentForm)),
-  };
-}
-
-function converted({ uri, name, text }: Source, convert: (json: unknown) => unknown): Source {
-  return { uri, name, text: JSON.stringify(convert(JSON.parse(text))) };
 }

@@ -9,7 +9,7 @@ import shapesSchema from "../../../targets/schemas/shapes.json" with { type: "js
 import { diagnose, type Diagnostic } from "../diagnostics/code.ts";
 import type { Source } from "../text/source.ts";
 import { targetInvalid, type TargetInvalid } from "./codes.ts";
-import { parsedInCurrentForm } from "./legacy-format.ts";
+import { upgradeParsedFile } from "../compat/targets/target-files.ts";
 import { parseJson, spanAt, type JsonPath, type ParsedJson } from "./parse-json.ts";
 import { validateJson, type SchemaReference } from "./validate/validate-json.ts";
 import type { SchemaTypes } from "./target-files.ts";
@@ -41,7 +41,7 @@ export function* readTargetFile<Name extends keyof SchemaTypes>(
     return undefined;
   }
   const name = typeof schemaFor === "string" ? schemaFor : schemaFor(parsed.value);
-  const json = parsedInCurrentForm(parsed, name);
+  const json = upgradeParsedFile(parsed, name);
   const { errors, references } = validateJson(schemas[name], json);
   for (const { span, data } of errors) yield diagnose(targetInvalid, span, data);
   return errors.length > 0 ? undefined : { json: json as ParsedJson<SchemaTypes[Name]>, references };

@@ -1,16 +1,17 @@
 // Reads the certificate directory, and changes it in transactions.
 import * as fs from "node:fs";
-import { basename, dirname, join, relative, sep } from "node:path";
+import { basename, dirname, join, relative } from "node:path";
 import { takeLock } from "../../compiler/emit/lock.ts";
 import { busy } from "../../compiler/emit/output-codes.ts";
 import { OutputError, outputProblem } from "../../compiler/emit/problem.ts";
 import { prepareSecretsDirectory } from "../../compiler/emit/secrets-directory.ts";
 import { attempt, pathExists, physicalPath } from "../../compiler/emit/system.ts";
-import { certificateFiles } from "../../compiler/model/tls/certificates.ts";
 import { tryTo } from "../../support/try-to.ts";
 import { replaceFile } from "../../compiler/emit/whole-file.ts";
 import { damaged } from "./codes.ts";
 import { ignorePatterns, isPrivate, PREVIOUS } from "./layout.ts";
+import { listFiles } from "./list-files.ts";
+import { moveStrayKeys } from "../compat/certs/stray-keys.ts";
 
 const [LOCK, STAGED, COMMITTED, JOURNAL] = [".mesosc-lock", ".mesosc-staged", ".mesosc-committed", "journal.json"];
 
@@ -30,7 +31,7 @@ export class CertificateDirectory {
     this.root = root;
     this.shownRoot = shownRoot;
     this.keyRoot = inSecrets;
-    const hasOwnKeys = (): boolean => filesIn(root).some((file) => isPrivate(file) && !this.isLink(file));
+    const hasOwnKeys = (): boolean => listFiles(root).some((file) => isPrivate(file) && !this.isLink(file));
     if (inSecrets !== root && !pathExists(inSecrets) && hasOwnKeys()) this.keyRoot = root;
   }
 
@@ -65,33 +66,11 @@ export class CertificateDirectory {
   private linkPrivateFiles(): void {
     if (this.keyRoot === this.root) return;
     const isLinked = (file: string): boolean => isPrivate(file) && !/^previous\/|\.key$/.test(file);
-    for (const file of filesIn(this.root).filter(isLinked))
+    for (const file of listFiles(this.root).filter(isLinked))
       if (this.isLink(file) && !fs.existsSync(join(this.root, file))) fs.unlinkSync(join(this.root, file));
-    for (const file of filesIn(this.keyRoot).filter(isLinked)) {
+    for (const file of listFiles(this.keyRoot).filter(isLinked)) {
       fs.mkdirSync(dirname(join(this.root, file)), { recursive: true });
       attempt(() => fs.symlinkSync(this.linkTarget(file), join(this.root, file)), "EEXIST", "EPERM", "ENOTSUP");
-    }
-  }
-
-  /** The private files that version 0.5 wrote next to the certificates, although the others are in secrets/. */
-  strayFiles(): readonly string[] {
-    if (this.keyRoot === this.root) return [];
-    const files = filesIn(this.root).filter((file) => isPrivate(file) && fs.lstatSync(join(this.root, file)).isFile());
-    // The key of an offline CA is only here for this run.
-    const { caKey } = certificateFiles;
-    return files.join() === caKey && !pathExists(join(this.keyRoot, caKey)) ? [] : files.sort();
-  }
-
-  /** Archives the files that they supersede. A stray file has precedence until it is removed, so this can be interrupted. */
-  private moveStrayFiles(): void {
-    const archive = this.newArchive();
-    for (const file of this.strayFiles()) {
-      const [stray, inSecrets] = [join(this.root, file), join(this.keyRoot, file)];
-      const content = fs.readFileSync(stray);
-      const superseded = pathExists(inSecrets) ? fs.readFileSync(inSecrets) : content;
-      if (!superseded.equals(content)) writePrivate(join(this.keyRoot, archive, file), superseded);
-      writePrivate(inSecrets, content);
-      fs.unlinkSync(stray);
     }
   }
 
@@ -134,7 +113,7 @@ export class CertificateDirectory {
 
   /** Everything below a subdirectory, including new files. */
   listAll(folder: string): readonly string[] {
-    const names = this.roots.flatMap((root) => filesIn(join(root, folder)));
+    const names = this.roots.flatMap((root) => listFiles(join(root, folder)));
     const added = [...this.changes.keys()].filter((file) => file.startsWith(`${folder}/`));
     return [...new Set([...names.map((name) => `${folder}/${name}`), ...added])].sort();
   }
@@ -151,7 +130,7 @@ export class CertificateDirectory {
   /** The private files that other users have permission to access. */
   exposedFiles(): readonly string[] {
     if (process.platform === "win32") return [];
-    const files = [...new Set(this.roots.flatMap(filesIn))].filter(isPrivate).sort();
+    const files = [...new Set(this.roots.flatMap(listFiles))].filter(isPrivate).sort();
     return files.filter((file) => (fs.statSync(this.pathOf(file), { throwIfNoEntry: false })?.mode ?? 0) & 0o077);
   }
 
@@ -173,7 +152,7 @@ export class CertificateDirectory {
       if (this.changes.size > 0) this.commit();
       this.applyCommitted();
       // Only now, because `change` rejects stray keys that are older than their certificates.
-      this.moveStrayFiles();
+      moveStrayKeys(this, this.newArchive());
       this.linkPrivateFiles();
       return result;
     } finally {
@@ -233,15 +212,4 @@ export class CertificateDirectory {
     }
     this.discard(COMMITTED);
   }
-}
-
-function writePrivate(path: string, content: Buffer): void {
-  fs.mkdirSync(dirname(path), { recursive: true });
-  fs.writeFileSync(path, content, { mode: 0o600, flush: true });
-}
-
-/** Everything below a directory, which doesn't have to exist. */
-function filesIn(root: string): readonly string[] {
-  const names = attempt(() => fs.readdirSync(root, { recursive: true, encoding: "utf8" }), "ENOENT", "ENOTDIR");
-  return Array.isArray(names) ? names.map((name) => name.replaceAll(sep, "/")) : [];
 }

@@ -30,7 +30,7 @@ export interface Inventory {
   readonly policy: Policy;
   readonly entries: readonly Entry[];
   readonly problems: OutputProblem[];
-  /** See `strayFiles`. */
+  /** See `findStrayKeys`. */
   readonly strayKeys: readonly string[];
   /** The content of ca.pem. */
   trusted: Certificates;

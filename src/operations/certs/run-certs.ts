@@ -22,6 +22,7 @@ import { writeRequests } from "./requests.ts";
 import type { Subject } from "./x509.ts";
 import { randomBytes } from "node:crypto";
 import { createKeyStore, createTrustStore, storeMatches } from "./containers.ts";
+import { findStrayKeys } from "../compat/certs/stray-keys.ts";
 
 export interface CertsOptions extends IssueOptions {
   /** The path of the certificate directory, for messages. */
@@ -49,7 +50,7 @@ export async function runCerts(cluster: Cluster, options: CertsOptions): Promise
     const inventory: Inventory = {
       cluster: cluster.name,
       directory,
-      strayKeys: directory.strayFiles(),
+      strayKeys: findStrayKeys(directory),
       policy: { ...cluster.certificates, now: options.now },
       trusted: readChain(directory, certificateFiles.ca),
       entries: required.map((each) => readEntry(directory, each)),

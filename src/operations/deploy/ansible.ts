@@ -44,7 +44,7 @@ export interface AnsibleParts {
     files?: FileDigests,
   ) => ReadonlyMap<string, ServiceScript>;
   readonly phases: (node: string) => readonly PhaseFiles[];
-  /** See `inlinedTree`. */
+  /** See `inlineLibraries`. */
   readonly inlined: (tree: NodeTree) => NodeTree;
   /** The node's requirements of its host. */
   readonly preflight: (node: string) => Text;

@@ -2,7 +2,7 @@
 import type { AnsibleParts, PhaseFiles } from "./ansible.ts";
 import { sha256 } from "../../compiler/emit/digest.ts";
 import type { Output } from "../../compiler/emit/output.ts";
-import { generateNode, inlinedTree } from "../../compiler/generate/generate.ts";
+import { generateNode } from "../../compiler/generate/generate.ts";
 import { render } from "../../compiler/targets/render.ts";
 import { membersOn, type CheckedCluster, type Node } from "../../compiler/model/cluster.ts";
 import { withNewNames } from "../../readers/records/compare.ts";
@@ -21,6 +21,7 @@ import type { Phase } from "../plan/strategy/phase.ts";
 import { groupName, serviceGroups } from "./service-groups.ts";
 import { serviceScripts } from "./service-script.ts";
 import { serviceLine } from "../state/lines.ts";
+import { inlineLibraries } from "../compat/plan/inlined-scripts.ts";
 
 /** plan.json. `npm run generate` derives the executor's types from this one. */
 export interface PlanFile extends ExecutorPlan {
@@ -97,7 +98,7 @@ export function executorProject(
     phases: phaseFiles(cluster, previous?.plan),
     inlined(tree) {
       const node = byName.get(tree.node);
-      return node === undefined ? tree : inlinedTree(cluster, node, tree);
+      return node === undefined ? tree : inlineLibraries(cluster, node, tree);
     },
     preflight(name) {
       const node = byName.get(name);

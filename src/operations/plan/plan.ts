@@ -80,8 +80,7 @@ export function planChange(
 ): Plan {
   const diagnostics = [...analysis.diagnostics, ...analysis.allowed];
   const digestsOf = digestFiles && memoize((node: Node) => digestFiles(cluster, node));
-  const inlinedDigestsOf = digestFiles && memoize((node: Node) => digestFiles(cluster, node, "inlined"));
-  const files = digestsOf && inlinedDigestsOf && fileComparer(cluster, digestsOf, inlinedDigestsOf);
+  const files = digestsOf && digestFiles && fileComparer(cluster, digestsOf, digestFiles);
   const record = recordOf(cluster);
   const { services, notCompared } = compare(previous, record, analysis.targets, files?.compareFiles);
   const all = classifyChanges(withDeployedFiles(services, cluster, analysis.host), cluster, diagnostics);

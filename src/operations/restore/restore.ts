@@ -41,7 +41,7 @@ import {
 } from "./copies.ts";
 import { withLocalArchive } from "./local-archive.ts";
 import { openOutputDirectory, type OutputDirectory } from "../../compiler/output/output-directory.ts";
-import { recoverNode } from "../../readers/hosts/stores/deployed-state.ts";
+import { recoverNode } from "../../readers/compat/hosts/stores/recover-node.ts";
 import { ensureStateFile, playbookOutput, previousState, requireOwnOutput } from "../output/deployable-output.ts";
 import { findRevertedSettings } from "./reverted-settings.ts";
 import { ansibleCommand, ansibleSetting, runPlaybook, withSudoPassword } from "./run-playbook.ts";

@@ -227,8 +227,8 @@ class Deployment {
     const analysis = await this.#request.analyze(record);
     const previous = record && {
       record,
-      plan: planChange(record, analysis.checked ?? cluster, analysis, (each, node, form) =>
-        fileDigestsOf(each, node, form, keptTree),
+      plan: planChange(record, analysis.checked ?? cluster, analysis, (each, node, convert) =>
+        fileDigestsOf(each, node, convert, keptTree),
       ),
     };
     this.#planned = { cluster: analysis.checked ?? cluster, analysis, previous, state };

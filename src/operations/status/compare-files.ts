@@ -1,6 +1,5 @@
 // Compares the files that were collected from a host with the files that mesosc generates for its services.
 import { fileDigests, serviceFiles } from "../../compiler/emit/service-files.ts";
-import { inlinedTree } from "../../compiler/generate/generate.ts";
 import { isSourced } from "../../compiler/generate/library.ts";
 import { servicesOn } from "../../compiler/generate/node-drafts.ts";
 import { rewrittenFiles } from "../../compiler/generate/service.ts";
@@ -11,6 +10,7 @@ import { ifKnown, isSameText, mapText, Secret } from "../../support/secret.ts";
 import type { NodeFiles } from "../../readers/hosts/files/node-files.ts";
 import { hasOmittedKey } from "../../readers/hosts/files/omitted-keys.ts";
 import { stripArtifacts } from "../../readers/hosts/files/encoding.ts";
+import { inlineLibraries } from "../compat/plan/inlined-scripts.ts";
 
 /**
  * The `files` of each service's record: the digest of the generated files if the host has them. If the collection or the host's
@@ -38,7 +38,8 @@ export function collectedDigests(
   };
   for (const service of tree.services) {
     const current = digestIn(tree, service);
-    const digest = current === otherFiles ? digestIn(inlinedTree(cluster, node, tree), service) : current;
+    // The scripts of mesosc 0.5 differ from the current ones, but aren't drift.
+    const digest = current === otherFiles ? digestIn(inlineLibraries(cluster, node, tree), service) : current;
     if (digest !== undefined) digests.set(service.name, digest);
   }
   return digests;

@@ -4,7 +4,7 @@ import type { Reference } from "../../compiler/link/names/findings.ts";
 import type { FileSyntax } from "../../compiler/syntax/syntax.ts";
 import type { CheckedCluster, Node, Origin } from "../../compiler/model/cluster.ts";
 import { isWithin, spanText } from "../../compiler/text/source.ts";
-import { draftsOf, servicesOn } from "../../compiler/generate/node-drafts.ts";
+import { collectDrafts, servicesOn } from "../../compiler/generate/node-drafts.ts";
 import { Quoter, readMarks } from "../../compiler/generate/quoter.ts";
 import { maskPasswords } from "../../support/plain-passwords.ts";
 
@@ -31,7 +31,7 @@ export function originsOf(
   path: string,
   variables?: Variables,
 ): FileOrigins | undefined {
-  const draft = draftsOf(servicesOn(cluster, node)).find((candidate) => candidate.path === path);
+  const draft = collectDrafts(servicesOn(cluster, node)).find((candidate) => candidate.path === path);
   if (draft === undefined) return undefined;
   const quoter = new Quoter(draft.reader, "marked");
   const marked = readMarks(draft.write(quoter));
@@ -98,5 +98,5 @@ function nodeOrigins(origin: Origin, node: Node): readonly Origin[] {
 }
 
 export function pathsOf(cluster: CheckedCluster, node: Node): string[] {
-  return draftsOf(servicesOn(cluster, node)).map(({ path }) => path);
+  return collectDrafts(servicesOn(cluster, node)).map(({ path }) => path);
 }

@@ -9,7 +9,7 @@ import type { Disk } from "../../support/disk.ts";
 import { generate } from "../../compiler/generate/generate.ts";
 import { isSnapshot, printSnapshot } from "../../compiler/emit/snapshot.ts";
 import { snapshotDifference } from "../../compiler/emit/snapshot-diff.ts";
-import { maskAsVersion07 } from "../../compiler/emit/snapshot-masks.ts";
+import { maskAsVersion07 } from "../../compiler/compat/emit/snapshot-masks.ts";
 import { withUnixLines } from "../../compiler/text/decode.ts";
 import { drawCluster, type DrawOptions } from "../graph/draw-cluster.ts";
 import type { ClusterTrees, NodeTree as Tree } from "../../compiler/generate/tree.ts";

@@ -4,7 +4,7 @@ import { groupBy } from "../../support/group-by.ts";
 import { memoize } from "../../support/memoize.ts";
 import type { Draft } from "../../compiler/generate/daemon-files.ts";
 import { generateNode } from "../../compiler/generate/generate.ts";
-import { draftsOf, servicesOn } from "../../compiler/generate/node-drafts.ts";
+import { collectDrafts, servicesOn } from "../../compiler/generate/node-drafts.ts";
 import type { TreeFile } from "../../compiler/generate/tree.ts";
 import { roleTitle } from "../../compiler/model/role-title.ts";
 import type { CheckedCluster, Cluster, Member, Node } from "../../compiler/model/cluster.ts";
@@ -63,7 +63,7 @@ function filesOn(cluster: CheckedCluster, node: Node, member: Member | undefined
 /** Cached, because each keystroke that leaves an error asks for the paths of the same valid version again. */
 function pathsOn(cluster: CheckedCluster, node: Node, member: Member | undefined): readonly string[] {
   const cache = draftsByNode(cluster);
-  const drafts = cache.get(node) ?? draftsOf(servicesOn(cluster, node));
+  const drafts = cache.get(node) ?? collectDrafts(servicesOn(cluster, node));
   cache.set(node, drafts);
   return drafts.filter((draft) => member === undefined || draft.member === member).map(({ path }) => path);
 }

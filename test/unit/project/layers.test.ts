@@ -101,7 +101,7 @@ const allowedImports: readonly { readonly name: RegExp; readonly may: RegExp; re
   { name: /^commander$/, may: /^src\/\w+\/cli\//, why: "only the CLI parses arguments" },
   {
     name: /^(node:)?(fs|fs\/promises|os|child_process|process|tty|readline|net|http|https)$/,
-    may: /^src\/\w+\/(emit\/|hosts\/stores\/|backup\/read-backup|certs\/(directory|exposure)|workspace\/(real-disk|builtin-targets)|runtime-files\.ts|status\/connection|lsp\/temporary-files|(state|output|ssh|rollout|restore|cli)\/)/,
+    may: /^src\/\w+\/(emit\/|hosts\/stores\/|backup\/read-backup|certs\/(directory|exposure|list-files|stray-keys)|workspace\/(real-disk|builtin-targets)|runtime-files\.ts|status\/connection|lsp\/temporary-files|(state|output|ssh|rollout|restore|cli)\/)/,
     why: "the stages between parsing and emitting must not use the disk, clock, environment or console",
   },
   {
@@ -168,7 +168,13 @@ function targetOf({ from, specifier }: Import): string | undefined {
   return specifier.startsWith(".") ? relative(root, join(root, dirname(from), specifier)) : undefined;
 }
 
-function layerOf(path: string): string {
+/** A `compat` folder mirrors its parent: the rules for `compiler/emit` also apply to `compiler/compat/emit`. */
+function withoutCompat(path: string): string {
+  return path.replace("/compat/", "/");
+}
+
+function layerOf(file: string): string {
+  const path = withoutCompat(file);
   return layers.find((layer) => path === layer || path.startsWith(`${layer}/`)) ?? "";
 }
 
@@ -210,7 +216,7 @@ describe("the compiler's commands", () => {
   test("compile.ts loads the operations on demand, for a playbook, an output directory of mesosc 0.1.0 or an outdated snapshot", () => {
     expect(operationsReachedFrom("compile.ts")).toEqual([
       "dynamic import of src/operations/output/compile-playbook.ts",
-      "dynamic import of src/readers/hosts/stores/deployed-state.ts",
+      "dynamic import of src/readers/compat/hosts/stores/recover-node.ts",
       "dynamic import of src/readers/hosts/stores/snapshot-state.ts",
     ]);
   });
@@ -266,7 +272,7 @@ describe("layers", () => {
         return builtin.has(each.specifier.replace(/^node:/, ""))
           ? []
           : [`${place(each)}, which has no entry in \`allowedImports\``];
-      return rule.may.test(each.from) ? [] : [`${place(each)}, but ${rule.why}`];
+      return rule.may.test(withoutCompat(each.from)) ? [] : [`${place(each)}, but ${rule.why}`];
     });
     expect(wrong).toEqual([]);
   });

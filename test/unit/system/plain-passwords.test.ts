@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { printSnapshot } from "../../../src/compiler/emit/snapshot.ts";
-import { maskAsVersion07 } from "../../../src/compiler/emit/snapshot-masks.ts";
+import { maskAsVersion07 } from "../../../src/compiler/compat/emit/snapshot-masks.ts";
 import { generate } from "../../../src/compiler/generate/generate.ts";
 import { loggedSecrets } from "../../../src/operations/deploy/logged-secrets.ts";
 import { recordOf } from "../../../src/compiler/record/record-of.ts";

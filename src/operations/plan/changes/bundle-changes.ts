@@ -21,6 +21,7 @@ import { missingIn, Secret } from "../../../support/secret.ts";
 import { fileReasons, type Row } from "../output/change-table.ts";
 import { describeSetting } from "../output/describe-change.ts";
 import type { PlannedChange } from "./planned-change.ts";
+import { isVersion07Digest } from "../../compat/plan/bundle-digests.ts";
 
 export interface BundleChange {
   readonly node: string;
@@ -127,10 +128,11 @@ function compareFiles({ files }: BundleRecord, planned: BundleRecord | undefined
   return files === planned.files ? undefined : "changed";
 }
 
-/** Up to mesosc 0.7, the digest of a bundle has no separate part for its libraries, so equal settings have to suffice. */
+/** Compares two different digests of a bundle whose settings are unchanged. */
 function differInLibraries(before: string, after: string): boolean {
-  const [ownBefore, ownAfter] = [withoutLibraryDigest(before), withoutLibraryDigest(after)];
-  return ownAfter !== after && (ownBefore === ownAfter || ownBefore === before);
+  const ownAfter = withoutLibraryDigest(after);
+  const hasLibraries = ownAfter !== after;
+  return hasLibraries && (withoutLibraryDigest(before) === ownAfter || isVersion07Digest(before));
 }
 
 /** The rows for the table of a plan. Nodes with the same change share a row. */

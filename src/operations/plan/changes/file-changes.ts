@@ -3,9 +3,12 @@ import type { CheckedCluster, Node } from "../../../compiler/model/cluster.ts";
 import type { ServiceChange, ServicePairing } from "../../../readers/records/compare.ts";
 import { driftedFiles, withoutLibraryDigest, type FileDigests } from "../../../compiler/record/record.ts";
 import type { BundleChange } from "./bundle-changes.ts";
+import type { NodeTree } from "../../../compiler/generate/tree.ts";
+import { memoize } from "../../../support/memoize.ts";
+import { inlineLibraries } from "../../compat/plan/inlined-scripts.ts";
 
 /** Generates the files of a node. It is a parameter because hashing isn't available in browsers. */
-export type DigestFiles = (cluster: CheckedCluster, node: Node, form?: "inlined") => FileDigests;
+export type DigestFiles = (cluster: CheckedCluster, node: Node, convert?: (tree: NodeTree) => NodeTree) => FileDigests;
 
 export interface FileComparer {
   /** The argument of `compare`. */
@@ -14,12 +17,15 @@ export interface FileComparer {
   readonly scriptUpdates: readonly BundleChange[];
 }
 
-/** `inlinedDigestsOf` returns the digests that mesosc 0.5 recorded for the same files. */
+/** `digestsOf` is the cached result of `digestFiles`, which the comparison of bundles also uses. */
 export function fileComparer(
   cluster: CheckedCluster,
   digestsOf: (node: Node) => FileDigests,
-  inlinedDigestsOf: (node: Node) => FileDigests,
+  digestFiles: DigestFiles,
 ): FileComparer {
+  const digestAsVersion05 = memoize((node: Node) =>
+    digestFiles(cluster, node, (tree) => inlineLibraries(cluster, node, tree)),
+  );
   const scriptUpdates: BundleChange[] = [];
   const nodes = new Map(cluster.nodes.map((node) => [node.name, node]));
   const compareFiles: FileComparer["compareFiles"] = ({ node: name, previous, service, changes }) => {
@@ -32,7 +38,7 @@ export function fileComparer(
     if (digest === undefined) return "unknown";
     if (digest === previous.files) return undefined;
     const hasSameOwnFiles = withoutLibraryDigest(digest) === withoutLibraryDigest(previous.files);
-    if (!hasSameOwnFiles && inlinedDigestsOf(node).get(service.name) !== previous.files) return "changed";
+    if (!hasSameOwnFiles && digestAsVersion05(node).get(service.name) !== previous.files) return "changed";
     const update = { node: name, name: `${service.name}-scripts`, service: service.name };
     scriptUpdates.push({
       ...update,

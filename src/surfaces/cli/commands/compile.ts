@@ -50,7 +50,7 @@ export const compile: CliCommand = {
 const loadPlaybookCompiler = async () =>
   (await import("../../../operations/output/compile-playbook.ts")).compilePlaybook;
 const recoverNode: RecoverNode = async (node, root, targets) =>
-  (await import("../../../readers/hosts/stores/deployed-state.ts")).recoverNode(node, root, targets);
+  (await import("../../../readers/compat/hosts/stores/recover-node.ts")).recoverNode(node, root, targets);
 
 async function run(shell: Shell, call: Call): Promise<ExitCode> {
   const [given] = call.operands;

@@ -4,7 +4,7 @@ import type { Analysis } from "../../../compiler/analysis.ts";
 import type { CheckedCluster } from "../../../compiler/model/cluster.ts";
 import { serviceGroups } from "../../../operations/deploy/service-groups.ts";
 import { openOutputDirectory, rejectOutputOfBase } from "../../../compiler/output/output-directory.ts";
-import { recoverNode } from "../../../readers/hosts/stores/deployed-state.ts";
+import { recoverNode } from "../../../readers/compat/hosts/stores/recover-node.ts";
 import { requireOwnOutput } from "../../../operations/output/deployable-output.ts";
 import { checkedOrReported } from "../../../compiler/output/print-diagnostics.ts";
 import { deploy, invalidCluster, type DeployRequest } from "../../../operations/rollout/deployment.ts";

@@ -8,7 +8,7 @@ import { hideInformationIfErrors, isError } from "../../../compiler/reporting.ts
 import { visible } from "../../../compiler/diagnostics/visible.ts";
 import { clusterOfSnapshot, isSnapshot, printSnapshot } from "../../../compiler/emit/snapshot.ts";
 import { snapshotDifference } from "../../../compiler/emit/snapshot-diff.ts";
-import { maskAsVersion07 } from "../../../compiler/emit/snapshot-masks.ts";
+import { maskAsVersion07 } from "../../../compiler/compat/emit/snapshot-masks.ts";
 import { replaceFile } from "../../../compiler/emit/whole-file.ts";
 import { generate } from "../../../compiler/generate/generate.ts";
 import { withUnixLines } from "../../../compiler/text/decode.ts";

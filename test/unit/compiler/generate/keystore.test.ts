@@ -3,11 +3,12 @@ import { readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { sha256 } from "../../../../src/compiler/emit/digest.ts";
-import { generateNode, inlinedTree } from "../../../../src/compiler/generate/generate.ts";
+import { generateNode } from "../../../../src/compiler/generate/generate.ts";
 import { reveal } from "../../../../src/support/secret.ts";
 import { analysisOf } from "../../../helpers/analyze.ts";
 import { mesosc } from "../../../helpers/cli.ts";
 import { temporaryFolder } from "../../../helpers/folder.ts";
+import { inlineLibraries } from "../../../../src/operations/compat/plan/inlined-scripts.ts";
 
 test("the script of 0.5.0 is recognized, so that its replacement doesn't restart Marathon", async () => {
   const text = `cluster c { os = debian12 }
@@ -24,7 +25,7 @@ framework marathon on m1 { tls = true  jvm { version = 8 } }`;
   const { checked } = analysisOf(text, { otherFiles });
   const [node] = checked?.nodes ?? [];
   if (checked === undefined || node === undefined) throw new Error("the cluster file has errors");
-  const { files } = inlinedTree(checked, node, generateNode(checked, node));
+  const { files } = inlineLibraries(checked, node, generateNode(checked, node));
   const scripts = files.filter(({ path }) => path.endsWith("keystore.sh"));
   // The digest of the file that mesosc 0.5.0 generates.
   expect(scripts.map(({ content }) => sha256(reveal(content)))).toEqual([

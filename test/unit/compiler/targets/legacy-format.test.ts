@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { builtinTargets } from "../../../../src/compiler/workspace/builtin-targets.ts";
 import { realDisk } from "../../../../src/compiler/workspace/real-disk.ts";
-import { manifestInCurrentForm, optionsInCurrentForm } from "../../../../src/compiler/targets/legacy-format.ts";
+import { upgradeManifest, upgradeOptions } from "../../../../src/compiler/compat/targets/target-format.ts";
 import { loadTargets } from "../../../../src/compiler/targets/load.ts";
 import { temporaryFolder } from "../../../helpers/folder.ts";
 
@@ -27,8 +27,8 @@ test.each([
 ])("%s", (kind, earlier, current) => {
   const option = { name: "n", type: "string" };
   const expected = [{ ...option, [kind]: [current] }];
-  expect(optionsInCurrentForm([{ ...option, [kind]: [earlier] }])).toEqual(expected);
-  expect(optionsInCurrentForm(expected)).toEqual(expected);
+  expect(upgradeOptions([{ ...option, [kind]: [earlier] }])).toEqual(expected);
+  expect(upgradeOptions(expected)).toEqual(expected);
 });
 
 test("conditions in a manifest are converted", () => {
@@ -58,8 +58,8 @@ test("conditions in a manifest are converted", () => {
     rollout: { needs: [{ program: "Java", if: [{ option: "o" }] }], health: { variants: [{ if: { option: "o" } }] } },
     status: { metrics: { path: "/m", if: "m" }, shows: { at: "/flags", unless: "a" } },
   };
-  expect(manifestInCurrentForm(earlier)).toEqual(current);
-  expect(manifestInCurrentForm(current)).toEqual(current);
+  expect(upgradeManifest(earlier)).toEqual(current);
+  expect(upgradeManifest(current)).toEqual(current);
 });
 
 test("conditions of reserved variables and of a file that the daemon rewrites are converted", () => {
@@ -81,8 +81,8 @@ test("conditions of reserved variables and of a file that the daemon rewrites ar
     ],
     { file: "f", when: { option: "o", is: "true" } },
   );
-  expect(manifestInCurrentForm(earlier)).toEqual(current);
-  expect(manifestInCurrentForm(current)).toEqual(current);
+  expect(upgradeManifest(earlier)).toEqual(current);
+  expect(upgradeManifest(current)).toEqual(current);
 });
 
 test("conditions of options and of a library's variables are converted", async () => {
@@ -114,6 +114,6 @@ test("built-in options have the current form, because nothing converts them", ()
     const options: unknown = JSON.parse(text, (key, value: unknown) =>
       ["when", "unless"].includes(key) && Array.isArray(value) && value.length === 1 ? (value[0] as unknown) : value,
     );
-    expect(options, name).toEqual(optionsInCurrentForm(options));
+    expect(options, name).toEqual(upgradeOptions(options));
   }
 });

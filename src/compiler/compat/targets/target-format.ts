@@ -1,28 +1,28 @@
-// Converts targets written for earlier versions of mesosc to the current format.
-import { listOf } from "../catalog/condition.ts";
-import { isObject } from "../../support/json.ts";
-import type { ParsedJson } from "./parse-json.ts";
+// For custom targets that were written for mesosc 0.4 and earlier: converts their JSON to the current format.
+// Without this, validation would reject the keys that have since been renamed or removed.
+import { isObject } from "../../../support/json.ts";
+import { listOf } from "../../catalog/condition.ts";
 
 /** Converts a daemon's options to the current format. */
-export function optionsInCurrentForm(options: unknown): unknown {
+export function upgradeOptions(options: unknown): unknown {
   return each(options, (option) => {
     if (!isObject(option)) return option;
     const { ineffective, risky, insecure, conflicts, requires, logins } = option;
     // Most options have none of these.
     if ((ineffective ?? risky ?? insecure ?? conflicts ?? requires ?? logins) === undefined) return option;
     return withChanged(option, {
-      ineffective: (cautions) => each(cautions, conditional),
-      risky: (cautions) => each(cautions, conditional),
-      insecure: (gaps) => each(gaps, conditional),
-      conflicts: (relations) => each(relations, relationFrom),
-      requires: (relations) => each(relations, relationFrom),
-      logins: (facts) => withChanged(facts, { sections: eachRenamed, modules: eachRenamed }),
+      ineffective: (cautions) => each(cautions, upgradeConditions),
+      risky: (cautions) => each(cautions, upgradeConditions),
+      insecure: (gaps) => each(gaps, upgradeConditions),
+      conflicts: (relations) => each(relations, upgradeRelation),
+      requires: (relations) => each(relations, upgradeRelation),
+      logins: (facts) => withChanged(facts, { sections: renameIfToWhen, modules: renameIfToWhen }),
     });
   });
 }
 
 /** In the legacy format, each kind of rule has its own keys for conditions. */
-function conditional(fact: unknown): unknown {
+function upgradeConditions(fact: unknown): unknown {
   if (!isObject(fact)) return fact;
   const { is, packaging, idAbove, kernel, lacking, below, like, unlike, with: other, without, ...rest } = fact;
   const own = withoutUndefined({ is, packaging, idAbove, kernel, lacking, below, like, unlike });
@@ -36,10 +36,10 @@ function conditional(fact: unknown): unknown {
   return withoutUndefined({ since, until, absentIn, when: single(when), unless: single(unless), ...others });
 }
 
-function relationFrom(relation: unknown): unknown {
+function upgradeRelation(relation: unknown): unknown {
   if (!isObject(relation)) return relation;
   const { or, has, while: third, ...rest } = relation;
-  const current = conditional(rest) as Record<string, unknown>;
+  const current = upgradeConditions(rest) as Record<string, unknown>;
   const { option, since, until, absentIn, when, unless, ...others } = current;
   return withoutUndefined({
     option,
@@ -53,15 +53,18 @@ function relationFrom(relation: unknown): unknown {
   });
 }
 
-function eachRenamed(facts: unknown): unknown {
+function renameIfToWhen(facts: unknown): unknown {
   return each(facts, (fact) => renamed(fact, { if: "when" }));
 }
 
 /** Converts a daemon's manifest to the current format. Invalid values are kept, so that validation reports them. */
-export function manifestInCurrentForm(facts: unknown): unknown {
-  const manifest = withConditions(withoutObsoleteTraits(withoutObsolete(facts)));
+export function upgradeManifest(facts: unknown): unknown {
+  const manifest = upgradeManifestConditions(withoutObsoleteTraits(withoutObsolete(facts)));
   if (!isObject(manifest) || !isObject(manifest["packagings"])) return manifest;
-  const packagings = Object.entries(manifest["packagings"]).map(([name, layouts]) => [name, each(layouts, layoutFrom)]);
+  const packagings = Object.entries(manifest["packagings"]).map(([name, layouts]) => [
+    name,
+    each(layouts, upgradeLayout),
+  ]);
   return { ...manifest, packagings: Object.fromEntries(packagings) as unknown };
 }
 
@@ -100,7 +103,7 @@ function withoutObsoleteTraits(manifest: unknown): unknown {
   return { ...manifest, traits: Object.fromEntries(traits) };
 }
 
-function withConditions(manifest: unknown): unknown {
+function upgradeManifestConditions(manifest: unknown): unknown {
   const isOn = (option: unknown): unknown => (typeof option === "string" ? { option, is: "true" } : option);
   const ofSetting = (condition: unknown): unknown => renamed(condition, { setting: "option" });
   return withChanged(manifest, {
@@ -118,10 +121,10 @@ function withConditions(manifest: unknown): unknown {
       }),
     rollout: (rollout) =>
       withChanged(rollout, {
-        outside: eachRenamed,
-        needs: eachRenamed,
+        outside: renameIfToWhen,
+        needs: renameIfToWhen,
         rewrites: (rewrites) => withChanged(renamed(rewrites, { if: "when" }), { when: isOn }),
-        health: (health) => withChanged(health, { variants: eachRenamed, members: withoutPatterns }),
+        health: (health) => withChanged(health, { variants: renameIfToWhen, members: withoutPatterns }),
       }),
     status: (status) =>
       withChanged(status, {
@@ -131,15 +134,7 @@ function withConditions(manifest: unknown): unknown {
   });
 }
 
-/** Converts a parsed file. `legacyNames` lets errors in renamed keys point to the key in the source. */
-export function parsedInCurrentForm(json: ParsedJson, schema: string): ParsedJson {
-  if (schema === "options") return { ...json, value: optionsInCurrentForm(json.value) };
-  if (schema !== "program") return json;
-  const legacyNames = { transport: "delivery", propertyTransport: "propertyDelivery", alters: "loses" };
-  return { ...json, value: manifestInCurrentForm(json.value), legacyNames };
-}
-
-function layoutFrom(layout: unknown): unknown {
+function upgradeLayout(layout: unknown): unknown {
   if (!isObject(layout)) return layout;
   const {
     delivery,
@@ -147,22 +142,22 @@ function layoutFrom(layout: unknown): unknown {
     build: _build,
     ...rest
   } = withChanged(layout, {
-    reservedVariables: reservedFrom,
-    further: (further) => withChanged(further, { reservedVariables: reservedFrom }),
+    reservedVariables: upgradeReservedVariables,
+    further: (further) => withChanged(further, { reservedVariables: upgradeReservedVariables }),
   }) as Record<string, unknown>;
-  const { transport = transportFrom(delivery), propertyTransport = transportFrom(propertyDelivery) } = rest;
+  const { transport = upgradeDelivery(delivery), propertyTransport = upgradeDelivery(propertyDelivery) } = rest;
   const { switchedOff, service } = rest;
   return {
     ...rest,
     transport,
     propertyTransport,
     switchedOff: each(switchedOff, (off) => (isObject(off) ? off["service"] : off)),
-    service: isObject(service) ? { ...service, arguments: argumentsFrom(service["arguments"]) } : service,
+    service: isObject(service) ? { ...service, arguments: upgradeArguments(service["arguments"]) } : service,
   };
 }
 
 /** `when` can be the name of a section, and `unless` that of an option. */
-function reservedFrom(variables: unknown): unknown {
+function upgradeReservedVariables(variables: unknown): unknown {
   return each(variables, (variable) =>
     withChanged(variable, {
       when: (section) => (typeof section === "string" ? { section } : section),
@@ -171,7 +166,7 @@ function reservedFrom(variables: unknown): unknown {
   );
 }
 
-function transportFrom(delivery: unknown): unknown {
+function upgradeDelivery(delivery: unknown): unknown {
   return each(delivery, (entry) => {
     if (!isObject(entry)) return entry;
     const { loses, ...rest } = entry;
@@ -180,9 +175,10 @@ function transportFrom(delivery: unknown): unknown {
 }
 
 /** All options, none, or a list. */
-function argumentsFrom(options: unknown): unknown {
+function upgradeArguments(options: unknown): unknown {
   if (Array.isArray(options)) return options.length === 0 ? undefined : { options };
-  return typeof options === "boolean" ? (options ? { options: "all" } : undefined) : options;
+  if (typeof options !== "boolean") return options;
+  return options ? { options: "all" } : undefined;
 }
 
 function each(list: unknown, change: (item: unknown) => unknown): unknown {
