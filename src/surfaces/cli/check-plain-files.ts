@@ -1,8 +1,6 @@
 // The part of `mesosc check` for the files of daemons. It is loaded only if an operand isn't a cluster file.
 import { dirname, relative, resolve } from "node:path";
 import { knownCodes } from "../../compiler/codes.generated.ts";
-import type { Diagnostic } from "../../compiler/diagnostics/code.ts";
-import type { Skipped } from "../../compiler/diagnostics/format.ts";
 import { visible } from "../../compiler/diagnostics/visible.ts";
 import { matchesExclude } from "../../compiler/settings/exclude.ts";
 import { readSettings } from "../../compiler/settings/read-settings.ts";
@@ -24,16 +22,7 @@ import { analysisRequest, validateVersion } from "./analyze-files.ts";
 import type { Flags } from "./flags.ts";
 import { placeOf, plainFiles, searchLimit } from "./hosts/plain-files.ts";
 import { describeSkipped, suggestNextSteps, summarize } from "./plain-summary.ts";
-
-export interface PlainResult {
-  readonly diagnostics: readonly Diagnostic[];
-  readonly skipped: readonly Skipped[];
-  readonly isAllSkipped: boolean;
-  /** What was checked and what was skipped, in one line. Empty if no file concerns a daemon. */
-  readonly summary: string;
-  /** How to state what was assumed, and how to import the files. */
-  readonly hints: string;
-}
+import type { PlainResult } from "./check-results.ts";
 
 export async function checkPlainFiles(
   operands: readonly string[],

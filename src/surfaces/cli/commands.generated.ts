@@ -23,7 +23,7 @@ export const commands: ReadonlyMap<string, () => Promise<CliCommand>> = new Map(
   ["restart", async () => (await import("./commands/restart.ts")).restart],
   ["restore", async () => (await import("./commands/restore.ts")).restore],
   ["start", async () => (await import("./commands/start.ts")).start],
-  ["status", async () => (await import("./commands/status.ts")).status],
+  ["status", async () => (await import("./commands/status/status.ts")).status],
   ["stop", async () => (await import("./commands/stop.ts")).stop],
   ["why", async () => (await import("./commands/why/why.ts")).why],
 ]);

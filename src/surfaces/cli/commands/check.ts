@@ -1,4 +1,4 @@
-// `mesosc check`: reports problems in cluster files.
+// `mesosc check`: reports problems in cluster files, and in plain files, which are a daemon's own files such as zoo.cfg.
 import { existsSync } from "node:fs";
 import { dirname, join, relative, resolve } from "node:path";
 import type { Diagnostic } from "../../../compiler/diagnostics/code.ts";
@@ -12,10 +12,11 @@ import { visible } from "../../../compiler/diagnostics/visible.ts";
 import { formatList } from "../../../compiler/diagnostics/wording.ts";
 import { keepVerifiedFixes, listDiagnostics } from "../../../compiler/workspace/verify-fixes.ts";
 import { alreadyRead, analyzeFiles } from "../analyze-files.ts";
-import { withExamples, withSection, type CliCommand } from "../command.ts";
-import { checkOperands, daemonOperands } from "../check-operands.ts";
-import { UsageError, type Shell } from "../../../compiler/shell.ts";
-import { repeatable, repeated, sharedFlag, single, withClusterFlags } from "../flags.ts";
+import { withExamples, withSection, type CliCommand, type Call } from "../command.ts";
+import { checkOperands, daemonOperands, type CheckOperands } from "../check-operands.ts";
+import { UsageError, type Shell, type ExitCode } from "../../../compiler/shell.ts";
+import { repeatable, repeated, sharedFlag, single, withClusterFlags, type Flags } from "../flags.ts";
+import type { CheckResults, ClusterResults, PlainResult } from "../check-results.ts";
 
 export const check: CliCommand = {
   name: "check",
@@ -58,52 +59,90 @@ export const check: CliCommand = {
       '    "exclude": ["attic/**"] }',
     ]);
   },
-  async run(shell, { operands, flags }) {
-    const fixes = flags["fix"] === true;
-    const sortOperands = flags["daemonFiles"] === true ? daemonOperands : checkOperands;
-    const { clusterFiles: files, others, texts, settingsErrors } = await sortOperands(operands, shell);
-    if (fixes && operands.includes("-") && files.length + others.length > 1)
-      throw new UsageError("--fix can't combine standard input with files", "fix them in separate commands");
-    if (files.length === 0 && others.length > 0 && repeated(flags, "define").length > 0)
-      throw new UsageError("-D sets a variable of a cluster file, and none of these files is one");
-    const disk = alreadyRead(texts, shell);
-    const { analyses: all, fixed } =
-      fixes && files.length > 0
-        ? await (await import("../fix-files.ts")).fixFiles(shell, files, flags, disk)
-        : { analyses: await analyzeFiles(shell, files, flags, { disk }), fixed: fixes ? [] : undefined };
-    const format = single(flags, "format") ?? "text";
-    const printsFixes = ["json", "sarif"].includes(format);
-    // An included file is part of a cluster, whatever it contains.
-    const included = new Set(all.flatMap(({ sources }) => sources.map(({ uri }) => resolve(shell.folder, uri))));
-    const plainOperands = others.filter((operand) => !included.has(resolve(shell.folder, operand)));
-    const readers = plainOperands.length === 0 ? undefined : await import("../check-plain-files.ts");
-    const plain = await readers?.checkPlainFiles(plainOperands, texts, shell, flags, printsFixes);
-    const analyses = withoutIncludedFiles(all, shell.folder);
-    const found = analyses.flatMap(printsFixes ? keepVerifiedFixes : listDiagnostics);
-    // Standard output has the fixed source.
-    const results = fixes && operands.includes("-") ? shell.messages : shell.results;
-    const shared = [...compareClusters(analyses), ...(plain?.diagnostics ?? [])];
-    const diagnostics = [...settingsErrors, ...found, ...shared].filter(
-      ({ allowed }) => !allowed || flags["omitAllowed"] !== true,
-    );
-    const needsRepositoryPaths = ["github", "gitlab", "sarif"].includes(format);
-    const print = await formats.get(format)?.();
-    const missing = [...new Set(analyses.flatMap(({ missingSecrets }) => missingSecrets.map(({ name }) => name)))];
-    const shown = needsRepositoryPaths ? withRepositoryPaths(diagnostics, shell) : diagnostics;
-    const printed = print?.(shown, results.palette, missing, fixed, plain?.skipped) ?? "";
-    if (printed !== "") results.write(printed);
-    // If everything was skipped, there was nothing to find.
-    const isClean = printed === "" && (analyses.length > 0 || plain?.isAllSkipped !== true);
-    const summary = [isClean ? "no problems found" : "", plain?.summary ?? ""].filter((part) => part !== "").join(": ");
-    if (summary !== "") shell.messages.write(`${summary}\n`);
-    if (missing.length > 0) shell.messages.write(`missing secrets were not checked: ${visible(formatList(missing))}\n`);
-    if (plain?.hints && shell.messages.terminal === "terminal") shell.messages.write(`\n${plain.hints}`);
-    const { errors, warnings } = countDiagnostics(diagnostics);
-    return errors > 0 || (flags["strict"] === true && warnings > 0) ? 1 : 0;
-  },
+  run,
 };
 
-/** Drops files that another file includes: a glob matches them too, but only the base of another cluster is standalone. */
+/** Verifying a fix takes a whole analysis, so it is done only for the formats that print fixes. */
+const formatsWithFixes = ["json", "sarif"];
+const formatsWithRepositoryPaths = ["github", "gitlab", "sarif"];
+
+async function run(shell: Shell, call: Call): Promise<ExitCode> {
+  const { operands, flags } = call;
+  const classifyOperands = flags["daemonFiles"] === true ? daemonOperands : checkOperands;
+  const inputs = await classifyOperands(operands, shell);
+  rejectInapplicableFlags(call, inputs);
+
+  const format = single(flags, "format") ?? "text";
+  const results = await checkFiles(shell, inputs, flags, formatsWithFixes.includes(format));
+  await printResults(shell, results, format, call);
+
+  const { errors, warnings } = countDiagnostics(results.diagnostics);
+  const failures = flags["strict"] === true ? errors + warnings : errors;
+  return failures > 0 ? 1 : 0;
+}
+
+function rejectInapplicableFlags(call: Call, { clusterFiles, others }: CheckOperands): void {
+  if (isFixingStandardInput(call) && clusterFiles.length + others.length > 1)
+    throw new UsageError("--fix can't combine standard input with files", "fix them in separate commands");
+  const hasOnlyPlainFiles = clusterFiles.length === 0 && others.length > 0;
+  if (hasOnlyPlainFiles && repeated(call.flags, "define").length > 0)
+    throw new UsageError("-D sets a variable of a cluster file, and none of these files is one");
+}
+
+function isFixingStandardInput({ operands, flags }: Call): boolean {
+  return flags["fix"] === true && operands.includes("-");
+}
+
+async function checkFiles(
+  shell: Shell,
+  inputs: CheckOperands,
+  flags: Flags,
+  printsFixes: boolean,
+): Promise<CheckResults> {
+  // Cluster files come first, because a file that one of them includes is never a plain file, whatever it contains.
+  const clusters = await checkClusterFiles(shell, inputs, flags);
+  const plainOperands = withoutClusterSources(inputs.others, clusters.analyses, shell.folder);
+  let plain: PlainResult | undefined;
+  if (plainOperands.length > 0) {
+    // Imported on demand, so that a check of cluster files doesn't load the readers.
+    const { checkPlainFiles } = await import("../check-plain-files.ts");
+    plain = await checkPlainFiles(plainOperands, inputs.texts, shell, flags, printsFixes);
+  }
+
+  const analyses = withoutIncludedFiles(clusters.analyses, shell.folder);
+  const all = [
+    ...inputs.settingsErrors,
+    ...analyses.flatMap(printsFixes ? keepVerifiedFixes : listDiagnostics),
+    ...compareClusters(analyses),
+    ...(plain?.diagnostics ?? []),
+  ];
+  const diagnostics = flags["omitAllowed"] === true ? all.filter(({ allowed }) => !allowed) : all;
+  return { analyses, fixed: clusters.fixed, plain, diagnostics };
+}
+
+async function checkClusterFiles(
+  shell: Shell,
+  { clusterFiles, texts }: CheckOperands,
+  flags: Flags,
+): Promise<ClusterResults> {
+  const disk = alreadyRead(texts, shell);
+  const shouldFix = flags["fix"] === true;
+  if (shouldFix && clusterFiles.length > 0) {
+    const { fixFiles } = await import("../fix-files.ts");
+    return fixFiles(shell, clusterFiles, flags, disk);
+  }
+  return { analyses: await analyzeFiles(shell, clusterFiles, flags, { disk }), fixed: shouldFix ? [] : undefined };
+}
+
+function withoutClusterSources(operands: readonly string[], analyses: readonly Analysis[], folder: string): string[] {
+  const sourcePaths = new Set(analyses.flatMap(({ sources }) => sources.map(({ uri }) => resolve(folder, uri))));
+  return operands.filter((operand) => !sourcePaths.has(resolve(folder, operand)));
+}
+
+/**
+ * A glob also matches the files that a cluster file includes. Those aren't complete clusters, so their own analyses are dropped.
+ * The exception is the base that another cluster amends.
+ */
 function withoutIncludedFiles(analyses: readonly Analysis[], folder: string): Analysis[] {
   const path = (source: Source) => resolve(folder, source.uri);
   const includedPaths = new Set(analyses.flatMap(({ sources: [, ...included] }) => included.map(path)));
@@ -112,29 +151,56 @@ function withoutIncludedFiles(analyses: readonly Analysis[], folder: string): An
   return analyses.filter(({ sources: [main] }) => main === undefined || !includedPaths.has(path(main)));
 }
 
+async function printResults(shell: Shell, results: CheckResults, format: string, call: Call): Promise<void> {
+  const { analyses, diagnostics, fixed, plain } = results;
+  const { messages } = shell;
+  // With `--fix -`, standard output has the fixed source.
+  const stream = isFixingStandardInput(call) ? messages : shell.results;
+  const print = await formats.get(format)?.();
+  const missingSecrets = [...new Set(analyses.flatMap((each) => each.missingSecrets.map(({ name }) => name)))];
+  const shown = formatsWithRepositoryPaths.includes(format) ? withRepositoryPaths(diagnostics, shell) : diagnostics;
+  const report = print?.(shown, stream.palette, missingSecrets, fixed, plain?.skipped) ?? "";
+  if (report !== "") stream.write(report);
+
+  const summary = summarize(results, report);
+  if (summary !== "") messages.write(`${summary}\n`);
+  if (missingSecrets.length > 0)
+    messages.write(`missing secrets were not checked: ${visible(formatList(missingSecrets))}\n`);
+  if (plain?.hints && messages.terminal === "terminal") messages.write(`\n${plain.hints}`);
+}
+
+function summarize({ analyses, plain }: CheckResults, report: string): string {
+  const parts: string[] = [];
+  const isAllSkipped = analyses.length === 0 && plain?.isAllSkipped === true;
+  if (report === "" && !isAllSkipped) parts.push("no problems found");
+  if (plain?.summary) parts.push(plain.summary);
+  return parts.join(": ");
+}
+
 /** Makes paths relative to the repository root, as GitHub and other code hosts expect. */
 function withRepositoryPaths(diagnostics: readonly Diagnostic[], shell: Shell): Diagnostic[] {
-  const renamed = memoize((source: Source): Source => ({ ...source, uri: repositoryPath(source.uri, shell) }));
-  const moved = <Part extends { readonly span: Span }>(part: Part): Part => ({
+  const rename = memoize((source: Source): Source => ({ ...source, uri: toRepositoryPath(source.uri, shell) }));
+  const relocate = <Part extends { readonly span: Span }>(part: Part): Part => ({
     ...part,
-    span: { ...part.span, source: renamed(part.span.source) },
+    span: { ...part.span, source: rename(part.span.source) },
   });
   return diagnostics.map((diagnostic) => ({
-    ...moved(diagnostic),
-    related: diagnostic.related.map(moved),
-    fix: diagnostic.fix && { ...diagnostic.fix, edits: diagnostic.fix.edits.map(moved) },
+    ...relocate(diagnostic),
+    related: diagnostic.related.map(relocate),
+    fix: diagnostic.fix && { ...diagnostic.fix, edits: diagnostic.fix.edits.map(relocate) },
   }));
 }
 
 /** Files outside of a repository, and standard input, keep their names. */
-function repositoryPath(file: string, { folder, environment }: Shell): string {
+function toRepositoryPath(file: string, { folder, environment }: Shell): string {
   const path = resolve(folder, file);
-  const root = repositoryAbove(dirname(path)) ?? environment["GITHUB_WORKSPACE"] ?? environment["CI_PROJECT_DIR"];
-  const inside = root === undefined || !existsSync(path) ? ".." : relative(root, path);
-  return inside.startsWith("..") ? file : inside.replaceAll("\\", "/");
+  const root = findRepositoryRoot(dirname(path)) ?? environment["GITHUB_WORKSPACE"] ?? environment["CI_PROJECT_DIR"];
+  if (root === undefined || !existsSync(path)) return file;
+  const fromRoot = relative(root, path);
+  return fromRoot.startsWith("..") ? file : fromRoot.replaceAll("\\", "/");
 }
 
-function repositoryAbove(folder: string): string | undefined {
+function findRepositoryRoot(folder: string): string | undefined {
   if (existsSync(join(folder, ".git"))) return folder;
-  return folder === dirname(folder) ? undefined : repositoryAbove(dirname(folder));
+  return folder === dirname(folder) ? undefined : findRepositoryRoot(dirname(folder));
 }

@@ -12,12 +12,13 @@ import {
   openOutputDirectory,
   rejectOutputOfBase,
   requireOwnState,
+  type OutputDirectory,
 } from "../../../compiler/output/output-directory.ts";
 import type { RecoverNode } from "../../../compiler/output/read-output.ts";
 import { compileSnapshot, isSnapshotFile } from "../output/snapshot-file.ts";
 import { selectedNodes } from "../node-selection.ts";
 import { UsageError, type ExitCode, type Shell } from "../../../compiler/shell.ts";
-import { repeated, sharedFlag, single, withClusterFlags } from "../flags.ts";
+import { repeated, sharedFlag, single, withClusterFlags, type Flags } from "../flags.ts";
 
 export const compile: CliCommand = {
   name: "compile",
@@ -52,27 +53,21 @@ const loadPlaybookCompiler = async () =>
 const recoverNode: RecoverNode = async (node, root, targets) =>
   (await import("../../../readers/compat/hosts/stores/recover-node.ts")).recoverNode(node, root, targets);
 
-async function run(shell: Shell, call: Call): Promise<ExitCode> {
-  const [given] = call.operands;
-  const requested = single(call.flags, "format");
-  if (requested === "snapshot" || (requested === undefined && isSnapshotFile(shell, single(call.flags, "output"))))
-    return compileSnapshot(shell, given ?? onlyClusterFile(shell.folder), call.flags);
-  const isPartial = repeated(call.flags, "node").length > 0;
-  if (requested === "ansible" && isPartial) {
-    throw new UsageError(
-      "--node: the playbook requires the files of all nodes",
-      "use ansible-playbook --limit instead",
-    );
-  }
-  const force = call.flags["force"] === true;
-  const opened = await openOutputDirectory(shell, single(call.flags, "output"), given, { force, recoverNode });
-  const { folder, directory, compiled, baseline } = opened;
-  const hadPlaybook = (compiled.manifest?.common ?? "") !== "";
-  const format = requested ?? (hadPlaybook && !isPartial ? "ansible" : "tree");
-  const analysis = await analyzeFile(shell, given ?? onlyClusterFile(shell.folder), call.flags, {
-    previous: baseline,
+async function run(shell: Shell, { operands: [file], flags }: Call): Promise<ExitCode> {
+  if (isSnapshotRequested(shell, flags)) return compileSnapshot(shell, file ?? onlyClusterFile(shell.folder), flags);
+  rejectPartialPlaybook(flags);
+  const force = flags["force"] === true;
+
+  // 1. Open the output directory. This comes first, because some checks compare the cluster with its previous state.
+  const opened = await openOutputDirectory(shell, single(flags, "output"), file, { force, recoverNode });
+  const format = chooseFormat(flags, opened);
+
+  // 2. Check the cluster file.
+  const analysis = await analyzeFile(shell, file ?? onlyClusterFile(shell.folder), flags, {
+    previous: opened.baseline,
     needsSecrets: true,
   });
+  // This precedes the diagnostics, which would report the differences from the base cluster as unsafe changes.
   if (!force) rejectOutputOfBase(opened, analysis);
   printDiagnostics(shell, analysis, [], { withVersions: true });
   if (analysis.checked === undefined) {
@@ -80,31 +75,73 @@ async function run(shell: Shell, call: Call): Promise<ExitCode> {
     return 1;
   }
   if (!force) requireOwnState(opened, analysis.checked);
+
+  // 3. Generate the files. `--check` only compares them with the directory.
   const trees = generate(analysis.checked);
   const compilePlaybook = format === "ansible" ? await loadPlaybookCompiler() : undefined;
   const playbook = compilePlaybook?.(shell, opened, analysis, analysis.checked, trees);
   const output: OutputRequest = {
     cluster: playbook?.output ?? plainOutput(format, trees),
-    directory,
-    keyFile: compiled.keyFile,
-    nodes: selectedNodes(repeated(call.flags, "node"), analysis),
+    directory: opened.directory,
+    keyFile: opened.compiled.keyFile,
+    nodes: selectedNodes(repeated(flags, "node"), analysis),
   };
-  if (call.flags["check"] === true) return compareOutput(shell, output);
+  if (flags["check"] === true) return compareOutput(shell, output);
+
+  // 4. Write the files.
   const exitCode = await writeOutput(shell, output, force ? "force" : "careful");
   if (exitCode !== 0) return exitCode;
+
+  // 5. Update the records that accompany the output. This comes last, because a failed compile must change nothing.
   playbook?.ensureStateFile();
   keepKeyOfDeployable(opened, analysis, format);
-  if (requested === undefined && folder.endsWith(".snap")) {
-    const help = "for a snapshot, delete it, and add --format snapshot";
-    shell.messages.write(`warning: ${visible(folder)} is a directory with any secrets in plain text\n  ${help}\n`);
-  }
+  warnIfNamedLikeSnapshot(shell, flags, opened);
   playbook?.recordSources();
-  if (hadPlaybook && format !== "ansible") {
-    if (output.nodes === undefined) forgetSources(compiled.root);
-    const removed = output.nodes === undefined ? "the playbook" : "the playbook's files for these nodes";
-    shell.messages.write(
-      `removed ${removed}; to write ${output.nodes === undefined ? "it" : "them"} again, compile with --format ansible\n`,
+  if (hadPlaybook(opened) && format !== "ansible") finishPlaybookRemoval(shell, opened, output);
+  return 0;
+}
+
+/** Without `--format`, an existing snapshot stays a snapshot. */
+function isSnapshotRequested(shell: Shell, flags: Flags): boolean {
+  const format = single(flags, "format");
+  return format === undefined ? isSnapshotFile(shell, single(flags, "output")) : format === "snapshot";
+}
+
+function rejectPartialPlaybook(flags: Flags): void {
+  if (single(flags, "format") !== "ansible" || !isPartial(flags)) return;
+  throw new UsageError("--node: the playbook requires the files of all nodes", "use ansible-playbook --limit instead");
+}
+
+/** Without `--format`, a directory keeps its playbook, unless only some nodes are compiled. */
+function chooseFormat(flags: Flags, opened: OutputDirectory): string {
+  const keepsPlaybook = hadPlaybook(opened) && !isPartial(flags);
+  return single(flags, "format") ?? (keepsPlaybook ? "ansible" : "tree");
+}
+
+function isPartial(flags: Flags): boolean {
+  return repeated(flags, "node").length > 0;
+}
+
+/** Whether the previous compile wrote a playbook, the only format with files that are common to all nodes. */
+function hadPlaybook({ compiled }: OutputDirectory): boolean {
+  return (compiled.manifest?.common ?? "") !== "";
+}
+
+/** A user who forgets `--format snapshot` might commit the directory, and expect it to have no secrets. */
+function warnIfNamedLikeSnapshot(shell: Shell, flags: Flags, { folder }: OutputDirectory): void {
+  if (single(flags, "format") !== undefined || !folder.endsWith(".snap")) return;
+  const help = "for a snapshot, delete it, and add --format snapshot";
+  shell.messages.write(`warning: ${visible(folder)} is a directory with any secrets in plain text\n  ${help}\n`);
+}
+
+/** Writing a different format has already deleted the playbook's files. */
+function finishPlaybookRemoval({ messages }: Shell, { compiled }: OutputDirectory, { nodes }: OutputRequest): void {
+  if (nodes === undefined) {
+    forgetSources(compiled.root);
+    messages.write("removed the playbook; to write it again, compile with --format ansible\n");
+  } else {
+    messages.write(
+      "removed the playbook's files for these nodes; to write them again, compile with --format ansible\n",
     );
   }
-  return 0;
 }

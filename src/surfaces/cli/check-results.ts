@@ -1,0 +1,28 @@
+// The results of `mesosc check`. They are declared apart from check-plain-files.ts, which is only imported on demand.
+import type { Diagnostic } from "../../compiler/diagnostics/code.ts";
+import type { Skipped } from "../../compiler/diagnostics/format.ts";
+import type { Analysis } from "../../compiler/analysis.ts";
+import type { FixedFiles } from "./fix-files.ts";
+
+export interface ClusterResults {
+  readonly analyses: readonly Analysis[];
+  /** Undefined without `--fix`. */
+  readonly fixed: FixedFiles["fixed"] | undefined;
+}
+
+export interface CheckResults extends ClusterResults {
+  /** Undefined if there are only cluster files. */
+  readonly plain: PlainResult | undefined;
+  /** The diagnostics of all files, of either kind. */
+  readonly diagnostics: readonly Diagnostic[];
+}
+
+export interface PlainResult {
+  readonly diagnostics: readonly Diagnostic[];
+  readonly skipped: readonly Skipped[];
+  readonly isAllSkipped: boolean;
+  /** What was checked and what was skipped, in one line. Empty if no file concerns a daemon. */
+  readonly summary: string;
+  /** How to state what was assumed, and how to import the files. */
+  readonly hints: string;
+}

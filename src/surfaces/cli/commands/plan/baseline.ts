@@ -1,0 +1,167 @@
+// Reads the state that `mesosc plan` compares the cluster file with: an output directory and its state file, files collected
+// from the hosts, or a git revision.
+import { existsSync } from "node:fs";
+import { dirname, join, resolve } from "node:path";
+import { openOutput, type OpenedOutput } from "../../../../compiler/output/read-output.ts";
+import { readDeployedCluster } from "../../../../readers/hosts/stores/deployed-state.ts";
+import { readState, requireCluster } from "../../../../compiler/emit/state-file.ts";
+import { fileDigestsOf, withFileDigests } from "../../../../compiler/emit/service-files.ts";
+import type { StateLine } from "../../../../compiler/record/state-file.ts";
+import { STATE_SUFFIX } from "../../../../compiler/emit/output.ts";
+import { bundleRecord } from "../../../../compiler/generate/bundles.ts";
+import { bundlesOf } from "../../../../operations/plan/changes/bundle-changes.ts";
+import { visible } from "../../../../compiler/diagnostics/visible.ts";
+import { locationOf } from "../../../../compiler/output/output-location.ts";
+import { outsideFiles } from "./outside-files.ts";
+import { atRevision, isRevision } from "./revision.ts";
+import { analyzeFile, analyzeFiles, diskWithoutPem } from "../../analyze-files.ts";
+import { checkedOrReported, printDiagnostics } from "../../../../compiler/output/print-diagnostics.ts";
+import { joinNames } from "../../../../compiler/link/names/collapse-ranges.ts";
+import type { CheckedCluster } from "../../../../compiler/model/cluster.ts";
+import { compare } from "../../../../readers/records/compare.ts";
+import { nodeRecord, recordOf } from "../../../../compiler/record/record-of.ts";
+import type { ClusterRecord } from "../../../../compiler/record/record.ts";
+import type { Targets } from "../../../../compiler/targets/target.ts";
+import { loadTargets } from "../../load-targets.ts";
+import { hostsIn } from "../../hosts/node-sources.ts";
+import { UsageError, type Shell } from "../../../../compiler/shell.ts";
+import type { Flags } from "../../flags.ts";
+import { syntaxError } from "../../../../compiler/syntax/codes.ts";
+import { defaultOutputDirectory } from "../../../../compiler/workspace/workspace.ts";
+
+export interface PlanCall {
+  readonly shell: Shell;
+  readonly flags: Flags;
+  readonly file: string;
+  /** The directory from `--from` or `-o`. */
+  readonly from: string | undefined;
+  /** The git revision from `--since`. */
+  readonly since: string | undefined;
+}
+
+export interface Baseline {
+  readonly record: ClusterRecord;
+  /** Completes the sentence "comparing with …". */
+  readonly description: string;
+  /** The state file, if the record comes from one. */
+  readonly state?: { readonly output: OpenedOutput; readonly lines: readonly StateLine[] };
+  /** The files outside the repository that a git revision already reads. */
+  readonly outside?: readonly string[];
+  /** Set for an output directory and its state file, which a different version of mesosc may have written. */
+  readonly isRecorded?: true;
+}
+
+/** Collected files can only be read with a valid cluster file. If it has errors, prints them and returns undefined. */
+export async function findBaseline(call: PlanCall): Promise<Baseline | undefined> {
+  const { shell, flags, file, from, since } = call;
+  if (since !== undefined) return readRevision(since, call);
+
+  const directory = from?.replace(stateFileSuffix, "") ?? join(dirname(file), defaultOutputDirectory);
+  const recorded = await readOutputDirectory(directory, call);
+  if (recorded !== undefined) return recorded;
+  if (from === undefined) {
+    throw new UsageError(
+      "nothing to compare with",
+      "use --from with an output directory or files collected from the hosts, or --since with a git revision",
+    );
+  }
+
+  // `from` isn't an output directory, so it should have files collected from the hosts.
+  if (!existsSync(resolve(shell.folder, from)) && isRevision(resolve(shell.folder, file), from))
+    throw new UsageError(`${visible(from)} does not exist`, `did you mean \`--since ${visible(from)}\`?`);
+  const analysis = await analyzeFile(shell, file, flags);
+  const cluster = checkedOrReported(shell, analysis);
+  return cluster && readHostFiles(shell, from, cluster, analysis.targets);
+}
+
+/** `--from out.deployed` means the same as `--from out`. */
+const stateFileSuffix = /\.deployed$/;
+
+/** Reads the directory's state file, or else its last compile. Undefined if it is not an output directory. */
+async function readOutputDirectory(directory: string, { shell, flags, file }: PlanCall): Promise<Baseline | undefined> {
+  const { root, keyFile } = locationOf(shell, directory, file);
+  const compiled = openOutput(root, directory, keyFile);
+  const name = compiled.shown;
+  const lines = readState(compiled, compiled.digestOf);
+  const previous = await readDeployedCluster(compiled.root, await loadTargets(flags, shell), compiled, lines);
+  if (previous === undefined) {
+    if (compiled.problem === undefined) return undefined;
+    throw new UsageError(visible(compiled.problem.message), "use --since to compare with a git revision instead");
+  }
+  if ("gone" in previous) {
+    throw new UsageError(
+      `${visible(directory)}: the files of ${visible(previous.gone)} were deleted after the last compile`,
+      "restore them, or compare with a git revision (--since)",
+    );
+  }
+  if (lines.length > 0) {
+    const description = `the deployed state (${name}${STATE_SUFFIX}), as last recorded by mesosc`;
+    return { record: previous, description, state: { output: compiled, lines }, isRecorded: true };
+  }
+  return { record: previous, description: `the last compile (${name}/), which may not be deployed`, isRecorded: true };
+}
+
+async function readHostFiles(shell: Shell, from: string, checked: CheckedCluster, targets: Targets): Promise<Baseline> {
+  const { record: running, next: onDisk, hosts } = await hostsIn(from, shell, checked, targets);
+  const missing = checked.nodes.flatMap(({ name }) => (hosts.has(name) ? [] : [name]));
+  if (missing.length > 0) {
+    shell.messages.write(`${visible(from)} has no files for ${joinNames(missing)}, so the plan adds their services\n`);
+  }
+
+  // A running service can be in sync although its files have drifted since it started. So if a node's running services
+  // are in sync, the plan compares with its files instead.
+  const outOfSync = new Set(compare(running, recordOf(checked), targets).services.map(({ node }) => node));
+  const nodesOnDisk = new Map(onDisk.nodes.map((node) => [node.name, node]));
+  const nodes = running.nodes.map((node) => {
+    const host = hosts.get(node.name);
+    const compared = outOfSync.has(node.name) ? node : (nodesOnDisk.get(node.name) ?? node);
+    return { ...withFileDigests(compared, host?.files ?? new Map()), bundles: host?.bundles.records };
+  });
+  return { record: { ...running, nodes }, description: `the files collected from the hosts (${from})` };
+}
+
+/** Reads the cluster file at a git revision. It only has to parse; other errors are ignored. */
+async function readRevision(revision: string, { shell, flags, file }: PlanCall): Promise<Baseline> {
+  const original = resolve(shell.folder, file);
+  const baseline = await atRevision(original, revision, async (copy, formerName) => {
+    // The revision's certificates may have expired, and their keys may be gone.
+    const [analysis] = await analyzeFiles(shell, [copy], flags, { original, disk: diskWithoutPem() });
+    const hasSyntaxErrors = analysis?.diagnostics.some(({ code }) => code.code === syntaxError.code);
+    if (analysis?.cluster === undefined || hasSyntaxErrors === true) {
+      if (analysis !== undefined) printDiagnostics(shell, analysis);
+      throw new UsageError(
+        `${visible(file)} has syntax errors in revision ${visible(revision)}`,
+        "use a revision without syntax errors",
+      );
+    }
+    const record = analysis.checked === undefined ? recordOf(analysis.cluster) : recordWithFiles(analysis.checked);
+    const outside = outsideFiles(analysis, file, shell.folder);
+    return { record, outside, description: `${formerName ?? file} at git revision ${revision}` };
+  });
+  const description = `an empty cluster, because ${file} doesn't exist at git revision ${revision}`;
+  return baseline ?? { record: { cluster: undefined, nodes: [] }, description };
+}
+
+/** The cluster's record, including digests of the files that this version of mesosc generates. */
+function recordWithFiles(cluster: CheckedCluster): ClusterRecord {
+  const nodes = cluster.nodes.map((node) => {
+    const digests = fileDigestsOf(cluster, node);
+    const bundles = bundlesOf(cluster, node).map((bundle) => bundleRecord(bundle, digests));
+    return { ...withFileDigests(nodeRecord(cluster, node), digests), bundles };
+  });
+  return { cluster: cluster.name, nodes };
+}
+
+/** A plan against another cluster's state would stop all of that cluster's services. */
+export function rejectOtherCluster({ record, state }: Baseline, cluster: string, { from, since }: PlanCall): void {
+  // A revision has the same cluster file, so a different name means that the cluster was renamed.
+  if (since !== undefined) return;
+  if (state !== undefined) requireCluster(state.lines, state.output.shown, cluster);
+  const found = record.cluster;
+  if (found === undefined || found === cluster) return;
+  const subject = from === undefined ? `${defaultOutputDirectory}/` : `--from ${visible(from)}`;
+  throw new UsageError(
+    `${subject} belongs to cluster ${visible(found)}, not ${visible(cluster)}`,
+    "if you renamed the cluster, compare with a git revision (--since); otherwise, use --from with this cluster's output directory",
+  );
+}

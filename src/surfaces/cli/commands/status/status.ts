@@ -1,0 +1,249 @@
+// `mesosc status`: checks the running services for health problems and drift from the cluster file. This file reads the flags
+// and prints the result. The steps of the check are in src/operations/status/check-status.ts.
+import { existsSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { Option } from "commander";
+import type { Analysis } from "../../../../compiler/analysis.ts";
+import { printText } from "../../../../compiler/diagnostics/formats/text.ts";
+import { visible } from "../../../../compiler/diagnostics/visible.ts";
+import { requireCluster } from "../../../../compiler/emit/state-file.ts";
+import { STATE_SUFFIX, MANIFEST } from "../../../../compiler/emit/output.ts";
+import type { AnnotatedStatus } from "../../../../operations/status/allow-problems.ts";
+import { checkStatus, type StatusSource, type HostAccess } from "../../../../operations/status/check-status.ts";
+import { fetchReports } from "../../../../operations/ssh/host-reports.ts";
+import { printHistory } from "../../../../operations/status/print-diagnoses.ts";
+import { printDetails } from "../../../../operations/status/print-details.ts";
+import { printNotCompared, printStatus } from "../../../../operations/status/print-status.ts";
+import { defaultWidth } from "../../../../support/wrap.ts";
+import { withStatus } from "../../../../operations/status/save-status.ts";
+import { judgeCheckout } from "../../../../operations/rollout/staleness.ts";
+import type { CheckedCluster } from "../../../../compiler/model/cluster.ts";
+import { statusJson } from "../../../../operations/status/status-json.ts";
+import { isAdvisory, openProblems, type ClusterStatus } from "../../../../operations/status/status.ts";
+import { statusMetrics } from "../../../../operations/status/monitoring/status-metrics.ts";
+import { printPendingHandovers } from "../../../../readers/records/predecessor.ts";
+import { printPendingRemovals } from "../../../../operations/status/pending-removals.ts";
+import { printUnreached, unreachableHosts } from "../../../../operations/plan/unreachable-hosts.ts";
+import { TextUnknown } from "../../../../support/secret.ts";
+import { defaultOutputDirectory } from "../../../../compiler/workspace/workspace.ts";
+import { analyzeWithoutCertificates } from "../../analyze-files.ts";
+import { checkedOrReported } from "../../../../compiler/output/print-diagnostics.ts";
+import { locationOf } from "../../../../compiler/output/output-location.ts";
+import { clusterFileHelp, onlyClusterFile } from "../../input-files.ts";
+import { withExamples, type CliCommand, type Call } from "../../command.ts";
+import { collectNodes, relayTo } from "../../../../operations/ssh/collect.ts";
+import { optionalSshSettings, withSshFlags } from "../../ssh-flags.ts";
+import { openSessions } from "../../../../operations/ssh/sessions.ts";
+import { readTlsIdentity } from "../../hosts/tls-identity.ts";
+import { hostsIn } from "../../hosts/node-sources.ts";
+import { selectedNodes } from "../../node-selection.ts";
+import { terminalWidth, UsageError, type ExitCode, type Shell, type Stream } from "../../../../compiler/shell.ts";
+import { formatFlag, repeated, single, withClusterFlags, type Flags } from "../../flags.ts";
+import { updateState } from "../../../../operations/state/update-state.ts";
+import { deployedState } from "../../../../operations/state/deployed-state.ts";
+import { watchStatus } from "./watch.ts";
+
+export const status: CliCommand = {
+  name: "status",
+  summary: "Check the running services for health problems and drift.",
+  configure(command) {
+    command
+      .argument("[file]", clusterFileHelp)
+      .option("--history", "list who has changed which settings; implies --ssh")
+      .option("--watch", "refresh every 5 seconds; if the output is not a terminal, print only changes")
+      .option("--save <dir>", "update the state file of this output directory, for the next plan")
+      .addOption(new Option("--timeout <seconds>", "timeout for each request").default("2"))
+      .addOption(formatFlag("text", "json", "prometheus"));
+    withSshFlags(command);
+    withClusterFlags(command, "--node <selector>", "--from <dir>", "--ssh");
+    withExamples(command, {
+      "mesosc status cluster.mesos": "query all services on the ports in the cluster file",
+      "mesosc status cluster.mesos --node slave7": "show everything that one node's services report",
+      "mesosc status cluster.mesos --ssh --sudo": "check the hosts themselves, and see why a service is down",
+      "mesosc status cluster.mesos --from nodes/": "detect drift in files from `mesosc import --collector`",
+      "mesosc status cluster.mesos --watch": "monitor the cluster continuously",
+      "mesosc status cluster.mesos --format prometheus": "print metrics for the textfile collector",
+    });
+  },
+  run,
+};
+
+/** A call of the command, once its cluster file has been checked. */
+interface StatusCall {
+  readonly shell: Shell;
+  readonly flags: Flags;
+  readonly file: string;
+  readonly analysis: Analysis;
+  readonly cluster: CheckedCluster;
+  /** The names that `--node` selects; undefined means all. */
+  readonly nodes: ReadonlySet<string> | undefined;
+}
+
+async function run(shell: Shell, { operands, flags: given }: Call): Promise<ExitCode> {
+  const file = operands[0] ?? onlyClusterFile(shell.folder);
+  const flags = given["history"] === true ? { ...given, ssh: true } : given;
+  const milliseconds = parseTimeout(flags);
+  rejectConflicts(flags);
+
+  const analysis = await analyzeWithoutCertificates(shell, file, flags);
+  const cluster = checkedOrReported(shell, analysis);
+  if (cluster === undefined) return 2;
+
+  const hosts = openHostAccess(shell, flags, cluster, analysis);
+  const nodes = selectedNodes(repeated(flags, "node"), analysis);
+  const call = { shell, flags, file, analysis, cluster, nodes };
+  const source = hosts ?? chooseSourceWithoutSsh(call);
+  const request = { cluster, files: analysis.files, nodes, milliseconds, now: Date.now };
+  const check = (): Promise<AnnotatedStatus> => checkStatus({ ...request, identity: readTlsIdentity(cluster) }, source);
+  try {
+    if (flags["watch"] === true) return await watchStatus(check, shell.results);
+    return await report(await check(), call);
+  } catch (error) {
+    if (!(error instanceof TextUnknown)) throw error;
+    printNeededSecrets(error, analysis, shell.messages);
+    return 2;
+  } finally {
+    await hosts?.close();
+  }
+}
+
+/** Returns milliseconds. */
+function parseTimeout(flags: Flags): number {
+  const milliseconds = 1000 * Number(single(flags, "timeout"));
+  if (milliseconds >= 1 && milliseconds <= 600_000) return milliseconds;
+  throw new UsageError("--timeout: expected a number of seconds, at most 600", "use a number such as 5");
+}
+
+const conflicts = [
+  ["--watch", "--from"],
+  ["--watch", "--save"],
+  ["--watch", "--format json"],
+  ["--watch", "--format prometheus"],
+  ["--save", "--format prometheus"],
+  ["--watch", "--ssh"],
+  ["--from", "--save"],
+  ["--from", "--ssh"],
+  ["--ssh", "--save"],
+] as const;
+
+function rejectConflicts(flags: Flags): void {
+  const isGiven = (flag: string): boolean => flag === `--format ${single(flags, "format")}` || flag.slice(2) in flags;
+  for (const [first, second] of conflicts) {
+    if (isGiven(first) && isGiven(second))
+      throw new UsageError(`${first} and ${second} can't be used together`, "remove one of them");
+  }
+}
+
+/** Undefined without `--ssh`. Each connection is opened on first use. */
+function openHostAccess(
+  shell: Shell,
+  flags: Flags,
+  cluster: CheckedCluster,
+  { targets }: Analysis,
+): (HostAccess & { close(): Promise<void> }) | undefined {
+  const ssh = optionalSshSettings(flags, shell, cluster);
+  if (ssh === undefined) return undefined;
+  const sessions = openSessions(ssh, shell);
+  const hasHistory = flags["history"] === true;
+  return {
+    kind: "hosts",
+    hasJumpHost: ssh.jump !== undefined,
+    collect: (selected) => collectNodes(selected, { cluster, targets }, sessions, ssh, shell),
+    relayTo: (node) => relayTo(node, sessions, ssh),
+    fetchReports: (probed, reached) => fetchReports(probed, { reached, hasHistory, seconds: ssh.deadline }, sessions),
+    close: () => sessions.close(),
+  };
+}
+
+function chooseSourceWithoutSsh({ shell, flags, cluster, analysis }: StatusCall): StatusSource {
+  const from = single(flags, "from");
+  if (from === undefined) return { kind: "ports" };
+  return { kind: "files", collect: () => hostsIn(from, shell, cluster, analysis.targets) };
+}
+
+async function report(
+  { status: checked, unused: unusedAllowComments }: AnnotatedStatus,
+  call: StatusCall,
+): Promise<ExitCode> {
+  const { shell, flags, file, nodes } = call;
+  if (single(flags, "format") === "prometheus") {
+    shell.results.write(statusMetrics(checked, Date.now()));
+    // Problems are part of the metrics. With exit code 1, `status > new && mv new old` would discard them.
+    return 0;
+  }
+
+  // A stale checkout is reported first, because it is the likely cause of any problem that follows.
+  const found = await reportStaleCheckout(checked, call);
+  // With `--node`, a comment that seems unused may allow a problem of another node.
+  if (nodes === undefined) shell.messages.write(printText(unusedAllowComments, shell.messages.palette));
+  printResults(found, call);
+
+  // The state file is read last. If it is corrupt, that error must not hide the health of the cluster.
+  const saveTo = single(flags, "save");
+  printPendingWork(found, saveTo ?? join(dirname(file), defaultOutputDirectory), shell);
+  if (saveTo !== undefined) save(shell, saveTo, file, found);
+  return hasSeriousProblems(found) ? 1 : 0;
+}
+
+function hasSeriousProblems(found: ClusterStatus): boolean {
+  return !openProblems(found).every(isAdvisory);
+}
+
+/** Warns if the hosts have a change that this checkout lacks, and returns the status with `isStale`. */
+async function reportStaleCheckout(found: ClusterStatus, call: StatusCall): Promise<ClusterStatus> {
+  const { shell, file, analysis, cluster, nodes } = call;
+  // A few selected hosts may have missed the last change.
+  const isRepresentative = nodes === undefined || nodes.size > cluster.nodes.length / 2;
+  const facts = found.membership;
+  if (!isRepresentative || facts === undefined) return found;
+
+  const output = locationOf(shell, join(dirname(file), defaultOutputDirectory), file);
+  const hasProblems = hasSeriousProblems(found);
+  const { stale, warnings } = await judgeCheckout({ analysis, cluster, output, facts, hasProblems }, shell);
+  for (const line of [stale, ...warnings].filter(Boolean)) shell.messages.write(`${visible(line)}\n\n`);
+  return { ...found, isStale: stale !== "" };
+}
+
+function printResults(found: ClusterStatus, { shell, flags, nodes }: StatusCall): void {
+  const { results, messages } = shell;
+  if (single(flags, "format") === "json") {
+    results.write(`${JSON.stringify(statusJson(found), undefined, 2)}\n`);
+    messages.write(printNotCompared(found));
+    return;
+  }
+  const details = nodes === undefined ? "" : printDetails(found, results.palette);
+  const history = found.history === undefined ? "" : printHistory(found.history, results.palette);
+  const width = terminalWidth(results, defaultWidth);
+  results.write(printStatus(found, results.palette, { width, details: history + details }));
+}
+
+/** Lists the work that remains for a later rollout, according to the state file of the `output` directory. */
+function printPendingWork(found: ClusterStatus, output: string, shell: Shell): void {
+  const { messages } = shell;
+  const deployed = deployedState(shell, output, found.cluster.name);
+  messages.write(printUnreached(unreachableHosts(deployed), messages.palette));
+  if (found.from === "programs") messages.write(printPendingHandovers(deployed, messages.palette));
+  if (found.isStale !== true) messages.write(printPendingRemovals(deployed, found.cluster, messages.palette));
+}
+
+function printNeededSecrets({ missing }: TextUnknown, { missingSecrets }: Analysis, messages: Stream): void {
+  const needed = missingSecrets.filter(({ name }) => missing.includes(name)).map(({ diagnostic }) => diagnostic);
+  messages.write(printText(needed, messages.palette));
+  messages.write(`status needs ${needed.length === 1 ? "this secret" : "these secrets"} to authenticate\n`);
+}
+
+/** Updates the state file next to the output directory. Secrets are hashed with the key of that directory. */
+function save(shell: Shell, output: string, file: string, found: ClusterStatus): void {
+  const location = locationOf(shell, output, file);
+  const directory = location.root;
+  if (!existsSync(`${directory}/${MANIFEST}`) && !existsSync(directory + STATE_SUFFIX)) {
+    throw new UsageError(
+      `--save ${visible(output)}: not an output directory`,
+      "use the directory that `mesosc compile -o` wrote",
+    );
+  }
+  updateState(location, (lines, digestOf) => {
+    requireCluster(lines, location.shown, found.cluster.name);
+    return withStatus(lines, found, digestOf);
+  });
+}
