@@ -1,8 +1,8 @@
 // Benchmarks mesosc against peers, lower bounds and its previous release. docs/reference/performance.md describes the method.
-import { spawnSync } from "node:child_process";
+import { execFileSync, spawnSync } from "node:child_process";
 import { lstatSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { cpus, tmpdir } from "node:os";
-import { dirname, join } from "node:path";
+import { delimiter, dirname, join } from "node:path";
 import { ansibleVersion, requireSameFiles, timePlaybook } from "./ansible.mjs";
 import { agentsWithFirewall, clientNetworks, clusterOf, rolesOf } from "./cluster.mjs";
 import { measureKeystrokes } from "./editor.mjs";
@@ -13,6 +13,7 @@ import { previousRelease } from "./release.mjs";
 const project = join(import.meta.dirname, "..");
 
 const parts = {
+  startup: measureStartup,
   check: measureCheck,
   "zoo-cfg": measureZooCfg,
   hosts: measurePlainHosts,
@@ -55,6 +56,7 @@ const memory = statSync("/dev/shm", { throwIfNoEntry: false })?.isDirectory() ? 
 const scratch = mkdtempSync(join(memory, "mesosc-bench-"));
 process.on("exit", () => rmSync(scratch, { recursive: true, force: true }));
 process.on("SIGINT", () => process.exit(130));
+process.env.XDG_CACHE_HOME = join(scratch, "cache");
 
 /**
  * A build of mesosc, with its own working directory and output directory.
@@ -124,15 +126,32 @@ function printMegabytes(name, megabytes, limit) {
   printRow(name, `${megabytes.toFixed(0)} MB`, "", `≤ ${limit} MB`, megabytes > limit ? "MISSED" : "");
 }
 
+/** Checks the walkthrough with the Node that built both releases, and with each executable in `OTHER_NODES`. */
+async function measureStartup() {
+  const input = writeInput("walkthrough.mesos", readFileSync(join(project, "fixtures/walkthrough/cluster.mesos")));
+  const otherNodes = process.env.OTHER_NODES?.split(delimiter) ?? [];
+  for (const node of [process.execPath, ...otherNodes]) {
+    const check = ({ program }, env = process.env) => time([node, program, "check", input], { env });
+    const times = await alternate(41, {
+      previous: () => check(previous),
+      current: () => check(current),
+      first: () => check(current, { ...process.env, XDG_CACHE_HOME: removed(join(scratch, "empty-cache")) }),
+      bound: () => time([node, "-e", "0"]),
+    });
+    const version = execFileSync(node, ["--version"], { encoding: "utf8" }).trim();
+    const printBaseline = (name, baseline, limit) =>
+      printRatio(`  ${name}`, inMilliseconds(baseline), medianRatio(times.current, baseline), limit);
+    printRow(`check of the walkthrough, Node ${version}`, inMilliseconds(times.current));
+    printBaseline("first run, which writes the code cache", times.first);
+    printBaseline("node -e 0", times.bound);
+    // mesosc 0.8.0 has a code cache only for the Node that built it.
+    const isPreviousUncached = release.version === "0.8.0" && node !== process.execPath;
+    printBaseline(`mesosc ${release.version}`, times.previous, isPreviousUncached ? 0.6 : 1);
+  }
+  if (otherNodes.length === 0) printRow("check with other Nodes", "", "", "", "SKIPPED: OTHER_NODES is not set");
+}
+
 async function measureCheck() {
-  const walkthrough = writeInput(
-    "walkthrough.mesos",
-    readFileSync(join(project, "fixtures/walkthrough/cluster.mesos")),
-  );
-  await compare("check of the walkthrough", 41, (build) => mesosc(build, "check", walkthrough), {
-    name: "node -e 0",
-    measure: () => time([process.execPath, "-e", "0"]),
-  });
   const roles = writeInput("roles.mesos", rolesOf(2_000));
   await compare("check of 10,000 lines with 2,000 roles", 5, (build) => mesosc(build, "check", roles));
 }

@@ -1,6 +1,7 @@
-// Builds the package into dist/: the command line with V8's code cache, the library for Node.js and for browsers, and the schemas.
+// Builds the package into dist/: the command line, the library for Node.js and for browsers, and the schemas.
 // bench/build.md lists what each optimization saves.
 import { execFile } from "node:child_process";
+import { createHash } from "node:crypto";
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { promisify } from "node:util";
@@ -24,62 +25,46 @@ const shared = {
   logLevel: "warning",
 };
 
-/** Editors and Git hooks run `check` on every change, and it starts faster without the other commands and `--fix`. */
-const onlyCheck = {
-  name: "only check",
-  setup({ onResolve }) {
-    onResolve({ filter: /^\.\.?\/(commands\/|hosts\/read-ahead-worker|fix-files)/ }, ({ path }) =>
-      path.endsWith("/check.ts") ? undefined : { external: true },
+/** Commander loads `child_process`, and with it Node's network modules, for external subcommands, of which mesosc has none. */
+const withoutExternalSubcommands = {
+  name: "without external subcommands",
+  setup({ onResolve, onLoad }) {
+    onResolve({ filter: /^node:child_process$/ }, ({ path, importer }) =>
+      /node_modules[\\/]commander[\\/]/.test(importer) ? { path, namespace: "omitted" } : undefined,
     );
+    onLoad({ filter: /./, namespace: "omitted" }, () => ({ contents: "" }));
   },
 };
 
 /** Bundles the command line. Each command is evaluated when it is first imported. */
-async function bundleCommands(name, ...plugins) {
+async function buildProgram() {
   const { metafile } = await esbuild.build({
     ...shared,
     minify: true,
     entryPoints: ["src/surfaces/cli/mesosc.ts"],
     format: "cjs",
-    plugins: [...plugins, compiledTargets, precompiledTemplates],
+    plugins: [compiledTargets, precompiledTemplates, withoutExternalSubcommands],
     define: { "import.meta.dirname": "__dirname" },
     // The wrapper that Node puts around a CommonJS module, for the launcher.
     banner: { js: "(function (exports, require, module, __filename, __dirname) {" },
     footer: { js: "})" },
-    outfile: `dist/${name}.cjs`,
+    outfile: "dist/program.cjs",
   });
+  // The launcher names its caches after the bundle's hash, so it is built second.
+  const bundle = readFileSync(join(dist, "program.cjs"));
+  await buildLauncher(createHash("sha256").update(bundle).digest("hex").slice(0, 16));
+  writeFileSync(join(dist, "package.json"), '{ "type": "commonjs" }\n');
   return metafile;
 }
 
-async function buildProgram() {
-  const metafiles = await Promise.all([bundleCommands("program"), bundleCommands("check", onlyCheck)]);
-  writeFileSync(join(dist, "package.json"), '{ "type": "commonjs" }\n');
-  copy("scripts/launcher.cjs", "mesosc.js", 0o755);
-  await writeCodeCaches();
-  return metafiles;
-}
-
-/** Runs a typical command for each cache, so that the cache has the functions that this command calls. */
-async function writeCodeCaches() {
-  const sample = join(dist, "sample");
-  mkdirSync(sample);
-  // These settings leave some diagnostics on, so the caches include the code that prints them.
-  writeFileSync(join(sample, "mesosc.json"), '{ "severities": { "framework-single": "off" }, "exclude": ["old/**"] }');
-  copy("fixtures/walkthrough/cluster.mesos", "sample/cluster.mesos");
-  const servers = [1, 2].map((id) => `server.${id}=z${id}:2888:3888\n`).join("");
-  writeFileSync(
-    join(sample, "zoo.cfg"),
-    `tickTime=2000\ninitLimit=10\nsyncLimit=5\ndataDir=/tmp\nclientPort=2181\n${servers}`,
-  );
-  // The zoo.cfg has an error, so that the cache includes the code that locates it.
-  const code = `const { script, cache } = require("./dist/mesosc.js");
-    process.once("exit", (status) => {
-      require("fs").writeFileSync(cache, script.createCachedData());
-      if (status === 1 && process.argv[3].endsWith(".cfg")) process.exitCode = 0;
-    });`;
-  const run = (command, file) => node("-e", code, "mesosc", command, `dist/sample/${file}`);
-  await Promise.all([run("compile", "cluster.mesos"), run("check", "cluster.mesos"), run("check", "zoo.cfg")]);
-  rmSync(sample, { recursive: true });
+/** @param {string} bundleHash */
+function buildLauncher(bundleHash) {
+  return esbuild.build({
+    ...shared,
+    entryPoints: ["scripts/launcher/main.cjs"],
+    define: { BUNDLE_HASH: JSON.stringify(bundleHash) },
+    outfile: "dist/mesosc.js",
+  });
 }
 
 async function buildLibrary() {
@@ -131,8 +116,8 @@ function copySchemas() {
 }
 
 /** Copies a file into dist/ without its mode, which depends on the umask of the checkout. */
-function copy(source, name, mode = 0o644) {
-  writeFileSync(join(dist, name), readFileSync(join(root, source)), { mode });
+function copy(source, name) {
+  writeFileSync(join(dist, name), readFileSync(join(root, source)));
 }
 
 function node(...words) {
@@ -144,7 +129,7 @@ rmSync(dist, { recursive: true, force: true });
 mkdirSync(dist);
 compileTargets();
 const [, ...metafiles] = await Promise.all([buildTypes(), buildProgram(), buildLibrary(), buildBrowserLibrary()]);
-const packages = metafiles.flat().flatMap((metafile) => bundledPackages(root, metafile));
+const packages = metafiles.flatMap((metafile) => bundledPackages(root, metafile));
 const manifest = JSON.parse(readFileSync(join(root, "package.json"), "utf8"));
 writeFileSync(join(dist, "LICENSES.txt"), licensesOf(packages));
 writeFileSync(join(dist, "bom.cdx.json"), billOfMaterials(manifest, packages));

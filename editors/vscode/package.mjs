@@ -22,7 +22,6 @@ const copies = {
   "schemas/settings.json": "dist/schemas/settings.json",
 };
 
-/** The built files. The code cache is omitted because it works only with the Node version that wrote it. */
 const serverFiles = ["mesosc.js", "package.json", "program.cjs", "LICENSES.txt"];
 
 /** Returns the package. The build is reproducible. */

@@ -17,6 +17,8 @@ export default function setup({ vite: { config }, vitest }: TestProject): void {
   sweep();
   const run = beginRun({ withGroups: config.mode !== "basic" });
   linkPrograms(run);
+  // Keeps mesosc's code cache out of the home directory. The other modes install programs, which need their own caches there.
+  if (config.mode === "basic") process.env["XDG_CACHE_HOME"] = run.folders[0];
   // Also runs if Vitest crashes or is interrupted. It is prepended because Vitest's listener skips later ones.
   process.prependOnceListener("exit", (status) => {
     const missing = missingIn(run);

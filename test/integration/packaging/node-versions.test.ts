@@ -22,7 +22,7 @@ async function succeed(program: string, ...words: readonly string[]): Promise<st
 
 async function buildWith(node: string): Promise<string> {
   const copy = temporaryFolder();
-  for (const path of ["scripts", "fixtures/walkthrough", "grammar", "src", "targets", "package.json", "tsconfig.json"])
+  for (const path of ["scripts", "grammar", "src", "targets", "package.json", "tsconfig.json"])
     cpSync(join(root, path), join(copy, path), { recursive: true });
   symlinkSync(join(root, "node_modules"), join(copy, "node_modules"));
   await succeed(node, join(copy, "scripts/build.mjs"));
@@ -36,7 +36,8 @@ async function expectEveryNodeToRun(checkout: string): Promise<void> {
   const [mesosc, file] = [join(folder, "node_modules/.bin/mesosc"), join(folder, "cluster.mesos")];
   await succeed(process.execPath, mesosc, "compile", file, "-o", join(folder, "expected"));
   for (const [index, node] of nodes.entries()) {
-    await succeed(node, mesosc, "check", file);
+    // The second run uses the code cache, whose directory all of these Nodes share.
+    expect(await succeed(node, mesosc, "check", file)).toBe(await succeed(node, mesosc, "check", file));
     expect(await succeed(node, mesosc, "compile", file, "-o", join(folder, `out${index}`))).toContain("3 nodes");
     await succeed(node, mesosc, "compile", file, "-o", join(folder, "expected"), "--check");
     const library = JSON.stringify(join(folder, "node_modules/mesosc/dist/api.mjs"));

@@ -105,17 +105,9 @@ test("mesosc runs through a symbolic link, as npm installs it", () => {
 });
 
 // esbuild escapes strings, but not regular expressions and tagged templates, which need an escape such as \u2026.
-test.each(["check.cjs", "program.cjs"])("%s is ASCII, which V8 loads faster", (name) => {
-  const text = readFileSync(join(import.meta.dirname, "../../../../dist", name), "utf8");
+test("the bundle is ASCII, which the launcher relies on", () => {
+  const text = readFileSync(join(import.meta.dirname, "../../../../dist/program.cjs"), "utf8");
   expect([...text.matchAll(/[^\0-\x7f]/g)].map(({ index }) => text.slice(index - 40, index + 40))).toEqual([]);
-});
-
-test("a corrupt code cache is harmless", () => {
-  const folder = temporaryFolder({ "c.mesos": currentCluster });
-  const project = join(import.meta.dirname, "../../../..");
-  spawnSync("cp", ["-r", join(project, "dist"), join(project, "targets"), folder]);
-  spawnSync("bash", ["-c", "echo damaged | tee dist/*.cache"], { cwd: folder });
-  expect(spawnSync(process.execPath, ["dist/mesosc.js", "check", "c.mesos"], { cwd: folder }).status).toBe(0);
 });
 
 test.skipIf(lacks("util-linux")).each([

@@ -1,0 +1,95 @@
+// Keeps V8's compiled code between runs, in a directory of the current user. A cache that can't be used only costs time.
+// Node's own compile cache isn't used, because it is created before a module runs, and so lacks nearly all functions.
+"use strict";
+const fs = require("node:fs");
+const { dirname, join } = require("node:path");
+const { Script } = require("node:vm");
+const { gunzipSync, gzipSync } = require("node:zlib");
+const { openCacheDirectory } = require("./cache-directory.cjs");
+
+/** A cache takes up about 3 MB, and there is one for each command, build of mesosc and build of Node. */
+const maxCaches = 24;
+/** The first run may have been untypical, so a run after this many milliseconds adds the functions that it has called. */
+const refreshInterval = 60 * 60 * 1000;
+
+/**
+ * Compiles a script from its cache, and saves the cache at exit if it is missing, unusable or due for a refresh.
+ * @param {string} source
+ * @param {string} filename
+ * @param {string} key Must change with the source, of which V8 only compares the length.
+ * @returns {Script}
+ */
+exports.compileWithCache = function compileWithCache(source, filename, key) {
+  const directory = process.env.NODE_DISABLE_COMPILE_CACHE ? undefined : openCacheDirectory();
+  if (directory === undefined) return new Script(source, { filename });
+
+  const file = join(directory, `${key}-${identifyNode()}.cache`);
+  const cache = readCache(file);
+  const script = new Script(source, { filename, cachedData: cache?.data });
+  const isUsed = cache !== undefined && !script.cachedDataRejected;
+  if (isUsed && cache.age < refreshInterval) return script;
+
+  // V8 compiles each function on its first call, so the cache is complete only at exit.
+  process.once("exit", (status) => {
+    // After a usage error, the command hasn't run, and may not even exist.
+    if (status === 2) return;
+    const data = script.createCachedData();
+    // During a long run, V8 discards the code of idle functions, so a refresh can yield less than the cache has.
+    saveCache(file, isUsed && cache.data.length > data.length ? cache.data : data);
+  });
+  return script;
+};
+
+/**
+ * V8 only compares its own version, so the releases of Node 20 accept each other's caches, and then crash.
+ * The size of the executable distinguishes two builds of one release.
+ * @returns {string}
+ */
+function identifyNode() {
+  return `${process.version}-${process.arch}-${fs.statSync(process.execPath, { throwIfNoEntry: false })?.size}`;
+}
+
+/**
+ * Returns undefined if the cache is missing or damaged.
+ * @param {string} file
+ * @returns {{ data: Buffer, age: number } | undefined}
+ */
+function readCache(file) {
+  try {
+    const { size, mtimeMs } = fs.statSync(file);
+    return { data: gunzipSync(fs.readFileSync(file), { chunkSize: size }), age: Date.now() - mtimeMs };
+  } catch {
+    return undefined;
+  }
+}
+
+/**
+ * @param {string} file
+ * @param {Buffer} data
+ */
+function saveCache(file, data) {
+  // V8 can crash on a damaged cache, so gzip adds a checksum. Compression would only slow down the reading.
+  const content = gzipSync(data, { level: 0 });
+  // The rename is atomic, so a concurrent run never reads half of a cache.
+  const temporary = `${file}.${process.pid}`;
+  try {
+    removeOldestFiles(dirname(file));
+    fs.writeFileSync(temporary, content, { mode: 0o600 });
+    fs.renameSync(temporary, file);
+  } catch {
+    // The disk may be full or read-only. The command has done its work, so that must not change its exit code.
+  }
+}
+
+/**
+ * Makes room for one more cache. The oldest files belong to builds that are out of use, or to interrupted runs.
+ * @param {string} directory
+ */
+function removeOldestFiles(directory) {
+  const files = fs.readdirSync(directory).map((name) => {
+    const path = join(directory, name);
+    return { path, modified: fs.statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0 };
+  });
+  files.sort((left, right) => right.modified - left.modified);
+  for (const { path } of files.slice(maxCaches - 1)) fs.rmSync(path, { force: true });
+}
