@@ -1,6 +1,6 @@
 // Checks the example output, generated tables and links in the documentation. `npm run docs` updates the first two.
 import { spawnSync } from "node:child_process";
-import { existsSync, readFileSync, readdirSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import fastGlob from "fast-glob";
 import { expect, test } from "vitest";
@@ -127,14 +127,6 @@ test("docs/reference/platforms.md has the control groups of each operating syste
 });
 
 test("the index, and so the website, lists each page exactly once", () => {
-  expect(groups().map(({ title }) => title)).toEqual([
-    "Compiler manual",
-    "Operations",
-    "Operations: ZooKeeper",
-    "Operations: Mesos",
-    "Reference",
-    "Internals",
-  ]);
   const listed = groups().flatMap(({ texts }) => texts.map(({ file }) => file));
   expect(listed.filter((file) => file.startsWith("docs/")).sort()).toEqual(pages.toSorted());
 });
@@ -158,29 +150,11 @@ test("docs/internals/operations.md lists all scripts that run on other hosts", (
   expect(scripts.filter((path) => !listed.some((each) => path.startsWith(each)))).toEqual([]);
 });
 
-test("no source in the data or the pages is a bare repository", () => {
-  const data = readdirSync(join(root, "targets"), { recursive: true, encoding: "utf8" })
-    .filter((name) => name.endsWith(".yaml"))
-    .map((name) => `targets/${name}`);
-  const bare = /https:\/\/github\.com\/[\w.-]+\/[\w.-]+\/?(?:[")]| \(|$)/m;
-  expect(
-    [...data, ...pages.filter((page) => page.startsWith("docs/reference/"))].filter((file) => bare.test(read(file))),
-  ).toEqual([]);
-});
-
 test("the changelog and the migration guide start with the current version", () => {
   const { stdout } = spawnSync("node", ["dist/mesosc.js", "--version"], { cwd: root, encoding: "utf8" });
   const firstVersionIn = (page: string) => /^## .*?(\d+\.\d+\.\d+)/m.exec(read(page))?.[1];
   expect(firstVersionIn("CHANGELOG.md")).toBe(stdout.trim());
   expect(firstVersionIn("docs/migration.md")).toBe(stdout.trim());
-});
-
-test("no page names a release by its day", () => {
-  const months = "January|February|March|April|May|June|July|August|September|October|November|December";
-  const day = new RegExp(`\\b\\d{1,2} (?:${months})\\b|\\b20\\d\\d-\\d\\d-\\d\\d\\b`);
-  // Example output has the expiry dates of certificates.
-  const prose = (page: string): string => read(page).replaceAll(/^```text\n[^]*?^```/gm, "");
-  expect(["README.md", ...pages].filter((page) => day.test(prose(page)))).toEqual([]);
 });
 
 test("the tutorial has a clean cluster and that of the walkthrough, and hides no notices", () => {

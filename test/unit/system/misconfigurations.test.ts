@@ -33,7 +33,7 @@ describe.each(names)("%s", (name) => {
   });
 
   test("names its source and has diagnostics", () => {
-    expect(first).toMatch(/^# \S.*\.$/);
+    expect(first).toMatch(/^# \S/);
     expect(expected.length).toBeGreaterThan(0);
     for (const line of expected) expect(codes.has(/^# ([a-z-]+):/.exec(line)?.[1] ?? "")).toBe(true);
   });

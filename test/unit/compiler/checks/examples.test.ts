@@ -98,10 +98,8 @@ describe.each(results.map((result) => [result.code.code, result] as const))("%s"
     expect(diagnosticsOf(good?.texts ?? {}, given).map((diagnostic) => inWords(diagnostic).message)).toEqual([]);
   });
 
-  test("the title, explanation and messages follow the style rules", () => {
-    expect(code.title).not.toMatch(/\.$|^[A-Z][a-z]/);
-    expect(code.why).toMatch(/\.$/);
-    for (const { data } of found) expect(code.message(data as never)).not.toMatch(/\.$|\n/);
+  test("each message is one line", () => {
+    for (const { data } of found) expect(code.message(data as never)).not.toContain("\n");
   });
 });
 

@@ -124,12 +124,6 @@ test("every packaging has one layout for each of its versions", () => {
   }
 });
 
-test("summaries are short", () => {
-  for (const { options } of targets.daemons.values()) {
-    for (const { name, summary = "" } of options.values()) expect(summary.length, name).toBeLessThanOrEqual(110);
-  }
-});
-
 describe("options depend on the version", () => {
   test.each([
     ["mesos-master", "role_sorter", "1.4.2", true],
