@@ -33,23 +33,14 @@ const scenarios = (names: string): Selection => ({ include: filesIn("scenarios",
 /** The campaigns of the simulation, whose size `SIMULATE` sets. */
 const campaigns = tests("simulation", "rollout mesos-rollout membership restore maintenance sequences");
 
-const slowSimulations = tests(
-  "simulation",
-  "masters-with-tls mesos-goal mutations relocation reverted-fixes rollout-answers ssh-adapter state-readers step-search unknown-health",
-);
+/** It patches the executor's source text, so only a change of the executor or of the simulation calls for it. */
+const revertedFixes = tests("simulation", "reverted-fixes");
 
-/** They kill processes, build huge inputs, or generate many keys. */
-const slowUnitTests = tests(
-  "unit",
-  "compiler/emit/interruption operations/certs/own-ca operations/plan/{certificates,growth} system/{faults,growth,limits}",
-);
-
-/** `npm test` runs only samples of these, and they guard the compiler's output, its fixes and help, secrets and editors. */
-const repeatedUnitTests = tests(
-  "unit",
-  `compiler/diagnostics/safe-fixes readers/lint/compiled-examples surfaces/lsp/same-as-check
-  system/{corpus,help,secret-search,secrets}`,
-);
+/**
+ * A unit test is named `*.slow.test.ts` if it spends its time on other programs, on huge inputs, or on repeating one property, such
+ * as a round trip, for many inputs. The manual's examples start other programs too, and `npm run docs` runs them on their own.
+ */
+const slowUnitTests = ["test/unit/**/*.slow.test.ts", "test/unit/project/docs.test.ts"];
 
 /** One life cycle on booted hosts each for `apply`, the playbook, Mesos and SysV. */
 const lifeCycles = tests("e2e", "apply playbook mesos sysvinit");
@@ -60,20 +51,12 @@ const slowIntegrationTests = tests(
   runtime/backup/{copies,load-check} simulators/simulator-versions`,
 );
 
-export const npmTest: Selection = {
-  include: ["test/{unit,simulation}/**/*.test.ts"],
-  exclude: [...campaigns, ...slowSimulations, ...slowUnitTests],
-};
+export const npmTest: Selection = { include: ["test/unit/**/*.test.ts"], exclude: slowUnitTests };
 
-/** What `.ci/run` runs after `npm test`. That stage has no Python, so all of the simulation runs here. */
+/** What `.ci/run` runs after `npm test`. */
 export const ciRun: Selection = {
-  include: [
-    ...lifeCycles,
-    "test/{integration,releases,simulation}/**/*.test.ts",
-    ...slowUnitTests,
-    ...repeatedUnitTests,
-  ],
-  exclude: slowIntegrationTests,
+  include: [...lifeCycles, "test/{integration,releases,simulation}/**/*.test.ts", ...slowUnitTests],
+  exclude: [...slowIntegrationTests, ...revertedFixes],
 };
 
 /** The seed of `.ci/full`, unless `FUZZ` has another. */
@@ -93,6 +76,12 @@ export const releaseCheck: readonly Part[] = [
     contents: "every state of six membership changes, after any interruptions and reverts",
     include: tests("simulation", "state-search"),
     environment: { SIMULATE: "all" },
+  },
+  {
+    name: "sweeps",
+    contents: "the unit tests, with all generated inputs",
+    include: ["test/unit/**/*.test.ts"],
+    isSeeded: true,
   },
   {
     name: "mesos-tls",
@@ -167,15 +156,10 @@ const commands = "src/surfaces/cli/commands/**";
 /** The parts that `.ci/full --since` selects by their areas. */
 const areaParts: readonly Part[] = [
   {
-    name: "sweeps",
-    contents: "the unit tests, with all generated inputs",
-    area: [
-      "{grammar,src/compiler,src/operations,src/readers,src/support,src/surfaces}/**",
-      "targets/**/*.{yaml,hbs}",
-      "src/runtime/**/*.hbs",
-    ],
-    include: ["test/unit/**/*.test.ts"],
-    isSeeded: true,
+    name: "reverted-fixes",
+    contents: "the simulation's regressions, each without its fix",
+    area: ["src/runtime/{adapters,executor}/**", "test/simulation/{*.py,regressions.ts}"],
+    include: revertedFixes,
   },
   {
     name: "integration",
@@ -349,7 +333,7 @@ export const selections: Readonly<Record<string, Selection>> = {
   basic: npmTest,
   ci: ciRun,
   simulation: { include: ["test/simulation/**/*.test.ts"] },
-  integration: { include: ["test/{integration,e2e,releases}/**/*.test.ts"] },
+  integration: { include: ["test/{integration,e2e,releases}/**/*.test.ts", ...slowUnitTests] },
   scenarios: scenarios("*"),
   ...Object.fromEntries(parts.map((part) => [`full-${part.name}`, part])),
 };

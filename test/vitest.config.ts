@@ -16,10 +16,10 @@ const slowFiles = [
   // This file never waits, so it uses the cores while the first four do.
   /\/simulation\/rollout\./,
   /\/e2e\//,
-  /\/(vscode|git-install|rollout-answers|runtime-linters|sources|mutations|corpus)\.test/,
+  /\/(vscode|git-install|rollout-answers|runtime-linters|sources|mutations)\.test/,
   /\/test\/(integration|simulation)\//,
+  /\.slow\.test/,
   /\/test\/unit\/(system|project|editors)\//,
-  /\/(round-trip|every-value|built|certificates|own-ca|order)\.test/,
 ];
 
 class SlowestFirst extends BaseSequencer {

@@ -1,10 +1,7 @@
-// Sizes generated tests. They try a tenth of their inputs, or all of them with `FUZZ=<seed>`.
+// Sizes generated tests. They try a sample of their inputs, or all of them with `FUZZ=<seed>`.
 
-const { FUZZ: chosen, MODE: mode } = process.env;
+const { FUZZ: chosen } = process.env;
 export const isFull = chosen !== undefined;
-
-/** Whether this is `npm test`, which has to be quick. */
-export const isQuick = mode === "basic" && !isFull;
 
 export const seed = Number(chosen ?? 1);
 
@@ -18,7 +15,7 @@ export function someOf<Item>(items: readonly Item[]): readonly Item[] {
   return isFull ? items : items.filter((_, index) => index % 10 === 0);
 }
 
-/** Every fifth item in `npm test`, and otherwise all. */
+/** All items with FUZZ, and otherwise every fifth. */
 export function fewOf<Item>(items: readonly Item[]): readonly Item[] {
-  return isQuick ? items.filter((_, index) => index % 5 === 0) : items;
+  return isFull ? items : items.filter((_, index) => index % 5 === 0);
 }

@@ -9,7 +9,7 @@ import { scaledSeconds } from "./timeouts.ts";
 
 const baseNeeds = ["bash", "git", "linux", "util-linux"] as const;
 
-/** The suites of `npm test`, with the needs that their tests may declare. */
+/** The suites that need neither root nor downloads, with the needs that their tests may declare. */
 export const basicSuites: Readonly<Record<string, readonly Need[]>> = {
   unit: baseNeeds,
   simulation: [...baseNeeds, "python3"],
@@ -30,7 +30,7 @@ function programsFolder({ folders: [disk] }: Run, suite: string): string {
   return join(disk, `${suite}-programs`);
 }
 
-/** Links the only programs that the suites of `npm test` can find, so that they behave the same on every machine. */
+/** Links the only programs that the basic suites can find, so that they behave the same on every machine. */
 export function linkPrograms(testRun: Run): void {
   const names = readFileSync(join(import.meta.dirname, "base-programs.txt"), "utf8")
     .trim()

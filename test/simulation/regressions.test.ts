@@ -1,7 +1,6 @@
 // Runs the scenarios that once failed. Each of their faults has to happen, at its named moment.
 import { describe, expect, test } from "vitest";
 import { temporaryFolder } from "../helpers/folder.ts";
-import { fewOf } from "../helpers/fuzz.ts";
 import { lacks } from "../helpers/needs.ts";
 import { simulate } from "./driver.ts";
 import { changesIn } from "./named-changes.ts";
@@ -18,7 +17,7 @@ describe.skipIf(lacks("python3"))("the scenarios that once failed", () => {
     ["restores", restoreRegressions, true],
   ] as const)("keep the invariants: %s", async (_, bugs, restores) => {
     const all = bugs.flatMap(({ scenarios, variants = [] }) => [...scenarios, ...variants]);
-    expect(await failuresIn(fewOf(all), restores)).toEqual([]);
+    expect(await failuresIn(all, restores)).toEqual([]);
   });
 
   test("fail if one of their faults doesn't happen", async () => {

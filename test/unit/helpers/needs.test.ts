@@ -1,4 +1,4 @@
-// `npm test` needs nothing but Node and basic Unix tools.
+// The unit tests need nothing but Node and basic Unix tools, and the simulation only adds Python.
 import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import glob from "fast-glob";

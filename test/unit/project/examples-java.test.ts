@@ -1,11 +1,11 @@
 // Every cluster in the documentation, on the website and from `mesosc init` runs on the Java version of its hosts.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { spawnSync } from "node:child_process";
 import fastGlob from "fast-glob";
 import { expect, test } from "vitest";
 import { membersOf } from "../../../src/compiler/model/cluster.ts";
 import { analysisOf, type Files } from "../../helpers/analyze.ts";
+import { mesosc } from "../../helpers/cli.ts";
 import { languageExamples } from "../../helpers/corpus.ts";
 import { shownClusters } from "../../helpers/doc-pages.ts";
 import { targets } from "../../helpers/init.ts";
@@ -40,7 +40,7 @@ test("the editor's snippet, on each system that it offers", () => {
 
 const starters = [[], ...["zookeeper", ...targets.clients.keys()].map((client) => ["--for", client])];
 
-test.each(starters.map((flags) => ({ flags })))("mesosc init $flags, with its framework enabled", ({ flags }) => {
-  const { stdout } = spawnSync("node", ["dist/mesosc.js", "init", ...flags], { cwd: root, encoding: "utf8" });
-  expect(javaProblems(stdout.replace(/^# (?=framework )/m, ""))).toEqual([]);
+test.each(starters.map((flags) => ({ flags })))("mesosc init $flags, with its framework enabled", async ({ flags }) => {
+  const { results } = await mesosc(["init", ...flags]);
+  expect(javaProblems(results.replace(/^# (?=framework )/m, ""))).toEqual([]);
 });

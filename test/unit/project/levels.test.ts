@@ -25,6 +25,11 @@ test("a command runs each test file", () => {
   expect(testFiles.filter((file) => !selected.has(file))).toEqual([]);
 });
 
+test(".ci/run repeats no file of npm test", () => {
+  const quick = new Set(filesOf(npmTest));
+  expect(filesOf(ciRun).filter((file) => quick.has(file))).toEqual([]);
+});
+
 test("a file that declares tests is run, or imported by a file that is", () => {
   const reached = new Set(selected);
   for (const file of reached) {
@@ -57,7 +62,7 @@ const otherVariables = {
     "CI",
     "FUZZ",
     "MESOSC_DAEMONS",
-    "MODE",
+
     "NO_SKIP",
     "SCENARIO_OUTPUT",
     "TEST_REPORT",
@@ -115,11 +120,9 @@ test("the area of a part has the pages whose commands it runs", () => {
 
 test("a file that samples its inputs is also run with all of them", () => {
   const calling = (pattern: RegExp): string[] => [...selected].filter((file) => pattern.test(read(file))).sort();
-  const whole = [ciRun, ...parts].flatMap(filesOf);
-  expect(calling(/^import \{.*\bfewOf\b/m).filter((file) => !whole.includes(file))).toEqual([]);
   const seeded = parts.filter(({ isSeeded }) => isSeeded === true).flatMap(filesOf);
   const sampling = calling(
-    /^import \{.*\b(?:isFull|runs|seed|someOf)\b.*\/fuzz\.ts"|^import .*\/every-(?:line|service)\.ts"/m,
+    /^import \{.*\b(?:fewOf|isFull|runs|seed|someOf)\b.*\/fuzz\.ts"|^import .*\/every-(?:line|service)\.ts"/m,
   );
   expect(sampling.filter((file) => !seeded.includes(file))).toEqual([]);
 });

@@ -70,7 +70,7 @@ function expectMarkdown(text: string): void {
 
 /** For each command and format: what to run, and what must hold for its output. */
 const checks: Readonly<Record<string, readonly [words: readonly string[], check: (text: string) => void]>> = {
-  // apply.test.ts covers the text that comes from hosts.
+  // apply.slow.test.ts covers the text that comes from hosts.
   "apply json": [["apply", "./bad.mesos"], expectJson],
   "apply text": [["apply", "./bad.mesos"], expectVisible],
   "restart json": [["restart", "./bad.mesos"], expectJson],

@@ -1,4 +1,4 @@
-// The diagnostics of common mistakes name what was probably meant. help.test.ts follows the help that is data.
+// The diagnostics of common mistakes name what was probably meant. help.slow.test.ts follows the help that is data.
 import { expect, test } from "vitest";
 import { describe } from "../../../../src/compiler/diagnostics/describe.ts";
 import { applyFix } from "../../../../src/compiler/diagnostics/fixes.ts";

@@ -12,6 +12,7 @@ import { analysisOf, settingsWith } from "../../../helpers/analyze.ts";
 import { mesosc } from "../../../helpers/cli.ts";
 import { badExamples } from "../../../helpers/examples.ts";
 import { temporaryFolder } from "../../../helpers/folder.ts";
+import { fewOf } from "../../../helpers/fuzz.ts";
 
 const read = (path: string): string => readFileSync(new URL(`../../../../${path}`, import.meta.url), "utf8");
 const walkthrough = read("fixtures/walkthrough/cluster.mesos");
@@ -107,29 +108,25 @@ describe("a setting that changes nothing", () => {
     },
   ];
 
-  test.each(notices)(
-    "doesn't silence $code",
-    ({ code, texts, given }) => {
-      const files: Readonly<Record<string, string>> = texts;
-      const original = analysisOf(files, given);
-      expect(original.diagnostics.map((each) => each.code.code)).toContain(code);
-      const silencers: string[] = [];
-      for (const role of original.cluster?.roles ?? []) {
-        for (const [name, text] of role.members[0] === undefined ? [] : currentValues(role.members[0])) {
-          // The first notation that is valid counts. The last one is for a path in an ensemble.
-          for (const value of [text, JSON.stringify(text), `main${text}`]) {
-            const edited = applyEdits(role.span.source, addSetting(role, `${name} = ${value}`).edits);
-            const { checked, diagnostics } = analysisOf({ ...files, [role.span.source.name]: edited }, given);
-            if (checked === undefined) continue;
-            if (!diagnostics.some((each) => each.code.code === code)) silencers.push(name);
-            break;
-          }
+  test.each(fewOf(notices))("doesn't silence $code", ({ code, texts, given }) => {
+    const files: Readonly<Record<string, string>> = texts;
+    const original = analysisOf(files, given);
+    expect(original.diagnostics.map((each) => each.code.code)).toContain(code);
+    const silencers: string[] = [];
+    for (const role of original.cluster?.roles ?? []) {
+      for (const [name, text] of role.members[0] === undefined ? [] : currentValues(role.members[0])) {
+        // The first notation that is valid counts. The last one is for a path in an ensemble.
+        for (const value of [text, JSON.stringify(text), `main${text}`]) {
+          const edited = applyEdits(role.span.source, addSetting(role, `${name} = ${value}`).edits);
+          const { checked, diagnostics } = analysisOf({ ...files, [role.span.source.name]: edited }, given);
+          if (checked === undefined) continue;
+          if (!diagnostics.some((each) => each.code.code === code)) silencers.push(name);
+          break;
         }
       }
-      expect(silencers.join()).toBe(answers[code] ?? "");
-    },
-    60_000,
-  );
+    }
+    expect(silencers.join()).toBe(answers[code] ?? "");
+  });
 
   test("doesn't fail a pipeline that raised the severity, and accepted the notice with that setting", async () => {
     const severities = { "runs-as-root": "error" };

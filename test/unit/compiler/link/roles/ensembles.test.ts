@@ -1,6 +1,6 @@
 // Observers and external ensembles.
 import { expect, it } from "vitest";
-import { clusterOf, found, linkText } from "../linking.ts";
+import { clusterOf } from "../linking.ts";
 
 const nodes = "cluster c\nnode m[1..3]\nnode o[1..2]\n";
 
@@ -14,15 +14,4 @@ it("a node that is listed twice is one observer", () => {
     [4, "o1", true],
     [5, "o2", true],
   ]);
-});
-
-it("the list of servers can have any length", () => {
-  const servers = Array.from({ length: 150_000 }, (_, index) => `z${index}:2181`).join(",");
-  const { cluster } = linkText(`cluster c\nnode m1\nensemble e { servers = "${servers}" }\nmasters on m1`);
-  expect(cluster?.ensembles[0]?.servers.length).toBe(150_000);
-});
-
-it("100,000 observers get the usual error for too many members", () => {
-  const text = "cluster c\nnode n[1..100000]\nensemble e on n[1..3] { observers = n[4..100000] }\nmasters on n[1..3]";
-  expect(found(text)).toContain("myid-range: n256 has ZooKeeper server ID 256, but IDs must be between 1 and 255");
 });

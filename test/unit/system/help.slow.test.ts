@@ -12,7 +12,6 @@ import { diagnosticsOf, offByDefault } from "../../helpers/analyze.ts";
 import { applyRemedy } from "../../helpers/apply-remedy.ts";
 import { corpus, type CorpusEntry } from "../../helpers/corpus.ts";
 import { shownClusters } from "../../helpers/doc-pages.ts";
-import { fewOf, isQuick, someOf } from "../../helpers/fuzz.ts";
 import { followHelp, type Outcome } from "../../helpers/follow-help.ts";
 import { changedHelpClusters, helpClusters } from "../../helpers/help-clusters.ts";
 import { proseHelp } from "../../helpers/prose-help.ts";
@@ -36,13 +35,11 @@ function misconfigurations(): readonly CorpusEntry[] {
     });
 }
 
-/** Smallest first, so that each kind of help is repeated with a small cluster. `npm test` takes a sample. */
+/** Smallest first, so that each kind of help is repeated with a small cluster. */
 const clusters: readonly CorpusEntry[] = [
-  ...fewOf([
-    ...corpus(),
-    ...misconfigurations(),
-    ...shownClusters().map(({ name, text }) => ({ name, files: { "cluster.mesos": text }, given: {} })),
-  ]),
+  ...corpus(),
+  ...misconfigurations(),
+  ...shownClusters().map(({ name, text }) => ({ name, files: { "cluster.mesos": text }, given: {} })),
   ...Object.entries(helpClusters).map(([name, files]) => ({ name, files, given: {} })),
   ...changedHelpClusters,
 ].sort((left, right) => JSON.stringify(left.files).length - JSON.stringify(right.files).length);
@@ -85,7 +82,7 @@ test("help resolves its diagnostic without causing an error, on every operating 
     if (first.length === 0) continue;
     // On another system, an error in linking can hide the mistake that an example is about.
     const hidden = new Set(diagnosticsOf(entry.files, entry.given).map(({ code }) => code.code));
-    for (const os of isQuick ? someOf(systems) : systems) {
+    for (const os of systems) {
       const files = applyRemedy(entry.files, assignment(clusterOwner, "os", os).remedies.flat());
       follow(
         { ...entry, files },
@@ -100,7 +97,7 @@ test("help resolves its diagnostic without causing an error, on every operating 
     faults.map((fault) => ({ code, text: `${code}: ${help}\n${fault}` })),
   );
   expect(firstOfEach(faults, ({ code }) => code).map(({ text }) => text)).toEqual([]);
-  expect(new Set(followed.map(({ code }) => code)).size).toBeGreaterThan(isQuick ? 15 : 50);
+  expect(new Set(followed.map(({ code }) => code)).size).toBeGreaterThan(50);
 });
 
 test("the help that remains prose belongs to existing codes", () => {

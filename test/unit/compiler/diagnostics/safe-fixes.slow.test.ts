@@ -9,7 +9,6 @@ import { linkedBuiltinTargets } from "../../../../src/compiler/workspace/workspa
 import { fixAll } from "../../../../src/compiler/workspace/fix-all.ts";
 import { diagnosticsOf } from "../../../helpers/analyze.ts";
 import { quoted, word } from "../../../helpers/datum.ts";
-import { fewOf, isQuick } from "../../../helpers/fuzz.ts";
 
 function cluster(settings: string, lets = ""): string {
   return `cluster c { os = debian12 }\n${lets}\nnode z[1..3] at 10.0.0.[1..3]\nensemble main on z* {\n${settings}\n}\n`;
@@ -80,7 +79,7 @@ test("for every option, a valid value in quotes is fixed by removing them, and n
   );
   const wrong: string[] = [];
   let fixed = 0;
-  for (const option of fewOf(options)) {
+  for (const option of options) {
     for (const text of ["-1", "0", "4", "60000", "0.5", "30s", "1024B", "2GB", "true", "yes"]) {
       const [bare, inQuotes] = [read(word(text), option), read(quoted(text), option)];
       const results = safeResults([...bare.fixes, ...inQuotes.fixes]);
@@ -91,7 +90,7 @@ test("for every option, a valid value in quotes is fixed by removing them, and n
     }
   }
   expect(wrong).toEqual([]);
-  expect(fixed).toBeGreaterThan(isQuick ? 200 : 1000);
+  expect(fixed).toBeGreaterThan(1000);
 });
 
 /** How people miswrite a value; the meaning if the option takes text; and the meaning, if any is evident, for other types. */
@@ -122,7 +121,7 @@ function fixedText(text: string): string {
 
 const targets = linkedBuiltinTargets();
 
-test.each(fewOf([...targets.daemons.values()]))("fix-all gives every option of $name the intended value", (target) => {
+test.each([...targets.daemons.values()])("fix-all gives every option of $name the intended value", (target) => {
   const { role, name, program, releases } = target;
   const version = releases.at(-1) ?? "";
   const options = [...target.options.values()].flatMap((facts) => optionIn(facts, version) ?? []);

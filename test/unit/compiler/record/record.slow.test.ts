@@ -1,4 +1,4 @@
-// A node's generated files match its record. See also system/corpus.test.ts.
+// A node's generated files match its record. See also system/corpus.slow.test.ts.
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { analysisOf } from "../../../helpers/analyze.ts";

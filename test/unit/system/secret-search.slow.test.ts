@@ -13,7 +13,7 @@ import type { DaemonTarget } from "../../../src/compiler/targets/target.ts";
 import { linkedBuiltinTargets } from "../../../src/compiler/workspace/workspace.ts";
 import { analysisOf } from "../../helpers/analyze.ts";
 import { packagingSettings } from "../../helpers/init.ts";
-import { fewOf, isFull, someOf } from "../../helpers/fuzz.ts";
+import { isFull, someOf } from "../../helpers/fuzz.ts";
 
 const MARK = "never-to-be-seen";
 
@@ -85,5 +85,5 @@ const places = [...linkedBuiltinTargets().daemons.values()].flatMap((target) =>
 
 test("a secret appears in no message, path, manifest or file that other users can read", () => {
   expect(places.length).toBeGreaterThan(1000);
-  expect(fewOf(someOf(places)).filter((clusterFile) => visibleText(clusterFile).includes(MARK))).toEqual([]);
+  expect(someOf(places).filter((clusterFile) => visibleText(clusterFile).includes(MARK))).toEqual([]);
 });

@@ -8,7 +8,6 @@ import { describe, expect, test } from "vitest";
 import { firstOfEach } from "../../../src/support/group-by.ts";
 import { mesosc } from "../../helpers/cli.ts";
 import { temporaryFolder } from "../../helpers/folder.ts";
-import { fewOf } from "../../helpers/fuzz.ts";
 
 const singularity = fileURLToPath(new URL("../../../fixtures/targets/singularity", import.meta.url));
 
@@ -99,7 +98,7 @@ const systems = [
   ["centos6", "upstart"],
 ] as const;
 
-describe.each(fewOf(systems))("on %s under %s", (os, init) => {
+describe.each(systems)("on %s under %s", (os, init) => {
   const files = {
     "c.mesos": cluster(os, init, 2),
     "bad.mesos": cluster(os, init, 1).replace("mesos_authentication = true", "mesos_authentication = maybe"),

@@ -8,7 +8,6 @@ import { analysisOf } from "../../../helpers/analyze.ts";
 import { compiledFiles } from "../../../helpers/compiled-files.ts";
 import { goldenCaseInputs, type CorpusEntry } from "../../../helpers/corpus.ts";
 import { examples } from "../../../helpers/examples.ts";
-import { fewOf } from "../../../helpers/fuzz.ts";
 import { checkFiles } from "../../../helpers/plain-files.ts";
 
 type Found = DiagnosticsJson["diagnostics"];
@@ -42,7 +41,7 @@ const applicable = examples.flatMap(({ code: { code: name, existingFiles }, kind
 const bad = applicable.filter(({ kind }) => kind === "bad");
 const good = applicable.filter(({ kind }) => kind === "good");
 
-test.each(fewOf(bad))("$name is reported in the existing files of its example", async (entry) => {
+test.each(bad)("$name is reported in the existing files of its example", async (entry) => {
   const found = entry.example ? (await checkFiles(entry.example)).diagnostics : (await check(entry, true)).found;
   expect.soft(found.map(({ code }) => code)).toContain(entry.name);
   expect(inLanguage(found)).toEqual([]);
@@ -53,7 +52,7 @@ const others = examples.flatMap(({ code, kind, texts, given, checked }) => {
   return isOther && kind === "bad" ? [{ name: code.code, files: texts, given }] : [];
 });
 
-test.each(fewOf(others))("no message about the files of $name has the language's syntax", async (entry) => {
+test.each(others)("no message about the files of $name has the language's syntax", async (entry) => {
   expect(inLanguage((await check(entry, true)).found)).toEqual([]);
 });
 
@@ -63,7 +62,7 @@ const misconfigurations = fastGlob.sync("fixtures/misconfigurations/*.marked").m
   given: {},
 }));
 
-test.each(fewOf(misconfigurations))("no message about the files of $name has the language's syntax", async (entry) => {
+test.each(misconfigurations)("no message about the files of $name has the language's syntax", async (entry) => {
   const { found } = await check(entry, false);
   expect(inLanguage(found)).toEqual([]);
 });
@@ -73,7 +72,7 @@ function addedProblems(found: Found, codes: ReadonlySet<string>, severities = ["
   return added.map(({ code, message }) => `${code}: ${message}`);
 }
 
-test.each(fewOf(good))(
+test.each(good)(
   "the files of the good example of $name have no problems in their version, and no errors in any",
   async (entry) => {
     const { found, codes } = await check(entry, false);
@@ -84,11 +83,8 @@ test.each(fewOf(good))(
   },
 );
 
-test.each(fewOf(goldenCaseInputs()))(
-  "the files of $name have no problems that the cluster file lacks",
-  async (entry) => {
-    const { found, codes } = await check(entry, true);
-    expect.soft(addedProblems(found, codes)).toEqual([]);
-    expect(inLanguage(found)).toEqual([]);
-  },
-);
+test.each(goldenCaseInputs())("the files of $name have no problems that the cluster file lacks", async (entry) => {
+  const { found, codes } = await check(entry, true);
+  expect.soft(addedProblems(found, codes)).toEqual([]);
+  expect(inLanguage(found)).toEqual([]);
+});

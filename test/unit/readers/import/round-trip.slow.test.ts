@@ -1,4 +1,4 @@
-// Tests that compiling and then importing a cluster preserves its meaning. See also system/corpus.test.ts.
+// Tests that compiling and then importing a cluster preserves its meaning. See also system/corpus.slow.test.ts.
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { analysisOf } from "../../../helpers/analyze.ts";

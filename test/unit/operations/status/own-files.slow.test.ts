@@ -1,4 +1,4 @@
-// mesosc recognizes the files that it generates. See also system/corpus.test.ts.
+// mesosc recognizes the files that it generates. See also system/corpus.slow.test.ts.
 // The end-to-end tests check the same on booted hosts.
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
