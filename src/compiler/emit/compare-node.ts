@@ -1,8 +1,16 @@
 // Compares the generated files of each node with those on disk, and reports what replacing them would destroy.
-import { lstatSync, readdirSync, readFileSync, readlinkSync } from "node:fs";
-import type { OptionFolder } from "../generate/tree.ts";
+import { lstatSync } from "node:fs";
 import { secretPaths } from "./ignore-file.ts";
 import { manifestDamage, writtenFiles, type Manifest, type WrittenFile } from "./manifest.ts";
+import {
+  checkForLoss,
+  compareWithDisk,
+  directoryLookup,
+  findOverwrittenData,
+  findStrays,
+  type FileState,
+  type OldTree,
+} from "./old-tree.ts";
 import {
   MANIFEST,
   parentOf,
@@ -11,27 +19,16 @@ import {
   type ClusterOutput,
   type NodeOutput,
   type Output,
-  type Digest,
 } from "./output.ts";
-import { edited, foreign, otherCluster, stray } from "./output-codes.ts";
+import { otherCluster, stray } from "./output-codes.ts";
 import { outputProblem, type OutputProblem } from "./problem.ts";
-import { attempt, kindOf } from "./system.ts";
-import { isNewerThanManifest } from "../compat/emit/undigested-secrets.ts";
 
-/** The existing output directory. */
-export interface OldTree {
-  readonly root: string;
-  /** The root's name in messages. */
-  readonly shown: string;
-  /** The entries of the root; empty if the root does not exist. */
-  readonly names: ReadonlySet<string>;
-  readonly manifest: Manifest | undefined;
-  readonly digest: Digest;
-}
+/** Takes the place of a node's name for the files that belong to no node, such as the playbook. */
+export const NO_NODE = "";
 
 /** The effect of a compile on one node, or on the files that belong to no node. */
 export interface NodeComparison {
-  /** "" for the files that belong to no node. */
+  /** A name, or `NO_NODE`. */
   readonly node: string;
   /** The node's line in the new manifest; undefined if the node is no longer in the cluster. */
   readonly entry: string | undefined;
@@ -53,46 +50,46 @@ export interface FileComparison {
   readonly problems: readonly OutputProblem[];
 }
 
-export function validateCluster(shown: string, old: Manifest | undefined, cluster: string): OutputProblem | undefined {
-  if (old === undefined || old.cluster === cluster) return undefined;
-  return outputProblem(otherCluster, { directory: shown, found: old.cluster, cluster });
-}
-
-/** Compares the nodes in the order of the cluster file, then the nodes that were removed from it. `selected` limits both. */
+/** With `selected`, only those nodes are compared, and the others keep their files and their entries in the manifest. */
 export async function* compareNodes(
   old: OldTree,
   { trees, common = [], format }: ClusterOutput,
   selected: ReadonlySet<string> | undefined,
 ): AsyncIterable<NodeComparison | OutputProblem> {
+  // 1. The nodes of the cluster file. The new manifest lists them in this order.
   for (const tree of trees.nodes()) {
     const { node } = tree;
+    const oldEntry = old.manifest?.entries.get(node);
     if (selected?.has(node) === false) {
-      const entry = old.manifest?.entries.get(node);
-      if (entry !== undefined) yield { node, entry, files: undefined };
+      if (oldEntry !== undefined) yield { node, entry: oldEntry, files: undefined };
       continue;
     }
     const output = await format(tree, old.digest);
+    const { entry, outputs } = output;
     // An unchanged manifest entry has the same paths, which were already validated.
-    const problem = output.entry === old.manifest?.entries.get(node) ? undefined : validatePaths(tree);
-    yield (
-      problem ?? {
-        node,
-        entry: output.entry,
-        files: compareFiles(old, node, output),
-        ignored: secretPaths(output.outputs),
-      }
-    );
+    const invalidPath = entry === oldEntry ? undefined : validatePaths(tree);
+    yield invalidPath ?? { node, entry, files: compareFiles(old, node, output), ignored: secretPaths(outputs) };
   }
-  const names = new Set(trees.nodeNames);
+
+  // 2. The nodes that were removed from the cluster file.
+  const currentNodes = new Set(trees.nodeNames);
   for (const [node, entry] of old.manifest?.entries ?? []) {
-    if (names.has(node)) continue;
+    if (currentNodes.has(node)) continue;
     if (selected !== undefined) yield { node, entry, files: undefined };
     else yield { node, entry: undefined, files: compareFiles(old, node, { outputs: [], optionFolders: [] }) };
   }
+
+  // 3. The files that belong to no node.
   if (selected !== undefined) return;
-  const files = compareFiles(old, "", { outputs: common, optionFolders: [] });
-  if (files.changed.length + files.removed.length + files.problems.length > 0)
-    yield { node: "", entry: undefined, files };
+  const files = compareFiles(old, NO_NODE, { outputs: common, optionFolders: [] });
+  const hasDifferences = files.changed.length + files.removed.length + files.problems.length > 0;
+  if (hasDifferences) yield { node: NO_NODE, entry: undefined, files };
+}
+
+/** Reports a directory that has the output of a different cluster. */
+export function validateCluster(shown: string, old: Manifest | undefined, cluster: string): OutputProblem | undefined {
+  if (old === undefined || old.cluster === cluster) return undefined;
+  return outputProblem(otherCluster, { directory: shown, found: old.cluster, cluster });
 }
 
 function compareFiles(
@@ -100,148 +97,106 @@ function compareFiles(
   node: string,
   { entry, outputs, optionFolders }: Omit<NodeOutput, "entry"> & { readonly entry?: string },
 ): FileComparison {
-  const known = old.manifest?.entries.get(node);
-  const [first] = outputs;
-  // A new node. All its files are in one new directory, so there is nothing to compare or overwrite.
-  if (node !== "" && known === undefined && first !== undefined && !old.names.has(topOf(first.path)))
-    return { unchanged: 0, changed: outputs, replaced: new Set([topOf(first.path)]), removed: [], problems: [] };
+  const oldEntry = old.manifest?.entries.get(node);
+
+  // All files of a node share one entry of the root, such as `zk1/`. If that is new too, nothing can be overwritten.
+  const isNewNode = node !== NO_NODE && oldEntry === undefined;
+  const top = outputs[0] && topOf(outputs[0].path);
+  if (isNewNode && top !== undefined && !old.names.has(top))
+    return { unchanged: 0, changed: outputs, replaced: new Set([top]), removed: [], problems: [] };
+
   const isDirectory = directoryLookup(old.root);
   const wanted = new Set(outputs.map(({ path }) => path));
-  const folders = optionFolders.filter(({ path }) => isDirectory(path));
-  const states = outputs.map((output) => (isDirectory(parentOf(output.path)) ? stateOf(old, output) : "changed"));
-  const unwanted = straysIn(old.root, wanted, folders, isDirectory);
-  const changed = outputs.filter((_, index) => states[index] !== "same");
-  // Most compiles change few nodes. The manifest entry of an unchanged node doesn't have to be parsed.
-  if (entry !== undefined && entry === known && unwanted.length === 0 && changed.length === 0)
-    return { unchanged: outputs.length, changed, replaced: new Set(), removed: [], problems: [] };
+  const existingFolders = optionFolders.filter(({ path }) => isDirectory(path));
+  const changes = findChanges(old, outputs, isDirectory);
+  const strays = findStrays(old.root, wanted, existingFolders, isDirectory);
+  const unchanged = outputs.length - changes.size;
 
-  const record = writtenFiles(old.manifest, node);
-  const written = record ?? new Map<string, WrittenFile>();
+  // Most compiles change few nodes. Returning here saves parsing the manifest entries of the others.
+  const hasSameEntry = entry !== undefined && entry === oldEntry;
+  if (hasSameEntry && strays.length === 0 && changes.size === 0)
+    return { unchanged, changed: [], replaced: new Set(), removed: [], problems: [] };
+
+  const written = writtenFiles(old.manifest, node);
+  const replaced = findReplacedPaths(changes, isDirectory);
+  const obsolete = [...(written?.values() ?? [])].filter(
+    ({ path }) => !wanted.has(path) && isExistingFile(old, path, isDirectory),
+  );
+  // A stray that mesosc wrote is merely obsolete.
+  const foreignStrays = strays.filter((path) => written?.has(path) !== true);
+  return {
+    unchanged,
+    changed: [...changes.keys()],
+    replaced: new Set(replaced.keys()),
+    // A foreign file may contain a secret, so a diff must not show it.
+    removed: [...obsolete, ...foreignStrays.map((path) => ({ path, secret: true }))],
+    problems: reportLosses(old, node, written, { replaced, obsolete, foreignStrays }),
+  };
+}
+
+type IsDirectory = (path: string) => boolean;
+
+function findChanges(
+  old: OldTree,
+  outputs: readonly Output[],
+  isDirectory: IsDirectory,
+): ReadonlyMap<Output, FileState> {
+  const changes = new Map<Output, FileState>();
+  for (const output of outputs) {
+    const state = isDirectory(parentOf(output.path)) ? compareWithDisk(old, output) : "changed";
+    if (state !== "same") changes.set(output, state);
+  }
+  return changes;
+}
+
+/** For each change, the file itself, or its topmost ancestor that is missing or isn't a directory. */
+function findReplacedPaths(
+  changes: ReadonlyMap<Output, FileState>,
+  isDirectory: IsDirectory,
+): ReadonlyMap<string, FileState> {
+  const replaced = new Map<string, FileState>();
+  for (const [output, state] of changes) {
+    let { path } = output;
+    while (!isDirectory(parentOf(path))) path = parentOf(path);
+    if (!replaced.has(path)) replaced.set(path, state);
+  }
+  return replaced;
+}
+
+/** A link counts as a file. A file behind a linked directory doesn't, because it may be outside the output directory. */
+function isExistingFile({ root }: OldTree, path: string, isDirectory: IsDirectory): boolean {
+  if (!isDirectory(parentOf(path))) return false;
+  const status = lstatSync(`${root}/${path}`, { throwIfNoEntry: false });
+  return status !== undefined && !status.isDirectory();
+}
+
+interface AffectedPaths {
+  readonly replaced: ReadonlyMap<string, FileState>;
+  readonly obsolete: readonly WrittenFile[];
+  readonly foreignStrays: readonly string[];
+}
+
+/** Reports at most one problem for each path. `written` is undefined if the node's entry in the manifest is damaged. */
+function reportLosses(
+  old: OldTree,
+  node: string,
+  written: ReadonlyMap<string, WrittenFile> | undefined,
+  { replaced, obsolete, foreignStrays }: AffectedPaths,
+): readonly OutputProblem[] {
   const problems = new Map<string, OutputProblem>();
-  if (record === undefined) {
-    const what = `the entry for ${node === "" ? "common files" : node} is invalid`;
+  if (written === undefined) {
+    const what = `the entry for ${node === NO_NODE ? "common files" : node} is invalid`;
     problems.set(MANIFEST, manifestDamage(old.root, old.shown, { node, what }));
   }
-  const replaced = new Set<string>();
-  for (const [index, output] of outputs.entries()) {
-    if (states[index] === "same") continue;
-    let { path } = output;
-    // The file itself, or its topmost ancestor that is missing or isn't a directory.
-    while (!isDirectory(parentOf(path))) path = parentOf(path);
-    if (replaced.has(path)) continue;
-    replaced.add(path);
-    if (states[index] === "other mode") continue;
-    for (const [lost, problem] of losses(old, path, written)) problems.set(lost, problem);
+  for (const [path, state] of replaced) {
+    // The file already has the new content, so nothing is lost.
+    if (state === "other mode") continue;
+    for (const [lost, problem] of findOverwrittenData(old, path, written ?? new Map())) problems.set(lost, problem);
   }
-  const stale = [...written.values()].filter(({ path }) => {
-    if (wanted.has(path) || !isDirectory(parentOf(path))) return false;
-    const status = lstatSync(`${old.root}/${path}`, { throwIfNoEntry: false });
-    return status !== undefined && !status.isDirectory();
-  });
-  for (const file of stale) {
-    const problem = lossOf(old, file.path, file, "deleted");
+  for (const file of obsolete) {
+    const problem = checkForLoss(old, file.path, file, "deleted");
     if (problem !== undefined && !problems.has(file.path)) problems.set(file.path, problem);
   }
-  const strays = unwanted.filter((path) => !written.has(path));
-  for (const path of strays) problems.set(path, outputProblem(stray, { path: `${old.shown}/${path}` }));
-  return {
-    unchanged: outputs.length - changed.length,
-    changed,
-    replaced,
-    removed: [...stale, ...strays.map((path) => ({ path, secret: true }))],
-    problems: [...problems.values()],
-  };
-}
-
-/** Returns a cached test of whether a path is a directory that is reached without following links. */
-export function directoryLookup(root: string): (path: string) => boolean {
-  const known = new Map([["", true]]);
-  const isDirectory = (path: string): boolean => {
-    const answer = known.get(path);
-    if (answer !== undefined) return answer;
-    const status = isDirectory(parentOf(path)) ? lstatSync(`${root}/${path}`, { throwIfNoEntry: false }) : undefined;
-    const found = status?.isDirectory() === true;
-    known.set(path, found);
-    return found;
-  };
-  return isDirectory;
-}
-
-/** Node would convert the string "utf8" to such an object on every call, which is a fifth of the time to read a small file. */
-const asText = { encoding: "utf8" } as const;
-
-function stateOf({ root }: OldTree, { path, kind, mode, content }: Output): "same" | "other mode" | "changed" {
-  const status = lstatSync(`${root}/${path}`, { throwIfNoEntry: false });
-  if (status === undefined) return "changed";
-  if (kind === "link")
-    return status.isSymbolicLink() && readlinkSync(`${root}/${path}`) === content ? "same" : "changed";
-  if (!status.isFile() || status.size !== Buffer.byteLength(content)) return "changed";
-  const hasContent =
-    typeof content === "string"
-      ? readFileSync(`${root}/${path}`, asText) === content
-      : readFileSync(`${root}/${path}`).equals(content);
-  if (!hasContent) return "changed";
-  return (status.mode & 0o7777) === mode ? "same" : "other mode";
-}
-
-/** Files that the daemon would read as options, but that aren't generated for the node. */
-function straysIn(
-  root: string,
-  wanted: ReadonlySet<string>,
-  optionFolders: readonly OptionFolder[],
-  isDirectory: (path: string) => boolean,
-): readonly string[] {
-  const folders = new Map(optionFolders.map(({ path, ignores }) => [path, ignores]));
-  // Options with several parts, such as attributes, are directories of their own.
-  for (const path of wanted) {
-    const ignores = folders.get(parentOf(parentOf(path)));
-    if (ignores !== undefined) folders.set(parentOf(path), ignores);
-  }
-  const found: string[] = [];
-  for (const [folder, ignores] of folders) {
-    const names = attempt(() => readdirSync(`${root}/${folder}`), "ENOENT", "ENOTDIR");
-    for (const name of "errno" in names ? [] : names) {
-      const path = `${folder}/${name}`;
-      if (!wanted.has(path) && !new RegExp(ignores).test(name) && !isDirectory(path)) found.push(path);
-    }
-  }
-  return found.sort();
-}
-
-/** The files that would be lost by replacing a file or a whole directory. */
-function* losses(
-  old: OldTree,
-  path: string,
-  written: ReadonlyMap<string, WrittenFile>,
-): Iterable<readonly [string, OutputProblem]> {
-  const status = lstatSync(`${old.root}/${path}`, { throwIfNoEntry: false });
-  if (status === undefined) return;
-  if (status.isDirectory()) {
-    for (const name of readdirSync(`${old.root}/${path}`).sort()) yield* losses(old, `${path}/${name}`, written);
-    return;
-  }
-  const problem = lossOf(old, path, written.get(path), "overwritten");
-  if (problem !== undefined) yield [path, problem];
-}
-
-/** Nothing is lost if the file is unchanged since mesosc wrote it. */
-function lossOf(
-  { root, shown, digest }: OldTree,
-  path: string,
-  written: WrittenFile | undefined,
-  fate: "overwritten" | "deleted",
-): OutputProblem | undefined {
-  const status = lstatSync(`${root}/${path}`);
-  if (written === undefined) {
-    return outputProblem(foreign, { path: `${shown}/${path}`, is: kindOf(status), replaceable: true });
-  }
-  const isWritten = (): boolean =>
-    written.secret && written.digest === undefined
-      ? !isNewerThanManifest(status, root)
-      : digest(readFileSync(`${root}/${path}`), written.secret) === written.digest;
-  const isSame =
-    written.target === undefined
-      ? status.isFile() && isWritten()
-      : status.isSymbolicLink() && readlinkSync(`${root}/${path}`) === written.target;
-  return isSame ? undefined : outputProblem(edited, { path: `${shown}/${path}`, fate });
+  for (const path of foreignStrays) problems.set(path, outputProblem(stray, { path: `${old.shown}/${path}` }));
+  return [...problems.values()];
 }

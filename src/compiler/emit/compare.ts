@@ -1,13 +1,6 @@
 // Shows what a compile would change, for `compile --check`. Writes nothing and shows no secrets.
 import { lstatSync, readdirSync, readFileSync, readlinkSync } from "node:fs";
-import {
-  compareNodes,
-  directoryLookup,
-  validateCluster,
-  type FileComparison,
-  type NodeComparison,
-  type OldTree,
-} from "./compare-node.ts";
+import { compareNodes, validateCluster, type FileComparison, type NodeComparison } from "./compare-node.ts";
 import { createKey, digestWith, readKey } from "./digest.ts";
 import {
   commonRecord,
@@ -18,11 +11,12 @@ import {
   type WrittenFile,
 } from "./manifest.ts";
 import { KEY, MANIFEST, parentOf, type ClusterOutput, type Output } from "./output.ts";
+import { directoryLookup, type OldTree } from "./old-tree.ts";
 import { locateFor } from "./output-folder.ts";
 import { damaged, unwritable } from "./output-codes.ts";
 import { withoutOwnCode } from "./own-code.ts";
 import { outputProblem, type OutputProblem } from "./problem.ts";
-import type { WriteOptions } from "./write.ts";
+import type { WriteOptions } from "./write-outcome.ts";
 import { errnoOf, pathOf } from "./system.ts";
 import { asText, unifiedDifference, type Side } from "./unified.ts";
 

@@ -2,7 +2,7 @@
 // Otherwise, a killed compile would leave files that don't match the manifest, and the next compile would report them as edited.
 import { lstatSync, mkdirSync, readdirSync, readFileSync, renameSync, rmdirSync, rmSync, writeFileSync } from "node:fs";
 import { isObject, parseJson } from "../../support/json.ts";
-import { directoryLookup } from "./compare-node.ts";
+import { directoryLookup } from "./old-tree.ts";
 import { sha256 } from "./digest.ts";
 import { isSafePath, parentOf } from "./output.ts";
 import { attempt, pathExists, stopSignals } from "./system.ts";

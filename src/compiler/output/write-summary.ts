@@ -1,7 +1,7 @@
 // Prints a summary of the files that `compile` wrote.
 import { pluralize } from "../diagnostics/wording.ts";
 import { visible } from "../diagnostics/visible.ts";
-import type { Counts, WriteResult } from "../emit/write.ts";
+import type { Counts, WriteResult } from "../emit/write-outcome.ts";
 import { collapseRanges } from "../link/names/collapse-ranges.ts";
 
 interface Row {

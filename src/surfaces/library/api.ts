@@ -7,7 +7,8 @@ import { OutputError } from "../../compiler/emit/problem.ts";
 import type { ClusterRecord } from "../../compiler/record/record.ts";
 import { tarOutput } from "../../compiler/emit/tar.ts";
 import { treeOutput } from "../../compiler/emit/tree.ts";
-import { writeOutput, type Counts } from "../../compiler/emit/write.ts";
+import type { Counts } from "../../compiler/emit/write-outcome.ts";
+import { writeOutput } from "../../compiler/emit/write.ts";
 import type { TreeFile } from "../../compiler/generate/tree.ts";
 import {
   analyzeInput,
@@ -31,7 +32,7 @@ import { version } from "../../support/version.ts";
 import { linkedBuiltinTargets } from "../../compiler/workspace/workspace.ts";
 
 export * from "./shared-exports.ts";
-export type { Counts as WriteCounts } from "../../compiler/emit/write.ts";
+export type { Counts as WriteCounts } from "../../compiler/emit/write-outcome.ts";
 
 export interface CompileResult<Node = NodePlan> extends Compiled<Node> {
   /**
