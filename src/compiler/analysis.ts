@@ -58,7 +58,7 @@ export interface Analysis extends Linked {
   readonly input: AnalysisInput;
 }
 
-/** Never throws for invalid input. */
+/** Never throws for invalid input. Each stage continues with the valid parts, so that one run reports as many errors as it can. */
 export function analyze(input: AnalysisInput): Analysis {
   const { main, host, targets, settings = noSettings } = input;
 
@@ -67,6 +67,8 @@ export function analyze(input: AnalysisInput): Analysis {
   const linked = link({ files, includes, mainSource: main.source }, targets, host);
   const { cluster, bases, raw } = check(parsed, linked, input);
   const { diagnostics, allowed } = report(raw, files, linked, { ...input, settings });
+  // Only now, because `allow` comments and mesosc.json decide which diagnostics are errors.
+  const isValid = raw.isComplete && !diagnostics.some(isError);
 
   return {
     ...linked,
@@ -75,7 +77,7 @@ export function analyze(input: AnalysisInput): Analysis {
     sources: files.map(({ span }) => span.source),
     files,
     bases,
-    checked: raw.isComplete && !diagnostics.some(isError) ? (cluster as CheckedCluster) : undefined,
+    checked: isValid ? (cluster as CheckedCluster) : undefined,
     targets,
     settings,
     definitions: host.definitions,
@@ -84,30 +86,14 @@ export function analyze(input: AnalysisInput): Analysis {
   };
 }
 
-interface Problems extends Pick<Checked, "cluster"> {
-  readonly diagnostics: readonly Diagnostic[];
-}
-
-/** For a cluster file that was imported from a daemon's own files: its diagnostics, before any is suppressed or hidden. */
-export function findProblems(input: AnalysisInput): Problems {
-  const parsed = parse(input);
-  const { files, includes } = parsed;
-  const linked = link({ files, includes, mainSource: input.main.source }, input.targets, input.host);
-  const applicable = checks.filter(({ existingFiles }) => existingFiles !== false);
-  const { cluster, raw } = check(parsed, linked, input, applicable);
-  return { cluster, diagnostics: [...raw.fromSource, ...raw.fromChecks] };
-}
-
 type Parsed = ReturnType<typeof parseFiles>;
 
 /** Parses the main file and the files that it includes. Errors in the targets count as syntax errors. */
 function parse({ main, find, targets, targetDiagnostics }: AnalysisInput): Parsed {
   const parsed = parseFiles(main, find);
-  const diagnostics = withSuggestionsInText(
-    withSyntaxRemedies(parsed.diagnostics, parsed.files, targets),
-    parsed.files,
-    targets,
-  );
+  // The parser doesn't read the targets, so the advice that depends on an option's type is added here.
+  const withAdvice = withSyntaxRemedies(parsed.diagnostics, parsed.files, targets);
+  const diagnostics = withSuggestionsInText(withAdvice, parsed.files, targets);
   return { ...parsed, diagnostics: [...targetDiagnostics, ...diagnostics] };
 }
 
@@ -122,7 +108,7 @@ interface Checked {
 function check(parsed: Parsed, linked: Linked, input: AnalysisInput, selected = checks): Checked {
   const syntaxErrors = parsed.diagnostics.filter(isError);
   const cluster = parsed.areErrorsLocal ? dropRolesWithErrors(linked, parsed.files, syntaxErrors) : undefined;
-  const fromSource = sourceDiagnostics(parsed, linked, input);
+  const fromSource = collectSourceDiagnostics(parsed, linked, input);
   const fromChecks = cluster === undefined ? [] : runChecks(selected, cluster, input);
   const isComplete = cluster !== undefined && !fromSource.some(isError);
 
@@ -151,8 +137,14 @@ function runChecks(
 }
 
 /** The diagnostics of parsing and linking. */
-function sourceDiagnostics(parsed: Parsed, linked: Linked, { host, targets }: AnalysisInput): readonly Diagnostic[] {
+function collectSourceDiagnostics(
+  parsed: Parsed,
+  linked: Linked,
+  { host, targets }: AnalysisInput,
+): readonly Diagnostic[] {
+  // A fix inside a `let` would change every use of the variable, so it is only suggested.
   const fromLinking = withSuggestionsInLets(linked.diagnostics.map(withJsonLocation), parsed.files);
+  // A comment marker inside an unquoted value cuts the value short, which can cause errors in either stage.
   return withCutValues([...parsed.diagnostics, ...fromLinking], parsed.files, host.definitions, targets);
 }
 
@@ -162,4 +154,18 @@ function analyzeBase({ inheritance }: Linked, input: AnalysisInput): Analysis | 
   if (main === undefined) return undefined;
   const host = { ...input.host, secret: () => undefined };
   return analyze({ ...input, main, host, previous: undefined, needsSecrets: false });
+}
+
+interface Problems extends Pick<Checked, "cluster"> {
+  readonly diagnostics: readonly Diagnostic[];
+}
+
+/** For a cluster file that was imported from a daemon's own files: its diagnostics, before any is suppressed or hidden. */
+export function findProblems(input: AnalysisInput): Problems {
+  const parsed = parse(input);
+  const { files, includes } = parsed;
+  const linked = link({ files, includes, mainSource: input.main.source }, input.targets, input.host);
+  const applicable = checks.filter(({ existingFiles }) => existingFiles !== false);
+  const { cluster, raw } = check(parsed, linked, input, applicable);
+  return { cluster, diagnostics: [...raw.fromSource, ...raw.fromChecks] };
 }

@@ -36,7 +36,7 @@ export function endpointOf(installation: Installation): HealthEndpoint | undefin
   const ports = portsOf(member);
   const port = ports.find(({ key }) => key === health?.port) ?? ports[0];
   if (health === undefined || port === undefined) return undefined;
-  const isOn = (name: string | undefined): boolean => isEnabling(valueOf(installation, name));
+  const isOn = (name: string | undefined): boolean => isEnabling(readPassedValue(installation, name));
   // Some daemons have a separate TLS port, and others have a flag.
   const enabled = tlsVariablesOf(member).filter((facts) =>
     facts.port === undefined ? isOn(facts.if) : ports.some(({ key }) => key === facts.port),
@@ -59,22 +59,22 @@ export function endpointOf(installation: Installation): HealthEndpoint | undefin
 /** The node's address, unless the option binds the service to a specific address. */
 function addressOf(installation: Installation, option: string | undefined): string {
   const { node } = installation.member;
-  const own = String(valueOf(installation, option));
+  const own = String(readPassedValue(installation, option));
   const listensEverywhere = ["", "0.0.0.0", "::"].includes(own);
   return listensEverywhere ? (node.address?.text ?? node.name) : own;
 }
 
 function tlsFiles(installation: Installation, facts: TlsFacts): TlsFiles {
   return {
-    keyStore: String(valueOf(installation, facts.key)),
-    certificate: String(valueOf(installation, facts.certificate)),
-    password: valueOf(installation, facts.password),
-    passwordFile: String(valueOf(installation, facts.passwordFile)),
+    keyStore: String(readPassedValue(installation, facts.key)),
+    certificate: String(readPassedValue(installation, facts.certificate)),
+    password: readPassedValue(installation, facts.password),
+    passwordFile: String(readPassedValue(installation, facts.passwordFile)),
   };
 }
 
 /** The value of an option or an environment variable, as passed to the daemon; empty if it isn't set. */
-function valueOf(installation: Installation, name: string | undefined): Text {
+function readPassedValue(installation: Installation, name: string | undefined): Text {
   if (name === undefined) return "";
   const { member } = installation;
   const setting = settingOf(member, name);

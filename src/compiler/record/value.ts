@@ -15,7 +15,7 @@ import { hasServerId } from "./server-line.ts";
 
 /** The value of a setting in the cluster file. */
 export const settingValue = memoize((setting: Setting): RecordValue => {
-  return valueOf(setting.value, setting.option, passedText(setting));
+  return toRecordValue(setting.value, setting.option, passedText(setting));
 });
 
 /** A member's effective value for an option: its own setting, or the default. */
@@ -39,7 +39,7 @@ function read(text: string, option: Option, from: "argument" | "file"): RecordVa
   const printed = printValue(value, option);
   // A file can contain passwords even if the option isn't marked as sensitive; a JAAS file is an example.
   const isHidden = typeof printed === "string" && (from === "file" || option.facts.sensitive === true);
-  return valueOf(value, option, isHidden ? new Secret(printed) : printed);
+  return toRecordValue(value, option, isHidden ? new Secret(printed) : printed);
 }
 
 /** The value that the daemon uses if the option isn't set. */
@@ -63,7 +63,7 @@ export function impliedValue(target: DaemonTarget, version: Version, name: strin
   return option === undefined || value === undefined ? undefined : readArgument(option, String(value));
 }
 
-function valueOf(value: Value, { type }: Option, text: Text): RecordValue {
+function toRecordValue(value: Value, { type }: Option, text: Text): RecordValue {
   switch (value.kind) {
     case "zk": {
       if (type === "zk-path") return text;

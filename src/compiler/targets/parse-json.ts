@@ -56,7 +56,7 @@ export function parseJson(source: Source): ParsedJson | { readonly span: Span; r
     return { span: { source, start: conflict, end: conflict + 7 }, problem: "the file contains Git conflict markers" };
   try {
     const root = locateJson(text, maxJsonFileDepth);
-    return { value: valueOf(root), source, root };
+    return { value: toPlainValue(root), source, root };
   } catch (error) {
     if (!(error instanceof JsonError)) throw error;
     const { offset: start, message } = error;
@@ -64,13 +64,13 @@ export function parseJson(source: Source): ParsedJson | { readonly span: Span; r
   }
 }
 
-function valueOf(node: JsonNode): unknown {
+function toPlainValue(node: JsonNode): unknown {
   if (node.kind === "scalar") return node.value;
-  if (node.kind === "list") return node.items.map(valueOf);
+  if (node.kind === "list") return node.items.map(toPlainValue);
   const names = new Set<string>();
   for (const { key, start } of node.entries) {
     if (names.has(key)) throw new JsonError(start, `duplicate key ${JSON.stringify(key)}`);
     names.add(key);
   }
-  return Object.fromEntries(node.entries.map(({ key, value }) => [key, valueOf(value)]));
+  return Object.fromEntries(node.entries.map(({ key, value }) => [key, toPlainValue(value)]));
 }
