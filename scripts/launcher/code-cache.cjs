@@ -4,13 +4,14 @@
 const fs = require("node:fs");
 const { dirname, join } = require("node:path");
 const { Script } = require("node:vm");
-const { gunzipSync, gzipSync } = require("node:zlib");
+const zlib = require("node:zlib");
 const { openCacheDirectory } = require("./cache-directory.cjs");
 
 /** A cache takes up about 3 MB, and there is one for each command, build of mesosc and build of Node. */
 const maxCaches = 24;
 /** The first run may have been untypical, so a run after this many milliseconds adds the functions that it has called. */
 const refreshInterval = 60 * 60 * 1000;
+const checksumLength = 4;
 
 /**
  * Compiles a script from its cache, and saves the cache at exit if it is missing, unusable or due for a refresh.
@@ -56,8 +57,10 @@ function identifyNode() {
  */
 function readCache(file) {
   try {
-    const { size, mtimeMs } = fs.statSync(file);
-    return { data: gunzipSync(fs.readFileSync(file), { chunkSize: size }), age: Date.now() - mtimeMs };
+    const content = fs.readFileSync(file);
+    const data = content.subarray(0, -checksumLength);
+    if (data.length === 0 || !checksum(data).equals(content.subarray(-checksumLength))) return undefined;
+    return { data, age: Date.now() - fs.statSync(file).mtimeMs };
   } catch {
     return undefined;
   }
@@ -68,17 +71,28 @@ function readCache(file) {
  * @param {Buffer} data
  */
 function saveCache(file, data) {
-  // V8 can crash on a damaged cache, so gzip adds a checksum. Compression would only slow down the reading.
-  const content = gzipSync(data, { level: 0 });
   // The rename is atomic, so a concurrent run never reads half of a cache.
   const temporary = `${file}.${process.pid}`;
   try {
     removeOldestFiles(dirname(file));
-    fs.writeFileSync(temporary, content, { mode: 0o600 });
+    fs.writeFileSync(temporary, Buffer.concat([data, checksum(data)]), { mode: 0o600 });
     fs.renameSync(temporary, file);
   } catch {
     // The disk may be full or read-only. The command has done its work, so that must not change its exit code.
   }
+}
+
+/**
+ * V8 doesn't verify a cache's content, and can crash on a damaged one, so each file ends with the CRC-32 of its data.
+ * @param {Buffer} data
+ * @returns {Buffer}
+ */
+function checksum(data) {
+  // Node has `crc32` since 20.15. The trailer of a gzip stream contains the same number, followed by the length.
+  if (zlib.crc32 === undefined) return zlib.gzipSync(data, { level: 0 }).subarray(-8, -4);
+  const bytes = Buffer.alloc(checksumLength);
+  bytes.writeUInt32LE(zlib.crc32(data));
+  return bytes;
 }
 
 /**
