@@ -8,6 +8,7 @@ import { promisify } from "node:util";
 import esbuild from "esbuild";
 import { forBrowsers } from "./browser.mjs";
 import { billOfMaterials, bundledPackages, licensesOf } from "./bundled-packages.mjs";
+import { libraryPatches } from "./library-patches.mjs";
 import { compiledTargets, compileTargets } from "./targets.mjs";
 import { precompiledTemplates } from "./templates.mjs";
 
@@ -25,17 +26,6 @@ const shared = {
   logLevel: "warning",
 };
 
-/** Commander loads `child_process`, and with it Node's network modules, for external subcommands, of which mesosc has none. */
-const withoutExternalSubcommands = {
-  name: "without external subcommands",
-  setup({ onResolve, onLoad }) {
-    onResolve({ filter: /^node:child_process$/ }, ({ path, importer }) =>
-      /node_modules[\\/]commander[\\/]/.test(importer) ? { path, namespace: "omitted" } : undefined,
-    );
-    onLoad({ filter: /./, namespace: "omitted" }, () => ({ contents: "" }));
-  },
-};
-
 /** Bundles the command line. Each command is evaluated when it is first imported. */
 async function buildProgram() {
   const { metafile } = await esbuild.build({
@@ -43,7 +33,7 @@ async function buildProgram() {
     minify: true,
     entryPoints: ["src/surfaces/cli/mesosc.ts"],
     format: "cjs",
-    plugins: [compiledTargets, precompiledTemplates, withoutExternalSubcommands],
+    plugins: [compiledTargets, precompiledTemplates, libraryPatches],
     define: { "import.meta.dirname": "__dirname" },
     // The wrapper that Node puts around a CommonJS module, for the launcher.
     banner: { js: "(function (exports, require, module, __filename, __dirname) {" },

@@ -8,6 +8,9 @@ const { compileWithCache } = require("./code-cache.cjs");
 // Node 22 optimizes in smaller steps. The other two flags save garbage collections at startup, and memory in large compiles.
 // The flags must be set before the bundle is compiled, because V8 rejects a cache that was written with different ones.
 if (process.version.startsWith("v20.")) {
+  // Changed flags also invalidate the cached code of Node's own modules, so those that every command needs are loaded first.
+  require("node:module");
+  require("node:os");
   require("node:v8").setFlagsFromString(
     "--interrupt-budget=200000 --no-turbo-inlining --semi-space-growth-factor=16 --no-allocation-site-pretenuring",
   );
