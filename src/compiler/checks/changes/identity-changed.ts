@@ -1,7 +1,6 @@
 // identity-changed: a setting that a service registered with differs from the previous compile.
 import { isNumeric } from "../../catalog/number-range.ts";
 import type { Option } from "../../catalog/option.ts";
-import { allOf } from "../../catalog/value-type.ts";
 import { inVersionRange } from "../../catalog/version.ts";
 import { advise, assignment, together, type Advice, type Help } from "../../diagnostics/advice.ts";
 import type { Diagnostic } from "../../diagnostics/code.ts";
@@ -12,18 +11,26 @@ import { conditionAdvice } from "../member-advice.ts";
 import { optionOf } from "../../model/member-settings.ts";
 import { layoutOf } from "../../model/layout-of.ts";
 import { daemonTitle, nodeNames, roleTitle } from "../../model/role-title.ts";
-import type { ClusterRecord, RecordValue } from "../../record/record.ts";
+import type { ClusterRecord, ServiceRecord } from "../../record/record.ts";
 import { optionValue, printRecordValue } from "../../record/value.ts";
 import type { IdentityOption } from "../../targets/target.ts";
 import { meets } from "../../model/conditions.ts";
 import { isAddition, isEquivalent } from "./additions.ts";
 import { type Finding, declareChangeCheck } from "../check.ts";
-import { groupBy } from "../../../support/group-by.ts";
+import { groupBy, type Group } from "../../../support/group-by.ts";
 import { previousService, previousValue, movedState } from "./previous.ts";
 import { isWritten, settingSpan, spanKey } from "../../model/spans.ts";
 import { findingsOn } from "../../../operations/plan/changes/node-findings.ts";
 
-type Change = ReturnType<typeof changesOf>[number];
+/** A new value of an option that is part of a service's identity. */
+interface Change {
+  readonly member: Member;
+  readonly option: string;
+  /** Undefined if the option wasn't set. */
+  readonly oldValue: string | undefined;
+  /** A setting with which the service accepts the change, such as `reconfiguration_policy = additive`, if there is one. */
+  readonly acceptedWith: IdentityOption["extensibleWith"];
+}
 
 interface Refusal extends Finding {
   /** The name of the service that rejects the change. */
@@ -59,19 +66,19 @@ agents on a[1..2] {
 }`,
   *compare({ roles }, previous): Iterable<Refusal> {
     for (const role of roles) {
-      const spanOf = ({ member, option }: Change) => settingSpan(settingOf(member, option), role);
-      const changes = role.members.flatMap((member) => changesOf(member, previous));
-      for (const group of groupBy(changes, (change) => `${spanKey(spanOf(change))} ${change.option}`).values()) {
-        const [{ member, option, before }] = group;
+      const locate = ({ member, option }: Change) => settingSpan(settingOf(member, option), role);
+      const changes = role.members.flatMap((member) => listRefusedChanges(member, previous));
+      // Nodes that get their value from the same place in the cluster file share one diagnostic.
+      for (const group of groupBy(changes, (change) => `${spanKey(locate(change))} ${change.option}`).values()) {
+        const [{ member, option, oldValue }] = group;
         const nodes = nodeNames(group.map((change) => change.member));
-        const isSameBefore = group.every((change) => change.before === before);
         yield {
-          span: spanOf(group[0]),
+          span: locate(group[0]),
           nodes,
           service: layoutOf(member)?.service.name,
           message: `\`${option}\` changed on ${formatList(nodes)}, but a running ${role.target.title} refuses to restart with a different value`,
-          label: `was ${before ?? "not set"}${isSameBefore ? "" : ` on ${member.node.name}`}`,
-          help: adviceFor(group[0], isSameBefore, roles, previous),
+          label: `was ${oldValue ?? "not set"}${hasSameOldValue(group) ? "" : ` on ${member.node.name}`}`,
+          help: suggestRemedy(group, roles, previous),
         };
       }
     }
@@ -79,31 +86,81 @@ agents on a[1..2] {
 });
 export default check;
 
-function adviceFor(
-  { member, option, before, acceptedWith }: Change,
-  isSameBefore: boolean,
-  roles: readonly Role[],
-  previous: ClusterRecord,
-): Help {
+/** Whether the diagnostics report that the service on this node would refuse to restart. */
+export function refusesRestart(diagnostics: readonly Diagnostic[], node: string, service: string): boolean {
+  const refusals = findingsOn(node, check, diagnostics) as readonly Refusal[];
+  return refusals.some((refusal) => refusal.service === service);
+}
+
+function listRefusedChanges(member: Member, previous: ClusterRecord): readonly Change[] {
+  const oldService = previousService(member, previous);
+  // A service that is new, or whose state directory moved, starts with a new identity.
+  if (oldService === undefined || movedState(member, oldService) !== undefined) return [];
+  const refused = member.role.target.identity
+    .flatMap((identity) => findChange(member, identity, oldService) ?? [])
+    .filter((change) => !isAccepted(change));
+  const acceptedWith = findAcceptingSetting(refused, member);
+  return refused.map((change) => ({ ...change, acceptedWith }));
+}
+
+function findChange(member: Member, identity: IdentityOption, oldService: ServiceRecord): Change | undefined {
+  // One option can override another: an agent registers with `advertise_port` if that is set, and otherwise with `port`.
+  const overridingOption = identity.announced ?? identity.option;
+  const option = settingOf(member, overridingOption) === undefined ? identity.option : overridingOption;
+  if (!inVersionRange(identity, member.version) || member.invalidOptions.has(option)) return undefined;
+
+  const oldValue =
+    previousValue(oldService, member, overridingOption) ?? previousValue(oldService, member, identity.option);
+  const newValue = optionValue(member, option);
+  if (isEquivalent(oldValue, newValue)) return undefined;
+
+  // Only an addition can be accepted. The resource `cpus:8` adds to `cpus:4`, but the attribute `rack:8` replaces `rack:4`.
+  const meaningOfNumbers = optionOf(member, option)?.type === "resources" ? "amounts" : "labels";
+  const acceptedWith = isAddition(oldValue, newValue, meaningOfNumbers) ? identity.extensibleWith : undefined;
+  return { member, option, oldValue: oldValue && printRecordValue(oldValue), acceptedWith };
+}
+
+function isAccepted({ member, acceptedWith }: Change): boolean {
+  return acceptedWith !== undefined && meets(member, acceptedWith) === true;
+}
+
+/** One refused change stops the service, so a setting is worth suggesting only if every change can be accepted. */
+function findAcceptingSetting(changes: readonly Change[], member: Member): Change["acceptedWith"] {
+  const setting = changes[0]?.acceptedWith;
+  if (setting === undefined || changes.some(({ acceptedWith }) => acceptedWith === undefined)) return undefined;
+  const existsInVersion = optionOf(member, setting.option) !== undefined;
+  return existsInVersion ? setting : undefined;
+}
+
+function hasSameOldValue(changes: Group<Change>): boolean {
+  return changes.every(({ oldValue }) => oldValue === changes[0].oldValue);
+}
+
+/** `changes` are those of one option on the members of one role. */
+function suggestRemedy(changes: Group<Change>, roles: readonly Role[], previous: ClusterRecord): Help {
+  const [{ member, option, oldValue, acceptedWith }] = changes;
   if (acceptedWith !== undefined) return advise`set ${conditionAdvice(member, acceptedWith)} to keep the tasks`;
   if (optionOf(member, option) === undefined)
     return `${daemonTitle(member)} has no such option, so allow the change; the rollout then drains and replaces the agent`;
-  if (before === undefined || isWritten(settingOf(member, option))) {
+  // There is no setting to add if the option had no value, or if the cluster file sets it already.
+  if (oldValue === undefined || isWritten(settingOf(member, option)))
     return "keep the old value, or allow the change so that the rollout drains and replaces the agent";
-  }
+
+  // The setting was removed, or its default changed, so the user has to add the old value.
   const hadOption = (each: Member): boolean => previousService(each, previous)?.options[option] !== undefined;
-  const dependencies = rolesThatAlsoNeed(option, member, roles).filter(({ members }) => members.some(hadOption));
-  const settings = allOf([
-    isSameBefore ? assignment(member.role, option, literalOf(before, optionOf(member, option))) : undefined,
-    ...dependencies.map((role) => restoredIn(role, option, previous)),
-  ]);
-  if (settings !== undefined) return advise`to keep it running, set ${together(settings, ", and ")}`;
-  const others = dependencies.map((role) => `, here and in ${roleTitle(role)}`).join("");
-  return `to keep it running, set \`${option}\` to the old value of each node${others}`;
+  const otherRoles = listRolesThatAlsoNeed(option, member, roles).filter(({ members }) => members.some(hadOption));
+  const otherSettings = otherRoles.map((role) => suggestOldSetting(role, option, previous));
+  if (hasSameOldValue(changes) && otherSettings.every((setting) => setting !== undefined)) {
+    const setting = assignment(member.role, option, toLiteral(oldValue, optionOf(member, option)));
+    return advise`to keep it running, set ${together([setting, ...otherSettings], ", and ")}`;
+  }
+  const otherPlaces = otherRoles.map((role) => `, here and in ${roleTitle(role)}`).join("");
+  return `to keep it running, set \`${option}\` to the old value of each node${otherPlaces}`;
 }
 
 /** The roles that lack an option, but must have it if the member does. Masters need a `domain` if an agent has one. */
-function rolesThatAlsoNeed(option: string, member: Member, roles: readonly Role[]): readonly Role[] {
+function listRolesThatAlsoNeed(option: string, member: Member, roles: readonly Role[]): readonly Role[] {
+  // A demand reads: `if` this daemon meets these conditions, the roles `of` that kind need this `ability`.
   const { demands = [] } = member.role.target.contracts;
   return demands
     .filter((demand) => demand.if?.some((condition) => condition.option === option) === true)
@@ -113,52 +170,20 @@ function rolesThatAlsoNeed(option: string, member: Member, roles: readonly Role[
 }
 
 /** Undefined unless all members of the role had the same value. */
-function restoredIn(role: Role, option: string, previous: ClusterRecord): Advice | undefined {
-  const values = role.members.map((member) => {
-    const value = previousService(member, previous)?.options[option];
-    return value && literalOf(printRecordValue(value), optionOf(member, option));
+function suggestOldSetting(role: Role, option: string, previous: ClusterRecord): Advice | undefined {
+  const literals = role.members.map((member) => {
+    const oldValue = previousService(member, previous)?.options[option];
+    return oldValue && toLiteral(printRecordValue(oldValue), optionOf(member, option));
   });
-  const [first] = values;
-  if (first === undefined || values.some((value) => value !== first)) return undefined;
+  const [first] = literals;
+  if (first === undefined || literals.some((literal) => literal !== first)) return undefined;
   return advise`${assignment(role, option, first)} in ${roleTitle(role)}`;
 }
 
-/** A value in the syntax of cluster files, where numbers and JSON have no quotes. */
-function literalOf(text: string, option: Option | undefined): string {
-  const isPlain = option !== undefined && (isNumeric(option) || option.type === "port" || option.type === "boolean");
-  return isPlain || /^[[{]/.test(text) ? text : JSON.stringify(text);
-}
-
-/** Whether the diagnostics report that the service on this node would refuse to restart. */
-export function refusesRestart(diagnostics: readonly Diagnostic[], node: string, service: string): boolean {
-  const refusals = findingsOn(node, check, diagnostics) as readonly Refusal[];
-  return refusals.some((refusal) => refusal.service === service);
-}
-
-/** The changes that the service rejects. */
-function changesOf(member: Member, previous: ClusterRecord) {
-  const before = previousService(member, previous);
-  // A service whose state directory moved starts with a new identity.
-  if (before === undefined || movedState(member, before) !== undefined) return [];
-  const changes = member.role.target.identity
-    .map((identity) => changeOf(member, identity, (option) => previousValue(before, member, option)))
-    .filter((change) => change !== undefined);
-  const refused = changes.filter(({ extension }) => extension === undefined || meets(member, extension) !== true);
-  const [{ extension } = { extension: undefined }] = refused;
-  const isEnough = extension !== undefined && refused.every((change) => change.extension !== undefined);
-  // A setting with which the service accepts the change, such as `reconfiguration_policy = additive`.
-  const acceptedWith = isEnough && optionOf(member, extension.option) !== undefined ? extension : undefined;
-  return refused.map((change) => ({ ...change, acceptedWith }));
-}
-
-function changeOf(member: Member, identity: IdentityOption, previousOf: (option: string) => RecordValue | undefined) {
-  const { announced = identity.option, extensibleWith } = identity;
-  const option = settingOf(member, announced) === undefined ? identity.option : announced;
-  if (!inVersionRange(identity, member.version) || member.invalidOptions.has(option)) return undefined;
-  const before = previousOf(announced) ?? previousOf(identity.option);
-  const after = optionValue(member, option);
-  if (isEquivalent(before, after)) return undefined;
-  const numbers = optionOf(member, option)?.type === "resources" ? "amounts" : "labels";
-  const extension = isAddition(before, after, numbers) ? extensibleWith : undefined;
-  return { member, option, before: before && printRecordValue(before), extension };
+/** A value in the syntax of cluster files, where numbers, booleans and JSON have no quotes. */
+function toLiteral(text: string, option: Option | undefined): string {
+  const isNumberOrBoolean =
+    option !== undefined && (isNumeric(option) || option.type === "port" || option.type === "boolean");
+  const isJson = text.startsWith("[") || text.startsWith("{");
+  return isNumberOrBoolean || isJson ? text : JSON.stringify(text);
 }

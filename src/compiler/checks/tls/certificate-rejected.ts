@@ -12,7 +12,7 @@ import {
   type VariableFiles,
   type VariableProblem,
 } from "./certificates.ts";
-import { fileProblem } from "./certificate-unusable.ts";
+import { findStoreProblem } from "./certificate-unusable.ts";
 import { declareCertificateCheck } from "../check.ts";
 import { exampleCaCertificate, exampleKeyStore } from "./example-certificate.ts";
 import { applies, meets, verifiesAddress } from "../../model/conditions.ts";
@@ -47,7 +47,7 @@ ensemble main on m[1..3] {
     yield* inspectVariableFiles(role, reader, (files) => variableProblems(files, reader.now));
     yield* inspectCertificates(role, reader, function* (file) {
       const [own, ...others] = file.pem.certificates;
-      if (own === undefined || file.facts.keys === undefined || fileProblem(file) !== undefined) return;
+      if (own === undefined || file.facts.keys === undefined || findStoreProblem(file) !== undefined) return;
       if (isIneffective(file.setting, file.member)) return;
       yield* validityProblems(own, reader.now, "the certificate for");
       for (const other of others) yield* validityProblems(other, reader.now, "a CA certificate for");

@@ -1,7 +1,7 @@
 // certificate-unusable: a certificate file that the daemon can't read, or whose private key doesn't match.
 import { effectiveText } from "../../model/member-settings.ts";
 import { daemonTitle } from "../../model/role-title.ts";
-import { byteLength } from "../../../support/secret.ts";
+import { byteLength, type Text } from "../../../support/secret.ts";
 import {
   inspectCertificates,
   inspectVariableFiles,
@@ -33,104 +33,143 @@ framework marathon on m[1..2] {
   good: ['file("marathon.pem")', '"/etc/marathon/marathon.jks"'],
   context: { environment: { PASSWORD: "s3cr3t" }, otherFiles: { "marathon.pem": "-----BEGIN CERTIFICATE-----\n" } },
   *checkFiles(role, reader) {
-    yield* inspectVariableFiles(role, reader, variableProblems);
+    // Mesos has separate files for its certificate and its key, which environment variables refer to.
+    yield* inspectVariableFiles(role, reader, findMesosProblems);
+    // A Java daemon has keystores and truststores, which options refer to.
     yield* inspectCertificates(role, reader, (file) => {
-      const problem = fileProblem(file);
-      const label =
-        file.facts.keys === undefined ? "expected certificates" : "expected a private key and its certificate";
-      return problem === undefined ? [] : [{ label, ...problem }];
+      const problem = findStoreProblem(file);
+      const defaultLabel = isKeystore(file) ? "expected a private key and its certificate" : "expected certificates";
+      return problem === undefined ? [] : [{ label: defaultLabel, ...problem }];
     });
   },
 });
 
-/** Each of these problems makes libprocess exit at startup: see `reinitialize` in its openssl.cpp. */
-function* variableProblems({ certificate, key }: VariableFiles): Generator<VariableProblem> {
-  const own = certificate?.certificates[0];
-  if (certificate !== undefined && own === undefined)
+const convertCommand = "openssl pkcs8 -topk8";
+
+/** The words after `BEGIN` in the two forms of a PKCS#8 key. */
+const pkcs8 = { plain: "PRIVATE KEY", encrypted: "ENCRYPTED PRIVATE KEY" };
+
+/**
+ * Each of these problems makes Mesos exit at startup: see `reinitialize` in libprocess's openssl.cpp. A file is undefined if
+ * mesosc doesn't have its content.
+ */
+function* findMesosProblems({ certificate: certificateFile, key: keyFile }: VariableFiles): Generator<VariableProblem> {
+  const certificate = certificateFile?.certificates[0];
+  if (certificateFile !== undefined && certificate === undefined)
     yield { file: "certificate", message: "has no certificate", label: "expected BEGIN CERTIFICATE" };
-  if (key === undefined) return;
-  const opened = key.openKey("");
-  if (key.keyFormat === undefined) {
+  if (keyFile === undefined) return;
+  const noPassword = "";
+  const key = keyFile.openKey(noPassword);
+  if (keyFile.keyFormat === undefined) {
     yield { file: "key", message: "has no private key", label: "expected BEGIN PRIVATE KEY" };
-  } else if (opened === undefined) {
-    const help = `if the key is encrypted, decrypt it with \`${convert} -nocrypt -in FILE\``;
+  } else if (key === undefined) {
+    const help = `if the key is encrypted, decrypt it with \`${convertCommand} -nocrypt -in FILE\``;
     yield { file: "key", message: "has a private key that is encrypted or damaged", help };
-  } else if (own?.checkPrivateKey(opened) === false) {
-    const label = `the certificate of ${own.subject.replaceAll("\n", ", ")}`;
+  } else if (certificate?.checkPrivateKey(key) === false) {
+    const label = `the certificate of ${certificate.subject.replaceAll("\n", ", ")}`;
     yield { file: "certificate", message: "has a certificate that doesn't match the private key", label };
   }
 }
 
-const keyInTrustStore = {
-  severity: "warning",
-  message: "has a private key, which doesn't belong in a truststore",
-  label: "expected only certificates",
-  help: "remove the key from the file: anyone with a CA's key can issue certificates that the cluster trusts",
-} as const;
-
-const convert = "openssl pkcs8 -topk8";
-
-/** The reason why the daemon can't use a node's file, if there is one. */
-export function fileProblem({ facts, member, pem }: CertificateFile): Problem | undefined {
-  const { type, keys, format = (type && effectiveText(member, type)) ?? "PEM" } = facts;
-  const daemon = daemonTitle(member);
-  if (format !== "PEM") {
-    return {
-      message: `is in text format, but ${daemon} expects a ${format} keystore`,
-      label: `expected a ${format} keystore`,
-      option: type,
-      help:
-        type === undefined
-          ? "create one with `openssl pkcs12 -export -in FILE.pem -out FILE.p12`, copy it to the nodes, and specify its path"
-          : `set \`${type} = PEM\``,
-    };
-  }
-  const [own] = pem.certificates;
-  if (own === undefined)
+/** The first problem with a Java daemon's keystore or truststore. Each step assumes that the earlier ones found none. */
+export function findStoreProblem(file: CertificateFile): Problem | undefined {
+  const formatProblem = checkStoreFormat(file);
+  if (formatProblem !== undefined) return formatProblem;
+  if (file.pem.certificates.length === 0)
     return { message: "has no certificate", help: "add one in PEM format, which starts with BEGIN CERTIFICATE" };
-  const { keyFormat } = pem;
-  if (keys === undefined) return keyFormat === undefined ? undefined : keyInTrustStore;
+  return isKeystore(file) ? checkKeystore(file) : checkTruststore(file);
+}
+
+/** `facts` has the daemon's requirements for the file. Only for a keystore does it list the accepted key algorithms. */
+function isKeystore({ facts }: CertificateFile): boolean {
+  return facts.keys !== undefined;
+}
+
+/** mesosc copies only text files, so a daemon that expects a binary format such as JKS can't read them. */
+function checkStoreFormat({ facts, member }: CertificateFile): Problem | undefined {
+  const { format: fixedFormat, type: formatOption } = facts;
+  const configuredFormat = formatOption && effectiveText(member, formatOption);
+  const format = fixedFormat ?? configuredFormat ?? "PEM";
+  if (format === "PEM") return undefined;
+  return {
+    message: `is in text format, but ${daemonTitle(member)} expects a ${format} keystore`,
+    label: `expected a ${format} keystore`,
+    option: formatOption,
+    help:
+      formatOption === undefined
+        ? "create one with `openssl pkcs12 -export -in FILE.pem -out FILE.p12`, copy it to the nodes, and specify its path"
+        : `set \`${formatOption} = PEM\``,
+  };
+}
+
+function checkTruststore({ pem }: CertificateFile): Problem | undefined {
+  const hasKey = pem.keyFormat !== undefined;
+  if (!hasKey) return undefined;
+  return {
+    severity: "warning",
+    message: "has a private key, which doesn't belong in a truststore",
+    label: "expected only certificates",
+    help: "remove the key from the file: anyone with a CA's key can issue certificates that the cluster trusts",
+  };
+}
+
+function checkKeystore(file: CertificateFile): Problem | undefined {
+  const { keyFormat } = file.pem;
   if (keyFormat === undefined) {
     const help = "put the key and its certificate into one file, for example with `cat NAME.key NAME.crt > NAME.pem`";
     return { message: "has no private key", help };
   }
-  if (!/^(?:ENCRYPTED )?PRIVATE KEY$/.test(keyFormat)) {
+  if (keyFormat !== pkcs8.plain && keyFormat !== pkcs8.encrypted) {
     return {
-      message: `has a private key in a format that ${daemon} can't read`,
+      message: `has a private key in a format that ${daemonTitle(file.member)} can't read`,
       label: `starts with BEGIN ${keyFormat}`,
-      help: `convert it with \`${convert} -nocrypt -in FILE\`, and replace it in the file`,
+      help: `convert it with \`${convertCommand} -nocrypt -in FILE\`, and replace it in the file`,
     };
   }
-  const password = keyPassword(member, facts);
+  // The password is empty if none is set, and undefined if it is unknown, for example because its secret is missing.
+  const password = keyPassword(file.member, file.facts);
   if (password === undefined) return undefined;
-  const isEncrypted = keyFormat !== "PRIVATE KEY";
-  const [option = ""] = facts.passwords ?? [];
-  if (isEncrypted && byteLength(password) === 0) {
+  return checkPasswordPresence(file, password) ?? checkKey(file, password);
+}
+
+function checkPasswordPresence({ facts, pem }: CertificateFile, password: Text): Problem | undefined {
+  const isEncrypted = pem.keyFormat === pkcs8.encrypted;
+  const hasPassword = byteLength(password) > 0;
+  const passwordOption = facts.passwords?.[0] ?? "";
+  if (isEncrypted && !hasPassword) {
     return {
       message: "has an encrypted private key, but no password is set",
-      help: `set \`${option}\`, or remove its password with \`${convert} -nocrypt -in FILE\`, and replace it in the file`,
+      help: `set \`${passwordOption}\`, or remove its password with \`${convertCommand} -nocrypt -in FILE\`, and replace it in the file`,
     };
   }
-  if (!isEncrypted && byteLength(password) > 0) {
+  if (!isEncrypted && hasPassword) {
     return {
-      message: `has an unencrypted private key, but \`${option}\` is set`,
+      message: `has an unencrypted private key, but \`${passwordOption}\` is set`,
       help: "remove the password",
-      option,
+      option: passwordOption,
     };
   }
+  return undefined;
+}
+
+function checkKey({ facts, member, pem }: CertificateFile, password: Text): Problem | undefined {
   const key = pem.openKey(password);
-  if (key === undefined)
-    return {
-      message: `has a private key that ${isEncrypted ? "is encrypted with a different password" : "is damaged"}`,
-    };
-  const { asymmetricKeyType: kind = "" } = key;
-  if (!keys.includes(kind)) return { message: `has a private key of type ${kind}, which ${daemon} can't read` };
-  if (!own.checkPrivateKey(key)) return { message: "has a private key that doesn't match the certificate" };
+  if (key === undefined) {
+    const cause = pem.keyFormat === pkcs8.encrypted ? "is encrypted with a different password" : "is damaged";
+    return { message: `has a private key that ${cause}` };
+  }
+  const algorithm = key.asymmetricKeyType ?? "";
+  if (facts.keys?.includes(algorithm) === false)
+    return { message: `has a private key of type ${algorithm}, which ${daemonTitle(member)} can't read` };
+  // The daemon's own certificate comes first, before those of its CAs.
+  if (pem.certificates[0]?.checkPrivateKey(key) === false)
+    return { message: "has a private key that doesn't match the certificate" };
+  // This warning comes last, so that it doesn't hide an error.
   if (!pem.isPbes2) return undefined;
   return {
     severity: "warning",
-    message: `has a private key that ${daemon} can't decrypt with Java 17 or older`,
+    message: `has a private key that ${daemonTitle(member)} can't decrypt with Java 17 or older`,
     label: "encrypted with PBES2",
-    help: `encrypt it with \`${convert} -v1 PBE-SHA1-3DES -in FILE\`, and replace it in the file`,
+    help: `encrypt it with \`${convertCommand} -v1 PBE-SHA1-3DES -in FILE\`, and replace it in the file`,
   };
 }
