@@ -1,63 +1,102 @@
 // Draws the roles and their connections in three columns: frameworks, agents and clients; masters; ensembles.
 import type { Role } from "../../compiler/model/cluster.ts";
+import type { Arrow } from "./arrows.ts";
 import type { DrawCard, Picture } from "./picture.ts";
 import { drawConnections, gutter, laneGap, type Placed } from "./draw-connections.ts";
 import { clientCard, undeclaredClientsCard } from "./client-card.ts";
 import { roleCard } from "./role-card.ts";
-import { column, type Drawing } from "./svg.ts";
+import { column as stackVertically, type Drawing } from "./svg.ts";
 
-const gap = 16;
+/** The vertical space between cards. The horizontal space between columns is `gutter`. */
+const cardGap = 16;
 const maxCardWidth = 440;
 
-/** Connections run from left to right. */
-const columnOf: Readonly<Record<Role["kind"], number>> = { framework: 0, agents: 0, masters: 1, ensemble: 2 };
+/** In this order, connections run from left to right. */
+const columnIndex = { client: 0, framework: 0, agents: 0, masters: 1, ensemble: 2 };
 
-interface Card extends Pick<Placed, "from"> {
+/** A role, a declared client, or a string such as `clients of main`, which stands for a role's undeclared clients. */
+type Subject = Arrow["from"];
+
+/** The box that describes one subject. It is laid out later, because its width depends on the number of columns. */
+interface Card {
+  readonly subject: Subject;
   readonly column: number;
-  readonly cardOf: (width: number) => Drawing;
+  readonly layOut: (width: number) => Drawing;
 }
 
-export function drawRoles({ cluster, roles, clients, arrows }: Picture, width: number, card: DrawCard): Drawing {
-  const cards: readonly Card[] = [
-    ...roles.map((view) => ({
-      from: view.role,
-      column: columnOf[view.role.kind],
-      cardOf: (own: number) => roleCard(view, cluster, own, card),
-    })),
-    ...clients.map((view) => ({
-      from: view.client,
-      column: 0,
-      cardOf: (own: number) => clientCard(view, cluster, own, card),
-    })),
-    ...roles
-      .flatMap(({ role }) => arrows.filter(({ from, to }) => typeof from === "string" && to === role))
-      .map(({ from }) => ({ from, column: 0, cardOf: undeclaredClientsCard })),
-  ];
-  const columns = [0, 1, 2]
-    .map((index) => cards.filter((each) => each.column === index))
-    .filter((found) => found.length > 0);
-  const cardWidth = Math.min(maxCardWidth, Math.floor((width - gutter * (columns.length - 1)) / columns.length));
-  const drawings = columns.map((found) => found.map(({ from, cardOf }) => ({ from, drawing: cardOf(cardWidth) })));
-  const heights = drawings.map((found) => {
-    const own = found.map(({ drawing }) => drawing);
-    return column(own, gap).height;
-  });
-  // Connections from the first column to the last pass below the one between them.
-  const lanes = columns.length < 3 ? 0 : (columns[2]?.length ?? 0) * laneGap + gap;
+interface Column {
+  readonly cards: readonly { readonly subject: Subject; readonly drawing: Drawing }[];
+  readonly height: number;
+}
+
+interface PlacedCard extends Placed {
+  readonly drawing: Drawing;
+}
+
+export function drawRoles(picture: Picture, width: number, drawCard: DrawCard): Drawing {
+  const cardsByColumn = groupByColumn(listCards(picture, drawCard));
+  const widthWithoutGutters = width - gutter * (cardsByColumn.length - 1);
+  const cardWidth = Math.min(maxCardWidth, Math.floor(widthWithoutGutters / cardsByColumn.length));
+  const columns = cardsByColumn.map((cards) => layOutColumn(cards, cardWidth));
+
+  // Connections from the first column to the third pass below the second, in one lane for each card of the third.
+  const [, second, third] = columns;
+  const secondHeight = second?.height ?? 0;
+  const lanesHeight = third === undefined ? 0 : third.cards.length * laneGap + cardGap;
   return {
-    height: Math.max(0, ...heights, (heights[1] ?? 0) + lanes),
+    height: Math.max(secondHeight + lanesHeight, ...columns.map(({ height }) => height)),
     draw(left, top) {
-      const placed = drawings.flatMap((found, index) => {
-        let next = top;
-        return found.map(({ from, drawing }) => {
-          const y = next;
-          next += drawing.height + gap;
-          return { from, drawing, x: left + index * (cardWidth + gutter), y };
-        });
-      });
-      const below = top + (heights[1] ?? 0);
-      const drawn = placed.map(({ drawing, x, y }) => drawing.draw(x, y));
-      return drawConnections(arrows, { placed, cardWidth, below }) + drawn.join("");
+      const placed = columns.flatMap((column, index) => placeCards(column, left + index * (cardWidth + gutter), top));
+      const cardsSvg = placed.map(({ drawing, x, y }) => drawing.draw(x, y)).join("");
+      const connectionsSvg = drawConnections(picture.arrows, { placed, cardWidth, below: top + secondHeight });
+      // SVG paints later elements on top, so no line covers a card.
+      return connectionsSvg + cardsSvg;
     },
   };
+}
+
+/** Within a column, the cards appear in this order from top to bottom. */
+function listCards({ cluster, roles, clients, arrows }: Picture, drawCard: DrawCard): readonly Card[] {
+  const roleCards = roles.map((view): Card => ({
+    subject: view.role,
+    column: columnIndex[view.role.kind],
+    layOut: (width) => roleCard(view, cluster, width, drawCard),
+  }));
+  const clientCards = clients.map((view): Card => ({
+    subject: view.client,
+    column: columnIndex.client,
+    layOut: (width) => clientCard(view, cluster, width, drawCard),
+  }));
+  // Listing them role by role puts these cards in the same order as the roles that they connect to.
+  const undeclaredClientCards = roles
+    .flatMap(({ role }) => listUndeclaredClients(role, arrows))
+    .map((subject): Card => ({ subject, column: columnIndex.client, layOut: undeclaredClientsCard }));
+  return [...roleCards, ...clientCards, ...undeclaredClientCards];
+}
+
+/** Undeclared clients exist only as the origins of arrows. */
+function listUndeclaredClients(role: Role, arrows: readonly Arrow[]): readonly Subject[] {
+  return arrows.filter(({ from, to }) => to === role && typeof from === "string").map(({ from }) => from);
+}
+
+/** Omits empty columns, so that the others can use their space. */
+function groupByColumn(cards: readonly Card[]): readonly (readonly Card[])[] {
+  return [0, 1, 2].map((index) => cards.filter(({ column }) => column === index)).filter((group) => group.length > 0);
+}
+
+function layOutColumn(cards: readonly Card[], width: number): Column {
+  const laidOut = cards.map(({ subject, layOut }) => ({ subject, drawing: layOut(width) }));
+  const drawings = laidOut.map(({ drawing }) => drawing);
+  return { cards: laidOut, height: stackVertically(drawings, cardGap).height };
+}
+
+function placeCards({ cards }: Column, x: number, top: number): readonly PlacedCard[] {
+  const placed: PlacedCard[] = [];
+  let y = top;
+  for (const { subject, drawing } of cards) {
+    // `drawConnections` matches the ends of each arrow with the cards' `from`.
+    placed.push({ from: subject, drawing, x, y });
+    y += drawing.height + cardGap;
+  }
+  return placed;
 }
