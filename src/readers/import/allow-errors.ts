@@ -1,4 +1,5 @@
-// Adds `allow` comments for the errors in a running cluster. A setting whose error can't be allowed becomes a question.
+// Handles the errors in an imported cluster file. The cluster already runs with them, so most get an `allow` comment. A
+// setting whose error can't be allowed is called invalid here: it gets a `TODO` comment, and the user is asked to replace it.
 import type { Analysis } from "../../compiler/analysis.ts";
 import { applyFix } from "../../compiler/diagnostics/fixes.ts";
 import type { Diagnostic, Edit } from "../../compiler/diagnostics/code.ts";
@@ -16,49 +17,47 @@ export interface AllowedSource {
   /** The analysis of the source without the invalid settings. */
   readonly analysis: Analysis;
   readonly questions: readonly Question[];
-  /** The names of the invalid settings. */
-  readonly open: ReadonlySet<string>;
+  /** The names of the invalid settings, as a single service has them: a server's `id` instead of the ensemble's `ids`. */
+  readonly invalidNames: ReadonlySet<string>;
 }
 
 /** An error can mask others, which appear only after it is allowed. */
 const maxPasses = 6;
 
-/** Temporarily comments out a setting while the others are compared. */
-const commentMarker = "# \uE000";
+/**
+ * Comments out an invalid setting while the rest of the file is analyzed. The private-use character distinguishes these
+ * comments from real ones, so that the setting can be restored at the end.
+ */
+const temporaryComment = "# \uE000";
+
+const lineStarts = /^/gm;
+const paddedEquals = / +=/;
 
 export function allowErrors(unformatted: string, analyze: (text: string) => Analysis): AllowedSource {
-  let text = formatted(unformatted);
+  let text = tryToFormat(unformatted);
   let analysis = analyze(text);
-  const invalid: string[] = [];
+  const invalidSettings: string[] = [];
   for (let pass = 0; pass < maxPasses; pass++) {
     const errors = analysis.diagnostics.filter(({ code }) => code.severity === "error");
-    const spans = invalidSettings(errors, analysis);
-    const edits = spans.length > 0 ? spans.map(commentOut) : allowComments(errors);
-    const [edited] = applyFix({ title: "", edits }).values();
-    if (edited === undefined) break;
-    // Nodes can have the same setting in different places.
-    invalid.push(...new Set(spans.map(settingAt)));
-    text = formatted(edited);
+    const invalidSpans = findInvalidSettings(errors, analysis);
+    // Invalid settings go first, because removing them can change the other errors.
+    const edits = invalidSpans.length > 0 ? invalidSpans.map(commentOut) : createAllowComments(errors);
+    if (edits.length === 0) break;
+    // Several nodes can have the same setting, which needs only one question.
+    invalidSettings.push(...new Set(invalidSpans.map(readSetting)));
+    text = tryToFormat(editClusterFile(edits));
     analysis = analyze(text);
   }
   return {
-    text: formatted(text.replaceAll(commentMarker, "")),
+    text: tryToFormat(text.replaceAll(temporaryComment, "")),
     analysis,
-    // An unknown directory has its own question.
-    questions: invalid
-      .filter((setting) => !setting.includes(unknownDirectory))
-      .map((setting) => ({ text: questionAbout(setting), help: "Run `mesosc check` for details." })),
-    open: new Set(invalid.map(nameIn)),
+    // A directory that import couldn't determine has a placeholder as its value, and already has a question.
+    questions: invalidSettings.filter((setting) => !setting.includes(unknownDirectory)).map(askForReplacement),
+    invalidNames: new Set(invalidSettings.map(extractName)),
   };
 }
 
-/** A reference to a node's setting is import's own notation, which the user never wrote. */
-function questionAbout(setting: string): string {
-  return `What should replace the invalid setting \`${setting.includes("${node.") ? nameIn(setting) : setting}\`?`;
-}
-
-/** Finds the settings whose errors can't be allowed. */
-function invalidSettings(errors: readonly Diagnostic[], { files: [file] }: Analysis): readonly Span[] {
+function findInvalidSettings(errors: readonly Diagnostic[], { files: [file] }: Analysis): readonly Span[] {
   if (file === undefined) return [];
   const spans = new Set<Span>();
   for (const { code, span } of errors) {
@@ -70,29 +69,40 @@ function invalidSettings(errors: readonly Diagnostic[], { files: [file] }: Analy
 }
 
 function commentOut(span: Span): Edit {
-  const comment = settingAt(span).replaceAll(/^/gm, commentMarker);
+  const comment = readSetting(span).replaceAll(lineStarts, temporaryComment);
   return { span, text: `\n# TODO: replace this invalid setting; run \`mesosc check\` for details\n${comment}\n` };
 }
 
-function allowComments(errors: readonly Diagnostic[]): readonly Edit[] {
+function createAllowComments(errors: readonly Diagnostic[]): readonly Edit[] {
   const edits = errors.flatMap((error) => allowFix(error, "imported from the existing cluster")?.edits ?? []);
   // A line can have the same error twice.
   return firstOfEach(edits, ({ span, text }) => `${span.start} ${text}`);
 }
 
-/** The source of a setting, without alignment padding. */
-function settingAt(span: Span): string {
-  return spanText(span).replace(/ +=/, " =");
+/** Each edit refers to its source, and `applyFix` returns the new text of every source. Here, that is the cluster file. */
+function editClusterFile(edits: readonly Edit[]): string {
+  const [text = ""] = applyFix({ title: "", edits }).values();
+  return text;
 }
 
-/** The setting's name in a record, where each server has an `id` instead of the ensemble's `ids`. */
-function nameIn(setting: string): string {
-  const name = setting.replace(/ =[^]*/, "");
+function askForReplacement(setting: string): Question {
+  // Import generates references such as `${node.rack}`, so the user wouldn't recognize a value that has one.
+  const subject = setting.includes("${node.") ? extractName(setting) : setting;
+  return { text: `What should replace the invalid setting \`${subject}\`?`, help: "Run `mesosc check` for details." };
+}
+
+/** Returns `name = value`, without the padding that aligns the equals signs. */
+function readSetting(span: Span): string {
+  return spanText(span).replace(paddedEquals, " =");
+}
+
+function extractName(setting: string): string {
+  const [name = ""] = setting.split(" =");
   return name === "ids" ? "id" : name;
 }
 
 /** Returns the source unchanged if it has syntax errors. */
-function formatted(text: string): string {
+function tryToFormat(text: string): string {
   const result = format({ uri: "", name: "", text });
   return "text" in result ? result.text : text;
 }

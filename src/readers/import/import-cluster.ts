@@ -84,7 +84,7 @@ export function importNodes(
   const files = createExtractedFiles();
   const clusterFile = (text: string): AnalysisInput => clusterFileOf(text, targets, files, pem);
   const complete = completeSource(cluster, header, files, (text) => linkClusterFile(clusterFile(text)));
-  const { text, analysis, questions, open } = allowErrors(complete.text, (each) => analyze(clusterFile(each)));
+  const { text, analysis, questions, invalidNames } = allowErrors(complete.text, (each) => analyze(clusterFile(each)));
 
   const { deployed, comparison } = compareWithHosts(cluster, analysis, targets);
   return {
@@ -93,7 +93,7 @@ export function importNodes(
     files: files.all(),
     questions: [...complete.questions, ...questions].map(printQuestion),
     unconfirmed: header.unconfirmed,
-    open,
+    open: invalidNames,
     replacedNames: replacedNames(cluster),
     otherMembers: otherMembersOf(cluster),
     skipped: allSkipped(cluster, complete.skipped, comparison ?? []),

@@ -1,7 +1,9 @@
-// Infers versions and the operating system from the services' configuration when no file states them.
+// Infers versions and the operating system from the daemons' configuration when no file states them. The evidence is each
+// daemon's options, its init system, and its layout, which is the set of paths at which it is installed.
 import { findNewerSyntax, listServers } from "../../../compiler/record/server-line.ts";
-import { type DaemonTarget, type Platform, type Targets, type Traits } from "../../../compiler/targets/target.ts";
+import type { DaemonTarget, Platform, Targets } from "../../../compiler/targets/target.ts";
 import { bundledVersions } from "../../hosts/containers/container-images.ts";
+import type { GivenOption } from "../../hosts/daemon-arguments.ts";
 import { resolveOption } from "../../hosts/given-option.ts";
 import { traceBack } from "../../hosts/syntax/trace-back.ts";
 import { compareVersions, inVersionRange, type Version } from "../../../compiler/catalog/version.ts";
@@ -10,121 +12,148 @@ import { productVersions } from "../../../compiler/targets/facts/product-version
 import { defaultPlatform } from "../../../compiler/targets/defaults.ts";
 import type { ImportedDaemon } from "./imported-node.ts";
 
+/** The newest of the plausible versions. */
+export function likelyVersion(daemons: readonly ImportedDaemon[], mastersVersion?: Version): Version {
+  return plausibleVersions(daemons, mastersVersion).at(-1) ?? daemons[0]?.target.defaultRelease ?? "";
+}
+
 /**
- * Returns the newest version that matches the services' layouts and supports the most of their options. `masters` is the Mesos
- * version that it must be compatible with.
+ * The versions that fit the daemons of one program best, from the oldest to the newest. Each step chooses among the results
+ * of the previous one, so the strongest evidence comes first.
  */
-export function likelyVersion(services: readonly ImportedDaemon[], masters?: Version): Version {
-  return plausibleVersions(services, masters).at(-1) ?? services[0]?.target.defaultRelease ?? "";
-}
-
-/** All versions that fit equally well, from the oldest to the newest. */
-export function plausibleVersions(services: readonly ImportedDaemon[], masters?: Version): readonly Version[] {
-  const target = services[0]?.target;
+export function plausibleVersions(daemons: readonly ImportedDaemon[], mastersVersion?: Version): readonly Version[] {
+  const target = daemons[0]?.target;
   if (target === undefined) return [];
-  const possible = target.releases.filter((version) => worksWith(masters, version, target));
-  const installed = installedAs(services, possible);
-  // No version may match, because a container has its own layout and the newest one was assumed.
-  const versions = (installed.length === 0 ? possible : installed).toSorted(compareVersions);
-  const options = distinctOptions(services);
-  const fitting = minimizing(versions, (version) => countUnknown(options, () => version));
-  const lacking = findTraitsRuledOut(services).flatMap((trait) => target.traits[trait] ?? []);
-  return minimizing(fitting, (version) => lacking.filter((range) => inVersionRange(range, version)).length);
+  const compatible = target.releases.filter((version) => isCompatibleWithMasters(target, version, mastersVersion));
+  const byInstallation = preferMatchingInstallation(compatible, daemons).toSorted(compareVersions);
+  const options = listDistinctOptions(daemons);
+  const byOptions = keepLowest(byInstallation, (version) => countUnknownOptions(options, () => version));
+  return preferReadableServerLines(byOptions, daemons, target);
 }
 
-/** Like a newer option, the newer syntax of a server line shows that a file is not meant for the versions that lack it. */
-function findTraitsRuledOut(services: readonly ImportedDaemon[]): readonly (keyof Traits)[] {
-  const servers = services.flatMap(({ options }) => listServers(options));
-  return [...new Set(servers.flatMap(findNewerSyntax))];
-}
-
-function worksWith(masters: Version | undefined, version: Version, { contracts }: DaemonTarget): boolean {
-  if (masters === undefined) return true;
+/** A version of a framework, for example, accepts only a range of versions of the Mesos masters. */
+function isCompatibleWithMasters(
+  { contracts }: DaemonTarget,
+  version: Version,
+  mastersVersion: Version | undefined,
+): boolean {
+  if (mastersVersion === undefined) return true;
   const requirements =
-    contracts.releases?.filter((fact) => fact.of === "masters" && inVersionRange(fact, version)) ?? [];
-  return requirements.every(({ accepts }) => inVersionRange(accepts, masters));
+    contracts.releases?.filter((each) => each.of === "masters" && inVersionRange(each, version)) ?? [];
+  return requirements.every(({ accepts }) => inVersionRange(accepts, mastersVersion));
 }
 
-/** Keeps the versions that have the layouts of all these services, and that ship in their products or images. */
-function installedAs(services: readonly ImportedDaemon[], versions: readonly Version[]): readonly Version[] {
-  const byLayout = new Map(services.map((service) => [service.layout, service]));
-  let left = versions;
-  for (const { layout, target, container } of byLayout.values()) {
-    const product = productVersions(target, layout) ?? bundledVersions(container?.image ?? "", target);
-    left = left.filter(
-      (version) => inVersionRange(layout, version) && (product?.some((part) => part.release === version) ?? true),
-    );
+function preferMatchingInstallation(
+  versions: readonly Version[],
+  daemons: readonly ImportedDaemon[],
+): readonly Version[] {
+  const onePerLayout = new Map(daemons.map((daemon) => [daemon.layout, daemon]));
+  let matching = versions;
+  for (const { layout, target, container } of onePerLayout.values()) {
+    matching = matching.filter((version) => inVersionRange(layout, version));
+    // A daemon that is part of another product, like the ZooKeeper in Kafka, has a version that this product has bundled.
+    const bundled = productVersions(target, layout) ?? bundledVersions(container?.image ?? "", target);
+    if (bundled !== undefined)
+      matching = matching.filter((version) => bundled.some(({ release }) => release === version));
   }
-  return left;
+  // A container's layout is only assumed, so it can wrongly rule out every version.
+  return matching.length > 0 ? matching : versions;
+}
+
+/** Old versions of ZooKeeper can't parse some `server.N` lines, such as one with a client port. */
+function preferReadableServerLines(
+  versions: readonly Version[],
+  daemons: readonly ImportedDaemon[],
+  { traits }: DaemonTarget,
+): readonly Version[] {
+  const serverLines = daemons.flatMap(({ options }) => listServers(options));
+  // Newer syntax is identified by the limitation that it exceeds, such as `has-no-client-port-in-server-lines`.
+  const limitations = new Set(serverLines.flatMap(findNewerSyntax));
+  const tooOldRanges = [...limitations].flatMap((limitation) => traits[limitation] ?? []);
+  return keepLowest(versions, (version) => tooOldRanges.filter((range) => inVersionRange(range, version)).length);
 }
 
 /**
- * Returns the latest platform that has the services' init systems, and whose packages support their options. Prefers cgroups v1,
- * which every Mesos version supports. `system` is the unsupported operating system that was found, such as `ubuntu 15.04`.
+ * The name of the latest platform among those that fit the daemons best. `unsupportedSystem` is the hosts' operating system
+ * if mesosc has no platform for it, such as `ubuntu 15.04`.
  */
 export function likelyPlatform(
-  services: readonly ImportedDaemon[],
+  daemons: readonly ImportedDaemon[],
   platforms: Targets["platforms"],
-  system = "",
+  unsupportedSystem = "",
 ): string {
-  const options = distinctOptions(services.filter(({ layout }) => layout.ofPlatform === true));
-  const possible = [...platforms.values()].filter((platform) => services.every((each) => canRun(platform, each)));
-  const supporting = minimizing(possible, ({ packages }) =>
-    countUnknown(options, ({ target }) => packages?.[target.program]),
+  const compatible = [...platforms.values()].filter((platform) => daemons.every((daemon) => canRun(platform, daemon)));
+  const options = listDistinctOptions(daemons.filter(isSystemPackage));
+  const byOptions = keepLowest(compatible, ({ packages }) =>
+    countUnknownOptions(options, (target) => packages?.[target.program]),
   );
-  const withOldCgroups = supporting.filter(({ cgroups }) => cgroups !== "v2");
-  const closest = minimizing(withOldCgroups.length > 0 ? withOldCgroups : supporting, ({ name }) =>
-    versionsApart(name, system),
-  );
+  // Every Mesos version supports cgroups v1, so it is the safer guess.
+  const withCgroupsV1 = byOptions.filter(({ cgroups }) => cgroups !== "v2");
+  const byCgroups = withCgroupsV1.length > 0 ? withCgroupsV1 : byOptions;
+  const closest = keepLowest(byCgroups, ({ name }) => measureVersionDistance(name, unsupportedSystem));
   return (closest.at(-1) ?? defaultPlatform(platforms)).name;
 }
 
-export function canRun(
-  { inits, family, packages }: Platform,
-  { target, init, layout, version }: ImportedDaemon,
-): boolean {
+export function canRun({ inits, family, packages }: Platform, daemon: ImportedDaemon): boolean {
+  const { target, init, layout, version } = daemon;
   const hasInit = init === undefined || init === "other" || Object.hasOwn(inits, init);
   const hasLayout = layout.families?.includes(family) ?? true;
-  const hasVersion = layout.ofPlatform !== true || version === undefined || version === packages?.[target.program];
+  const hasVersion = !isSystemPackage(daemon) || version === undefined || version === packages?.[target.program];
   return hasInit && hasLayout && hasVersion;
 }
 
-/** 1 for `ubuntu16.04` and `ubuntu 15.04`. Infinite for different systems, and for versions that aren't numbers. */
-function versionsApart(platform: string, system: string): number {
-  const [, name = "", version] = /^([a-z]+)(.*)/.exec(platform) ?? [];
-  const [, otherName, otherVersion = ""] = /^([a-z]+) *(.*)/.exec(system.toLowerCase()) ?? [];
-  const difference = Math.abs(Number(version) - Number.parseFloat(otherVersion));
-  return name === otherName && !Number.isNaN(difference) ? difference : Infinity;
+/** Whether the operating system provides the daemon. Its version is then the one in the platform's `packages`. */
+function isSystemPackage({ layout }: ImportedDaemon): boolean {
+  return layout.ofPlatform === true;
 }
 
-type DaemonOption = Pick<ImportedDaemon, "target"> & { readonly name: string };
+const nameAndVersion = /^([a-z]+) *(.*)/;
 
-function distinctOptions(services: readonly ImportedDaemon[]): readonly DaemonOption[] {
-  return [...groupBy(services, ({ target }) => target)].flatMap(([target, own]) => {
-    const names = new Set(own.flatMap(listChosenOptions));
+/** 1 for `ubuntu16.04` and `ubuntu 15.04`. Infinite for different systems, and for versions that aren't numbers. */
+function measureVersionDistance(platform: string, system: string): number {
+  const [, platformName = "", platformVersion] = nameAndVersion.exec(platform) ?? [];
+  const [, systemName, systemVersion = ""] = nameAndVersion.exec(system.toLowerCase()) ?? [];
+  const distance = Math.abs(Number(platformVersion) - Number.parseFloat(systemVersion));
+  return platformName === systemName && !Number.isNaN(distance) ? distance : Infinity;
+}
+
+interface DaemonOption {
+  readonly target: DaemonTarget;
+  readonly name: string;
+}
+
+function listDistinctOptions(daemons: readonly ImportedDaemon[]): readonly DaemonOption[] {
+  return [...groupBy(daemons, ({ target }) => target)].flatMap(([target, group]) => {
+    const names = new Set(group.flatMap(listConfirmedOptions));
     return [...names].map((name) => ({ target, name }));
   });
 }
 
-/** The defaults of an image whose tag has no version are only assumed, so they are no evidence of the version. */
-function listChosenOptions({ options, container, process }: ImportedDaemon): readonly string[] {
-  if (container === undefined || container.version !== undefined || process !== undefined) return [...options.keys()];
-  return [...options].filter(([, { written }]) => written && traceBack(written)).map(([name]) => name);
+/** A container's options include its image's defaults. Defaults that are only assumed are no evidence of the version. */
+function listConfirmedOptions({ options, container, process }: ImportedDaemon): readonly string[] {
+  const hasUnversionedImage = container !== undefined && container.version === undefined;
+  const isReadFromProcess = process !== undefined;
+  if (!hasUnversionedImage || isReadFromProcess) return [...options.keys()];
+  return [...options].filter(([, option]) => isWrittenInFile(option)).map(([name]) => name);
 }
 
-function countUnknown(
+function isWrittenInFile({ written }: GivenOption): boolean {
+  return written !== undefined && traceBack(written) !== undefined;
+}
+
+/** Counts the options that don't exist in the version that `getVersion` returns for their daemon. */
+function countUnknownOptions(
   options: readonly DaemonOption[],
-  versionOf: (option: DaemonOption) => Version | undefined,
+  getVersion: (target: DaemonTarget) => Version | undefined,
 ): number {
-  const isUnknown = (option: DaemonOption): boolean => {
-    const given = { text: undefined, content: undefined, file: "" };
-    return resolveOption(option.target, versionOf(option) ?? "", option.name, given) === undefined;
-  };
+  const noValue = { text: undefined, content: undefined, file: "" };
+  const isUnknown = ({ target, name }: DaemonOption): boolean =>
+    resolveOption(target, getVersion(target) ?? "", name, noValue) === undefined;
   return options.filter(isUnknown).length;
 }
 
 /** Returns all items with the smallest measure, in their original order. */
-function minimizing<Item>(items: readonly Item[], measure: (item: Item) => number): readonly Item[] {
+function keepLowest<Item>(items: readonly Item[], measure: (item: Item) => number): readonly Item[] {
   const measures = items.map(measure);
   const least = Math.min(...measures);
   return items.filter((_, index) => measures[index] === least);

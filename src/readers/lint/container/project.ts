@@ -1,4 +1,5 @@
-// Groups the servers by the containers that start together, and resolves the hosts in those containers' connection strings.
+// Groups ZooKeeper servers into projects, and finds the servers that each client's connection string refers to. A project is
+// a set of containers that start together, such as the services of a Compose file.
 import type { Targets } from "../../../compiler/targets/target.ts";
 import { groupBy, type Group } from "../../../support/group-by.ts";
 import type { ContainerFacts } from "../../hosts/containers/container-facts.ts";
@@ -7,41 +8,77 @@ import { listDeclaredNames, type ContainedServer } from "./context.ts";
 
 export interface ContainerProject {
   readonly servers: Group<ContainedServer>;
+  /** Includes the containers of the servers. */
   readonly containers: readonly ContainerFacts[];
+  /** The connection strings of the containers that aren't servers. */
   readonly strings: readonly ConnectionString[];
-  /** The servers that a client reaches at a host. Undefined if no container has that name or address. */
-  readonly resolve: (host: string, client: ContainerFacts) => readonly ContainedServer[] | undefined;
+  /**
+   * The servers that a client reaches at a host name or address. Empty if the name is defined, but leads to something other
+   * than a server of this project. Undefined if neither a container nor the client's `extra_hosts` define the name.
+   */
+  readonly resolve: (hostName: string, client: ContainerFacts) => readonly ContainedServer[] | undefined;
 }
 
-export function listProjects(all: readonly ContainedServer[], targets: Targets): readonly ContainerProject[] {
-  const byProject = groupBy(all, ({ host }) => host.container?.project);
-  return Array.from(byProject, ([containers, servers]) => readProject(containers, servers, targets));
+export function listProjects(allServers: readonly ContainedServer[], targets: Targets): readonly ContainerProject[] {
+  // `project` is the array of a project's containers. Its servers all share that one array, so it can be the key.
+  const serversByContainers = groupBy(allServers, (server) => server.host.container?.project);
+  return Array.from(serversByContainers, ([containers, servers]) => createProject(containers, servers, targets));
 }
 
-function readProject(
+function createProject(
   containers: readonly ContainerFacts[],
   servers: Group<ContainedServer>,
   targets: Targets,
 ): ContainerProject {
-  const byFacts = groupBy(servers, ({ facts }) => facts);
-  const named = containers.flatMap((facts) => {
-    const { names = [], addresses = [] } = facts.network ?? {};
-    return [...new Set([...names, ...addresses])].map((name) => ({ name, facts }));
-  });
-  const byName = groupBy(named, ({ name }) => name);
-  const resolve: ContainerProject["resolve"] = (host, client) => {
-    const extra = client.network?.extraHosts.get(host);
-    const names = isLocalName(host, client) ? listDeclaredNames(extra ?? host) : [extra ?? host];
-    const name = names.find((each) => byName.has(each));
-    if (name === undefined) return extra === undefined ? undefined : [];
-    return byName.get(name)?.flatMap(({ facts }) => byFacts.get(facts) ?? []);
+  const serversByContainer = groupBy(servers, ({ facts: container }) => container);
+  const containersByName = indexByName(containers);
+  const clients = containers.filter((container) => !serversByContainer.has(container));
+  return {
+    servers,
+    containers,
+    strings: clients.flatMap((client) => findConnectionStrings(client, targets)),
+    resolve(hostName, client) {
+      const reached = findContainers(hostName, client, containersByName);
+      return reached?.flatMap((container) => serversByContainer.get(container) ?? []);
+    },
   };
-  const clients = containers.filter((facts) => !byFacts.has(facts));
-  const strings = clients.flatMap((client) => findConnectionStrings(client, targets));
-  return { servers, containers, strings, resolve };
 }
 
-/** `zk.backend` or `zk-0.zk-hs.default.svc`, whereas `zk.example.com` isn't the container `zk`. */
-function isLocalName(host: string, { engine }: ContainerFacts): boolean {
-  return host.split(".").length <= 2 || (engine === "kubernetes" && /\.svc\b/.test(host));
+/** Addresses count as names. Several containers can share a name, such as a network alias. */
+type ContainersByName = ReadonlyMap<string, readonly ContainerFacts[]>;
+
+function indexByName(containers: readonly ContainerFacts[]): ContainersByName {
+  const byName = new Map<string, ContainerFacts[]>();
+  for (const container of containers) {
+    const { names = [], addresses = [] } = container.network ?? {};
+    for (const name of new Set([...names, ...addresses])) {
+      const group = byName.get(name) ?? [];
+      group.push(container);
+      byName.set(name, group);
+    }
+  }
+  return byName;
+}
+
+function findContainers(
+  hostName: string,
+  client: ContainerFacts,
+  byName: ContainersByName,
+): readonly ContainerFacts[] | undefined {
+  // The client's `extra_hosts` and `links` redirect a name to an address or to another container's name.
+  const redirect = client.network?.extraHosts.get(hostName);
+  const destination = redirect ?? hostName;
+  // If the client uses a local name, shorter forms match too: `zk.backend` and `shop-zk-1` both reach the container `zk`.
+  const candidates = isLocalName(hostName, client) ? listDeclaredNames(destination) : [destination];
+  const match = candidates.find((name) => byName.has(name));
+  if (match !== undefined) return byName.get(match);
+  // A redirected name is defined even if it leads out of the project.
+  return redirect === undefined ? undefined : [];
+}
+
+const kubernetesServiceDomain = /\.svc\b/;
+
+/** True for `zk`, `zk.backend` and `zk-0.zk-hs.default.svc`. False for `zk.example.com`, which isn't the container `zk`. */
+function isLocalName(hostName: string, { engine }: ContainerFacts): boolean {
+  return hostName.split(".").length <= 2 || (engine === "kubernetes" && kubernetesServiceDomain.test(hostName));
 }
