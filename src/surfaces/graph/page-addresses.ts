@@ -1,6 +1,6 @@
 // The page sections that list addresses: web interfaces, and connection settings for ZooKeeper clients.
 import { portsOf, type Port } from "../../compiler/model/network/ports.ts";
-import { ensembleAccess, requestOf } from "../../compiler/model/clients/client-access.ts";
+import { ensembleAccess, toAccessRequest } from "../../compiler/model/clients/client-access.ts";
 import {
   addressOf,
   connectionSettings,
@@ -44,7 +44,7 @@ export function clientSettings(ensemble: Ensemble, cluster: Cluster, { clients }
   const sections =
     declared.length > 0
       ? declared.map((client) =>
-          details(client.name, declaredSettings(client, ensembleAccess(ensemble, cluster, requestOf(client)))),
+          details(client.name, declaredSettings(client, ensembleAccess(ensemble, cluster, toAccessRequest(client)))),
         )
       : Array.from(clients.values(), (product) => {
           const settings = connectionSettings(

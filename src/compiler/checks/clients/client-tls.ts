@@ -1,7 +1,7 @@
 // client-tls: a client and an ensemble that can't agree on TLS.
 import { advise, assignment, either, removal } from "../../diagnostics/advice.ts";
 import { formatList } from "../../diagnostics/wording.ts";
-import { endpointOf } from "../../model/clients/client-access.ts";
+import { findClientEndpoint } from "../../model/clients/client-endpoint.ts";
 import { tlsVersionsOf } from "../../model/clients/client-tls.ts";
 import type { Ensemble, Member } from "../../model/cluster.ts";
 import { featureLimit } from "../../model/conditions.ts";
@@ -34,7 +34,7 @@ client kafka at 10.31.0.0/24 { tls = true }
 /** The voters without a TLS port, or without a plaintext port. */
 function withoutPort({ servers }: Ensemble, tls: boolean): readonly Member[] {
   return servers
-    .filter((server) => !server.observer && endpointOf(server, tls) === undefined)
+    .filter((server) => !server.observer && findClientEndpoint(server, tls) === undefined)
     .flatMap(({ member }) => member ?? []);
 }
 

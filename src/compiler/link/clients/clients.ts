@@ -4,7 +4,8 @@ import { diagnose } from "../../diagnostics/code.ts";
 import { nearest } from "../../diagnostics/nearest.ts";
 import { didYouMean } from "../../diagnostics/wording.ts";
 import type { Client, ClientUse } from "../../model/clients/client.ts";
-import { endpointOf, rejectsUser } from "../../model/clients/client-access.ts";
+import { findClientEndpoint } from "../../model/clients/client-endpoint.ts";
+import { rejectsUser } from "../../model/clients/client-credentials.ts";
 import type { Role } from "../../model/cluster.ts";
 import { plainText } from "../../syntax/write-value.ts";
 import type { ClientSyntax, WordSyntax } from "../../syntax/syntax.ts";
@@ -119,7 +120,7 @@ function rejectedKeys(settings: Block["settings"], ensemble: Role | undefined): 
   const keys: string[] = [];
   if (user !== undefined && rejectsUser(ensemble, plainText(user.value))) keys.push("user");
   const usesTls = tls !== undefined && plainText(tls.value) === "true";
-  if (usesTls && ensemble.servers.some((server) => !server.observer && endpointOf(server, true) === undefined))
+  if (usesTls && ensemble.servers.some((server) => !server.observer && findClientEndpoint(server, true) === undefined))
     keys.push("tls");
   return keys;
 }

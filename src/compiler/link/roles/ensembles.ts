@@ -9,7 +9,7 @@ import type { Report } from "../../catalog/value-type.ts";
 import { diagnose } from "../../diagnostics/code.ts";
 import { nearest } from "../../diagnostics/nearest.ts";
 import type { Ensemble, EnsembleServer, Member, Setting } from "../../model/cluster.ts";
-import { otherNetwork } from "../../model/clients/client-access.ts";
+import { chooseClientHost } from "../../model/clients/client-endpoint.ts";
 import { wordsOf } from "../../model/member-settings.ts";
 import type { EnsembleSyntax, WordSyntax } from "../../syntax/syntax.ts";
 import { partOf, type Span } from "../../text/source.ts";
@@ -138,7 +138,7 @@ function serverOf(
     idOrigin: id?.origin ?? { kind: "default", how: "none, because of a reported error" },
     idKey: id?.key,
     host,
-    clientHost: role.nodes.length > 1 ? (otherNetwork(member, host, "clientPortAddress") ?? host) : host,
+    clientHost: role.nodes.length > 1 ? chooseClientHost(member, host, "clientPortAddress") : host,
     clientPort: clientPort === 0 ? (portOfSetting("secureClientPort") ?? defaultClientPort) : clientPort,
     peerPort,
     electionPort,

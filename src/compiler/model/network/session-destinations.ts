@@ -2,7 +2,8 @@
 import { firstOfEach, groupBy } from "../../../support/group-by.ts";
 import { memoize } from "../../../support/memoize.ts";
 import type { HostPort } from "../../catalog/value.ts";
-import { clientAccess, endpointOf } from "../clients/client-access.ts";
+import { clientAccess } from "../clients/client-access.ts";
+import { findClientEndpoint } from "../clients/client-endpoint.ts";
 import type { Client } from "../clients/client.ts";
 import type { Cluster, Ensemble, Role } from "../cluster.ts";
 import type { ConnectionSource } from "./connection-sources.ts";
@@ -33,7 +34,7 @@ function ofClient(cluster: Cluster, client: Client): readonly Destination[] {
   if (access === undefined) return [];
   const { ensemble, tls } = access;
   // Observers are included, because a client can be pointed at them.
-  const ports = new Set(ensemble.servers.map((server) => endpointOf(server, tls)?.port));
+  const ports = new Set(ensemble.servers.map((server) => findClientEndpoint(server, tls)?.port));
   return clientPortsOf(ensemble).filter((destination) => ports.has(destination.ports?.first));
 }
 

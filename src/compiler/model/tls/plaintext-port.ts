@@ -1,6 +1,6 @@
 // Decides whether an ensemble with `tls = true` keeps its plaintext client port.
 import { memoize } from "../../../support/memoize.ts";
-import { supportsTls } from "../clients/client-access.ts";
+import { supportsTls } from "../clients/product-abilities.ts";
 import type { Cluster, Ensemble, Role } from "../cluster.ts";
 import { roleTitle } from "../role-title.ts";
 import { hasUnknownZkUrl, sameHost, usesEnsemble, zkUses } from "../clients/zk-uses.ts";

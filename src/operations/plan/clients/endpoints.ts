@@ -2,7 +2,7 @@
 import { formatList } from "../../../compiler/diagnostics/wording.ts";
 import { addressOf } from "../../clients/connection-settings.ts";
 import { joinNames } from "../../../compiler/link/names/collapse-ranges.ts";
-import { isOtherNetwork } from "../../../compiler/model/clients/client-access.ts";
+import { isOtherNetwork } from "../../../compiler/model/clients/client-endpoint.ts";
 import { isWildcard } from "../../../compiler/model/network/loopback.ts";
 import { clientOf } from "../../../compiler/record/server-address.ts";
 import { memoizeByText } from "../../../support/memoize.ts";

@@ -2,10 +2,10 @@
 import { expect, test } from "vitest";
 import {
   ensembleAccess,
-  productAbilities,
   type AccessRequest,
   type ClientAccess,
 } from "../../../../src/compiler/model/clients/client-access.ts";
+import { productAbilities } from "../../../../src/compiler/model/clients/product-abilities.ts";
 import { linkedBuiltinTargets } from "../../../../src/compiler/workspace/workspace.ts";
 import { analysisOf } from "../../../helpers/analyze.ts";
 

@@ -2,12 +2,8 @@
 import { join } from "node:path";
 import { visible } from "../../../../compiler/diagnostics/visible.ts";
 import { aclsOf } from "../../../../operations/clients/acls.ts";
-import {
-  clientAccess,
-  endpointOf,
-  ensembleAccess,
-  type ClientAccess,
-} from "../../../../compiler/model/clients/client-access.ts";
+import { clientAccess, ensembleAccess, type ClientAccess } from "../../../../compiler/model/clients/client-access.ts";
+import { findClientEndpoint } from "../../../../compiler/model/clients/client-endpoint.ts";
 import type { CheckedCluster, Ensemble } from "../../../../compiler/model/cluster.ts";
 import { effectiveText } from "../../../../compiler/model/member-settings.ts";
 import { isMisnamed, refersTo, x509SuperuserOption } from "../../../../compiler/model/clients/superuser.ts";
@@ -127,7 +123,7 @@ function superusersOf({
   if (user !== undefined && login !== undefined && (users.length === 0 || users.includes(user)))
     found.push(`sasl:${user}`);
   const subject = common(x509SuperuserOption);
-  const hasTls = servers.some((server) => endpointOf(server, true) !== undefined);
+  const hasTls = servers.some((server) => findClientEndpoint(server, true) !== undefined);
   if (subject !== undefined && hasTls && needsCertificate === true) found.push(`x509:${subject}`);
   if (common("DigestAuthenticationProvider.superDigest") !== undefined) found.push("addauth digest USER:PASSWORD");
   return found;

@@ -7,7 +7,7 @@ import { realDisk } from "../../../../compiler/workspace/real-disk.ts";
 import { visible } from "../../../../compiler/diagnostics/visible.ts";
 import { formatList } from "../../../../compiler/diagnostics/wording.ts";
 import { connectionSettings } from "../../../../operations/clients/connection-settings.ts";
-import { ensembleAccess, requestOf } from "../../../../compiler/model/clients/client-access.ts";
+import { ensembleAccess, toAccessRequest } from "../../../../compiler/model/clients/client-access.ts";
 import type { Client } from "../../../../compiler/model/clients/client.ts";
 import type { CheckedCluster, Ensemble } from "../../../../compiler/model/cluster.ts";
 import type { ClientFacts } from "../../../../compiler/targets/target.ts";
@@ -116,7 +116,7 @@ function printSettings(shell: Shell, cluster: CheckedCluster, selection: Selecti
   const ensemble = ensembleNamed(name === "" ? declared?.zk?.ensemble : name, cluster);
   const chosenPath = segments.length === 0 ? declared?.zk?.path : pathOf(segments, ensemble, product);
   const path = chosenPath ?? product.path ?? "";
-  const request = declared === undefined ? { product } : requestOf(declared);
+  const request = declared === undefined ? { product } : toAccessRequest(declared);
   const access = ensembleAccess(ensemble, cluster, flags["tls"] === true ? { ...request, tls: true } : request);
   if (access.withoutPort.length > 0) {
     const [kind, option] = access.tls ? ["TLS", "secureClientPort"] : ["plaintext", "clientPort"];
