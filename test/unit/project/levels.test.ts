@@ -69,6 +69,7 @@ const otherVariables = {
   ],
   "set by the system or the test run": [
     ...["GIT_CONFIG_GLOBAL", "MESOSC_TESTS", "NODE_EXTRA_CA_CERTS", "PATH", "REGISTRY_CA_CERTS", "TMPDIR"],
+    "XDG_CACHE_HOME",
     "npm_execpath",
   ],
   "repeats existing tests with other inputs or output": [
