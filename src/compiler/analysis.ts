@@ -8,7 +8,7 @@ import { includeCycle } from "./link/codes.ts";
 import { withSuggestionsInLets, withSuggestionsInText } from "./link/fix-safety.ts";
 import { parseFiles, type FindFiles, type FoundFile } from "./link/includes.ts";
 import { link, type Linked } from "./link/link.ts";
-import { withSyntaxRemedies } from "./link/remedies.ts";
+import { withSyntaxRemedies } from "./link/remedies/syntax-errors.ts";
 import type { CompilerHost } from "./link/values/compiler-host.ts";
 import { withCutValues } from "./link/values/cut-values.ts";
 import { withJsonLocation } from "./link/values/json-file.ts";

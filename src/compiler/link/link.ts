@@ -18,7 +18,7 @@ import { makeNodes, type Nodes } from "./nodes/nodes.ts";
 import { createSelectors, type Selectors } from "./nodes/selectors.ts";
 import { readSshSection } from "./nodes/ssh.ts";
 import { withMisplacedKeys } from "./keys/misplaced.ts";
-import { withRemedies } from "./remedies.ts";
+import { withRemedies } from "./remedies/remedies.ts";
 import { deriveConsumerOptions } from "./roles/consumer-options.ts";
 import { checkUnusedDeploymentSettings } from "./roles/deployment.ts";
 import { deriveFeatureVariables } from "./roles/feature-variables.ts";

@@ -49,7 +49,7 @@ export function withAmbiguities(
     const cause = symptoms.includes(code.code) ? lastBefore(span.start, bySource.get(span.source) ?? []) : undefined;
     if (cause === undefined || !isWithin(span, cause.span)) return [diagnostic];
     explained.add(cause.span);
-    // remedies.ts has already given the advice.
+    // `withRemedies` has already given the advice.
     if (cause.warning.code === nullLiteral) return [diagnostic];
     const { message, label, help } = describe(cause.warning);
     return [
