@@ -9,7 +9,7 @@ import { replaceText, type Diagnostic, diagnose } from "../../diagnostics/code.t
 import { mistyped, nearest } from "../../diagnostics/nearest.ts";
 import { didYouMean } from "../../diagnostics/wording.ts";
 import { settingMisplaced } from "../../link/codes.ts";
-import { misplacedKey } from "../../link/keys/misplaced.ts";
+import { explainFreeFormKey } from "../../link/keys/free-form-keys.ts";
 import { keysOf } from "../../link/keys/written-keys.ts";
 import { layoutOf } from "../../model/layout-of.ts";
 import { jvmVariables } from "../../model/option-values.ts";
@@ -63,7 +63,7 @@ function* misplacedSettings(role: Role, { roles }: Cluster): Generator<Finding |
       yield* optionAsVariable(written.key, written.keySpan, role, files);
       continue;
     }
-    const misplaced = misplacedKey(written, { cluster: undefined, roles });
+    const misplaced = explainFreeFormKey(written, { cluster: undefined, roles });
     if (misplaced === undefined) continue;
     const [span, fix] = [written.keySpan, misplaced.fix];
     yield misplaced.isCertain ? { span, ...misplaced } : diagnose(settingMisplaced, span, misplaced, { fix });

@@ -82,6 +82,21 @@ function optionOf({ meaning }: Home, option: Option | undefined): Option | undef
   return meaning === "label" || meaning === "resource" ? undefined : option;
 }
 
+/** Whether the key is written in this kind of block, and in this section. */
+export function isAlreadyAt(written: WrittenKey, { kind, target, section }: Home): boolean {
+  const { syntax, role } = written.owner;
+  return kind === syntax.kind && target === role?.target && section === written.section;
+}
+
+export function isSameDeclaration(written: WrittenKey, { owner }: Destination): boolean {
+  return owner?.syntax === written.owner.syntax;
+}
+
+/** Whether the destination is the key's own declaration or, for a key in a node block, a role on those nodes. */
+export function isRelated(written: WrittenKey, destination: Destination): boolean {
+  return isSameDeclaration(written, destination) || nodesIn(destination.owner?.role, written.owner).length > 0;
+}
+
 const nodesOf = memoize(({ members }: Role) => new Set(members.map(({ node }) => node.name)));
 
 /** The nodes of a `node` declaration that run a role. */

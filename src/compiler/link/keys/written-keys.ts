@@ -71,3 +71,10 @@ export function keysOf(owner: Owner): readonly WrittenKey[] {
   add(owner.syntax);
   return keys;
 }
+
+const wordBoundary = /[a-z\d][A-Z_.]|[A-Z]{2}[a-z]/;
+
+/** Whether a key has several words, like `work_dir` or `dataDir`. Such a name is rarely chosen by coincidence. */
+export function isCompound(key: string): boolean {
+  return wordBoundary.test(key);
+}

@@ -16,8 +16,8 @@ import { spanText, type Span } from "../../text/source.ts";
 import { labelUnused, settingMisplaced, unknownSetting } from "../codes.ts";
 import type { LinkContext } from "../context.ts";
 import { nodesIn, type Declared } from "../keys/destinations.ts";
-import { isCompound, isKnownKey, misplacedKey, type Misplaced } from "../keys/misplaced.ts";
-import { keysOf, nodeOwners, type Owner } from "../keys/written-keys.ts";
+import { explainFreeFormKey, isKnownKey, type Misplaced } from "../keys/free-form-keys.ts";
+import { isCompound, keysOf, nodeOwners, type Owner } from "../keys/written-keys.ts";
 import type { Block } from "../values/blocks.ts";
 import { isBuiltInSection, languageNames, languageSetting, sectionOptions } from "../values/language-settings.ts";
 import { firewallSettings } from "./firewall.ts";
@@ -245,7 +245,7 @@ function describeSetting(
   declared: Declared,
 ): Misplaced | undefined {
   const written = keysOf(owner).find((each) => each.key === key && each.section === undefined);
-  return written && setting !== undefined ? misplacedKey(written, declared, setting) : undefined;
+  return written && setting !== undefined ? explainFreeFormKey(written, declared, setting) : undefined;
 }
 
 /** `OS = rhel9` or `distro = rhel9`, and the other short settings in the wrong case. */

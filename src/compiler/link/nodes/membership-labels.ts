@@ -5,7 +5,7 @@ import { blockSetting } from "../../model/member-settings.ts";
 import { nodeNames, roleTitle } from "../../model/role-title.ts";
 import { addItem, removeItem } from "../../syntax/edits.ts";
 import { nodesIn, type Declared } from "../keys/destinations.ts";
-import type { Misplaced } from "../keys/misplaced.ts";
+import type { Misplaced } from "../keys/free-form-keys.ts";
 import { keysOf, type Owner } from "../keys/written-keys.ts";
 import { joinNames } from "../names/collapse-ranges.ts";
 
