@@ -1,6 +1,6 @@
 // Suppresses cascading errors, such as "unknown name" for a name whose declaration has a syntax error.
 import type { Diagnostic } from "../diagnostics/code.ts";
-import { nearestDeclaration } from "./names/declarations.ts";
+import { nearestDeclaration } from "./names/unknown-keywords.ts";
 import { memoize } from "../../support/memoize.ts";
 import { declarationWords, type DeclarationSyntax, type FileSyntax } from "../syntax/syntax.ts";
 import { isWithin } from "../text/source.ts";

@@ -1,11 +1,11 @@
 // Names and locates declarations of any kind, for messages about amendments.
 import type { DeclarationSyntax, FileSyntax, WordSyntax } from "../../syntax/syntax.ts";
 import { lastBefore, type Span } from "../../text/source.ts";
-import { nameOf } from "../names/declarations.ts";
+import { declaredName } from "../names/declarations.ts";
 
 /** The name or pattern that identifies a declaration. */
 export function subjectOf(declaration: DeclarationSyntax): WordSyntax | undefined {
-  return declaration.kind === "node" ? declaration.pattern : nameOf(declaration);
+  return declaration.kind === "node" ? declaration.pattern : declaredName(declaration);
 }
 
 /** `ensemble main`, `node zk[1..3]`, `masters`. */

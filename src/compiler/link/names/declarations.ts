@@ -1,12 +1,8 @@
 // Groups all declarations except nodes by kind, and reports invalid and duplicate names.
-import language from "../../targets/language.generated.json" with { type: "json" };
 import type { Report } from "../../catalog/value-type.ts";
-import { diagnose, type Words } from "../../diagnostics/code.ts";
+import { diagnose, type Diagnostic, type Words } from "../../diagnostics/code.ts";
 import {
-  declarationWords,
   isRole,
-  modifierWords,
-  sectionWords,
   type AgentsSyntax,
   type ClientSyntax,
   type ClusterSyntax,
@@ -20,12 +16,11 @@ import {
   type RoleSyntax,
   type WordSyntax,
 } from "../../syntax/syntax.ts";
-import { nearest } from "../../diagnostics/nearest.ts";
 import type { Targets } from "../../targets/target.ts";
-import { partOf, spanText, type Span } from "../../text/source.ts";
-import { amendInvalid, duplicateName, nameMalformed, unknownDeclaration } from "../codes.ts";
+import { partOf, type Span } from "../../text/source.ts";
+import { duplicateName, nameMalformed } from "../codes.ts";
 import { nameFault } from "./legal-name.ts";
-import { whereToWrite } from "../keys/homes.ts";
+import { diagnoseUnknownKeyword } from "./unknown-keywords.ts";
 
 export interface Declarations {
   readonly cluster: ClusterSyntax | undefined;
@@ -38,89 +33,76 @@ export interface Declarations {
   readonly agents: readonly AgentsSyntax[];
   readonly frameworks: readonly FrameworkSyntax[];
   readonly clients: readonly ClientSyntax[];
-  /** Roles with a duplicate name. They are omitted from the model, but the nodes that they select count as used. */
+  /** Roles with a duplicate or missing name. They are omitted from the model, but their nodes count as used. */
   readonly dropped: readonly RoleSyntax[];
 }
 
 /** Doesn't resolve references, because declarations can appear in any order. */
 export function groupDeclarations(files: readonly FileSyntax[], targets: Targets, report: Report): Declarations {
-  const kept = new Map<string, DeclarationSyntax>();
-  const dropped: RoleSyntax[] = [];
   const declarations = files.flatMap((file) => file.declarations);
+  const { kept, dropped } = checkDeclarations(declarations, targets, report);
+  return {
+    cluster: kept.find((each) => each.kind === "cluster"),
+    lets: indexByName(kept.filter((each) => each.kind === "let")),
+    groups: indexByName(kept.filter((each) => each.kind === "group")),
+    nodeKeys: collectNodeKeys(declarations),
+    ensembles: kept.filter((each) => each.kind === "ensemble"),
+    masters: kept.find((each) => each.kind === "masters"),
+    agents: kept.filter((each) => each.kind === "agents"),
+    frameworks: kept.filter((each) => each.kind === "framework"),
+    clients: kept.filter((each) => each.kind === "client"),
+    dropped: dropped.filter(isRole),
+  };
+}
+
+/** Keeps the first declaration of each kind and name. An invalid name is reported, but its declaration is kept. */
+function checkDeclarations(
+  declarations: readonly DeclarationSyntax[],
+  targets: Targets,
+  report: Report,
+): Record<"kept" | "dropped", readonly DeclarationSyntax[]> {
+  const kept = new Map<string, DeclarationSyntax>();
+  const dropped: DeclarationSyntax[] = [];
   for (const declaration of declarations) {
     const { kind } = declaration;
     if (kind === "include" || kind === "node") continue;
     if (kind === "unknown-declaration") {
-      const { text: keyword, span } = declaration.keyword;
-      if (modifierWords.some((word) => word === keyword)) {
-        const help = `repeat the keyword of the included declaration, as in \`${keyword} ensemble main\``;
-        report(diagnose(amendInvalid, span, { message: `expected a declaration after \`${keyword}\``, help }));
-        continue;
-      }
-      const meant =
-        nearestDeclaration(keyword) ?? nearest(keyword, modifierWords) ?? declarationOfDaemon(keyword, targets);
-      const lacksName = meant === "ensemble" && /^\S+\s+(?:on\s|\{)/.test(spanText(declaration.span));
-      const near = lacksName ? "ensemble main" : meant;
-      const isSection = sectionWords.some((word) => word === keyword);
-      const advice = isSection ? whereToWrite(keyword, targets) : adviceOn(keyword, near);
-      const data = { keyword, nearest: near, known: declarationWords, advice };
-      report(diagnose(unknownDeclaration, span, data));
+      report(diagnoseUnknownKeyword(declaration, targets));
       continue;
     }
-    const name = nameOf(declaration);
-    const isSingleton = kind === "cluster" || kind === "masters";
-    // Names are optional for agents. For other kinds, a missing name was already reported as a syntax error.
-    const isNamed = isSingleton || (name !== undefined && name.text !== "");
-    const key = isSingleton ? kind : `${kind} ${isNamed ? name?.text : kept.size}`;
+    const identity = identify(declaration);
+    // Declarations without a name are numbered, so that they aren't duplicates of each other.
+    const key = identity ?? `${kind} ${kept.size}`;
     const first = kept.get(key);
-    if (first !== undefined) {
-      const related = [{ span: nameSpan(first), message: "first declared here" }];
-      const words = { label: "already declared", ...duplicate(kind, name?.text ?? "") };
-      report(diagnose(duplicateName, nameSpan(declaration), words, { related }));
-    }
-    const isKept = first === undefined && (isNamed || kind === "agents");
+    if (first !== undefined) report(diagnoseDuplicate(declaration, first));
+
+    // Names are optional for agents. For other kinds, the parser has reported the missing name.
+    const lacksRequiredName = identity === undefined && kind !== "agents";
+    const isKept = first === undefined && !lacksRequiredName;
     if (isKept) kept.set(key, declaration);
-    else if (isRole(declaration)) dropped.push(declaration);
-    // A framework's kind is checked when it is looked up.
-    const isOwn = kind !== "framework" || declaration.name !== undefined;
-    if ((isKept || kind === "cluster") && isOwn) checkName(kind === "agents" ? "agents block" : kind, name, report);
+    else dropped.push(declaration);
+
+    // A duplicate repeats a name that was already checked, except that a second cluster can have any name.
+    if (isKept || kind === "cluster") checkName(declaration, report);
   }
-  const all = [...kept.values()];
-  const ofKind = <Kind extends DeclarationSyntax["kind"]>(kind: Kind) =>
-    all.filter((each): each is Extract<DeclarationSyntax, { kind: Kind }> => each.kind === kind);
-  return {
-    cluster: ofKind("cluster")[0],
-    lets: new Map(ofKind("let").map((each) => [each.name?.text ?? "", each])),
-    groups: new Map(ofKind("group").map((each) => [each.name?.text ?? "", each])),
-    nodeKeys: nodeKeysIn(declarations),
-    ensembles: ofKind("ensemble"),
-    masters: ofKind("masters")[0],
-    agents: ofKind("agents"),
-    frameworks: ofKind("framework"),
-    clients: ofKind("client"),
-    dropped,
-  };
+  return { kept: [...kept.values()], dropped };
 }
 
-function adviceOn(keyword: string, near: string | undefined): string | undefined {
-  if (keyword === "---") return "remove it: a cluster file is not YAML";
-  if (["for", "foreach", "for_each"].includes(keyword))
-    return "there are no loops: declare several nodes with a pattern, such as `node zk[1..3]`";
-  if (["if", "else", "when"].includes(keyword))
-    return "there are no conditions: put each variant in its own file, which includes this one and uses `amend`";
-  return near === "let" ? "declare each variable with `let NAME = …`, and refer to it as `$NAME`" : undefined;
+/** The words that must be unique, such as `ensemble main` or just `masters`. Undefined if the name is missing. */
+function identify(declaration: DeclarationSyntax): string | undefined {
+  const { kind } = declaration;
+  if (kind === "cluster" || kind === "masters") return kind;
+  const name = declaredName(declaration)?.text ?? "";
+  return name === "" ? undefined : `${kind} ${name}`;
 }
 
-function nodeKeysIn(declarations: readonly DeclarationSyntax[]): ReadonlySet<string> {
-  const keys = new Set(["name", "address", "os"]);
-  for (const declaration of declarations) {
-    if (declaration.kind !== "node") continue;
-    for (const item of declaration.block?.items ?? []) if (item.kind === "setting") keys.add(item.key.text);
-  }
-  return keys;
+function diagnoseDuplicate(duplicate: DeclarationSyntax, first: DeclarationSyntax): Diagnostic {
+  const words = describeDuplicate(duplicate.kind, declaredName(duplicate)?.text ?? "");
+  const related = [{ span: nameSpan(first), message: "first declared here" }];
+  return diagnose(duplicateName, nameSpan(duplicate), { label: "already declared", ...words }, { related });
 }
 
-function duplicate(kind: DeclarationSyntax["kind"], name: string): Words {
+function describeDuplicate(kind: DeclarationSyntax["kind"], name: string): Words {
   switch (kind) {
     case "cluster":
       return { message: "a file can declare only one cluster", help: "put each cluster in its own file" };
@@ -139,36 +121,39 @@ function duplicate(kind: DeclarationSyntax["kind"], name: string): Words {
   }
 }
 
-function checkName(what: string, name: WordSyntax | undefined, report: Report): void {
-  const fault = name === undefined || name.hasError === true ? undefined : nameFault(name.text);
-  if (name === undefined || fault === undefined) return;
-  report(diagnose(nameMalformed, name.span, { message: `invalid ${what} name \`${name.text}\``, label: fault }));
+function checkName(declaration: DeclarationSyntax, report: Report): void {
+  // Without `as NAME`, a framework is named after its kind, which is checked when its target is looked up.
+  const name = declaration.kind === "framework" ? declaration.name : declaredName(declaration);
+  if (name === undefined || name.hasError === true) return;
+  const fault = nameFault(name.text);
+  if (fault === undefined) return;
+  const noun = declaration.kind === "agents" ? "agents block" : declaration.kind;
+  report(diagnose(nameMalformed, name.span, { message: `invalid ${noun} name \`${name.text}\``, label: fault }));
 }
 
-/** Synonyms that users may write instead of a keyword, such as `host` for `node`. */
-const synonyms = new Map(Object.entries(language.otherWords));
-
-/** The declaration that an unknown keyword most likely means. */
-export function nearestDeclaration(keyword: string): string | undefined {
-  return synonyms.get(keyword) ?? nearest(keyword, declarationWords);
+function indexByName<Named extends LetSyntax | GroupSyntax>(
+  declarations: readonly Named[],
+): ReadonlyMap<string, Named> {
+  return new Map(declarations.map((each) => [each.name?.text ?? "", each]));
 }
 
-/** If the keyword resembles a daemon's name, the declaration of the role that runs it. Likewise for a client. */
-function declarationOfDaemon(keyword: string, { daemons, clients }: Targets): string | undefined {
-  if (clients.has(keyword)) return `client ${keyword}`;
-  const name = nearest(keyword, daemons.keys());
-  const target = name === undefined ? undefined : daemons.get(name);
-  return target?.role === "framework" ? `framework ${target.name}` : target?.role;
+function collectNodeKeys(declarations: readonly DeclarationSyntax[]): ReadonlySet<string> {
+  const keys = new Set(["name", "address", "os"]);
+  for (const declaration of declarations) {
+    if (declaration.kind !== "node") continue;
+    for (const item of declaration.block?.items ?? []) if (item.kind === "setting") keys.add(item.key.text);
+  }
+  return keys;
 }
 
 /** A framework's name defaults to its kind, and a client's to its product. */
-export function nameOf(declaration: DeclarationSyntax): WordSyntax | undefined {
+export function declaredName(declaration: DeclarationSyntax): WordSyntax | undefined {
   const name = "name" in declaration ? declaration.name : undefined;
   return "target" in declaration ? (name ?? declaration.target) : name;
 }
 
 function nameSpan(declaration: DeclarationSyntax): Span {
-  return nameOf(declaration)?.span ?? (isRole(declaration) ? keywordSpan(declaration) : declaration.span);
+  return declaredName(declaration)?.span ?? (isRole(declaration) ? keywordSpan(declaration) : declaration.span);
 }
 
 export function keywordSpan(declaration: RoleSyntax | ClientSyntax): Span {
@@ -178,7 +163,7 @@ export function keywordSpan(declaration: RoleSyntax | ClientSyntax): Span {
 
 /** The span of the keyword and the name, for diagnostics about a whole role or client. */
 export function roleSpan(declaration: RoleSyntax | ClientSyntax): Span {
-  const name = nameOf(declaration);
+  const name = declaredName(declaration);
   return name === undefined
     ? keywordSpan(declaration)
     : partOf(declaration.span, 0, name.span.end - declaration.span.start);
