@@ -2,7 +2,7 @@
 import { formatList } from "../../diagnostics/wording.ts";
 import { roleTitle } from "../../model/role-title.ts";
 import { declareCheck } from "../check.ts";
-import { contradictions } from "../options/comparisons.ts";
+import { findViolations } from "../options/comparisons.ts";
 import { settingSpan, writtenKey } from "../../model/spans.ts";
 import { spell, spellName } from "../../diagnostics/spell.ts";
 
@@ -22,14 +22,14 @@ framework marathon on m[1..2] { mesos_role = batch }
                                              ^^^^^ not in \`roles\` of masters`,
   good: ["[web]", "[web, batch]"],
   *run(cluster) {
-    for (const found of contradictions(cluster, ({ must }) => must === "be-among" || must === "equal")) {
-      const { role, key, setting, otherRole, otherSetting, comparison, text, other, unlisted } = found;
+    for (const found of findViolations(cluster, ({ must }) => must === "be-among" || must === "equal")) {
+      const { role, key, setting, otherRole, otherSetting, comparison, text, otherText, unlisted } = found;
       const { option, otherwise = "" } = comparison;
       const name = setting === undefined ? spellName(role, key) : writtenKey(setting);
       const values = formatList(unlisted.length === 0 ? [text] : unlisted);
       yield {
         span: settingSpan(setting, role),
-        message: `${name} of ${roleTitle(role)} ${found.isDefault ? `is ${values} by default` : `contains ${values}`}, but ${spellName(otherRole, option)} of ${roleTitle(otherRole)} is ${other}`,
+        message: `${name} of ${roleTitle(role)} ${found.isDefault ? `is ${values} by default` : `contains ${values}`}, but ${spellName(otherRole, option)} of ${roleTitle(otherRole)} is ${otherText}`,
         label: `not in ${spell(otherRole, option)} of ${roleTitle(otherRole)}`,
         help: `otherwise ${otherwise}`,
         related: otherSetting && [{ span: settingSpan(otherSetting, otherRole), message: option }],

@@ -1,5 +1,6 @@
-// Evaluates constraints between the values of two options (`compared` in the option data), within a role or across roles.
-import type { Comparison } from "../../catalog/option.ts";
+// Evaluates the constraints between two options (`compared` in the option data), such as "`local_port_min` must not exceed
+// `local_port_max`". The option `key` declares the constraint. The other option can belong to the same role or to another.
+import type { Comparison, Option } from "../../catalog/option.ts";
 import { inVersionRange } from "../../catalog/version.ts";
 import type { Value } from "../../catalog/value.ts";
 import { settingOf, type Cluster, type Member, type Role, type Setting } from "../../model/cluster.ts";
@@ -17,104 +18,165 @@ import { isWritten } from "../../model/spans.ts";
 import { formatTime } from "../../model/timing.ts";
 import { usesEnsemble } from "../../model/clients/zk-uses.ts";
 
+/** The two values that violate a constraint. */
 export interface Mismatch {
   readonly text: string;
-  readonly other: string;
+  readonly otherText: string;
+  /** For `be-among`, the items that the other option lacks. */
   readonly unlisted: readonly string[];
 }
 
-/** Undefined if the constraint holds or a value was already reported as invalid. `second` has the other option. */
-export function compare(key: string, comparison: Comparison, member: Member, second: Member): Mismatch | undefined {
-  const { option, must, times = 1, or = [], unset } = comparison;
-  if (
-    !inVersionRange(comparison, member.version) ||
-    member.invalidOptions.has(key) ||
-    second.invalidOptions.has(option)
-  )
-    return undefined;
-  const own = effectiveValue(member, key);
-  const other = effectiveValue(second, option);
-  const found = { text: effectiveText(member, key) ?? "", other: effectiveText(second, option) ?? "", unlisted: [] };
-  if (must === "be-among") {
-    if (own === undefined || (other === undefined && unset !== "empty")) return undefined;
-    const known = [...or, ...wordsOf(other)];
-    const unlisted = namesIn(own).filter((word) => !known.includes(word));
-    return unlisted.length === 0 ? undefined : { ...found, unlisted };
-  }
-  if (must === "equal")
-    return own === undefined || other === undefined || found.text === found.other ? undefined : found;
-  const [amount, limit] = [numericValue(own), numericValue(other)];
-  if (amount === undefined || limit === undefined) return undefined;
-  // 0 and -1 can mean that there is no limit.
-  const { zero, minusOne } = optionOf(member, key) ?? {};
-  const isUnlimited = (amount === 0 && zero !== undefined) || (amount < 0 && minusOne !== undefined);
-  if (isUnlimited && must === "exceed" && comparison.otherwise !== undefined) return undefined;
-  return (must === "not-exceed" ? amount <= limit : amount > limit * times) ? undefined : found;
+/** A constraint, applied to the roles that have its two options. */
+interface Constraint {
+  readonly role: Role;
+  readonly key: string;
+  readonly comparison: Comparison;
+  readonly otherRole: Role;
 }
 
-/** The items of a list. For resources, the roles that they are reserved for. */
-function namesIn(value: Value): readonly string[] {
-  if (value.kind !== "pairs") return wordsOf(value);
-  return [...new Set(value.pairs.flatMap(({ name }) => /^[^(]*\((.+)\)$/.exec(name)?.[1] ?? []))];
+interface Violation extends Constraint, Mismatch {
+  /** Each setting is undefined unless the user wrote it. */
+  readonly setting: Setting | undefined;
+  readonly otherSetting: Setting | undefined;
+  /** Whether `key` has the daemon's default, which means that neither the user nor mesosc has set it. */
+  readonly isDefault: boolean;
 }
 
-/**
- * The violated constraints that `isRelevant` selects, among the constraints that span two roles or that cause a failure only after
- * the daemon has started.
- */
-export function* contradictions(cluster: Cluster, isRelevant: (comparison: Comparison) => boolean) {
-  const byKind = groupBy(cluster.roles, ({ kind }) => kind);
+export function* findViolations(
+  cluster: Cluster,
+  isRelevant: (comparison: Comparison) => boolean,
+): Iterable<Violation> {
+  const rolesByKind = groupBy(cluster.roles, ({ kind }) => kind);
+  const findOtherRoles = (role: Role, { of: kind }: Comparison): readonly Role[] => {
+    if (kind === undefined) return [role];
+    const others = (rolesByKind.get(kind) ?? []).filter((other) => other !== role);
+    return others.filter((other) => other.kind !== "ensemble" || usesEnsemble(role, other, cluster));
+  };
   for (const role of cluster.roles) {
     for (const { name: key, compared = [] } of optionsWith(role.target, "compared")) {
       for (const comparison of compared) {
+        // Without `otherwise`, a violation prevents the daemon from starting, and `options-disagree` reports it.
         if (comparison.otherwise === undefined || !isRelevant(comparison)) continue;
-        const others =
-          comparison.of === undefined
-            ? [role]
-            : (byKind.get(comparison.of) ?? []).filter(
-                (each) => each !== role && (each.kind !== "ensemble" || usesEnsemble(role, each, cluster)),
-              );
-        for (const other of others) yield* between(role, key, comparison, other);
+        for (const otherRole of findOtherRoles(role, comparison))
+          yield* checkConstraint({ role, key, comparison, otherRole });
       }
     }
   }
 }
 
-/** The first violation for each value of `key`, with the explicit settings. Two defaults are not compared. */
-function* between(role: Role, key: string, comparison: Comparison, otherRole: Role) {
-  const { option, of } = comparison;
-  if (!isWrittenIn(role, key) && !isWrittenIn(otherRole, option)) return;
-  const seconds = representatives(otherRole, option);
-  for (const member of representatives(role, key)) {
-    const setting = writtenSetting(member, key);
-    const second = (of === undefined ? [member] : seconds).find(
-      (each) =>
-        (setting !== undefined || writtenSetting(each, option) !== undefined) &&
-        compare(key, comparison, member, each) !== undefined,
-    );
-    const found = second === undefined ? undefined : compare(key, comparison, member, second);
-    if (second === undefined || found === undefined) continue;
-    const [text, other] = [readable(member, key) ?? found.text, readable(second, option) ?? found.other];
-    const otherSetting = writtenSetting(second, option);
-    const isDefault = settingOf(member, key) === undefined;
-    yield { ...found, text, other, role, key, comparison, otherRole, setting, otherSetting, isDefault };
+/** Yields at most one violation for each value of `key`. */
+function* checkConstraint(constraint: Constraint): Iterable<Violation> {
+  const { role, key, comparison, otherRole } = constraint;
+  if (!isWrittenIn(role, key) && !isWrittenIn(otherRole, comparison.option)) return;
+  const otherMembers = pickRepresentatives(otherRole, comparison.option);
+  for (const member of pickRepresentatives(role, key)) {
+    const isSameDaemon = comparison.of === undefined;
+    const violation = findFirstViolation(constraint, member, isSameDaemon ? [member] : otherMembers);
+    if (violation !== undefined) yield violation;
   }
 }
 
-/** One member for each explicit value of an option, and one member that doesn't set it. */
-function representatives({ members }: Role, key: string): readonly Member[] {
-  const written = writtenSettings(members, key).map(({ members: [first] }) => first);
-  const other = members.find((member) => writtenSetting(member, key) === undefined);
-  return other === undefined ? written : [...written, other];
+/** Comparing all pairs of members would be quadratic. Picks one for each written value, and one without the setting. */
+function pickRepresentatives({ members }: Role, key: string): readonly Member[] {
+  const withSetting = writtenSettings(members, key).map(({ members: [first] }) => first);
+  const withoutSetting = members.find((member) => findWrittenSetting(member, key) === undefined);
+  return withoutSetting === undefined ? withSetting : [...withSetting, withoutSetting];
 }
 
-function writtenSetting(member: Member, key: string): Setting | undefined {
+function findFirstViolation(
+  constraint: Constraint,
+  member: Member,
+  otherMembers: readonly Member[],
+): Violation | undefined {
+  const { key, comparison } = constraint;
+  const setting = findWrittenSetting(member, key);
+  for (const otherMember of otherMembers) {
+    const otherSetting = findWrittenSetting(otherMember, comparison.option);
+    // Two defaults aren't the user's mistake.
+    if (setting === undefined && otherSetting === undefined) continue;
+    const mismatch = compareOptions(key, comparison, member, otherMember);
+    if (mismatch === undefined) continue;
+    return {
+      ...constraint,
+      text: formatWithUnit(member, key) ?? mismatch.text,
+      otherText: formatWithUnit(otherMember, comparison.option) ?? mismatch.otherText,
+      unlisted: mismatch.unlisted,
+      setting,
+      otherSetting,
+      isDefault: settingOf(member, key) === undefined,
+    };
+  }
+  return undefined;
+}
+
+/** Undefined if the constraint holds, doesn't apply to the version, or involves a value that was reported as invalid. */
+export function compareOptions(
+  key: string,
+  comparison: Comparison,
+  member: Member,
+  otherMember: Member,
+): Mismatch | undefined {
+  const otherKey = comparison.option;
+  if (!inVersionRange(comparison, member.version)) return undefined;
+  if (member.invalidOptions.has(key) || otherMember.invalidOptions.has(otherKey)) return undefined;
+
+  const value = effectiveValue(member, key);
+  const otherValue = effectiveValue(otherMember, otherKey);
+  const text = effectiveText(member, key) ?? "";
+  const otherText = effectiveText(otherMember, otherKey) ?? "";
+  if (value === undefined) return undefined;
+
+  if (comparison.must === "be-among") {
+    const unlisted = findUnlisted(comparison, value, otherValue);
+    return unlisted.length === 0 ? undefined : { text, otherText, unlisted };
+  }
+  if (otherValue === undefined) return undefined;
+  const holds =
+    comparison.must === "equal"
+      ? text === otherText
+      : respectsLimit(comparison, value, otherValue, optionOf(member, key));
+  return holds ? undefined : { text, otherText, unlisted: [] };
+}
+
+function findUnlisted({ or = [], unset }: Comparison, value: Value, list: Value | undefined): readonly string[] {
+  if (list === undefined && unset !== "empty") return [];
+  const accepted = [...or, ...wordsOf(list)];
+  return listItems(value).filter((item) => !accepted.includes(item));
+}
+
+/** Captures the Mesos role `web` in `cpus(web)`. */
+const reservedResource = /^[^(]*\((.+)\)$/;
+
+/** The items of a list. For resources, the Mesos roles that they are reserved for. */
+function listItems(value: Value): readonly string[] {
+  if (value.kind !== "pairs") return wordsOf(value);
+  return [...new Set(value.pairs.flatMap(({ name }) => reservedResource.exec(name)?.[1] ?? []))];
+}
+
+/** Evaluates `exceed` or `not-exceed`. `option` is the option that has `value`. */
+function respectsLimit(
+  { must, times = 1, otherwise }: Comparison,
+  value: Value,
+  otherValue: Value,
+  option: Option | undefined,
+): boolean {
+  const amount = numericValue(value);
+  const limit = numericValue(otherValue);
+  if (amount === undefined || limit === undefined) return true;
+  if (must === "not-exceed") return amount <= limit;
+  // 0 and -1 can mean "unlimited", which exceeds any limit. Only a constraint with `otherwise` reads them that way.
+  const isUnlimited = (amount === 0 && option?.zero !== undefined) || (amount < 0 && option?.minusOne !== undefined);
+  if (isUnlimited && otherwise !== undefined) return true;
+  return amount > limit * times;
+}
+
+function findWrittenSetting(member: Member, key: string): Setting | undefined {
   const setting = settingOf(member, key);
   return isWritten(setting) ? setting : undefined;
 }
 
 /** Formats sizes and durations with a unit, because daemons use different units. */
-function readable(member: Member, key: string): string | undefined {
+function formatWithUnit(member: Member, key: string): string | undefined {
   const value = effectiveValue(member, key);
   if (value?.kind === "size") return `${value.bytes} bytes`;
   return value?.kind === "duration" ? formatTime(value.milliseconds) : undefined;

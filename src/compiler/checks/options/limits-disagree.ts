@@ -2,7 +2,7 @@
 import { advise, assignment } from "../../diagnostics/advice.ts";
 import { roleTitle } from "../../model/role-title.ts";
 import { declareCheck, type Finding } from "../check.ts";
-import { contradictions } from "./comparisons.ts";
+import { findViolations } from "./comparisons.ts";
 import { settingSpan } from "../../model/spans.ts";
 import { sectionsOf } from "../../link/values/language-settings.ts";
 import { settingOf, type Cluster } from "../../model/cluster.ts";
@@ -29,19 +29,19 @@ framework marathon on m[1..2] { task_launch_confirm_timeout = 15min }`,
   good: ["15min }", "15min  task_launch_timeout = 15min }"],
   *run(cluster) {
     yield* smallerBuffers(cluster);
-    for (const found of contradictions(cluster, ({ must }) => must === "exceed" || must === "not-exceed")) {
-      const { key, text, comparison, other, role, otherRole, setting, otherSetting } = found;
+    for (const found of findViolations(cluster, ({ must }) => must === "exceed" || must === "not-exceed")) {
+      const { key, text, comparison, otherText, role, otherRole, setting, otherSetting } = found;
       const isGreater = comparison.must !== "exceed";
       const of = role === otherRole ? "" : ` of ${roleTitle(otherRole)}`;
       const [name, otherName] = [spellName(role, key), spellName(otherRole, comparison.option)];
       const related = otherSetting && [{ span: settingSpan(otherSetting, otherRole), message: otherName }];
       yield {
         span: setting === undefined ? settingSpan(otherSetting, otherRole) : settingSpan(setting, role),
-        message: `${name} of ${roleTitle(role)} (${text}) must ${isGreater ? "not " : ""}be greater than ${otherName}${of} (${other})`,
+        message: `${name} of ${roleTitle(role)} (${text}) must ${isGreater ? "not " : ""}be greater than ${otherName}${of} (${otherText})`,
         label:
           setting === undefined
             ? `too ${isGreater ? "small" : "large"} for ${name} (${text})`
-            : `${isGreater ? "" : "not "}greater than ${otherName} (${other})`,
+            : `${isGreater ? "" : "not "}greater than ${otherName} (${otherText})`,
         help: `otherwise ${comparison.otherwise ?? ""}`,
         related: setting && related,
         severity: comparison.severity,

@@ -5,7 +5,7 @@ import { formatList } from "../../diagnostics/wording.ts";
 import { settingOf } from "../../model/cluster.ts";
 import { roleTitle } from "../../model/role-title.ts";
 import { type Finding, declareRoleCheck } from "../check.ts";
-import { type Mismatch, compare } from "./comparisons.ts";
+import { type Mismatch, compareOptions } from "./comparisons.ts";
 import { isIneffective, optionsWith } from "../../model/option-relations.ts";
 import { isWritten, settingSpan, writtenKey } from "../../model/spans.ts";
 import { spellName } from "../../diagnostics/spell.ts";
@@ -30,7 +30,7 @@ masters on m[1..3] { role_sorter = random  framework_sorter = drf }
         for (const [index, { setting, members, span }] of groups.entries()) {
           const found = members
             .filter((member) => !isIneffective(settingOf(member, name) ?? setting, member))
-            .map((member) => compare(name, comparison, member, member))
+            .map((member) => compareOptions(name, comparison, member, member))
             .find((each) => each !== undefined);
           if (found === undefined) continue;
           const own = settingOf(members[0], name);
@@ -56,28 +56,28 @@ masters on m[1..3] { role_sorter = random  framework_sorter = drf }
 function textsFor(
   key: string,
   { option, must, times = 1 }: Comparison,
-  { text, other, unlisted }: Mismatch,
+  { text, otherText, unlisted }: Mismatch,
   role: string,
 ): Pick<Finding, "message" | "label"> {
   switch (must) {
     case "equal":
       return {
-        message: `${key} and ${option} of ${role} must be the same, but are ${text} and ${other}`,
-        label: `${option} is ${other}`,
+        message: `${key} and ${option} of ${role} must be the same, but are ${text} and ${otherText}`,
+        label: `${option} is ${otherText}`,
       };
     case "not-exceed":
       return {
-        message: `${key} (${text}) of ${role} must not be greater than ${option} (${other})`,
-        label: `greater than ${option} (${other})`,
+        message: `${key} (${text}) of ${role} must not be greater than ${option} (${otherText})`,
+        label: `greater than ${option} (${otherText})`,
       };
     case "exceed":
       return {
-        message: `${key} (${text}) of ${role} must be greater than ${times === 1 ? "" : `${times} times `}${option} (${other})`,
-        label: `must be greater than ${times === 1 ? "" : `${times} × `}${other}`,
+        message: `${key} (${text}) of ${role} must be greater than ${times === 1 ? "" : `${times} times `}${option} (${otherText})`,
+        label: `must be greater than ${times === 1 ? "" : `${times} × `}${otherText}`,
       };
     case "be-among":
       return {
-        message: `${key} of ${role} contains ${formatList(unlisted)}, but ${option} ${other === "" ? "is empty" : `is ${other}`}`,
+        message: `${key} of ${role} contains ${formatList(unlisted)}, but ${option} ${otherText === "" ? "is empty" : `is ${otherText}`}`,
         label: `not in ${option}`,
       };
   }

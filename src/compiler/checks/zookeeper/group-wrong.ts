@@ -1,11 +1,11 @@
-// group-wrong: in an ensemble with groups, a voter that is not in exactly one group.
-import { type Member, type Setting, settingsOf } from "../../model/cluster.ts";
+// group-wrong: in an ensemble with groups, a voter that is not in exactly one group, or a group with a non-voter.
+import { type Ensemble, type Member, type Setting, settingsOf } from "../../model/cluster.ts";
 import { existingFilesAt } from "../../diagnostics/spell.ts";
 import { hasTrait } from "../../model/abilities.ts";
 import { isIneffective } from "../../model/option-relations.ts";
 import { passedText } from "../../model/secret-settings.ts";
 import { Secret } from "../../../support/secret.ts";
-import { declareEnsembleCheck } from "../check.ts";
+import { declareEnsembleCheck, type Finding } from "../check.ts";
 import { selectorSpan, settingSpan } from "../../model/spans.ts";
 import { nameOf, votersOf } from "../../model/voters.ts";
 
@@ -23,50 +23,77 @@ ensemble main on m[1..3] { group.1 = "1:2" }
   good: ["1:2", "1:2:3"],
   *checkEnsemble(ensemble) {
     const [member] = ensemble.members;
-    const groups = member === undefined ? [] : groupsOf(member);
-    if (groups.length === 0 || groups.some((group) => passedText(group) instanceof Secret)) return;
-    // Existing files are judged exactly as their version does, also for the servers whose own files are absent.
-    const isExisting = existingFilesAt(ensemble) !== undefined;
-    const countsMembers = isExisting && member !== undefined && hasTrait(member, "counts-group-members");
-    if (countsMembers && ensemble.servers.length < 2) return;
-    const idsIn = ({ text }: Setting): readonly string[] => text.split(":");
-    for (const server of votersOf(ensemble)) {
-      const id = String(server.id);
-      const own = groups.filter((group) => idsIn(group).includes(id));
-      if (own.length === 1 || (server.member === undefined && !isExisting)) continue;
-      const name = nameOf(server);
-      const isInNone = own.length === 0;
-      yield {
-        span: isInNone ? selectorSpan(ensemble) : settingSpan(own[1], ensemble),
-        nodes: server.member === undefined ? [] : [server.member.node.name],
-        message: isInNone
-          ? `${name} is a voter, but isn't in any group`
-          : `${name} is in several groups: ${own.map(({ option }) => option.name).join(" and ")}`,
-        label: existingFilesAt(ensemble) ? undefined : `${name} has ID ${id}`,
-        help: isInNone ? `add ${id} to one of the groups` : `remove ${id} from the group`,
-      };
-    }
-    const known = new Map(ensemble.servers.map((server) => [String(server.id), server]));
-    for (const group of groups) {
-      for (const id of idsIn(group)) {
-        const server = known.get(id);
-        // ZooKeeper accepts an observer in a group if it has a weight.
-        const isAccepted = !countsMembers && member?.settings.has(`weight.${id}`) === true;
-        if (server !== undefined && (!server.observer || isAccepted)) continue;
-        yield {
-          ...(isAccepted && isExisting && { severity: "warning" as const }),
-          span: settingSpan(group, ensemble),
-          message: `${group.option.name} contains ${id}, but ${server === undefined ? "no server has this ID" : `${nameOf(server)} is an observer`}`,
-          label: server === undefined ? "unknown ID" : `${id} is an observer`,
-          help: `remove ${id} from the group`,
-        };
-      }
-    }
+    if (member === undefined) return;
+    const groups = findGroups(member);
+    const hasSecretGroup = groups.some((group) => passedText(group) instanceof Secret);
+    if (groups.length === 0 || hasSecretGroup) return;
+    if (countsGroupMembers(ensemble, member) && ensemble.servers.length < 2) return;
+    yield* checkEachVoterHasOneGroup(ensemble, groups);
+    yield* checkGroupsHaveOnlyVoters(ensemble, groups, member);
   },
 });
 
-function groupsOf(member: Member): readonly Setting[] {
+function findGroups(member: Member): readonly Setting[] {
   return settingsOf(member).filter(
     (setting) => setting.option.name.startsWith("group.") && !isIneffective(setting, member),
   );
+}
+
+/**
+ * Old versions of ZooKeeper require as many IDs in the groups as there are voters, and ignore the groups of a standalone
+ * server. This distinction is made only for existing files. A cluster file has the same rules in every version.
+ */
+function countsGroupMembers(ensemble: Ensemble, member: Member): boolean {
+  return isFromExistingFiles(ensemble) && hasTrait(member, "counts-group-members");
+}
+
+function* checkEachVoterHasOneGroup(ensemble: Ensemble, groups: readonly Setting[]): Iterable<Finding> {
+  const isExisting = isFromExistingFiles(ensemble);
+  for (const server of votersOf(ensemble)) {
+    // A zoo.cfg must also have a group for the servers whose own files weren't given.
+    if (server.member === undefined && !isExisting) continue;
+    const id = String(server.id);
+    const ownGroups = groups.filter((group) => parseIds(group).includes(id));
+    if (ownGroups.length === 1) continue;
+
+    const name = nameOf(server);
+    const nodes = server.member === undefined ? [] : [server.member.node.name];
+    const label = isExisting ? undefined : `${name} has ID ${id}`;
+    if (ownGroups.length === 0) {
+      const message = `${name} is a voter, but isn't in any group`;
+      yield { span: selectorSpan(ensemble), nodes, message, label, help: `add ${id} to one of the groups` };
+    } else {
+      const message = `${name} is in several groups: ${ownGroups.map(({ option }) => option.name).join(" and ")}`;
+      yield { span: settingSpan(ownGroups[1], ensemble), nodes, message, label, help: `remove ${id} from the group` };
+    }
+  }
+}
+
+function* checkGroupsHaveOnlyVoters(ensemble: Ensemble, groups: readonly Setting[], member: Member): Iterable<Finding> {
+  const serversById = new Map(ensemble.servers.map((server) => [String(server.id), server]));
+  for (const group of groups) {
+    const span = settingSpan(group, ensemble);
+    for (const id of parseIds(group)) {
+      const server = serversById.get(id);
+      // ZooKeeper tolerates the ID of a non-voter if that ID has a weight.
+      const isTolerated = member.settings.has(`weight.${id}`) && !countsGroupMembers(ensemble, member);
+      const help = `remove ${id} from the group`;
+      if (server === undefined) {
+        const message = `${group.option.name} contains ${id}, but no server has this ID`;
+        const finding = { span, message, label: "unknown ID", help };
+        yield isTolerated && isFromExistingFiles(ensemble) ? { severity: "warning", ...finding } : finding;
+      } else if (server.observer && !isTolerated) {
+        const message = `${group.option.name} contains ${id}, but ${nameOf(server)} is an observer`;
+        yield { span, message, label: `${id} is an observer`, help };
+      }
+    }
+  }
+}
+
+function parseIds(group: Setting): readonly string[] {
+  return group.text.split(":");
+}
+
+function isFromExistingFiles(ensemble: Ensemble): boolean {
+  return existingFilesAt(ensemble) !== undefined;
 }
