@@ -54,14 +54,14 @@ function groupsOf(members: readonly Member[], key: string): readonly Group<Membe
   const groups: Group<Member>[] = [];
   for (const member of members) {
     if (member.invalidOptions.has(key) || optionOf(member, key) === undefined) continue;
-    const group = groups.find(([other]) => isSameText(valueOf(other, key), valueOf(member, key)));
+    const group = groups.find(([other]) => isSameText(readComparableText(other, key), readComparableText(member, key)));
     if (group === undefined) groups.push([member]);
     else group.push(member);
   }
   return groups.sort((left, right) => right.length - left.length);
 }
 
-function valueOf(member: Member, key: string): Text {
+function readComparableText(member: Member, key: string): Text {
   const setting = settingOf(member, key);
   if (setting?.value.kind === "content") return setting.value.text;
   return setting?.secret ?? effectiveText(member, key) ?? "";

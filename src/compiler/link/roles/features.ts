@@ -47,7 +47,7 @@ export function withFeatureOptions(member: Member, context: RoleContext): Member
     for (const entry of firstOfEach(matching, ({ option }) => option)) {
       const option = findOption(target, member.version, entry.option);
       if (option === undefined || isExplicit(member, option.name)) continue;
-      const value = valueOf(entry, option, feature, member, context);
+      const value = resolveFeatureOption(entry, option, feature, member, context);
       if (value !== undefined) settings.set(option.name, makeSetting(option, value, featureOrigin(feature, entry)));
     }
   }
@@ -82,7 +82,7 @@ function isFor(entry: FeatureOption, member: Member): boolean {
   );
 }
 
-function valueOf(
+function resolveFeatureOption(
   { value, certificate, sameAs }: FeatureOption,
   option: Option,
   { span }: Feature,

@@ -103,7 +103,9 @@ function readItem(
     const section = area === undefined || place.settings.has(key) ? undefined : asSection(item, resolver);
     if (section === "invalid") return undefined;
     if (area !== undefined && section !== undefined) return { ...readSection(area, section, report), isMap: true };
-    return reportRole(item, place.title, report) ? undefined : { area: "settings", key, keySpan, value: valueOf(item) };
+    return reportRole(item, place.title, report)
+      ? undefined
+      : { area: "settings", key, keySpan, value: valueOrPlaceholder(item) };
   }
   if (area !== undefined) return readSection(area, item, report);
   const { block } = item;
@@ -126,7 +128,7 @@ function readSection(area: SectionArea, section: SectionSyntax, report: Report):
     } else {
       const { text: key, span: keySpan } = item.key;
       const isRejected = area !== "resources" && reportRole(item, `\`${area}\``, report);
-      const value = valueOf(isRejected ? { ...item, value: undefined } : item);
+      const value = valueOrPlaceholder(isRejected ? { ...item, value: undefined } : item);
       const first = entries.get(key);
       if (first === undefined) entries.set(key, { area, key, keySpan, value });
       else reportTwice(key, keySpan, first.keySpan, report);
@@ -144,7 +146,7 @@ function reportRole({ key }: SettingSyntax, place: string, report: Report): bool
 }
 
 /** A missing value was already reported. The key is treated as set to an unknown value. */
-function valueOf({ key, value }: SettingSyntax): ValueSyntax {
+function valueOrPlaceholder({ key, value }: SettingSyntax): ValueSyntax {
   return value ?? { kind: "word", text: "", span: key.span, hasError: true };
 }
 

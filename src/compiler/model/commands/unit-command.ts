@@ -27,7 +27,7 @@ function parseUnitCommands(outline: string): readonly Command[] {
   const commands: string[][] = [[]];
   for (const [text] of outline.matchAll(word)) {
     if (text === ";") commands.push([]);
-    else commands.at(-1)?.push(valueOf(text));
+    else commands.at(-1)?.push(decodeArgument(text));
   }
   return commands.map(([first = "", ...rest]) => {
     const program = first.replace(/^[-@:+!]+/, "");
@@ -37,7 +37,7 @@ function parseUnitCommands(outline: string): readonly Command[] {
 }
 
 /** systemd keeps an escape sequence that it doesn't recognize. */
-function valueOf(text: string): string {
+function decodeArgument(text: string): string {
   return text
     .replaceAll(quoted, (escape, double?: string, single?: string) => double ?? single ?? escape)
     .replaceAll(/\\(?:x([\da-f]{2})|([0-7]{3})|(.))/giu, (whole, hex?: string, octal?: string, letter?: string) => {

@@ -32,7 +32,7 @@ export function unquoted(text = ""): string {
 const escapes: Readonly<Record<string, string>> = { a: "\x07", b: "\b", f: "\f", n: "\n", r: "\r", t: "\t", v: "\v" };
 
 /** The string that Java reads. Undefined for numbers and punctuation. */
-function valueOf(text: string): string | undefined {
+function decodeToken(text: string): string | undefined {
   if (!/^["']/.test(text)) return wordStart.test(text) ? text : undefined;
   return unquoted(text).replace(
     /\\(?:([0-3][0-7]{2}|[0-7]{1,2})|([^]))/g,
@@ -66,7 +66,7 @@ const expectations: Readonly<Record<Position, readonly [what: string, help: stri
 
 /** Undefined if Java rejects the token at this position. */
 function advance(position: Position, text: string): Position | undefined {
-  const value = text.startsWith("'") ? undefined : valueOf(text);
+  const value = text.startsWith("'") ? undefined : decodeToken(text);
   const afterString = (next: Position): Position | undefined => (value === undefined ? undefined : next);
   switch (position) {
     case "section":
@@ -107,9 +107,9 @@ export function jaasError(file: string): JaasError | undefined {
     if (next === undefined)
       return unexpected(position === "value" ? (tokens[index - 1]?.offset ?? 0) : offset, position);
     if (position === "section") {
-      if (sections.has(valueOf(text)))
+      if (sections.has(decodeToken(text)))
         return errorAt(offset, "an earlier section has the same name", "merge the two sections");
-      sections.add(valueOf(text));
+      sections.add(decodeToken(text));
     }
     position = next;
   }
