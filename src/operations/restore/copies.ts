@@ -4,16 +4,16 @@ import { join, resolve } from "node:path";
 import { visible } from "../../compiler/diagnostics/visible.ts";
 import { errnoOf } from "../../compiler/emit/system.ts";
 import {
-  checkScript,
-  fetchScript,
-  listScript,
+  buildCheckScript,
+  buildFetchScript,
+  buildListScript,
   parseCheck,
   parseCopies,
   unreachable,
   type FoundCopy,
   type HostCopies,
-  type Site,
 } from "../backup/restore/find-copies.ts";
+import type { Site } from "../backup/restore/sites.ts";
 import { isUsable, operandOf } from "../backup/restore/recommend.ts";
 import { formatZxid, laterWrites, serverCopy, situationOf, type Situation } from "../backup/restore/situation.ts";
 import type { Text } from "../../support/secret.ts";
@@ -41,7 +41,7 @@ function failureOf(result: RemoteResult | undefined, { sudo }: SshSettings): str
 }
 
 export async function readCopies(sites: readonly Site[], { ssh, shell }: Connection): Promise<Situation> {
-  const scripts = sites.map((site) => remote(site, listScript(site)));
+  const scripts = sites.map((site) => remote(site, buildListScript(site)));
   const results = await runOverSsh(scripts, ssh, shell, "Looking for copies");
   const hosts = sites.map((site, index) => {
     const result = results[index];
@@ -97,7 +97,10 @@ async function withChecks(
   const outputs = copies.map((): Buffer[] => []);
   const scripts = copies.map((copy, index) => {
     const site = siteOf(situation, copy);
-    return { ...remote(site, checkScript(site, copy)), receive: (bytes: Buffer) => void outputs[index]?.push(bytes) };
+    return {
+      ...remote(site, buildCheckScript(site, copy)),
+      receive: (bytes: Buffer) => void outputs[index]?.push(bytes),
+    };
   });
   const results = await runOverSsh(scripts, ssh, shell, "Loading the data");
   const checked = (copy: FoundCopy): FoundCopy => {
@@ -168,7 +171,7 @@ export async function withFetchedCopy<Result>(
   const { unfinished, recommended } = situation;
   const isResumed = recommended !== undefined && operandOf(recommended) === operand;
   const site = siteOf(situation, copy);
-  const script = fetchScript(site, copy, isResumed ? unfinished : undefined);
+  const script = buildFetchScript(site, copy, isResumed ? unfinished : undefined);
   return withTemporaryDirectory(shell, async (directory) => {
     const path = join(directory, "copy.tar");
     const receive = (bytes: Buffer): void => writeFileSync(path, bytes, { flag: "a" });

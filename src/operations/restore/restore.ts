@@ -16,7 +16,8 @@ import { executorProject } from "../deploy/executor-project.ts";
 import { OutputError } from "../../compiler/emit/problem.ts";
 import { deployedRecord, type StateLine } from "../../compiler/record/state-file.ts";
 import { copiesJson, type CopiesJson } from "../backup/restore/copies-json.ts";
-import { sitesOf, type FoundCopy } from "../backup/restore/find-copies.ts";
+import type { FoundCopy } from "../backup/restore/find-copies.ts";
+import { listSites } from "../backup/restore/sites.ts";
 import { printCopies } from "../backup/restore/print-copies.ts";
 import { operandOf } from "../backup/restore/recommend.ts";
 import { lossWarnings, type Situation } from "../backup/restore/situation.ts";
@@ -102,7 +103,7 @@ export async function restoreEnsemble(operand: string | undefined, request: Rest
   const context = { ...request, state };
   if (operand === undefined) return restoreChosenCopy(onlyEnsemble(candidates), context);
   for (const ensemble of candidates) {
-    const sites = sitesOf(cluster, ensemble, state);
+    const sites = listSites(cluster, ensemble, state);
     if (!mayNameCopy(operand, sites, context)) continue;
     const situation = await readCopies(sites, context);
     const copy = findCopy(situation, operand);
@@ -119,7 +120,7 @@ function onlyEnsemble([ensemble, ...others]: readonly Ensemble[]): Ensemble {
 
 async function restoreChosenCopy(ensemble: Ensemble, context: Context): Promise<ExitCode> {
   const { cluster, options, state, shell } = context;
-  const situation = await withCheckedAdvice(await readCopies(sitesOf(cluster, ensemble, state), context), context);
+  const situation = await withCheckedAdvice(await readCopies(listSites(cluster, ensemble, state), context), context);
   const listing = copiesJson(cluster.name, ensemble.name, situation);
   const { isJson } = options;
   const ask = options.confirm === undefined ? shell.ask : undefined;
@@ -170,7 +171,7 @@ async function restoreArchive(source: Source, context: Context): Promise<ExitCod
   // The transaction IDs of a clone aren't comparable.
   const isOwn = metadata.cluster === cluster.name && metadata.ensemble === ensemble.name;
   const readSituation = async (mayConnect: boolean): Promise<Situation | undefined> =>
-    source.situation ?? (mayConnect && isOwn ? readCopies(sitesOf(cluster, ensemble, state), context) : undefined);
+    source.situation ?? (mayConnect && isOwn ? readCopies(listSites(cluster, ensemble, state), context) : undefined);
   const isRemote = !existsSync(resolve(shell.folder, operand));
   if (options.isDryRun) {
     print(await readSituation(isRemote), { precedesReview: false });

@@ -5,7 +5,8 @@ import { describe, expect, test } from "vitest";
 import { generateNode } from "../../../src/compiler/generate/generate.ts";
 import type { CheckedCluster } from "../../../src/compiler/model/cluster.ts";
 import { hostScript, hostScriptParts, type HostScriptName } from "../../../src/operations/runtime-files.ts";
-import { listScript, sitesOf } from "../../../src/operations/backup/restore/find-copies.ts";
+import { buildListScript } from "../../../src/operations/backup/restore/find-copies.ts";
+import { listSites } from "../../../src/operations/backup/restore/sites.ts";
 import { serviceScripts } from "../../../src/operations/deploy/service-script.ts";
 import { resourcesCall } from "../../../src/operations/status/counters/host-resources.ts";
 import { relayCall } from "../../../src/operations/status/host-connection.ts";
@@ -46,8 +47,8 @@ function generatedCode(): Readonly<Record<HostScriptName, string>> {
         bytes: 1,
       }) + resourcesCall(0, 1, "h", []),
     copies: cluster.ensembles
-      .flatMap((ensemble) => sitesOf(cluster, ensemble, []))
-      .map((site) => reveal(listScript(site)).replace(hostScript("copies"), ""))
+      .flatMap((ensemble) => listSites(cluster, ensemble, []))
+      .map((site) => reveal(buildListScript(site)).replace(hostScript("copies"), ""))
       .join(""),
     guard: valuesIn("zookeeper-guard", "guard"),
     zookeeperBackup: valuesIn("zookeeper-backup", "zookeeperBackup"),

@@ -1,37 +1,12 @@
-// The hosts that may have a copy of an ensemble's data, the scripts that read them, and their results.
-import { isServerKey } from "../../../compiler/record/server-line.ts";
-import { isObserverLine, ownLine } from "../../plan/changes/observers.ts";
+// Builds the scripts that list, check and fetch the copies of an ensemble's data on one host, and parses their output.
+// src/runtime/host/copies/copies.sh defines their commands, which print blocks of key=value lines.
 import { parseBlock, type Block } from "../listing.ts";
 import { sha256 } from "../../../compiler/emit/digest.ts";
-import { endpointOf } from "../../../compiler/generate/endpoint.ts";
-import { installationOf } from "../../../compiler/generate/installation.ts";
-import { loadVariables } from "../../../compiler/generate/load-check.ts";
 import { quoteShell } from "../../../compiler/generate/quote/shell.ts";
-import type { Cluster, Ensemble, Member, Node } from "../../../compiler/model/cluster.ts";
-import { stateDirectoriesOf } from "../../../compiler/model/state-directories.ts";
-import type { ServiceRecord } from "../../../compiler/record/record.ts";
-import type { StateLine } from "../../../compiler/record/state-file.ts";
 import { hostScript } from "../../runtime-files.ts";
-import { ifKnown, isKnown, joinTexts, mapText, Secret, type Text } from "../../../support/secret.ts";
+import { joinTexts, mapText, Secret, type Text } from "../../../support/secret.ts";
 import type { Copy } from "./recommend.ts";
-
-/** A present or former server. */
-export interface Site {
-  /** A node's name, or else the address. */
-  readonly host: string;
-  readonly destination: string;
-  readonly service: string;
-  readonly cluster: string;
-  /** Its part in the deployed ensemble. Without a state file, that is the one in the cluster file. */
-  readonly part: "voter" | "observer" | "new" | "removed";
-  /** Whether the state file has its service. */
-  readonly isRecorded: boolean;
-  /** Whether it runs without mesosc's records, because no rollout has followed the import. */
-  readonly isImported: boolean;
-  /** Whether its record, or else the cluster file, has other servers. Then it must not be standalone. */
-  readonly hasPeers: boolean;
-  readonly variables: Readonly<Record<string, Text | readonly string[]>>;
-}
+import type { Site } from "./sites.ts";
 
 export interface FoundCopy extends Copy {
   /** The directory with the transaction logs. Undefined for a backup. */
@@ -65,85 +40,30 @@ export interface HostCopies {
 export interface LastRestore {
   readonly epoch: number;
   readonly phase: string;
-  /** Of the archive. */
+  /** The properties of the archive that was restored. */
   readonly properties: Block;
 }
 
-/** `ensemble` must have members. */
-export function sitesOf(cluster: Cluster, ensemble: Ensemble, state: readonly StateLine[]): readonly Site[] {
-  const addressOf = ({ name, address }: Node): string => address?.text ?? name;
-  const services = ensemble.members.map((member) => installationOf(cluster, member).layout.service.name);
-  const members = new Map(ensemble.members.map((member) => [addressOf(member.node), member]));
-  const isServer = ({ service, serviceName }: StateLine): boolean =>
-    service === undefined
-      ? services.includes(serviceName)
-      : service.program === ensemble.target.name &&
-        !cluster.ensembles.some((each) => each !== ensemble && each.name === service.role);
-  const lines = new Map(state.filter(isServer).map((line) => [line.node.address ?? line.node.name, line]));
-  const backups = [
-    ...ensemble.members.map(({ backup }) => backup?.to),
-    ...state.map(({ bundle }) => (services.includes(bundle?.service ?? "") ? bundle?.settings["to"] : undefined)),
-  ].filter((each) => typeof each === "string");
+export function buildListScript(site: Site): Text {
+  return buildScript(site, ["list_copies"]);
+}
 
-  return [...new Set([...members.keys(), ...lines.keys()])].flatMap((destination): Site[] => {
-    const [member, line] = [members.get(destination), lines.get(destination)];
-    // The settings of a former server are probably those of the present ones.
-    const model = member ?? ensemble.members[0];
-    if (model === undefined) return [];
-    const host = cluster.nodes.find((node) => addressOf(node) === destination)?.name ?? destination;
-    const record = line?.service;
-    const service = record?.name ?? installationOf(cluster, model).layout.service.name;
-    const variables = {
-      ...serverVariables(cluster, model, record),
-      ...(member === undefined && { address: destination }),
-      service,
-      cluster: cluster.name,
-      node: host,
-      backup_directories: [...new Set(backups)],
-    };
-    const part = lines.size === 0 ? (model.observer ? "observer" : "voter") : partIn(line, member);
-    const isRecorded = record !== undefined;
-    const isImported = isRecorded && record.files === undefined;
-    const servers = Object.keys(record?.options ?? {}).filter(isServerKey);
-    const hasPeers = (isRecorded ? servers : ensemble.members).length > 1;
-    return [{ host, destination, service, cluster: cluster.name, part, isRecorded, isImported, hasPeers, variables }];
+export function buildCheckScript(site: Site, { path, logs }: FoundCopy): Text {
+  return buildScript(site, logs === undefined ? ["check_archive", path] : ["check_directories", path, logs]);
+}
+
+/** The script prints the copy as an archive. Pass `resumed` if the copy is the source of that unfinished restore. */
+export function buildFetchScript(site: Site, { path, logs, check }: FoundCopy, resumed: LastRestore | undefined): Text {
+  if (logs === undefined) return `cat ${quoteShell(path)}`;
+  if (resumed === undefined) return buildScript(site, ["pack_directories", path, logs, check?.snapshot ?? ""]);
+  // A restore can only resume with the same bytes, so the archive gets the same range of zxids and the same version.
+  const range = ["snapshot", "zxid"].map((key) => String(parseZxid(resumed.properties.get(key)) ?? ""));
+  return buildScript(site, ["pack_directories", path, logs, ...range], {
+    version: resumed.properties.get("version") ?? "",
   });
 }
 
-function partIn(line: StateLine | undefined, member: Member | undefined): Site["part"] {
-  if (line?.service === undefined || line.node.unreached !== undefined) return member === undefined ? "removed" : "new";
-  return isObserverLine(ownLine(line.service)) ? "observer" : "voter";
-}
-
-/** The recorded settings come first, because the cluster file may have changed. */
-function serverVariables(cluster: Cluster, member: Member, record: ServiceRecord | undefined): Site["variables"] {
-  const installation = installationOf(cluster, member);
-  const recorded = (name: string): string | undefined => {
-    const value = record?.options[name];
-    return typeof value === "string" ? value : undefined;
-  };
-  const planned = stateDirectoriesOf(member);
-  const [snapshots = [], logs = snapshots] = planned.map(({ option, fallback = option, base }) =>
-    [recorded(option) ?? recorded(fallback) ?? base, base].map((path) => (path.startsWith("/") ? path : base)),
-  );
-  const endpoint = ifKnown(() => endpointOf(installation));
-  const { keyStore = "", password = "", passwordFile = "" } = endpoint?.tls ?? {};
-  return {
-    ...ifKnown(() => loadVariables(installation)),
-    ensemble: member.role.name,
-    version: record?.release ?? member.release,
-    address: endpoint?.address ?? "",
-    port: (endpoint?.tls === undefined ? recorded("clientPort") : undefined) ?? String(endpoint?.port ?? ""),
-    tls: endpoint?.tls === undefined ? "" : "yes",
-    key_store: keyStore,
-    password: isKnown(password) ? password : "",
-    password_file: passwordFile,
-    snapshot_directories: snapshots,
-    log_directories: logs,
-  };
-}
-
-function script({ variables }: Site, command: readonly string[], overrides: Site["variables"] = {}): Text {
+function buildScript({ variables }: Site, command: readonly string[], overrides: Site["variables"] = {}): Text {
   const assignments = Object.entries({ ...variables, ...overrides }).map(([name, value]) =>
     typeof value === "string" || value instanceof Secret
       ? mapText(value, (text) => `${name}=${quoteShell(text)}`)
@@ -152,100 +72,119 @@ function script({ variables }: Site, command: readonly string[], overrides: Site
   return joinTexts([...assignments, hostScript("copies"), command.map(quoteShell).join(" ")], "\n");
 }
 
-export function listScript(site: Site): Text {
-  return script(site, ["list_copies"]);
-}
+/** The caller must have checked that `buildListScript` ran to its end. */
+export function parseCopies(site: Site, output: string): HostCopies {
+  const blocks = parseBlocks(output);
+  const server = blocks.find((block) => block.has("state"));
+  if (server === undefined) return unreachable(site, "the script printed no result");
 
-export function checkScript(site: Site, { path, logs }: FoundCopy): Text {
-  return script(site, logs === undefined ? ["check_archive", path] : ["check_directories", path, logs]);
-}
-
-/** Prints the copy as an archive: the same one as before, if it is the source of the `resumed` restore. */
-export function fetchScript(site: Site, { path, logs, check }: FoundCopy, resumed: LastRestore | undefined): Text {
-  if (logs === undefined) return `cat ${quoteShell(path)}`;
-  if (resumed === undefined) return script(site, ["pack_directories", path, logs, check?.snapshot ?? ""]);
-  const range = ["snapshot", "zxid"].map((key) => String(zxidIn(resumed.properties.get(key)) ?? ""));
-  return script(site, ["pack_directories", path, logs, ...range], { version: resumed.properties.get("version") ?? "" });
-}
-
-function blocksIn(output: string): readonly Block[] {
-  const withoutEmptyValues = output.replaceAll(/^\w+=$\n?/gm, "");
-  return withoutEmptyValues.split(/\n\n+/).map(parseBlock);
+  const ownPrefix = deriveDataIdPrefix(site, server);
+  const copies = blocks
+    .flatMap((block) => parseCopy(block, site.host, Number(server.get("now"))) ?? [])
+    .map((copy) => (copy.dataId?.startsWith(ownPrefix) ? { ...copy, hasOwnId: true } : copy));
+  const isUnmanaged = isUnmanagedServer(site, server, copies);
+  return {
+    site,
+    state: parseServerState(server.get("state")),
+    problems: [...new Set(blocks.flatMap((block) => block.get("unreadable") ?? []))],
+    copies: copies.map((copy) => (isUnmanaged && copy.kind !== "backup" ? { ...copy, isUnmanaged } : copy)),
+    restore: parseLastRestore(blocks),
+  };
 }
 
 export function unreachable(site: Site, reason: string): HostCopies {
   return { site, state: "unreachable", problems: [reason], copies: [] };
 }
 
-/** The caller must have checked that `listScript` ran to its end. */
-export function parseCopies(site: Site, output: string): HostCopies {
-  const blocks = blocksIn(output);
-  const head = blocks.find((block) => block.has("state"));
-  if (head === undefined) return unreachable(site, "the script printed no result");
-  const isStandalone = head.get("state") === "standalone";
-  const isDeployed = site.isImported || head.get("owner")?.split(" ")[0] === site.cluster;
-  const state = (["serving", "waiting", "stopped"] as const).find((each) => each === head.get("state"));
-  const restore = blocks.find((block) => block.has("restore"));
-  const [, epoch, phase = ""] = restore?.get("restore")?.split(" ") ?? [];
-  // See `first_data_id` in the executor.
-  const group = [head.get("owner"), site.variables["ensemble"], site.variables["service"]].join(" ");
-  const ownPrefix = sha256(group).slice(0, 6);
-  const copies = blocks
-    .flatMap((block) => copyIn(block, site.host, Number(head.get("now"))))
-    .map((copy) => (copy.dataId?.startsWith(ownPrefix) ? { ...copy, hasOwnId: true } : copy));
-  // Without a state file, the cluster file may be adding its first peers.
+/** The first half of the data IDs that this ensemble creates. It must match `first_data_id` in the executor. */
+function deriveDataIdPrefix({ variables }: Site, server: Block): string {
+  const group = [server.get("owner"), variables["ensemble"], variables["service"]].join(" ");
+  return sha256(group).slice(0, 6);
+}
+
+/** Whether the server's data may not be the ensemble's: this cluster didn't deploy it, or it runs standalone although it has peers. */
+function isUnmanagedServer(site: Site, server: Block, copies: readonly FoundCopy[]): boolean {
+  const owningCluster = server.get("owner")?.split(" ")[0];
+  const isDeployed = site.isImported || owningCluster === site.cluster;
+  if (!isDeployed) return true;
+  // Without a state file, `hasPeers` comes from the cluster file, which may be adding the first peers to a single server.
   const mayBeAlone = !site.isRecorded && copies.some(({ kind, dataId }) => kind === "server" && dataId !== undefined);
-  const isUnmanaged = !isDeployed || (isStandalone && site.hasPeers && !mayBeAlone);
+  return server.get("state") === "standalone" && site.hasPeers && !mayBeAlone;
+}
+
+function parseServerState(state: string | undefined): HostCopies["state"] {
+  if (state === "standalone") return "serving";
+  return state === "serving" || state === "waiting" || state === "stopped" ? state : "unknown";
+}
+
+function parseLastRestore(blocks: readonly Block[]): LastRestore | undefined {
+  const properties = blocks.find((block) => block.has("restore"));
+  const [, epoch, phase = ""] = properties?.get("restore")?.split(" ") ?? [];
+  return properties && { epoch: Number(epoch), phase, properties };
+}
+
+/** Undefined if the block describes no copy, or an empty one. `now` is the host's clock, in seconds since 1970. */
+function parseCopy(block: Block, host: string, now: number): FoundCopy | undefined {
+  const kind = (["server", "aside", "backup"] as const).find((each) => each === block.get("kind"));
+  const path = block.get("path");
+  if (kind === undefined || path === undefined) return undefined;
+  const zxid = parseZxid(block.get("zxid"));
+  const damage = describeDamage(block, zxid)?.replace(finalPeriod, "");
+  // A server that has only ever started has an empty snapshot.
+  if (zxid === 0n && damage === undefined) return undefined;
+  const time = parseTime(block);
   return {
-    site,
-    state: isStandalone ? "serving" : (state ?? "unknown"),
-    problems: [...new Set(blocks.flatMap((block) => block.get("unreadable") ?? []))],
-    copies: copies.map((copy) => (isUnmanaged && copy.kind !== "backup" ? { ...copy, isUnmanaged } : copy)),
-    restore: restore && { epoch: Number(epoch), phase, properties: restore },
+    host,
+    path,
+    kind,
+    zxid,
+    ...(time !== undefined && { time, ageSeconds: Math.round(now - time / 1000) }),
+    dataId: block.get("data_id"),
+    damage,
+    logs: kind === "backup" ? undefined : block.get("logs"),
+    source: block.has("time") ? identifyBackup(block) : undefined,
   };
 }
 
-/** Identifies a backup in any directory, and as the archive of a restore. */
-export function sourceIn(properties: Block): string {
-  return ["node", "time", "reason"].map((key) => properties.get(key)).join(" ");
-}
+const finalPeriod = /\.$/;
 
-export function zxidIn(text: string | undefined): bigint | undefined {
-  return text !== undefined && /^0x[\da-f]{1,16}$/.test(text) ? BigInt(text) : undefined;
+function describeDamage(block: Block, zxid: bigint | undefined): string | undefined {
+  if (block.has("damage")) return block.get("damage");
+  if (block.get("loadable") === "no") return block.get("load_problem") ?? "ZooKeeper can't load it";
+  return zxid === undefined ? "it has no transaction ID" : undefined;
 }
 
 const latestTime = Date.UTC(9999, 0);
 
-function copyIn(block: Block, host: string, now: number): readonly FoundCopy[] {
-  const kind = (["server", "aside", "backup"] as const).find((each) => each === block.get("kind"));
-  const [path, zxid] = [block.get("path"), zxidIn(block.get("zxid"))];
-  const loadProblem =
-    block.get("loadable") === "no" ? (block.get("load_problem") ?? "ZooKeeper can't load it") : undefined;
-  const damage =
-    (block.get("damage") ?? loadProblem)?.replace(/\.$/, "") ??
-    (zxid === undefined ? "it has no transaction ID" : undefined);
-  // A server that has only ever started has an empty snapshot.
-  if (kind === undefined || path === undefined || (zxid === 0n && damage === undefined)) return [];
+/** In milliseconds since 1970. Undefined if it is implausible, because a corrupt record can have any time. */
+function parseTime(block: Block): number | undefined {
   const time = block.has("seconds") ? Number(block.get("seconds")) * 1000 : Date.parse(block.get("time") ?? "");
-  return [
-    {
-      host,
-      path,
-      kind,
-      zxid,
-      // A corrupt record can have any time.
-      ...(time > 0 && time < latestTime && { time, ageSeconds: Math.round(now - time / 1000) }),
-      dataId: block.get("data_id"),
-      damage,
-      logs: kind === "backup" ? undefined : block.get("logs"),
-      source: block.has("time") ? sourceIn(block) : undefined,
-    },
-  ];
+  return time > 0 && time < latestTime ? time : undefined;
+}
+
+/** Identifies a backup in any directory, and as the archive of a restore. */
+export function identifyBackup(properties: Block): string {
+  return ["node", "time", "reason"].map((key) => properties.get(key)).join(" ");
+}
+
+const hexadecimalZxid = /^0x[\da-f]{1,16}$/;
+const decimalZxid = /^\d+$/;
+
+export function parseZxid(text: string | undefined): bigint | undefined {
+  return text !== undefined && hexadecimalZxid.test(text) ? BigInt(text) : undefined;
 }
 
 export function parseCheck(output: string): Check {
-  const block = blocksIn(output).find((each) => each.has("verdict"));
+  const block = parseBlocks(output).find((each) => each.has("verdict"));
   const verdict = (["yes", "no", "limited"] as const).find((each) => each === block?.get("verdict")) ?? "unknown";
-  const snapshot = /^\d+$/.exec(block?.get("snapshot") ?? "")?.[0] ?? "";
+  const snapshot = decimalZxid.exec(block?.get("snapshot") ?? "")?.[0] ?? "";
   return { verdict, reason: block?.get("reason") ?? "the check printed no result", snapshot };
+}
+
+const lineWithoutValue = /^\w+=$\n?/gm;
+const blankLines = /\n\n+/;
+
+/** A key with an empty value counts as absent. */
+function parseBlocks(output: string): readonly Block[] {
+  return output.replaceAll(lineWithoutValue, "").split(blankLines).map(parseBlock);
 }

@@ -5,7 +5,7 @@ import { majority } from "../../../compiler/model/voters.ts";
 import { groupBy } from "../../../support/group-by.ts";
 import { formatInstant } from "../../../support/instant.ts";
 import { formatAgo } from "../amounts.ts";
-import { sourceIn, zxidIn, type FoundCopy, type HostCopies, type LastRestore } from "./find-copies.ts";
+import { identifyBackup, parseZxid, type FoundCopy, type HostCopies, type LastRestore } from "./find-copies.ts";
 import { epochOf, isUsable, operandOf, recommend, restoreEpochOf, type RankedCopy } from "./recommend.ts";
 
 export type ListedCopy = RankedCopy<FoundCopy>;
@@ -87,8 +87,8 @@ function unfinishedRestore(
 
 /** The restore may have moved its source aside. A server that was running has gone beyond its archive. */
 function sourceOf({ epoch, properties }: LastRestore, copies: readonly ListedCopy[]): ListedCopy | undefined {
-  if (properties.get("reason") !== "copy") return copies.find(({ source }) => source === sourceIn(properties));
-  const packed = zxidIn(properties.get("zxid")) ?? 0n;
+  if (properties.get("reason") !== "copy") return copies.find(({ source }) => source === identifyBackup(properties));
+  const packed = parseZxid(properties.get("zxid")) ?? 0n;
   return copies.findLast(
     ({ host, kind, dataId, zxid = 0n }) =>
       host === properties.get("node") && kind !== "backup" && restoreEpochOf(dataId) !== epoch && zxid >= packed,
@@ -176,7 +176,7 @@ function unreadWarnings(hosts: readonly HostCopies[]): readonly string[] {
 /** What a restore of data up to `zxid` discards, although a host may still have it. */
 export function lossWarnings({ hosts, health, copies, unfinished }: Situation, zxid: bigint): readonly string[] {
   // The operator was warned when this restore began.
-  if (unfinished !== undefined && zxidIn(unfinished.properties.get("zxid")) === zxid) return [];
+  if (unfinished !== undefined && parseZxid(unfinished.properties.get("zxid")) === zxid) return [];
   const newer = copies.filter(
     (copy) => (copy.origin === "own" || copy.origin === "unknown") && (copy.zxid ?? 0n) > zxid,
   );
