@@ -1,6 +1,6 @@
 // The output of `mesosc preflight --format json`. `npm run generate` derives its JSON Schema from these types.
 import { fileRange, type FileRange } from "../../compiler/diagnostics/file-range.ts";
-import type { Finding, HostResult } from "./results.ts";
+import type { PreflightFinding, HostResult } from "./results.ts";
 
 export interface PreflightJson {
   readonly cluster: string;
@@ -47,7 +47,7 @@ export function preflightJson(cluster: string, results: readonly HostResult[]): 
   };
 }
 
-function findingJson({ code, severity, service, message, remedy, allowed, span }: Finding): FindingJson {
+function findingJson({ code, severity, service, message, remedy, allowed, span }: PreflightFinding): FindingJson {
   return {
     code,
     severity,

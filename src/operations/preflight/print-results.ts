@@ -6,7 +6,7 @@ import { joinNames } from "../../compiler/link/names/collapse-ranges.ts";
 import { position } from "../../compiler/text/line-column.ts";
 import type { Span } from "../../compiler/text/source.ts";
 import { groupBy } from "../../support/group-by.ts";
-import type { Finding, HostResult } from "./results.ts";
+import type { PreflightFinding, HostResult } from "./results.ts";
 
 /** The reason that the script gives for a test that needs root. */
 const withoutRoot = "this requires root";
@@ -14,7 +14,7 @@ const withoutRoot = "this requires root";
 /** More requirements than this that are unknown for the same reason share an entry. */
 const listedPerReason = 3;
 
-interface HostFinding extends Finding {
+interface HostFinding extends PreflightFinding {
   readonly node: string;
 }
 
@@ -49,23 +49,23 @@ function locationOf({ source, start }: Span): string {
 }
 
 /** The same requirement on several hosts counts once. */
-function countOf(findings: readonly Finding[]): number {
+function countOf(findings: readonly PreflightFinding[]): number {
   return new Set(findings.map(({ message }) => message)).size;
 }
 
-function summaryOf(finding: Finding, count: number): Finding {
+function summaryOf(finding: PreflightFinding, count: number): PreflightFinding {
   const start = `can't check ${pluralize(count, "requirement")}`;
   if (finding.unknown === withoutRoot) return { ...finding, message: `${start} without root`, remedy: "add --sudo" };
   return { ...finding, message: `${start}: ${finding.unknown}`, remedy: "correct that; `--format json` lists them" };
 }
 
 /** Errors first, and unknown requirements last. */
-function rank({ severity, unknown }: Finding): number {
+function rank({ severity, unknown }: PreflightFinding): number {
   return (unknown === undefined ? 0 : 2) + (severity === "error" ? 0 : 1);
 }
 
 function entry(
-  finding: Finding,
+  finding: PreflightFinding,
   alike: readonly HostFinding[],
   location: string | undefined,
   palette: Palette,

@@ -26,7 +26,7 @@ export interface ScriptFailure {
 }
 
 /** A failure whose `{detail}` is filled in. */
-export interface Finding extends Failure {
+export interface PreflightFinding extends Failure {
   readonly service: string | undefined;
   readonly span: Span;
   /** If nothing is known about the requirement: the reason. */
@@ -37,7 +37,7 @@ export interface HostResult {
   readonly node: Node;
   /** An error makes a host not ready, even if some of its requirements are unknown. */
   readonly verdict: "ready" | "not-ready" | "unknown";
-  readonly findings: readonly Finding[];
+  readonly findings: readonly PreflightFinding[];
 }
 
 export function resultsOf(runs: readonly HostRun[]): readonly HostResult[] {
@@ -82,7 +82,7 @@ function parseOutput({ output, sentAt, receivedAt }: ScriptOutput): Report | Scr
 const noOutcome: readonly Outcome[] = [{ word: "unknown", detail: "the script gave no result" }];
 
 /** `skew` is that of the host's clock, in milliseconds. */
-function findingsFor(requirement: Requirement, reported = noOutcome, skew: number): readonly Finding[] {
+function findingsFor(requirement: Requirement, reported = noOutcome, skew: number): readonly PreflightFinding[] {
   const { failures, service, span, tolerance = Infinity } = requirement;
   const seconds = Math.abs(skew) / 1000;
   const skewed = { word: "skewed", detail: `${Math.round(seconds)} s ${skew > 0 ? "ahead of" : "behind"}` };
@@ -98,12 +98,12 @@ function findingsFor(requirement: Requirement, reported = noOutcome, skew: numbe
 function unreachable(
   { address, span }: Node,
   { reason, help = "check that `ssh` can connect" }: ScriptFailure,
-): Finding {
+): PreflightFinding {
   const found = failure(hostUnreachable, true, reason, help);
   return { ...found, service: undefined, span: address?.span ?? span, unknown: reason };
 }
 
-function verdictOn(findings: readonly Finding[]): HostResult["verdict"] {
+function verdictOn(findings: readonly PreflightFinding[]): HostResult["verdict"] {
   const open = findings.filter(({ allowed }) => allowed === undefined);
   if (open.some(({ severity, unknown }) => severity === "error" && unknown === undefined)) return "not-ready";
   return open.some(({ unknown }) => unknown !== undefined) ? "unknown" : "ready";

@@ -7,7 +7,7 @@ import { groupBy } from "../../support/group-by.ts";
 import { isKnownCertificate, type KnownCertificate, type PresentedCertificate } from "./presented-certificates.ts";
 import { isHealthy, type ClusterStatus, type Problem } from "./status.ts";
 
-interface Finding {
+interface CertificateFault {
   readonly code: typeof certificateExpiring;
   readonly subject?: string;
   readonly predicate: string;
@@ -19,7 +19,7 @@ export function withCertificateProblems(status: ClusterStatus, now: number): Clu
   return { ...status, problems: [...status.problems, ...certificateProblems(status, now)] };
 }
 
-/** Ports with the same finding share a problem. */
+/** Ports with the same fault share a problem. */
 function* certificateProblems({ cluster, services }: ClusterStatus, now: number): Iterable<Problem> {
   const due = now + 1000 * cluster.certificates.renewBeforeSeconds;
   for (const status of services) {
@@ -27,7 +27,7 @@ function* certificateProblems({ cluster, services }: ClusterStatus, now: number)
     // A service that is down or isn't serving completes no handshake, which is only a consequence.
     const certificates = status.certificates?.filter((each) => isKnownCertificate(each) || isHealthy(status) !== false);
     const found = (certificates ?? []).flatMap((each) =>
-      Array.from(findingsOf(each, now, due), (finding) => ({ ...finding, at: each.at })),
+      Array.from(findFaults(each, now, due), (fault) => ({ ...fault, at: each.at })),
     );
     for (const alike of groupBy(found, (each) => [each.subject, each.predicate, each.remedy].join()).values()) {
       const [{ code, subject = "certificate", predicate, remedy, at }] = alike;
@@ -38,7 +38,7 @@ function* certificateProblems({ cluster, services }: ClusterStatus, now: number)
   }
 }
 
-function* findingsOf(certificate: PresentedCertificate, now: number, due: number): Iterable<Finding> {
+function* findFaults(certificate: PresentedCertificate, now: number, due: number): Iterable<CertificateFault> {
   if (!isKnownCertificate(certificate)) {
     const { unknown, remedy } = certificate;
     if (remedy !== undefined) yield { code: certificateUnknown, predicate: `is unknown: ${unknown}`, remedy };

@@ -30,7 +30,7 @@ interface Delivered {
   readonly state: string;
 }
 
-interface Finding {
+interface InspectedBundle {
   /** Undefined if the host doesn't have the bundle. Its `files` are undefined if they couldn't be compared. */
   readonly record: BundleRecord | undefined;
   readonly problem?: string;
@@ -64,7 +64,12 @@ function readDelivered(files: NodeFiles, cluster: string): readonly Delivered[] 
   });
 }
 
-function inspect(bundle: Bundle, tree: NodeTree, collected: NodeFiles, all: readonly Delivered[] | undefined): Finding {
+function inspect(
+  bundle: Bundle,
+  tree: NodeTree,
+  collected: NodeFiles,
+  all: readonly Delivered[] | undefined,
+): InspectedBundle {
   const planned = bundleRecord(bundle, fileDigests(tree));
   const delivered = all?.find(({ record }) => record.name === bundle.name);
   const files = bundleFiles(tree, bundle);

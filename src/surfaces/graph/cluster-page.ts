@@ -9,7 +9,7 @@ import { render } from "../../compiler/targets/render.ts";
 import type { Span } from "../../compiler/text/source.ts";
 import { type Card, pictureOf } from "./picture.ts";
 import { drawPicture, type DrawOptions } from "./draw-cluster.ts";
-import type { Finding } from "./findings.ts";
+import type { DiagramFinding } from "./findings.ts";
 import { clientSettings, webInterfaces } from "./page-addresses.ts";
 import { element, escapeLines, escapeText } from "./svg.ts";
 
@@ -69,7 +69,7 @@ function nodeTable(nodes: readonly Node[]): string {
   return element("table", {}, ...shown.map((row) => element("tr", {}, ...cellsOf(row))));
 }
 
-function findingText({ number, severity, message, help }: Finding): string {
+function findingText({ number, severity, message, help }: DiagramFinding): string {
   const advice = help === undefined ? "" : `<br>${withCode(help)}`;
   return element("p", { class: severity }, `<strong>${number} ${severity}:</strong> ${withCode(message)}${advice}`);
 }

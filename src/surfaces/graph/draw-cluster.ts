@@ -5,7 +5,7 @@ import { type DrawCard, pictureOf, type Picture } from "./picture.ts";
 import { formatPosition } from "../../compiler/generate/describe-origin.ts";
 import { drawHosts } from "./draw-hosts.ts";
 import { drawRoles } from "./draw-roles.ts";
-import type { Finding } from "./findings.ts";
+import type { DiagramFinding } from "./findings.ts";
 import { badges } from "./marks.ts";
 import { styleSheet, type Theme } from "./style.ts";
 import { column, element, escapeText, fonts, formatCode, labeled, textLine, type Drawing } from "./svg.ts";
@@ -73,7 +73,7 @@ function section(title: string, drawing: Drawing): readonly Drawing[] {
 const lineHeight = 17;
 const indent = 28;
 
-function drawFindings(findings: readonly Finding[], more: number, width: number, card: DrawCard): Drawing {
+function drawFindings(findings: readonly DiagramFinding[], more: number, width: number, card: DrawCard): Drawing {
   const rest = {
     height: lineHeight,
     draw: (x: number, y: number) => textLine(`and ${more} more`, "muted", x + indent, y + 13),
@@ -81,7 +81,7 @@ function drawFindings(findings: readonly Finding[], more: number, width: number,
   return column([...findings.map((finding) => drawFinding(finding, width, card)), ...(more > 0 ? [rest] : [])], 8);
 }
 
-function drawFinding(finding: Finding, width: number, card: DrawCard): Drawing {
+function drawFinding(finding: DiagramFinding, width: number, card: DrawCard): Drawing {
   const { number, severity, code, message, help = "", why, span } = finding;
   const text = `${severity}: ${message}`;
   const lines = wrapText(text, width - indent, fonts.text, 4);

@@ -7,7 +7,7 @@ import type { Client } from "../../compiler/model/clients/client.ts";
 import type { Cluster, Member, Node, Role } from "../../compiler/model/cluster.ts";
 import { isWithin, type Span } from "../../compiler/text/source.ts";
 
-export interface Finding extends Description {
+export interface DiagramFinding extends Description {
   /** The number on its badges in the picture. */
   readonly number: number;
   readonly why: string;
@@ -25,7 +25,7 @@ const maxFindings = 20;
 export function findingsOf(
   { diagnostics, files }: Analysis,
   cluster: Cluster,
-): { readonly findings: readonly Finding[]; readonly more: number } {
+): { readonly findings: readonly DiagramFinding[]; readonly more: number } {
   const declarations = files.flatMap((file) => file.declarations.map(({ span }) => span));
   const { inFull, versions } = rankByHarm(diagnostics);
   const all = severities.flatMap((severity) => inFull.filter(({ code }) => code.severity === severity));
@@ -45,7 +45,7 @@ function subjectOf(
   diagnostic: Diagnostic,
   cluster: Cluster,
   declarations: readonly Span[],
-): Pick<Finding, "role" | "client" | "nodes"> {
+): Pick<DiagramFinding, "role" | "client" | "nodes"> {
   const { span } = diagnostic;
   const named = namedNodes(diagnostic, cluster);
   const role = cluster.roles.find(({ syntax }) => isWithin(span, syntax.span));

@@ -4,7 +4,7 @@ import { portsOf, type Port } from "../../compiler/model/network/ports.ts";
 import { membersOn, type Cluster, type Member, type Node } from "../../compiler/model/cluster.ts";
 import { countDomains, failureDomains } from "../../compiler/model/failure-domains.ts";
 import { faultToleranceOf } from "../../operations/status/fault-tolerance.ts";
-import type { Finding } from "./findings.ts";
+import type { DiagramFinding } from "./findings.ts";
 import { serviceName } from "./short-names.ts";
 
 export interface Hosts {
@@ -31,19 +31,19 @@ export interface Stack {
   readonly nodes: readonly Node[];
   readonly services: readonly DrawnService[];
   /** The findings about the nodes themselves. */
-  readonly findings: readonly Finding[];
+  readonly findings: readonly DiagramFinding[];
 }
 
 export interface DrawnService {
   readonly member: Member;
   readonly ports: readonly Port[];
-  readonly findings: readonly Finding[];
+  readonly findings: readonly DiagramFinding[];
 }
 
 /** Larger groups are collapsed into a stack. The limit is higher for voters, because each one affects the quorum. */
 const maxUncollapsed = { voters: 9, others: 3 };
 
-export function hostsOf(cluster: Cluster, findings: readonly Finding[]): Hosts {
+export function hostsOf(cluster: Cluster, findings: readonly DiagramFinding[]): Hosts {
   const domain = failureDomains.find((key) => countDomains(cluster, key) > 1);
   const nodes = cluster.nodes.map((node) => describeNode(node, cluster, findings));
   const byRack = groupBy(nodes, ({ node }) => (domain && node.settings.get(domain)?.text) ?? "");
@@ -69,7 +69,7 @@ export function hostsOf(cluster: Cluster, findings: readonly Finding[]): Hosts {
   };
 }
 
-function describeNode(node: Node, cluster: Cluster, findings: readonly Finding[]) {
+function describeNode(node: Node, cluster: Cluster, findings: readonly DiagramFinding[]) {
   const here = findings.filter(({ nodes }) => nodes?.has(node));
   const services = membersOn(cluster, node).map((member) => ({
     member,
@@ -77,7 +77,7 @@ function describeNode(node: Node, cluster: Cluster, findings: readonly Finding[]
     findings: here.filter(({ role }) => role === member.role),
   }));
   const own = here.filter(({ role }) => role === undefined);
-  const numbers = (of: readonly Finding[]): number[] => of.map(({ number }) => number);
+  const numbers = (of: readonly DiagramFinding[]): number[] => of.map(({ number }) => number);
   const shape = JSON.stringify([
     numbers(own),
     services.map((service) => [

@@ -1,5 +1,5 @@
 // Draws the numbered badges of findings and the fault tolerance symbols.
-import type { Finding } from "./findings.ts";
+import type { DiagramFinding } from "./findings.ts";
 import { element, fonts, textLine, type Drawing } from "./svg.ts";
 import { wrapText } from "./text-width.ts";
 import type { Verdict } from "./fault-tolerance.ts";
@@ -8,12 +8,12 @@ const badgeSize = 18;
 const badgeSpace = badgeSize + 3;
 const maxBadges = 4;
 
-export function badgesWidth({ length }: readonly Finding[]): number {
+export function badgesWidth({ length }: readonly DiagramFinding[]): number {
   return Math.min(length, maxBadges) * badgeSpace;
 }
 
 /** Draws the badges from `x` to the right. If there are too many, the last badge shows the remaining count. */
-export function badges(findings: readonly Finding[], x: number, middle: number): string {
+export function badges(findings: readonly DiagramFinding[], x: number, middle: number): string {
   const shown = findings.slice(0, findings.length > maxBadges ? maxBadges - 1 : maxBadges);
   const more = findings.length - shown.length;
   const texts = shown.map(({ number, severity }) => ({ text: String(number), severity }));

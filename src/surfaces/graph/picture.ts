@@ -7,7 +7,7 @@ import { groupBy } from "../../support/group-by.ts";
 import { arrowsOf, type Arrow } from "./arrows.ts";
 import { faultToleranceOf, type FaultTolerance } from "../../operations/status/fault-tolerance.ts";
 import { verdictsOf, type Verdict } from "./fault-tolerance.ts";
-import { findingsOf, type Finding } from "./findings.ts";
+import { findingsOf, type DiagramFinding } from "./findings.ts";
 import { hostsOf, type Hosts } from "./hosts.ts";
 
 export interface Picture {
@@ -16,7 +16,7 @@ export interface Picture {
   readonly clients: readonly ClientView[];
   readonly arrows: readonly Arrow[];
   readonly hosts: Hosts;
-  readonly findings: readonly Finding[];
+  readonly findings: readonly DiagramFinding[];
   /** The number of omitted findings. */
   readonly more: number;
 }
@@ -26,13 +26,13 @@ export interface RoleView {
   readonly tolerance: FaultTolerance | undefined;
   readonly verdicts: readonly Verdict[];
   readonly connectsTo: readonly Role[];
-  readonly findings: readonly Finding[];
+  readonly findings: readonly DiagramFinding[];
 }
 
 export interface ClientView {
   readonly client: Client;
   readonly arrows: readonly Arrow[];
-  readonly findings: readonly Finding[];
+  readonly findings: readonly DiagramFinding[];
 }
 
 /** Also works for a cluster with errors. Undefined if there is no cluster. */
@@ -78,7 +78,7 @@ export interface Card {
   /** Additional paragraphs for the HTML page. */
   readonly notes?: readonly string[];
   readonly nodes?: readonly Node[];
-  readonly findings?: readonly Finding[];
+  readonly findings?: readonly DiagramFinding[];
   /** Its declaration in the cluster file. */
   readonly span: Span | undefined;
 }

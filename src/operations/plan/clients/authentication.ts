@@ -3,7 +3,7 @@ import { accessParts, accessValue, type AccessFile } from "../../../compiler/rec
 import { isSameValue } from "../../../readers/records/compare.ts";
 import { kerberosPart } from "../../../compiler/record/peer-credentials.ts";
 import type { RecordText, RecordValue } from "../../../compiler/record/record.ts";
-import { timingOf, type Finding, type Works } from "./client-change.ts";
+import { timingOf, type RequiredChange, type Works } from "./client-change.ts";
 import { appliesTo, type Server, type Servers, type Timeline } from "./timeline.ts";
 
 type Answer = boolean | undefined;
@@ -68,7 +68,7 @@ export function sessionCredentials(
   timeline: Timeline,
   old: string | undefined,
   next: string | undefined,
-): readonly Finding[] {
+): readonly RequiredChange[] {
   const worksAs = (user: string | undefined, sources: Servers): Works<Servers> =>
     user === undefined
       ? everywhere((server) => !requires(server, "credentials"))
@@ -101,7 +101,11 @@ function credentialsAction(old: string | undefined, next: string | undefined, is
 }
 
 /** For HTTP credentials and client certificates, which a server ignores unless it requires them. `title` names the role. */
-export function proofChange(timeline: Timeline, file: "credentials" | "truststore", title: string): readonly Finding[] {
+export function proofChange(
+  timeline: Timeline,
+  file: "credentials" | "truststore",
+  title: string,
+): readonly RequiredChange[] {
   const worksFor = (sources: Servers): Works<Servers> =>
     configuredFor(
       sources,
@@ -118,7 +122,7 @@ export function proofChange(timeline: Timeline, file: "credentials" | "truststor
 }
 
 /** A client can trust both CAs at any time. */
-export function caChange({ states, first }: Timeline, title: string): readonly Finding[] {
+export function caChange({ states, first }: Timeline, title: string): readonly RequiredChange[] {
   const isTrusted = configuredFor(first, (server, source) =>
     honors(server, "certificate", grantOf(source, "certificate")),
   );

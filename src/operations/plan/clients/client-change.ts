@@ -27,27 +27,28 @@ export interface ClientChange {
   readonly action: string;
 }
 
-export type Finding = Omit<ClientChange, "client">;
+/** A change before it is attributed to a client. */
+export type RequiredChange = Omit<ClientChange, "client">;
 
 /** `must change after step 1 and before step 2, or it is cut off: authenticate as solr` */
-export function clientChangeText(change: Finding): string {
+export function clientChangeText(change: RequiredChange): string {
   return `${timingText(change)}: ${change.action}`;
 }
 
 /** `must change before step 2, or it is cut off. Authenticate as solr`; clients.py writes the same sentences. */
-export function clientSentences(change: Finding): string {
+export function clientSentences(change: RequiredChange): string {
   return `${timingText(change)}. ${capitalize(change.action)}`;
 }
 
 /** For when the steps are done. Empty for a precaution, which is then too late. */
-export function reminderText(change: Finding): string {
+export function reminderText(change: RequiredChange): string {
   const { subject, urgency, after, before } = change;
   const isPrecaution = urgency === "must" || (urgency === "verify" && subject === "addresses" && after === 0);
   if (isPrecaution && after < (before ?? 0)) return "";
   return clientSentences({ ...change, after: 0, before: before === undefined ? undefined : 0 });
 }
 
-export function timingText({ urgency, after, before }: Finding, cite = citeStep): string {
+export function timingText({ urgency, after, before }: RequiredChange, cite = citeStep): string {
   const verb = urgency === "verify" ? "may have to change" : `${urgency} change`;
   if (before === undefined) return after === 0 ? verb : `${verb} after ${cite(after)}`;
   if (after < before) {
@@ -67,7 +68,7 @@ export function timingOf<State>(
   states: readonly State[],
   oldWorks: Works<State>,
   newWorks: Works<State>,
-): Pick<Finding, "urgency" | "after" | "before"> {
+): Pick<RequiredChange, "urgency" | "after" | "before"> {
   const answers = states.map(oldWorks);
   const after = Math.min(states.findLastIndex((state) => newWorks(state) !== true) + 1, states.length - 1);
   const before = answers.findIndex((answer) => answer !== true);

@@ -7,7 +7,7 @@ import { isWildcard } from "../../../compiler/model/network/loopback.ts";
 import { clientOf } from "../../../compiler/record/server-address.ts";
 import { memoizeByText } from "../../../support/memoize.ts";
 import { ownLine } from "../changes/observers.ts";
-import { timingOf, type Finding } from "./client-change.ts";
+import { timingOf, type RequiredChange } from "./client-change.ts";
 import { appliesTo, settingText, type Server, type Servers, type Timeline } from "./timeline.ts";
 
 export type Purpose = "session" | "api" | "metrics";
@@ -92,7 +92,7 @@ export function addressChange(
   { states }: Timeline,
   purpose: Purpose,
   list: string,
-): readonly Finding[] {
+): readonly RequiredChange[] {
   const edits = editsBetween(old, next);
   const switchesTls = old.length > 0 && next.length > 0 && old[0]?.tls !== next[0]?.tls;
   if (edits.length === 0 && !switchesTls) return [];

@@ -8,7 +8,7 @@ import type { BundleChange } from "../changes/bundle-changes.ts";
 import { kindOf } from "../steps/step-kinds.ts";
 import type { TimedAction, Step } from "../steps/step.ts";
 import { caChange, proofChange } from "./authentication.ts";
-import type { ClientChange, Finding } from "./client-change.ts";
+import type { ClientChange, RequiredChange } from "./client-change.ts";
 import { addressChange, endpointsOf, isVoter, likelyTls, type Purpose } from "./endpoints.ts";
 import { withLockouts } from "./lockouts.ts";
 import { sessionChanges } from "./sessions.ts";
@@ -42,7 +42,7 @@ export function planClients(cluster: Cluster, rollout: Rollout, bundles: readonl
     return timeline;
   };
   const sessions = new Map(clientRecords(cluster).map((each) => [each.name, each]));
-  const findingsOf = (client: Client): readonly Finding[] => {
+  const listChanges = (client: Client): readonly RequiredChange[] => {
     const next = sessions.get(client.name);
     const old = next && earlierClient(rollout.deployed, next);
     const monitored = monitoredRoles(client, cluster, rollout).map(timelineFor);
@@ -56,7 +56,7 @@ export function planClients(cluster: Cluster, rollout: Rollout, bundles: readonl
     ].filter(({ subject }) => subject !== "buffer" || client.product?.ignoresMaxBuffer !== true);
   };
   const changes = cluster.clients.flatMap((client) =>
-    firstOfEach(findingsOf(client), ({ action }) => action).map((finding) => ({ client: client.name, ...finding })),
+    firstOfEach(listChanges(client), ({ action }) => action).map((change) => ({ client: client.name, ...change })),
   );
   const hasRemovals = rollout.changes.some(({ kind }) => kind === "removed");
   const ownEnsembles = cluster.ensembles.filter(({ external }) => !external);
@@ -70,13 +70,13 @@ export function planClients(cluster: Cluster, rollout: Rollout, bundles: readonl
   };
 }
 
-/** For a client that may be new. The last finding is the one about all of its settings. */
-function withPathAdvice(findings: readonly Finding[], { name, product, zk }: Client): readonly Finding[] {
-  const last = findings.at(-1);
-  if (last === undefined || zk === undefined || !needsExistingPath(product, zk.path)) return findings;
+/** For a client that may be new. The last change is the one about all of its settings. */
+function withPathAdvice(changes: readonly RequiredChange[], { name, product, zk }: Client): readonly RequiredChange[] {
+  const last = changes.at(-1);
+  if (last === undefined || zk === undefined || !needsExistingPath(product, zk.path)) return changes;
   const source =
     last.subject === "earlier-settings" ? "which also" : `and run \`mesosc client-config --for ${name}\`, which`;
-  return findings.with(-1, {
+  return changes.with(-1, {
     ...last,
     action: `${last.action}, ${source} prints the command that creates \`${zk.path}\``,
   });
@@ -95,7 +95,7 @@ function monitoredRoles({ uses }: Client, { roles }: Cluster, { changes }: Rollo
 }
 
 /** The same for all clients of a role, because only the role's settings decide how they connect. */
-const useChanges = memoizeByText((timeline: Timeline, access): readonly Finding[] => {
+const useChanges = memoizeByText((timeline: Timeline, access): readonly RequiredChange[] => {
   const purpose: Purpose = access === "metrics" ? access : "api";
   const { first, last } = timeline;
   const sample = last[0] ?? first[0];
@@ -107,7 +107,8 @@ const useChanges = memoizeByText((timeline: Timeline, access): readonly Finding[
   const [old, next] = [endpointsOf(first, purpose, hadTls), endpointsOf(last, purpose, tls)];
   const list = `its ${purpose === "metrics" ? "scrape targets" : "addresses"} for ${title}`;
   // If there is also a plaintext port, the client may not use TLS at all.
-  const ifUsed = (finding: Finding): Finding => (offers(first, false) ? { ...finding, urgency: "verify" } : finding);
+  const ifUsed = (change: RequiredChange): RequiredChange =>
+    offers(first, false) ? { ...change, urgency: "verify" } : change;
   const found = addressChange(old, next, timeline, purpose, list).map((each) => (hadTls ? ifUsed(each) : each));
   if (old.length === 0 || next.length === 0) return found;
   // ZooKeeper authenticates only sessions.
@@ -122,7 +123,7 @@ function alertChanges(
   monitored: readonly Timeline[],
   { steps }: Rollout,
   bundles: readonly BundleChange[],
-): readonly Finding[] {
+): readonly RequiredChange[] {
   if (monitored.length === 0) return [];
   const inputsOf = (servers: Servers): string => {
     const limits = servers.map((server) =>

@@ -4,7 +4,7 @@ import { accessValue } from "../../../compiler/record/access-parts.ts";
 import type { ClientRecord } from "../../../compiler/record/record.ts";
 import { parseClientAddress } from "../../../compiler/record/server-line.ts";
 import { caChange, proofChange, requires, sessionCredentials } from "./authentication.ts";
-import { timingOf, type Finding } from "./client-change.ts";
+import { timingOf, type RequiredChange } from "./client-change.ts";
 import { addressChange, countReachable, endpointsOf, likelyTls, listText, type Endpoint } from "./endpoints.ts";
 import { staleList, staleListText } from "./stale-lists.ts";
 import { settingText, type Server, type Timeline } from "./timeline.ts";
@@ -14,7 +14,7 @@ export function sessionChanges(
   old: ClientRecord | undefined,
   next: ClientRecord,
   timelineOf: (ensemble: string) => Timeline,
-): readonly Finding[] {
+): readonly RequiredChange[] {
   const timeline = timelineOf(next.ensemble);
   const isMove = old !== undefined && old.ensemble !== next.ensemble && timelineOf(old.ensemble) !== timeline;
   // A renamed ensemble has no servers under its old name.
@@ -41,7 +41,7 @@ function readyAfter({ states, last }: Timeline, { tls }: ClientRecord): number {
   return states.findLastIndex((servers) => countReachable(endpoints, servers, "session") < endpoints.length) + 1;
 }
 
-function move(from: Timeline, to: Timeline, next: ClientRecord): Finding {
+function move(from: Timeline, to: Timeline, next: ClientRecord): RequiredChange {
   const timing = timingOf(
     from.states,
     (servers) => servers.length > 0 || from.first.length === 0,
@@ -52,7 +52,7 @@ function move(from: Timeline, to: Timeline, next: ClientRecord): Finding {
 }
 
 /** A firewall admits a client only at the port that it is declared to use, even if the servers keep its old port. */
-function behindFirewall(change: Finding, { closes }: Timeline, { opens }: Timeline): Finding {
+function behindFirewall(change: RequiredChange, { closes }: Timeline, { opens }: Timeline): RequiredChange {
   const after = Math.max(change.after, opens);
   return closes === 0 ? { ...change, after } : { ...change, urgency: "must", after, before: change.before ?? closes };
 }
@@ -62,7 +62,7 @@ function serverChanges(
   next: ClientRecord,
   hadTls: boolean,
   timeline: Timeline,
-): readonly Finding[] {
+): readonly RequiredChange[] {
   const offered = endpointsOf(timeline.first, "session", hadTls);
   const wanted = endpointsOf(timeline.last, "session", next.tls);
   // After an interrupted rollout, some servers already have addresses that the client lacks.
@@ -110,9 +110,9 @@ function splitAddress(address: string): Pick<Endpoint, "host" | "port"> {
   return { host, port: Number(port) };
 }
 
-function recordedChanges(old: ClientRecord, next: ClientRecord, timeline: Timeline): readonly Finding[] {
+function recordedChanges(old: ClientRecord, next: ClientRecord, timeline: Timeline): readonly RequiredChange[] {
   const found = [...sessionCredentials(timeline, old.user, next.user), ...tlsVersionChange(old, next, timeline)];
-  const should = (subject: Finding["subject"], action: string): void => {
+  const should = (subject: RequiredChange["subject"], action: string): void => {
     found.push({ subject, urgency: "should", after: 0, action });
   };
   if (old.path !== next.path)
@@ -129,7 +129,7 @@ function recordedChanges(old: ClientRecord, next: ClientRecord, timeline: Timeli
 }
 
 /** Assumes whichever settings the deployed servers accept and the rollout ends. */
-function unrecordedChanges(next: ClientRecord, timeline: Timeline): readonly Finding[] {
+function unrecordedChanges(next: ClientRecord, timeline: Timeline): readonly RequiredChange[] {
   const { first, last } = timeline;
   // A JAAS file may be only for authentication between the servers.
   const mayAuthenticate = next.user !== undefined || first.some((each) => requires(each, "credentials"));
@@ -153,7 +153,7 @@ function tlsVersionChange(
   old: ClientRecord,
   { tlsVersions }: ClientRecord,
   { states, first }: Timeline,
-): readonly Finding[] {
+): readonly RequiredChange[] {
   const lost = old.tlsVersions?.filter((each) => tlsVersions?.includes(each) === false) ?? [];
   if (tlsVersions === undefined || lost.length === 0) return [];
   const { before } = timingOf(
@@ -169,7 +169,7 @@ function bufferOf(server: Server | undefined): string | undefined {
   return server && settingText(server, server.target.rollout.access?.maxBuffer);
 }
 
-function bufferChange({ maxBuffer }: ClientRecord, { states, last }: Timeline): Finding {
+function bufferChange({ maxBuffer }: ClientRecord, { states, last }: Timeline): RequiredChange {
   const timing = timingOf(
     states,
     () => true,
