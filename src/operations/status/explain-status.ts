@@ -1,7 +1,7 @@
 // Adds the hosts' own evidence to a status: how each service has ended, and what earlier runs have left unfinished.
 import { serviceUnregistered } from "./codes.ts";
 import { groupBy } from "../../support/group-by.ts";
-import { diagnosisOf } from "./diagnosis.ts";
+import { diagnoseService } from "./diagnosis.ts";
 import type { Announcements } from "./exits.ts";
 import type { HostReport, HostReports } from "./host-report.ts";
 import { findRunningMembers } from "./running-members.ts";
@@ -50,7 +50,7 @@ function withDiagnoses(
     if (report === undefined || !isSelected(each)) return each;
     const peers = member.role.kind === "agents" ? [] : listPeers(each, byRole.get(member.role) ?? []);
     const surroundings = { peers, isUnregistered: unregistered.has(each.service) };
-    return { ...each, diagnosis: diagnosisOf(each, surroundings, report, announced) };
+    return { ...each, diagnosis: diagnoseService(each, surroundings, report, announced) };
   });
 }
 

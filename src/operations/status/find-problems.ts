@@ -9,7 +9,7 @@ import { isAddress, isList, isRecordText, isServerList, printRecordValue } from 
 import { leaderMissing, serviceDiffers, serviceDown, statusUnknown, type DifferenceData } from "./codes.ts";
 import { isSameSetting, printSettingName } from "../../readers/records/setting-name.ts";
 import { withHiddenValues } from "../plan/changes/hidden-values.ts";
-import { isRecognized } from "./probe-service.ts";
+import { isRecognized } from "./probe-result.ts";
 import { frameworkProblems, registeredAgents } from "./registrations.ts";
 import { findRunningMembers } from "./running-members.ts";
 import type { LiveService } from "./service.ts";

@@ -1,6 +1,6 @@
 // Uses repeated samples to determine whether a ZooKeeper server and its leader share one history.
 import { epochOf } from "../backup/restore/recommend.ts";
-import type { ProbeResult } from "./probe-service.ts";
+import type { ProbeResult } from "./probe-result.ts";
 
 /** A server's position in its transaction history. */
 export interface Position {

@@ -24,7 +24,7 @@ import {
 } from "../../readers/records/compare.ts";
 import type { ClusterRecord, ServiceRecord } from "../../compiler/record/record.ts";
 import { describePredecessor } from "../../readers/records/predecessor.ts";
-import { emptyProbeResult, type ProbeResult } from "./probe-service.ts";
+import { emptyProbeResult, type ProbeResult } from "./probe-result.ts";
 import { collectedCertificates } from "./presented-certificates.ts";
 import { isOwnScript } from "./compare-files.ts";
 import { differencesIn } from "./find-problems.ts";

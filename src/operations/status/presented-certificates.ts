@@ -7,7 +7,7 @@ import { readPem, type Certificate } from "../../support/pem.ts";
 import { ifKnown, isKnown } from "../../support/secret.ts";
 import type { NodeFiles } from "../../readers/hosts/files/node-files.ts";
 import { requestChain } from "./connection.ts";
-import type { ProbeResult } from "./probe-service.ts";
+import type { ProbeResult } from "./probe-result.ts";
 import type { LiveService } from "./service.ts";
 
 export interface KnownCertificate {

@@ -8,7 +8,7 @@ import { probeService } from "./probe-service.ts";
 import { divergedServers } from "./diverged-servers.ts";
 import { ownProblems, roleProblems } from "./find-problems.ts";
 import { withRegisteredLeaders } from "./registrations.ts";
-import { runningService } from "./running-record.ts";
+import { buildRunningRecord } from "./running-record.ts";
 import { hostNameIn, servicesOf, type LiveService, type TlsIdentity } from "./service.ts";
 import { withSilentLeaders } from "./silent-leader.ts";
 import type { ClusterStatus, ServiceStatus } from "./status.ts";
@@ -36,7 +36,7 @@ export async function probeCluster(
   };
   const inspect = async (service: LiveService): Promise<ServiceStatus> => {
     const probe = await probeService(service, milliseconds);
-    const { record, notKnown } = runningService(service, probe);
+    const { record, notKnown } = buildRunningRecord(service, probe);
     const { changes } = compareServices(record, service.desired, service.member.role.target, hostName);
     const certificates = await probeCertificates(service, probe, milliseconds);
     const tls = await tlsDifference(service, probe, milliseconds);

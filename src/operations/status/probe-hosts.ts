@@ -7,9 +7,10 @@ import { differencesIn, healthProblems, roleProblems } from "./find-problems.ts"
 import { openHostConnection, type Relay } from "./host-connection.ts";
 import { maxConcurrency } from "./probe-cluster.ts";
 import { uncollected } from "./inspect-hosts.ts";
-import { probeService, type ProbeResult } from "./probe-service.ts";
+import { probeService } from "./probe-service.ts";
+import type { ProbeResult } from "./probe-result.ts";
 import { withRegisteredLeaders } from "./registrations.ts";
-import { runningService } from "./running-record.ts";
+import { buildRunningRecord } from "./running-record.ts";
 import type { LiveService } from "./service.ts";
 import { withSilentLeaders } from "./silent-leader.ts";
 import { withServices, type ClusterStatus, type Problem, type ServiceStatus } from "./status.ts";
@@ -61,7 +62,7 @@ export async function probeHosts(
 /** No package or JAR file shows the version of a container. `changes` omits those in the files, which are reported already. */
 function withReportedVersion(status: ServiceStatus): ServiceStatus {
   const { service, probe } = status;
-  const reported = runningService(service, { ...probe, options: [] });
+  const reported = buildRunningRecord(service, { ...probe, options: [] });
   if (!status.notKnown.includes("release") || reported.notKnown.includes("release")) return { ...status, changes: [] };
   const { changes } = compareServices(reported.record, service.desired, service.member.role.target, (host) => host);
   const notKnown = status.notKnown.filter((name) => name !== "release");

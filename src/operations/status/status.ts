@@ -7,7 +7,7 @@ import type { ServiceRecord } from "../../compiler/record/record.ts";
 import type { BackupListing, UnknownListing } from "../backup/listing.ts";
 import type { Samples } from "./counters/sample.ts";
 import type { PresentedCertificate } from "./presented-certificates.ts";
-import type { ProbeResult } from "./probe-service.ts";
+import type { ProbeResult } from "./probe-result.ts";
 import type { LiveService } from "./service.ts";
 import type { TlsDifference } from "./tls-mode.ts";
 

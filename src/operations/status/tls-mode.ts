@@ -2,7 +2,7 @@
 import { healthOf } from "../../compiler/model/health.ts";
 import { findEnabled, tlsVariablesOf } from "../../compiler/model/tls/libprocess-tls.ts";
 import { openConnection, requestChain, type Endpoint } from "./connection.ts";
-import { isRecognized, type ProbeResult } from "./probe-service.ts";
+import { isRecognized, type ProbeResult } from "./probe-result.ts";
 import type { LiveService } from "./service.ts";
 
 /** `optional` means that plaintext is accepted too. */

@@ -5,7 +5,7 @@ import type { Node } from "../../compiler/model/cluster.ts";
 import { groupBy } from "../../support/group-by.ts";
 import { TextUnknown } from "../../support/secret.ts";
 import { openHostConnection, type Relay } from "./host-connection.ts";
-import { emptyProbeResult, type ProbeResult } from "./probe-service.ts";
+import { emptyProbeResult, type ProbeResult } from "./probe-result.ts";
 import type { LiveService } from "./service.ts";
 import { isHealthy, type ServiceStatus } from "./status.ts";
 

@@ -6,7 +6,7 @@ import { hostScript } from "../../../src/operations/runtime-files.ts";
 import type { Relay } from "../../../src/operations/status/host-connection.ts";
 import { printStatus } from "../../../src/operations/status/print-status.ts";
 import { probeHosts } from "../../../src/operations/status/probe-hosts.ts";
-import { emptyProbeResult } from "../../../src/operations/status/probe-service.ts";
+import { emptyProbeResult } from "../../../src/operations/status/probe-result.ts";
 import { servicesOf } from "../../../src/operations/status/service.ts";
 import { analysisOf } from "../../helpers/analyze.ts";
 import { unwrapped } from "../../helpers/status-output.ts";

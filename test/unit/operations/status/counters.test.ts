@@ -9,7 +9,7 @@ import type { Connection } from "../../../../src/operations/status/connection.ts
 import type { Relay } from "../../../../src/operations/status/host-connection.ts";
 import { statusMetrics } from "../../../../src/operations/status/monitoring/status-metrics.ts";
 import { printStatus } from "../../../../src/operations/status/print-status.ts";
-import { emptyProbeResult } from "../../../../src/operations/status/probe-service.ts";
+import { emptyProbeResult } from "../../../../src/operations/status/probe-result.ts";
 import { servicesOf } from "../../../../src/operations/status/service.ts";
 import { statusJson } from "../../../../src/operations/status/status-json.ts";
 import { isAdvisory, openProblems, type ClusterStatus } from "../../../../src/operations/status/status.ts";

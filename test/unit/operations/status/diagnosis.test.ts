@@ -8,7 +8,7 @@ import type { Sessions } from "../../../../src/operations/ssh/sessions.ts";
 import { ownProblems, roleProblems } from "../../../../src/operations/status/find-problems.ts";
 import { printHistory } from "../../../../src/operations/status/print-diagnoses.ts";
 import { printStatus } from "../../../../src/operations/status/print-status.ts";
-import { emptyProbeResult, type ProbeResult } from "../../../../src/operations/status/probe-service.ts";
+import { emptyProbeResult, type ProbeResult } from "../../../../src/operations/status/probe-result.ts";
 import { servicesOf } from "../../../../src/operations/status/service.ts";
 import { statusJson } from "../../../../src/operations/status/status-json.ts";
 import type { ServiceStatus } from "../../../../src/operations/status/status.ts";

@@ -1,8 +1,8 @@
 // Which exits `status --ssh` counts as crashes.
 import { expect, test } from "vitest";
-import { diagnosisOf } from "../../../../src/operations/status/diagnosis.ts";
+import { diagnoseService } from "../../../../src/operations/status/diagnosis.ts";
 import { parseReport } from "../../../../src/operations/status/host-report.ts";
-import { emptyProbeResult, type ProbeResult } from "../../../../src/operations/status/probe-service.ts";
+import { emptyProbeResult, type ProbeResult } from "../../../../src/operations/status/probe-result.ts";
 import { disruptionsIn, historyIn } from "../../../../src/operations/status/runs.ts";
 import { servicesOf } from "../../../../src/operations/status/service.ts";
 import type { Diagnosis } from "../../../../src/operations/status/status.ts";
@@ -35,7 +35,7 @@ function diagnose(
   const probe = { ...emptyProbeResult, state };
   const status = { service, probe, record: service.desired, notKnown: [], changes: [], next: [] };
   const disruptions = disruptionsIn(historyIn(new Map([["m1", report]]), "c"));
-  return diagnosisOf(status, { peers: [], isUnregistered: false }, report, {
+  return diagnoseService(status, { peers: [], isUnregistered: false }, report, {
     disruptions,
     foundations: ["zookeeper", "mesos-master"],
   });

@@ -4,8 +4,8 @@ import { plain } from "../../../../src/compiler/diagnostics/palette.ts";
 import type { Relay } from "../../../../src/operations/status/host-connection.ts";
 import { printStatus } from "../../../../src/operations/status/print-status.ts";
 import { probeHosts } from "../../../../src/operations/status/probe-hosts.ts";
-import { emptyProbeResult } from "../../../../src/operations/status/probe-service.ts";
-import { runningService } from "../../../../src/operations/status/running-record.ts";
+import { emptyProbeResult } from "../../../../src/operations/status/probe-result.ts";
+import { buildRunningRecord } from "../../../../src/operations/status/running-record.ts";
 import { servicesOf } from "../../../../src/operations/status/service.ts";
 import { analysisOf } from "../../../helpers/analyze.ts";
 
@@ -34,6 +34,6 @@ test.each([
   const text =
     "cluster c { os = debian12 }\nnode m1 at 127.0.0.1\nensemble main on m1\nmasters on m1 { version = 1.11.0-0.9.0 }";
   const master = servicesOf(analysisOf(text).cluster ?? expect.unreachable()).at(-1) ?? expect.unreachable();
-  const { record, notKnown } = runningService(master, { ...emptyProbeResult, facts: { release: reported } });
+  const { record, notKnown } = buildRunningRecord(master, { ...emptyProbeResult, facts: { release: reported } });
   expect([record.release, !notKnown.includes("release")]).toEqual([release, isKnown]);
 });

@@ -6,7 +6,7 @@ import type { Relay } from "../../../../src/operations/status/host-connection.ts
 import { statusMetrics } from "../../../../src/operations/status/monitoring/status-metrics.ts";
 import { printStatus } from "../../../../src/operations/status/print-status.ts";
 import { probeHosts } from "../../../../src/operations/status/probe-hosts.ts";
-import { emptyProbeResult, type ProbeResult } from "../../../../src/operations/status/probe-service.ts";
+import { emptyProbeResult, type ProbeResult } from "../../../../src/operations/status/probe-result.ts";
 import { servicesOf } from "../../../../src/operations/status/service.ts";
 import { statusJson } from "../../../../src/operations/status/status-json.ts";
 import type { ClusterStatus, ServiceStatus } from "../../../../src/operations/status/status.ts";

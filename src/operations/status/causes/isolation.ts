@@ -1,0 +1,47 @@
+// Explains an outage by a server's separation from its peers: it is misconfigured, its peers are down, or the network fails.
+import { formatList } from "../../../compiler/diagnostics/wording.ts";
+import { majority } from "../../../compiler/model/voters.ts";
+import type { Trouble } from "../logged-trouble.ts";
+import { misplacedServer } from "../misplaced-servers.ts";
+import type { ServiceStatus } from "../status.ts";
+import { splitFirstWord, type Evidence, type Explanation } from "./evidence.ts";
+
+export function explainIsolation(evidence: Evidence): Explanation | undefined {
+  const { status, peers, facts } = evidence;
+  return misplacedServer(status, peers, facts("deployed").length > 0) ?? explainMissingPeers(evidence);
+}
+
+/** A voter can't finish starting unless it reaches a majority of the voters, including the leader if there is one. */
+function explainMissingPeers({ status, peers, facts, trouble }: Evidence): Explanation | undefined {
+  if (status.probe.state !== "starting") return undefined;
+  const unreachedPortByNode = new Map(facts("unreached").map((line) => splitFirstWord(line)));
+  const missing = peers.filter(({ service }) => unreachedPortByNode.has(service.node.name));
+  // `peers` doesn't include this server.
+  const voters = 1 + peers.filter(({ service }) => !service.member.observer).length;
+  const reachesMajority = voters - missing.length >= majority(voters);
+  const isLeaderMissing = missing.some(({ probe }) => probe.leads);
+  if (reachesMajority && !isLeaderMissing) return undefined;
+
+  const running = missing.filter(({ probe }) => probe.state === "working" || probe.state === "starting");
+  if (running.length === 0) return { cause: `it has no quorum without ${formatNodes(missing)}`, remedy: null };
+
+  // A network failure is only a guess, which a specific message in the log outranks.
+  if (trouble !== undefined && hasOtherCause(trouble)) return undefined;
+  const ports = formatList([...new Set(unreachedPortByNode.values())]);
+  const verb = running.length === 1 ? "is" : "are";
+  return {
+    cause: `the network: it can't connect to port ${ports} of ${formatNodes(running)}, which ${verb} running`,
+    remedy: "Check the routes and the firewalls between these hosts, for example with `nft list ruleset`",
+  };
+}
+
+const networkSymptom = /timed out|refused|reset|No route to host/;
+
+/** Whether the log names a cause other than the network. */
+function hasOtherCause({ known, logged }: Trouble): boolean {
+  return known !== undefined && !networkSymptom.test(logged.exception ?? "");
+}
+
+function formatNodes(statuses: readonly ServiceStatus[]): string {
+  return formatList(statuses.map(({ service }) => service.node.name));
+}

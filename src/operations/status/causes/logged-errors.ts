@@ -1,0 +1,90 @@
+// Explains a failure by the errors in the service's log, and by the way that its process ended.
+import { firstKnownMessage, messagesIn, remedyIn, type KnownMessage } from "../../logs/known-messages.ts";
+import { isOutOfMemory, type Exit } from "../exits.ts";
+import type { Trouble } from "../logged-trouble.ts";
+import { isStillRelevant } from "../past-trouble.ts";
+import type { RunEnd, ServiceStatus } from "../status.ts";
+import { isWarning, type Evidence, type Explanation } from "./evidence.ts";
+
+export function explainByCurrentLog(evidence: Evidence): Explanation | undefined {
+  return explainMessage(evidence.trouble?.known) ?? explainErrors(listRunErrors(evidence), evidence.status);
+}
+
+/** The last resort, so it always returns an explanation, even without an `exit`. The cause may be `unknown`. */
+export function explainExit(evidence: Evidence, exit: Exit | undefined): Explanation {
+  const { status, trouble } = evidence;
+  const ended = exit?.end ?? null;
+  const errors = listErrorsBefore(exit, listRunErrors(evidence));
+  const isRunning = ended === null && status.probe.state !== "down";
+  return (
+    explainStopOrOomKill(ended, status) ??
+    explainMessage(exit?.byDesign) ??
+    explainErrors(errors, status, exit?.status) ??
+    explainUnknownCause(ended, isRunning ? listCurrentErrors(trouble, errors) : errors, status)
+  );
+}
+
+/** The first errors of the latest run. Warnings don't count, and neither do errors that the process has long survived. */
+function listRunErrors({ status, facts, situation }: Evidence): readonly string[] {
+  const isDown = status.probe.state === "down";
+  return facts("error").filter((line) => !isWarning(line) && (isDown || isStillRelevant(line, situation)));
+}
+
+/** SIGKILL is unrelated to the log, except that Java sends it to itself when it runs out of memory. */
+function listErrorsBefore(exit: Exit | undefined, runErrors: readonly string[]): readonly string[] {
+  const logged = [...(exit?.errors ?? []), ...runErrors];
+  return logged.filter((line) => (exit?.end.how === "killed by SIGKILL" ? isOutOfMemory(line) : !isWarning(line)));
+}
+
+/** Such as `java.io.IOException: …`, which follows a log entry, and has no level of its own. */
+const exceptionLine = /^[\w.$]+Exception\b/;
+
+/** Without trouble, the exceptions of a running service belong to routine warnings. */
+function listCurrentErrors(trouble: Trouble | undefined, errors: readonly string[]): readonly string[] {
+  return trouble === undefined ? errors.filter((line) => !exceptionLine.test(line)) : [trouble.logged.line];
+}
+
+function explainStopOrOomKill(ended: RunEnd | null, { service }: ServiceStatus): Explanation | undefined {
+  if (ended?.kind === "stopped") return { cause: "it was stopped on its host, without `mesosc stop`", remedy: null };
+  if (ended?.kind !== "oom") return undefined;
+  const heap = service.member.role.target.java.length === 0 ? "" : ", or lower `jvm { heap }`";
+  return {
+    cause: "the host, or the service's control group, ran out of memory",
+    remedy: `Add memory, raise its \`MemoryMax\` if it has one${heap}`,
+  };
+}
+
+/** Looks the errors up in the daemon's catalog of known messages. */
+function explainErrors(
+  errors: readonly string[],
+  { service, probe }: ServiceStatus,
+  exitStatus?: number,
+): Explanation | undefined {
+  const { target, kind } = service.member.role;
+  const mayBeCausedByProbe = (line: string): boolean =>
+    messagesIn([line], target).some(({ alsoAfter }) => alsoAfter === "probe");
+  const relevant = errors.filter((line) => !mayBeCausedByProbe(line));
+  const found = firstKnownMessage(relevant, target, { version: service.member.version, status: exitStatus });
+  // `explainByHost` runs first and has found no damage, so the data of this server was replaced after the message.
+  const isRepairedDamage = kind === "ensemble" && probe.state === "down" && found?.facts.recovery !== undefined;
+  return isRepairedDamage ? undefined : explainMessage(found);
+}
+
+function explainMessage(found: KnownMessage | undefined): Explanation | undefined {
+  return found && { error: found.line, cause: found.facts.cause, remedy: remedyIn(found.facts) ?? null };
+}
+
+function explainUnknownCause(
+  ended: RunEnd | null,
+  [error]: readonly string[],
+  { probe, service }: ServiceStatus,
+): Explanation {
+  // A rejected health check is reported as a separate problem, with its own remedy.
+  if (ended === null && probe.state === "closed") return { cause: null, remedy: null };
+  const sentences = ["Read its log"];
+  if (ended?.kind === "signal") sentences.push("`dmesg` shows whether the kernel has killed it");
+  if (probe.state === "starting") sentences.push("It may be waiting for other services, so repair those first");
+  else if (ended === null && probe.state !== "down")
+    sentences.push(`If it hangs, run \`mesosc restart ${service.desired.name} ${service.node.name}\``);
+  return { error: error ?? null, cause: "unknown", remedy: sentences.join(". ") };
+}
