@@ -1,137 +1,184 @@
 // Decodes strings: escapes, `${…}`, and the indentation of multi-line strings.
-import { diagnose, type Diagnostic } from "../diagnostics/code.ts";
+import { diagnose, type Diagnostic, type Fix } from "../diagnostics/code.ts";
 import { stripInvisible } from "../text/decode.ts";
-import { partOf, spanText, type Source, type Span, type Range } from "../text/source.ts";
+import { partOf, spanText, type Span } from "../text/source.ts";
 import { invalidEscape, unterminatedString, type EscapeError } from "./codes.ts";
 import { excerpt } from "./problem.ts";
-import type { InterpolationSyntax, StringSyntax, TextSyntax } from "./syntax.ts";
+import type { StringSyntax } from "./syntax.ts";
 
 export interface DecodedString {
   readonly syntax: StringSyntax;
   readonly diagnostics: readonly Diagnostic[];
 }
 
-const simpleEscapes: Readonly<Record<string, string>> = { '"': '"', "\\": "\\", n: "\n", t: "\t", $: "$" };
-const maxEscapeErrors = 20;
+interface Decoder {
+  /** The string without its quotes. */
+  readonly contents: Span;
+  readonly isClosed: boolean;
+  readonly diagnostics: Diagnostic[];
+}
 
-/** The parts of a line: `\u{e9}`, other escapes, `${name}`, a malformed `${`, and plain text. */
-const pieces =
-  /\\u(?:\{([^}]{0,12})\}?)?|\\(?:[\ud800-\udbff][\udc00-\udfff]|[^])?|\$\{[ \t]*([A-Za-z_][\w.-]*)[ \t]*\}|\$\{(?:[^}]{0,200}\})?|\$|[^\\$]+/g;
-
-/**
- * Decodes a string; `span` includes the quotes. An `open` string lacks the closing quotes.
- *
- * In a `"""` string, a line break right after the opening quotes is removed, and so is the indentation that all lines have in
- * common. The line of the closing quotes counts, but blank lines don't, and become empty. Escapes are decoded after that.
- */
+/** `span` includes the quotes. An `open` string lacks the closing quotes. */
 export function decodeString(span: Span, closing: "closed" | "open"): DecodedString {
-  const { source } = span;
-  const raw = spanText(span);
-  const opener = raw.startsWith('"""') ? '"""' : '"';
+  const written = spanText(span);
+  const opener = written.startsWith('"""') ? '"""' : '"';
+  const isClosed = closing === "closed";
   const start = span.start + opener.length;
-  const end = Math.max(start, closing === "open" ? span.end : span.end - opener.length);
-  const parts: (TextSyntax | InterpolationSyntax)[] = [];
+  const end = Math.max(start, isClosed ? span.end - opener.length : span.end);
+  const contents = { source: span.source, start, end };
+
   const diagnostics: Diagnostic[] = [];
-  // The text since the last interpolation.
-  let text = "";
-  let textStart = start;
-
-  function endText(at: number): void {
-    if (text !== "") parts.push({ kind: "text", text, span: { source, start: textStart, end: at } });
-    text = "";
+  if (!isClosed) {
+    const [firstLine = ""] = written.split(lineBreak, 1);
+    diagnostics.push(diagnose(unterminatedString, partOf(span, 0, firstLine.trimEnd().length), { opener }));
   }
 
-  function report(at: number, written: string, fault: EscapeError): void {
-    if (diagnostics.length >= maxEscapeErrors) return;
-    const place = { source, start: at, end: at + written.length };
-    diagnostics.push(diagnose(invalidEscape, place, { text: excerpt(written), fault }));
-  }
-
-  function reportContinuation(at: number): void {
-    if (diagnostics.length >= maxEscapeErrors) return;
-    const length = /^\\\r?\n?[\t ]*/.exec(source.text.slice(at, end))?.[0].length ?? 1;
-    const fix = { title: "Join the lines", edits: [{ span: { source, start: at, end: at + length }, text: "" }] };
-    const data = { text: "\\", fault: "continuation" } as const;
-    diagnostics.push(diagnose(invalidEscape, { source, start: at, end: at + 1 }, data, { fix }));
-  }
-
-  function decode(written: string, at: number, code: string | undefined, path: string | undefined): void {
-    if (path !== undefined) {
-      endText(at);
-      textStart = at + written.length;
-      parts.push({ kind: "interpolation", path, span: { source, start: at, end: textStart } });
-    } else if (written.startsWith("\\u")) {
-      const character = written.endsWith("}") ? characterOf(code) : undefined;
-      if (character === undefined) report(at, written, "no-character");
-      text += character ?? "";
-    } else if (/^\\[\n\r]/.test(written)) {
-      reportContinuation(at);
-    } else if (written.startsWith("\\")) {
-      const character = simpleEscapes[written.slice(1)];
-      if (character === undefined) report(at, written, "unknown");
-      text += character ?? written.slice(1);
-    } else {
-      // An unterminated string is already reported.
-      if (written === "${" && closing === "closed") report(at, written, "open-interpolation");
-      else if (/^\$\{./.test(written)) report(at, written, "no-name");
-      text += stripInvisible(written);
-    }
-  }
-
-  if (closing === "open") {
-    const firstLine = raw.split(/[\n\r]/, 1)[0]?.trimEnd() ?? raw;
-    diagnostics.push(diagnose(unterminatedString, partOf(span, 0, firstLine.length), { opener }));
-  }
-  const lines = opener === '"' ? [{ start, end }] : dedentedLines(source, start, end);
-  for (const [index, line] of lines.entries()) {
-    if (index > 0) text += "\n";
-    for (const found of source.text.slice(line.start, line.end).matchAll(pieces))
-      decode(found[0], line.start + found.index, found[1], found[2]);
-  }
-  endText(end);
+  // Indentation is removed before escapes are decoded, so that `\t` and `\n` never count as layout.
+  const lines = opener === '"' ? [contents] : dedentLines(contents);
+  const parts = decodeLines({ contents, isClosed, diagnostics }, lines);
   const syntax = { kind: "string", parts, span } as const;
   return { syntax: diagnostics.length === 0 ? syntax : { ...syntax, hasError: true }, diagnostics };
 }
 
-function characterOf(code = ""): string | undefined {
-  const number = /^[0-9A-Fa-f]{1,6}$/.test(code) ? parseInt(code, 16) : Infinity;
-  return number > 0x10ffff || (number >= 0xd800 && number <= 0xdfff) ? undefined : String.fromCodePoint(number);
-}
+const unicodeEscape = /\\u(?:\{[^}]{0,12}\}?)?/;
+const otherEscape = /\\(?:[\ud800-\udbff][\udc00-\udfff]|[^])?/;
+const interpolation = /\$\{[ \t]*([A-Za-z_][\w.-]*)[ \t]*\}/;
+const malformedInterpolation = /\$\{(?:[^}]{0,200}\})?/;
+const plainText = /\$|[^\\$]+/;
+/** Every character belongs to one segment. The first alternative that matches wins, so specific ones come first. */
+const segment = new RegExp(
+  [unicodeEscape, otherEscape, interpolation, malformedInterpolation, plainText].map(({ source }) => source).join("|"),
+  "g",
+);
 
-/** The lines of a `"""` string between two offsets, without their common indentation. */
-export function dedentedLines(source: Source, start: number, end: number): readonly Range[] {
-  const text = source.text.slice(start, end);
-  const lines: Range[] = [];
-  let lineStart = 0;
-  for (const lineEnd of text.matchAll(/\r\n|\n|\r/g)) {
-    lines.push({ start: lineStart, end: lineEnd.index });
-    lineStart = lineEnd.index + lineEnd[0].length;
+/** Returns the interpolations, and the decoded text around them. */
+function decodeLines(decoder: Decoder, lines: readonly Span[]): StringSyntax["parts"] {
+  const { source } = decoder.contents;
+  const parts: StringSyntax["parts"][number][] = [];
+  let text = "";
+  let textStart = decoder.contents.start;
+  const flushText = (end: number): void => {
+    if (text !== "") parts.push({ kind: "text", text, span: { source, start: textStart, end } });
+    text = "";
+  };
+
+  for (const [index, line] of lines.entries()) {
+    if (index > 0) text += "\n";
+    for (const match of spanText(line).matchAll(segment)) {
+      const [written, path] = match;
+      const span = partOf(line, match.index, match.index + written.length);
+      if (path === undefined) {
+        text += written.startsWith("\\") ? decodeEscape(decoder, span) : decodeText(decoder, span);
+      } else {
+        flushText(span.start);
+        parts.push({ kind: "interpolation", path, span });
+        textStart = span.end;
+      }
+    }
   }
-  lines.push({ start: lineStart, end: text.length });
-  const dropsFirst = lines.length > 1 && lines[0]?.end === 0;
-  const opening = dropsFirst ? [] : lines.slice(0, 1);
-  const indented = lines.slice(1);
-  const indentation = sharedIndentation(text, indented);
-  const dedented = indented.map((line, index) => {
-    const isBlank = index < indented.length - 1 && text.slice(line.start, line.end).trim() === "";
-    return { start: isBlank ? line.end : Math.min(line.start + indentation, line.end), end: line.end };
-  });
-  return [...opening, ...dedented].map((line) => ({ start: start + line.start, end: start + line.end }));
+  flushText(decoder.contents.end);
+  return parts;
 }
 
-/** The length of the common indentation. Blank lines don't count, except for the last line. */
-function sharedIndentation(text: string, lines: readonly Range[]): number {
-  let shared: string | undefined;
-  lines.forEach((line, index) => {
-    const written = text.slice(line.start, line.end);
-    const own = /^[ \t]*/.exec(written)?.[0] ?? "";
-    if (own.length === written.length && index < lines.length - 1) return;
-    shared = shared === undefined ? own : commonStart(shared, own);
-  });
-  return shared?.length ?? 0;
+const interpolationWithContents = /^\$\{./;
+
+/** A malformed interpolation is reported, and kept as text. */
+function decodeText(decoder: Decoder, span: Span): string {
+  const written = spanText(span);
+  // In an unterminated string, a missing `}` is part of the error that is already reported.
+  if (written === "${" && decoder.isClosed) report(decoder, span, "open-interpolation");
+  else if (interpolationWithContents.test(written)) report(decoder, span, "no-name");
+  return stripInvisible(written);
 }
 
-function commonStart(a: string, b: string): string {
+const simpleEscapes: Readonly<Record<string, string>> = { '"': '"', "\\": "\\", n: "\n", t: "\t", $: "$" };
+
+function decodeEscape(decoder: Decoder, span: Span): string {
+  const escaped = spanText(span).slice(1);
+  if (escaped.startsWith("u")) return decodeUnicodeEscape(decoder, span);
+  if (escaped === "\n" || escaped === "\r") {
+    reportLineContinuation(decoder, partOf(span, 0, 1));
+    return "";
+  }
+  const character = simpleEscapes[escaped];
+  if (character === undefined) report(decoder, span, "unknown");
+  return character ?? escaped;
+}
+
+const wellFormedUnicodeEscape = /^\\u\{([0-9A-Fa-f]{1,6})\}$/;
+const maxCodePoint = 0x10ffff;
+
+function decodeUnicodeEscape(decoder: Decoder, span: Span): string {
+  const [, digits] = wellFormedUnicodeEscape.exec(spanText(span)) ?? [];
+  if (digits !== undefined) {
+    const codePoint = parseInt(digits, 16);
+    const isSurrogate = codePoint >= 0xd800 && codePoint <= 0xdfff;
+    if (codePoint <= maxCodePoint && !isSurrogate) return String.fromCodePoint(codePoint);
+  }
+  report(decoder, span, "no-character");
+  return "";
+}
+
+const continuationWithIndentation = /^\\\r?\n?[\t ]*/;
+
+function reportLineContinuation(decoder: Decoder, backslash: Span): void {
+  const rest = { ...decoder.contents, start: backslash.start };
+  const [continuation = ""] = continuationWithIndentation.exec(spanText(rest)) ?? [];
+  const edits = [{ span: partOf(rest, 0, continuation.length), text: "" }];
+  report(decoder, backslash, "continuation", { title: "Join the lines", edits });
+}
+
+const maxErrorsPerString = 20;
+
+function report({ diagnostics }: Decoder, span: Span, fault: EscapeError, fix?: Fix): void {
+  if (diagnostics.length >= maxErrorsPerString) return;
+  diagnostics.push(diagnose(invalidEscape, span, { text: excerpt(spanText(span)), fault }, { fix }));
+}
+
+/**
+ * Splits the contents of a `"""` string into lines, without their common indentation. Blank lines become empty. A line
+ * break right after the opening quotes is dropped, but text on that line is kept as it is.
+ */
+export function dedentLines(contents: Span): readonly Span[] {
+  const [openingLine, ...lines] = splitLines(contents);
+  if (openingLine === undefined || lines.length === 0) return [contents];
+  const indentation = measureCommonIndentation(lines);
+  const dedented = lines.map((line) => {
+    const isBlank = line !== lines.at(-1) && spanText(line).trim() === "";
+    return { ...line, start: isBlank ? line.end : line.start + indentation };
+  });
+  return spanText(openingLine) === "" ? dedented : [openingLine, ...dedented];
+}
+
+const lineBreak = /\r\n|\n|\r/g;
+
+function splitLines(span: Span): readonly Span[] {
+  const text = spanText(span);
+  const lines: Span[] = [];
+  let start = 0;
+  for (const match of text.matchAll(lineBreak)) {
+    lines.push(partOf(span, start, match.index));
+    start = match.index + match[0].length;
+  }
+  lines.push(partOf(span, start, text.length));
+  return lines;
+}
+
+const leadingIndentation = /^[ \t]*/;
+
+/** Blank lines don't count. The last line always does, because it has the closing quotes. */
+function measureCommonIndentation(lines: readonly Span[]): number {
+  let common: string | undefined;
+  for (const line of lines) {
+    const text = spanText(line);
+    const [indentation = ""] = leadingIndentation.exec(text) ?? [];
+    const isBlank = line !== lines.at(-1) && text === indentation;
+    if (!isBlank) common = findCommonPrefix(common ?? indentation, indentation);
+  }
+  return common?.length ?? 0;
+}
+
+function findCommonPrefix(a: string, b: string): string {
   let length = 0;
   while (length < a.length && a[length] === b[length]) length += 1;
   return a.slice(0, length);

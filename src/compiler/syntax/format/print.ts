@@ -1,7 +1,7 @@
 // Prints a layout as a list of replacements that covers the whole source.
 import { lineStart } from "../../text/line-column.ts";
-import type { Source } from "../../text/source.ts";
-import { dedentedLines } from "../strings.ts";
+import { spanText, type Source } from "../../text/source.ts";
+import { dedentLines } from "../strings.ts";
 import { indentStep, widthOf, type Gap, type Layout } from "./gaps.ts";
 import type { Piece } from "./pieces.ts";
 
@@ -83,5 +83,5 @@ function indented(source: Source, { start, end, text }: Piece, indentation: numb
 }
 
 function linesOf(source: Source, start: number, end: number): readonly string[] {
-  return dedentedLines(source, start + 3, end - 3).map((line) => source.text.slice(line.start, line.end));
+  return dedentLines({ source, start: start + 3, end: end - 3 }).map(spanText);
 }
