@@ -15,7 +15,7 @@ import { position } from "../text/line-column.ts";
 import { partOf, type Source, type Span } from "../text/source.ts";
 import { syntaxError } from "./codes.ts";
 import { findCutValues } from "./cut-values.ts";
-import { repairHabits } from "./habits.ts";
+import { repairTokens } from "./repairs/repair-tokens.ts";
 import { MesosParser } from "./parser.ts";
 import * as problems from "./problem.ts";
 import type { CommentSyntax, FileSyntax } from "./syntax.ts";
@@ -90,11 +90,11 @@ export function parseValue(source: Source) {
  */
 function readTokens(source: Source, invalid: Span | undefined) {
   const written = tokenize(source.text);
-  const repaired = repairLookAlikes(source, written.tokens);
-  const { tokens: separate, comments } = repaired === undefined ? written : tokenize(repaired.text);
-  const habits = repairHabits(source, source.text.includes("@") ? joinCredentials(separate) : separate);
-  const tokens = habits.output;
-  const diagnostics = [...(repaired?.diagnostics ?? []), ...habits.diagnostics];
+  const ascii = repairLookAlikes(source, written.tokens);
+  const { tokens: separate, comments } = ascii === undefined ? written : tokenize(ascii.text);
+  const repaired = repairTokens(source, source.text.includes("@") ? joinCredentials(separate) : separate);
+  const tokens = repaired.output;
+  const diagnostics = [...(ascii?.diagnostics ?? []), ...repaired.diagnostics];
   const report = (span: Span, problem: problems.Problem) => diagnostics.push(diagnose(syntaxError, span, problem));
   const last = tokens.at(-1);
   if (last !== undefined && isOf(last, Excess)) {

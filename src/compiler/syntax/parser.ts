@@ -6,7 +6,7 @@ import type { Diagnostic } from "../diagnostics/code.ts";
 import type { Source } from "../text/source.ts";
 import { readName, readString, readWord } from "./read-token.ts";
 import { Reader } from "./reader.ts";
-import { recoveryFor } from "./recovery.ts";
+import { createRecoveryHooks } from "./recovery/hooks.ts";
 import type { DeclarationSyntax, ValueSyntax } from "./syntax.ts";
 import { builders } from "./tree.ts";
 
@@ -24,7 +24,7 @@ interface Parsed<T> {
 export class MesosParser extends Reader {
   constructor(skipValidations: "skip-validations" | "validate") {
     super(skipValidations === "skip-validations");
-    const recovery = recoveryFor(this);
+    const recovery = createRecoveryHooks(this);
     this.defineRules((rule) => ({
       ...recovery[rule],
       build: (parts, last) => builders[rule](parts, this.since(parts.first), last),

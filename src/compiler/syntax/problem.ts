@@ -72,7 +72,7 @@ export const looseBlock: Problem = {
 };
 
 /** `cpus: 8` in a block, or `cpus = 8` in a map. */
-export function findListFault(key: string, wanted: "=" | ":"): Problem {
+export function wrongSeparator(key: string, wanted: "=" | ":"): Problem {
   const [written, help] =
     wanted === "="
       ? [":", "use `key = value` in blocks and `key: value` in maps"]

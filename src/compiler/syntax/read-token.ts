@@ -4,7 +4,7 @@ import * as t from "../../../grammar/tokens.ts";
 import { endOf, isOf, type Token, type TokenType } from "../../../grammar/tokens.ts";
 import { partOf, spanText, type Span } from "../text/source.ts";
 import { joinAmount, sumOfDurations, withoutDigitGroups, withoutNoun } from "./amounts.ts";
-import { placeholder } from "./habit-scan.ts";
+import { placeholder } from "./repairs/scan.ts";
 import { demoteKeyword } from "./keywords.ts";
 import * as problems from "./problem.ts";
 import { replace, type Reader } from "./reader.ts";

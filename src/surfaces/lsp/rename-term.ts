@@ -3,7 +3,7 @@ import { isSameList } from "../../support/group-by.ts";
 import { isGlob } from "../../compiler/link/names/glob.ts";
 import { expandPattern } from "../../compiler/link/names/patterns.ts";
 import { namesIn, termMatcher } from "./name-at.ts";
-import { commonPattern } from "../../compiler/syntax/recovery.ts";
+import { findCommonPattern } from "../../compiler/syntax/suggest-patterns.ts";
 
 export interface NewNames {
   readonly pattern: { readonly before: string; readonly after: string };
@@ -24,7 +24,7 @@ export function renameTerm(term: string, names: NewNames): string | undefined {
     return candidatesOf(term, names).find((candidate) => isSameList(others.filter(termMatcher(candidate)), selected));
   }
   const wanted = expansion.names.map(renamed);
-  const candidates = [...candidatesOf(term, names), ...(wanted.length === 1 ? wanted : [commonPattern(wanted)])];
+  const candidates = [...candidatesOf(term, names), ...(wanted.length === 1 ? wanted : [findCommonPattern(wanted)])];
   const found = candidates.find((candidate) => candidate !== undefined && isSameList(namesIn(candidate), wanted));
   // A short list of names is written as separate terms.
   return found ?? (wanted.length <= maxTerms && new Set(wanted).size === wanted.length ? wanted.join(", ") : undefined);

@@ -1,7 +1,7 @@
 // Expands patterns such as `slave[01..40]` or `10.0.[1..2].[1..20]`.
 import { maxNodes } from "../../../support/limits.ts";
 import { diagnose, replaceText, type Diagnostic } from "../../diagnostics/code.ts";
-import { listOfLetters } from "../../syntax/value-habits.ts";
+import { expandLetterRange } from "../../syntax/suggest-patterns.ts";
 import { spanText, type Span } from "../../text/source.ts";
 import { patternMalformed, type PatternFault } from "../codes.ts";
 
@@ -63,7 +63,7 @@ function foreignRange(text: string): PatternProblem | undefined {
 /** `span` is that of the invalid part. */
 export function diagnosePattern(pattern: string, { fault, part }: PatternProblem, span: Span): Diagnostic {
   const instead =
-    fault === "braces" ? `[${listOfLetters(part.slice(1, -1)) ?? part.slice(1, -1)}]` : intendedRange(part);
+    fault === "braces" ? `[${expandLetterRange(part.slice(1, -1)) ?? part.slice(1, -1)}]` : intendedRange(part);
   // A dash can be part of a name, and Ruby's `...` excludes its end.
   const safe = fault === "colon" || fault === "braces";
   const fix = instead === undefined || spanText(span) !== part ? undefined : { ...replaceText(span, instead), safe };
@@ -73,7 +73,7 @@ export function diagnosePattern(pattern: string, { fault, part }: PatternProblem
 /** The contents of the brackets for another notation of a range: `1-3`, `1...3`, `a:c`, or `1:5:2` with a step. */
 function intendedRange(part: string): string | undefined {
   const [, first, last, step] = /^(\d{1,9}) *(?:-|:|\.\.\.) *(\d{1,9})(?::([1-9]\d*))?$/.exec(part) ?? [];
-  if (first === undefined) return listOfLetters(part);
+  if (first === undefined) return expandLetterRange(part);
   if (step === undefined) return `${first}..${last}`;
   const count = Math.floor((Number(last) - Number(first)) / Number(step)) + 1;
   if (count < 1 || count > maxListedNumbers) return undefined;

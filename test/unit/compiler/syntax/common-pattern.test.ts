@@ -1,6 +1,6 @@
 // Finds a pattern that matches several names.
 import { expect, test } from "vitest";
-import { commonPattern } from "../../../../src/compiler/syntax/recovery.ts";
+import { findCommonPattern } from "../../../../src/compiler/syntax/suggest-patterns.ts";
 
 test.each([
   [["m1", "m2", "m3"], "m[1..3]"],
@@ -12,5 +12,5 @@ test.each([
   [["m", "m1"], undefined],
   [["m[1..2]", "m3"], undefined],
 ])("%j", (names, pattern) => {
-  expect(commonPattern(names)).toBe(pattern);
+  expect(findCommonPattern(names)).toBe(pattern);
 });

@@ -1,0 +1,243 @@
+// Repairs lists of nodes or addresses that are written as prose, or as in Ansible, Kubernetes or the shell.
+import { scanWord } from "../../../../grammar/scan.ts";
+import * as t from "../../../../grammar/tokens.ts";
+import { endOf, isOf, startsLine, type Token, type TokenType } from "../../../../grammar/tokens.ts";
+import type { Edit } from "../../diagnostics/code.ts";
+import { spanText, type Span } from "../../text/source.ts";
+import * as problems from "../problem.ts";
+import { expandLetterRange } from "../suggest-patterns.ts";
+import {
+  consume,
+  consumeText,
+  getSpan,
+  insert,
+  isAny,
+  isInside,
+  isTopLevel,
+  maxLookahead,
+  peek,
+  peekText,
+  report,
+  retype,
+  suggest,
+  unquote,
+  type Scan,
+} from "./scan.ts";
+
+const unions = new Set(["and", "or", "plus", "+", "&", "&&", "|", "||", ";"]);
+const exclusions = new Set(["not", "but", "without", "minus", "exclude", "excluding", "-", "!"]);
+
+/** One or two words between two names, such as `and` or `but not`. */
+interface Connective {
+  readonly span: Span;
+  readonly isExclusion: boolean;
+  /** Includes a leading `,` or `:`, unlike `span`. */
+  readonly tokenCount: number;
+  readonly nextName: Token;
+}
+
+/** Reads `a* and gpu1` as `a*, gpu1`, and both `a* but not a1` and Ansible's `a*:!a1` as `a* except a1`. */
+export function repairConnective(scan: Scan, token: Token): boolean {
+  const connective = peekConnective(scan, token);
+  if (connective === undefined) return false;
+  const { span, isExclusion, tokenCount, nextName } = connective;
+  const clause = findClause(scan);
+  const previous = scan.output.at(-1);
+  if (clause === undefined || previous === undefined || isKey(scan, tokenCount, clause)) return false;
+  if (isExclusion && !allowsExclusion(scan, clause)) return false;
+
+  // After `except`, a comma already excludes the next name.
+  const needsExcept = isExclusion && !isOf(clause, t.Except);
+  const intended = needsExcept ? "except" : ",";
+  const start = startsLine(token, previous) ? token.startOffset : endOf(previous);
+  const edits = [{ span: { ...span, start, end: nextName.startOffset }, text: needsExcept ? " except " : ", " }];
+  const problem = problems.connective(spanText(span), intended, isOf(clause, t.At) ? "addresses" : "nodes");
+  report(scan, span, problem, { title: `Write \`${intended}\``, edits });
+  return consume(scan, tokenCount, retype(token, needsExcept ? t.Except : t.Comma, intended));
+}
+
+function peekConnective(scan: Scan, token: Token): Connective | undefined {
+  const start = token.image === "," || token.image === ":" ? 1 : 0;
+  const first = peekConnectiveWord(scan, start);
+  if (first === undefined) return undefined;
+  const last = peekConnectiveWord(scan, start + 1) ?? first;
+  const tokenCount = start + (last === first ? 1 : 2);
+  const nextName = peek(scan, tokenCount);
+  if (nextName === undefined || !isOf(nextName, t.Bare) || startsLine(nextName, last)) return undefined;
+  return { span: getSpan(scan, first, last), isExclusion: exclusions.has(last.image), tokenCount, nextName };
+}
+
+function peekConnectiveWord(scan: Scan, distance: number): Token | undefined {
+  const token = peek(scan, distance);
+  return token !== undefined && (unions.has(token.image) || exclusions.has(token.image)) ? token : undefined;
+}
+
+/** Whether the word at `distance` starts the next item of a block, as `tickTime` does in `observers = a; tickTime = 2s`. */
+function isKey(scan: Scan, distance: number, clause: Token): boolean {
+  if (isTopLevel(scan)) return false;
+  const next = peek(scan, distance + 1)?.image;
+  // In `on a and b {`, the block belongs to `on`.
+  return next === "=" || (next === "{" && !isOf(clause, t.On));
+}
+
+function allowsExclusion(scan: Scan, clause: Token): boolean {
+  const isSetting = isOf(clause, t.Equals) && !isTopLevel(scan);
+  return !isSetting && !isOf(clause, t.At);
+}
+
+const filterWords = new Set(["where", "with", "if"]);
+const labelComparison = /^(?:(?:where|with|if) +)?(?:node\.)?([\w.-]+) *(==?|!=|:) *("[^"\n]*"|[\w.-]+)/;
+/** Each search for a label reads the whole file, so the searches stop after this many errors. */
+const maxLabelSearches = 10;
+
+/** Reports a selection by label, either as a term (`on role=worker`) or as a filter (`on a* where rack == r1`). */
+export function repairLabelSelector(scan: Scan, token: Token): boolean {
+  const previous = scan.output.at(-1);
+  const isTerm = expectsNode(scan);
+  const isFilter = !isTerm && filterWords.has(token.image) && findClause(scan) !== undefined;
+  if ((!isTerm && !isFilter) || startsLine(token, previous)) return false;
+  const [written, key = "", operator, value = ""] = labelComparison.exec(peekText(scan, token)) ?? [];
+  // In `drop on a1 with = 1`, `with` is the key of a setting.
+  if (written === undefined || (isFilter && key === token.image)) return false;
+  const isNegated = operator === "!=";
+  const selector = translateLabel(scan, key, value, isNegated);
+  // Unless a node has such a label, `zk1:2181` is more likely a node with a port.
+  if (operator === ":" && selector === undefined) return false;
+
+  // The placeholder for a filter becomes another item of the list, so the parser needs a comma before it.
+  if (isFilter) insert(scan, t.Comma, ",", []);
+  const span = consumeText(scan, token, written);
+  // A selector can express neither an intersection nor a second `except`.
+  const isFixable = selector !== undefined && !isFilter && !(isNegated && isOf(previous, t.Except));
+  const fix = isFixable ? { title: "Select the nodes by name", edits: [{ span, text: selector }] } : undefined;
+  report(scan, span, problems.labelSelector(written, selector), fix);
+  return true;
+}
+
+/** A selector that names the nodes with a label, or all others. Undefined if no such node is found. */
+function translateLabel(scan: Scan, key: string, value: string, isNegated: boolean): string | undefined {
+  if (scan.diagnostics.length >= maxLabelSearches) return undefined;
+  const nodes = findLabeledNodes(scan.tokens, key, value);
+  if (nodes.length === 0) return undefined;
+  return `${isNegated ? "* except " : ""}${nodes.join(", ")}`;
+}
+
+/** The names or patterns of the `node` declarations that contain `key = value`. */
+function findLabeledNodes(tokens: readonly Token[], key: string, value: string): readonly string[] {
+  const stripQuotes = (text = ""): string => text.replaceAll('"', "");
+  const nodes: string[] = [];
+  let currentNode: string | undefined;
+  for (const [index, token] of tokens.entries()) {
+    const next = tokens[index + 1]?.image;
+    const startsDeclaration = isOf(token, t.Keyword) && next !== "=" && tokens[index - 1]?.image !== "=";
+    if (startsDeclaration) currentNode = isOf(token, t.Node) ? next : undefined;
+    const isLabel = token.image === key && next === "=" && stripQuotes(tokens[index + 2]?.image) === stripQuotes(value);
+    if (isLabel && currentNode !== undefined) nodes.push(currentNode);
+  }
+  return nodes;
+}
+
+const quantifiers = new Set(["all", "every", "each"]);
+/** The singular `node` must end the header, because it could otherwise start the next declaration. */
+const allNodesPhrase = /^\w+ +(?:the +)?(?:nodes|(?:host|server|machine)s?|node(?= *(?:[{\r\n]|$)))(?![\w.-])(?! *=)/;
+
+/** Suggests `on *` for `on all nodes` and `on every host`. */
+export function repairAllNodes(scan: Scan, token: Token): boolean {
+  if (!quantifiers.has(token.image) || !expectsNode(scan)) return false;
+  const [written] = allNodesPhrase.exec(peekText(scan, token)) ?? [];
+  if (written === undefined) return false;
+  const span = consumeText(scan, token, written);
+  suggest(scan, span, problems.allNodes(written), "*");
+  return true;
+}
+
+/** Removes the brackets from `on [m1, m2]`, `at [10.0.0.1]` and `group g = ["m1"]`, and the quotes around nodes. */
+export function repairBracketedNames(scan: Scan, opener: Token): boolean {
+  const kind = getExpectedList(scan);
+  if (kind === undefined) return false;
+  const contents = peekCommaSeparated(scan, kind === "nodes" ? [t.Name, t.String] : [t.Name, t.String, t.LetReference]);
+  const tokenCount = contents.length + 2;
+  const closer = peek(scan, tokenCount - 1);
+  if (closer?.image !== "]" || contents.length === 0) return false;
+
+  const trailingComma = isOf(contents.at(-1), t.Comma) ? contents.splice(-1) : [];
+  const edits: Edit[] = [opener, ...trailingComma, closer].map((token) => ({ span: getSpan(scan, token), text: "" }));
+  for (const token of contents) {
+    scan.output.push(kind === "nodes" && isQuotedName(token) ? unquote(scan, token, edits) : token);
+  }
+  const fix = { title: "Remove the brackets", edits, safe: true };
+  report(scan, getSpan(scan, opener), problems.bracketedNames(kind), fix);
+  return consume(scan, tokenCount);
+}
+
+/** The kind of list that must start at the current token, if any. */
+function getExpectedList(scan: Scan): "nodes" | "addresses" | undefined {
+  const previous = peek(scan, -1)?.image;
+  if (previous === "=") return isTopLevel(scan) && isOf(peek(scan, -3), t.Group) ? "nodes" : undefined;
+  const followsValue = isInside(scan, "values") || isOf(peek(scan, -2), t.Separator);
+  if (followsValue) return undefined;
+  if (previous === "at") return "addresses";
+  return previous === "on" || previous === "except" ? "nodes" : undefined;
+}
+
+/** The tokens after the current one, for as long as items and commas alternate. */
+function peekCommaSeparated(scan: Scan, itemTypes: readonly TokenType[]): Token[] {
+  const tokens: Token[] = [];
+  for (;;) {
+    const token = peek(scan, tokens.length + 1);
+    const isExpected = tokens.length % 2 === 0 ? isAny(token, ...itemTypes) : token?.image === ",";
+    if (token === undefined || !isExpected) return tokens;
+    tokens.push(token);
+  }
+}
+
+function isQuotedName(token: Token): boolean {
+  const name = token.image.slice(1, -1);
+  return isOf(token, t.String) && scanWord(name, 0) === name.length;
+}
+
+const shellBraces = /\{(\d+\.\.\d+|[a-z]\.\.[a-z]|[\w.-]+(?:,[\w.-]+)+)\}/g;
+const wordWithBraces = new RegExp(String.raw`^(?:[\w.:*-]|\[[\w., ]+\]|${shellBraces.source})+`);
+
+/** Reads the shell's `m{1..3}` and `m{a,b}` as `m[1..3]` and `m[a,b]`. */
+export function repairBraceExpansion(scan: Scan, token: Token): boolean {
+  if (scan.source.text[endOf(token)] !== "{") return false;
+  const [written = ""] = wordWithBraces.exec(peekText(scan, token)) ?? [];
+  if (written.length <= token.image.length) return false;
+  const pattern = written.replaceAll(shellBraces, (_, inner: string) => `[${expandLetterRange(inner) ?? inner}]`);
+  // In the value of an ordinary setting, square brackets aren't expanded either.
+  const isExpanded = peek(scan, -1)?.image !== "=" || isTopLevel(scan) || peek(scan, -2)?.image === "observers";
+  // A token's span follows from its length, so a pattern of a different length can't stand in for the written text.
+  const word = isExpanded && pattern.length === written.length ? pattern : undefined;
+  const span = consumeText(scan, token, written, word);
+  suggest(scan, span, problems.braceExpansion(written, pattern), pattern, { safe: isExpanded });
+  return true;
+}
+
+/** Whether the current token must be a node or a group. */
+function expectsNode(scan: Scan): boolean {
+  const { output } = scan;
+  const previous = output.at(-1);
+  if (previous?.image === "=") return isTopLevel(scan) && isOf(output.at(-3), t.Group);
+  if (previous?.image === ",") {
+    const clause = isTopLevel(scan) ? findClause(scan, output.length - 2) : undefined;
+    return clause !== undefined && !isOf(clause, t.At);
+  }
+  // `on` is a value in `key = on`, and `except` is a key in `drop except`.
+  if (isOf(previous, t.On)) return !isOf(output.at(-2), t.Separator);
+  return isOf(previous, t.Except) && !isAny(output.at(-2), t.Separator, t.Drop);
+}
+
+/** Walks back through the list of names that ends at `output[lastIndex]`, and returns its `on`, `at`, `except` or `=`. */
+function findClause({ output }: Scan, lastIndex = output.length - 1): Token | undefined {
+  for (let index = lastIndex; index > output.length - maxLookahead && isOf(output[index], t.Name); index -= 2) {
+    if (output[index - 1]?.image !== ",") return introducesNames(output, index - 1) ? output[index - 1] : undefined;
+  }
+  return undefined;
+}
+
+function introducesNames(tokens: readonly Token[], index: number): boolean {
+  const previous = tokens[index - 1];
+  if (tokens[index]?.image === "=") return isOf(tokens[index - 2], t.Group) || previous?.image === "observers";
+  return isAny(tokens[index], t.On, t.At, t.Except) && !isOf(previous, t.Separator);
+}
