@@ -1,10 +1,8 @@
 // The files of a service or a bundle, and the digest by which `plan` predicts that the playbook will replace them.
 import { memoize } from "../../support/memoize.ts";
-import { ifKnown, Secret } from "../../support/secret.ts";
-import { createCache, generateNode } from "../generate/generate.ts";
+import { Secret } from "../../support/secret.ts";
 import { isSourced } from "../generate/library.ts";
 import type { Bundle, NodeTree, Service, TreeFile } from "../generate/tree.ts";
-import type { CheckedCluster, Node } from "../model/cluster.ts";
 import { bundleId, withLibraryDigest, type FileDigests, type NodeRecord } from "../record/record.ts";
 import { sha256 } from "./digest.ts";
 
@@ -81,23 +79,6 @@ function digestOfBundle(tree: NodeTree, bundle: Bundle): string {
   return withDigestOfLibraries(bundleFiles(tree, bundle).map(summaryOf), (own) =>
     sha256(digestOfFiles(own) + JSON.stringify(bundle.onChange)).slice(0, 32),
   );
-}
-
-/** Lets the nodes of a cluster share their files, so that each is generated and hashed once. */
-const cacheOf = memoize((_: CheckedCluster) => createCache());
-
-export function treeOf(cluster: CheckedCluster, node: Node): NodeTree {
-  return generateNode(cluster, node, cacheOf(cluster));
-}
-
-/** Empty if the node's files require a secret that is missing. `convert` changes the tree before it is hashed. */
-export function fileDigestsOf(
-  cluster: CheckedCluster,
-  node: Node,
-  convert = (tree: NodeTree): NodeTree => tree,
-  generate = treeOf,
-): FileDigests {
-  return ifKnown(() => fileDigests(convert(generate(cluster, node)))) ?? new Map<string, string>();
 }
 
 export function withFileDigests(node: NodeRecord, digests: FileDigests): NodeRecord {

@@ -21,9 +21,3 @@ export function printDiagnostics(
   const { message, help = "" } = describe(versions);
   messages.write(`${palette.information("note")}: ${visible(message)}; ${help}\n`);
 }
-
-/** For a command that prints diagnostics only if errors stop it. */
-export function checkedOrReported(shell: Shell, analysis: Analysis): Analysis["checked"] {
-  if (analysis.checked === undefined) printDiagnostics(shell, analysis);
-  return analysis.checked;
-}

@@ -1,7 +1,7 @@
 // Renders Handlebars templates. The values are already quoted, so nothing is escaped.
 import { memoize, memoizeLast } from "../../support/memoize.ts";
 import { compileTemplate } from "./compile-template.ts";
-import type { ClientFacts, Template } from "./target.ts";
+import type { Template } from "./target.ts";
 
 /** A value that a template can use. */
 export type View = string | boolean | readonly View[] | { readonly [name: string]: View };
@@ -12,12 +12,6 @@ type Values = Readonly<Record<string, View>>;
 export function render(template: Template, values: Values): string {
   return rendererOf(template)(values);
 }
-
-/** The template of a client, whose declaration lists it line by line. */
-export const clientTemplate = memoize(({ name, template }: ClientFacts): Template => ({
-  name,
-  text: template.map((line) => `${line}\n`).join(""),
-}));
 
 /** Most nodes have the same values as the previous node. */
 const rendererOf = memoize((template: Template): ((values: Values) => string) => {

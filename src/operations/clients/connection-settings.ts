@@ -4,10 +4,11 @@ import type { HostPort } from "../../compiler/catalog/value.ts";
 import type { ClientAccess } from "../../compiler/model/clients/client-access.ts";
 import { type Client, certificateSubject } from "../../compiler/model/clients/client.ts";
 import { kerberosLogin } from "../../compiler/model/java/jaas.ts";
-import type { ClientFacts } from "../../compiler/targets/target.ts";
+import type { ClientFacts, Template } from "../../compiler/targets/target.ts";
 import { quote } from "../../compiler/generate/quote.ts";
-import { clientTemplate, render } from "../../compiler/targets/render.ts";
+import { render } from "../../compiler/targets/render.ts";
 import { clientFiles, type ClientFiles } from "./client-files.ts";
+import { memoize } from "../../support/memoize.ts";
 
 /** `10.0.0.1:2181`, `[2001:db8::1]:2181`: Java's and ClickHouse's clients both need the brackets. */
 export function addressOf({ host, port }: HostPort): string {
@@ -154,3 +155,9 @@ function kerberosOptions({ login, original, servers }: ClientAccess): readonly s
   const service = `-Dzookeeper.sasl.client.username=${first.service}`;
   return matchesHosts ? [service, "-Dzookeeper.sasl.client.canonicalize.hostname=false"] : [service];
 }
+
+/** The template of a client, whose declaration lists it line by line. */
+const clientTemplate = memoize(({ name, template }: ClientFacts): Template => ({
+  name,
+  text: template.map((line) => `${line}\n`).join(""),
+}));

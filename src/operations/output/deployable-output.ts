@@ -4,7 +4,6 @@ import type { Analysis } from "../../compiler/analysis.ts";
 import { STATE_SUFFIX, topOf, type ClusterOutput } from "../../compiler/emit/output.ts";
 import { otherCluster } from "../../compiler/emit/output-codes.ts";
 import { OutputError, outputProblem } from "../../compiler/emit/problem.ts";
-import { fileDigestsOf } from "../../compiler/emit/service-files.ts";
 import { requireCluster } from "../../compiler/emit/state-file.ts";
 import type { ClusterTrees } from "../../compiler/generate/tree.ts";
 import type { CheckedCluster } from "../../compiler/model/cluster.ts";
@@ -19,6 +18,7 @@ import type { Policy } from "../preflight/allows.ts";
 import { ansibleFiles } from "../runtime-files.ts";
 import { serviceLines } from "../state/lines.ts";
 import { updateState } from "../state/update-state.ts";
+import { fileDigestsOf } from "./node-trees.ts";
 
 /** For commands that change the hosts before they write the directory. */
 export function requireOwnOutput({ compiled, state }: OutputDirectory, { name: cluster }: CheckedCluster): void {

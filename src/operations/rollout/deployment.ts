@@ -3,7 +3,6 @@ import type { Analysis } from "../../compiler/analysis.ts";
 import { visible } from "../../compiler/diagnostics/visible.ts";
 import { formatList, pluralize } from "../../compiler/diagnostics/wording.ts";
 import type { AnsibleParts } from "../deploy/ansible.ts";
-import { fileDigestsOf } from "../../compiler/emit/service-files.ts";
 import { stopSignals } from "../../compiler/emit/system.ts";
 import { joinNames } from "../../compiler/link/names/collapse-ranges.ts";
 import type { CheckedCluster } from "../../compiler/model/cluster.ts";
@@ -37,6 +36,7 @@ import { endEvent, Executor, findPrerequisites, type RunResult } from "./executo
 import { keptTree, Project, type Planned } from "./project.ts";
 import { withTemporaryDirectory } from "./temporary-directory.ts";
 import { inventoryVariables, type Variables } from "./variables.ts";
+import { fileDigestsOf } from "../output/node-trees.ts";
 
 export interface DeployRequest {
   /** The name of the command, for advice. */

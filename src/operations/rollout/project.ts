@@ -14,7 +14,6 @@ import {
 } from "../../compiler/emit/digest.ts";
 import { entryOf } from "../../compiler/emit/manifest.ts";
 import { KEY, STATE_SUFFIX, type Digest, type Output } from "../../compiler/emit/output.ts";
-import { treeOf } from "../../compiler/emit/service-files.ts";
 import { readState } from "../../compiler/emit/state-file.ts";
 import { systemReason } from "../../compiler/emit/system-reason.ts";
 import { attempt, errnoOf } from "../../compiler/emit/system.ts";
@@ -34,6 +33,7 @@ import { writeOutput } from "../../compiler/output/write-output.ts";
 import type { Shell } from "../../compiler/shell.ts";
 import { serviceLines } from "../state/lines.ts";
 import { saveKey } from "../state/update-state.ts";
+import { treeOf } from "../output/node-trees.ts";
 
 /** A cluster, and its comparison with the deployed state. */
 export interface Planned {

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import type { Analysis } from "../../compiler/analysis.ts";
 import { createKey, digestWith, readKey, secretDigests } from "../../compiler/emit/digest.ts";
 import { STATE_SUFFIX } from "../../compiler/emit/output.ts";
-import { fileDigests, treeOf } from "../../compiler/emit/service-files.ts";
+import { fileDigests } from "../../compiler/emit/service-files.ts";
 import { readState, type OutputLocation } from "../../compiler/emit/state-file.ts";
 import type { CheckedCluster } from "../../compiler/model/cluster.ts";
 import { lineOfOtherCluster } from "../../compiler/record/state-file.ts";
@@ -16,6 +16,7 @@ import { recordSources } from "../output/sources.ts";
 import { UsageError, type Shell } from "../../compiler/shell.ts";
 import { findPrerequisites } from "./executor.ts";
 import { withTemporaryDirectory } from "./temporary-directory.ts";
+import { treeOf } from "../output/node-trees.ts";
 
 /** `Verdict` in the executor's staleness.py. */
 export interface Verdict {

@@ -3,7 +3,7 @@
 import type { Analysis } from "../../compiler/analysis.ts";
 import { applyFix } from "../../compiler/diagnostics/fixes.ts";
 import type { Diagnostic, Edit } from "../../compiler/diagnostics/code.ts";
-import { format } from "../../compiler/syntax/format.ts";
+import { format } from "../../formatter/format.ts";
 import { syntaxAt } from "../../compiler/syntax/walk.ts";
 import { spanText, type Span } from "../../compiler/text/source.ts";
 import { firstOfEach } from "../../support/group-by.ts";

@@ -1,6 +1,6 @@
 // Adds settings to the cluster file in repeated passes, until it reproduces the configuration of every service.
 import type { Cluster, Member } from "../../compiler/model/cluster.ts";
-import type { NewValue } from "../../compiler/syntax/write-value.ts";
+import type { NewValue } from "../../compiler/syntax/literal-value.ts";
 import { findDeployment, settingsToWrite, type SettingsContext } from "./settings/find-settings.ts";
 import type { Header } from "./header.ts";
 import type { ImportedDaemon } from "./nodes/imported-node.ts";

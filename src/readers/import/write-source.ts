@@ -1,7 +1,6 @@
 // Writes the source of an imported cluster file, with shared settings stated once and host-specific values in node blocks.
 import { isIPv6 } from "../../compiler/catalog/ip-address.ts";
 import { groupBy, type Group } from "../../support/group-by.ts";
-import { valueOf, wordOf, writeValue } from "../../compiler/syntax/write-value.ts";
 import type { Header } from "./header.ts";
 import type { ImportedNode } from "./nodes/imported-node.ts";
 import type { ExternalEnsemble, ImportedRole } from "./roles/imported-role.ts";
@@ -11,6 +10,7 @@ import { collapseRows, createSelector, selectorText, type Selector, type Term } 
 import { placeSettings, type Placed, type DaemonSettings } from "./settings/place-settings.ts";
 import { printQuestion } from "./report/question.ts";
 import { listOf, type Setting } from "./settings/setting-values.ts";
+import { valueOf, wordOf, writeValue } from "../../formatter/write-value.ts";
 
 /** Returns unformatted source. A setting with at most `maxInRole` different values doesn't move to the nodes. */
 export function writeSource(cluster: ImportedCluster, header: Header, settings: DaemonSettings, maxInRole = 0): string {

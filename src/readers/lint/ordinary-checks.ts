@@ -3,7 +3,7 @@ import { findProblems, type AnalysisInput } from "../../compiler/analysis.ts";
 import type { Option } from "../../compiler/catalog/option.ts";
 import type { Diagnostic } from "../../compiler/diagnostics/code.ts";
 import { parseFiles } from "../../compiler/link/includes.ts";
-import { valueOf, wordOf, type NewValue } from "../../compiler/syntax/write-value.ts";
+import type { NewValue } from "../../compiler/syntax/literal-value.ts";
 import type { Targets } from "../../compiler/targets/target.ts";
 import type { ExistingFiles } from "../../compiler/text/existing-files.ts";
 import type { Span } from "../../compiler/text/source.ts";
@@ -30,6 +30,7 @@ import { withWrongPorts } from "./url-ports.ts";
 import { readingOf } from "./values.ts";
 import { skipHost } from "./find-skipped.ts";
 import { finding } from "./finding.ts";
+import { valueOf, wordOf } from "../../formatter/write-value.ts";
 
 export interface CheckInput {
   readonly nodes: ReadonlyMap<PlainHost, ImportedNode>;

@@ -1,7 +1,6 @@
 // Finds the daemons and the setting that a span of the imported cluster file stands for.
 import { isRole, type FileSyntax, type SettingSyntax } from "../../compiler/syntax/syntax.ts";
 import { syntaxAt } from "../../compiler/syntax/walk.ts";
-import { writeValue } from "../../compiler/syntax/write-value.ts";
 import type { Key } from "../../compiler/text/existing-files.ts";
 import { spanText, type Span } from "../../compiler/text/source.ts";
 import type { ImportedMember, ImportedRole } from "../import/roles/imported-role.ts";
@@ -9,6 +8,7 @@ import type { ImportedCluster } from "../import/roles/infer-roles.ts";
 import type { DaemonSettings } from "../import/settings/place-settings.ts";
 import type { Assumptions } from "./assumptions.ts";
 import type { Subject } from "./locate.ts";
+import { writeValue } from "../../formatter/write-value.ts";
 
 /** A cluster that was imported in order to check it. */
 export interface Imported {

@@ -1,11 +1,12 @@
 // Restores the ZooKeeper URLs that have a wrong port. Import replaces a URL with the ensemble that has its hosts.
 import { splitZkUrl } from "../../compiler/catalog/zk-url.ts";
-import { valueOf, type NewValue } from "../../compiler/syntax/write-value.ts";
+import type { NewValue } from "../../compiler/syntax/literal-value.ts";
 import { groupBy } from "../../support/group-by.ts";
 import { withoutPort } from "../import/nodes/host-names.ts";
 import type { ImportedDaemon } from "../import/nodes/imported-node.ts";
 import type { NamedCluster } from "../import/nodes/running-names.ts";
 import type { DaemonSettings } from "../import/settings/place-settings.ts";
+import { valueOf } from "../../formatter/write-value.ts";
 
 export function withWrongPorts(settings: DaemonSettings, { replacedHosts }: NamedCluster): DaemonSettings {
   const daemons = [...settings.keys()];

@@ -138,3 +138,9 @@ export function validateVersion(daemon: string, version: Version, { daemons }: T
   const near = nearestVersions(version, versions).slice(0, 3);
   throw new UsageError(`--as ${daemon}=${visible(version)}: unknown version`, `closest versions: ${near.join(", ")}`);
 }
+
+/** For a command that prints diagnostics only if errors stop it. */
+export function checkedOrReported(shell: Shell, analysis: Analysis): Analysis["checked"] {
+  if (analysis.checked === undefined) printDiagnostics(shell, analysis);
+  return analysis.checked;
+}

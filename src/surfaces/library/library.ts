@@ -13,7 +13,7 @@ import { maskAsVersion07 } from "../../compiler/compat/emit/snapshot-masks.ts";
 import { withUnixLines } from "../../compiler/text/decode.ts";
 import { drawCluster, type DrawOptions } from "../graph/draw-cluster.ts";
 import type { ClusterTrees, NodeTree as Tree } from "../../compiler/generate/tree.ts";
-import { format as formatSource } from "../../compiler/syntax/format.ts";
+import { format as formatSource } from "../../formatter/format.ts";
 import { readMain } from "../../compiler/workspace/cluster-files.ts";
 import { isClusterSource } from "../../compiler/workspace/cluster-source.ts";
 import { keepVerifiedFixes } from "../../compiler/workspace/verify-fixes.ts";

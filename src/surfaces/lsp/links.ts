@@ -1,7 +1,7 @@
 // Links in a file: its includes, and the files that `file(…)`, `json(…)` and `secret(…)` read.
 import { dirname, resolve } from "node:path";
 import type { StringSyntax } from "../../compiler/syntax/syntax.ts";
-import { plainText } from "../../compiler/syntax/write-value.ts";
+import { plainText } from "../../compiler/syntax/literal-value.ts";
 import { visit } from "../../compiler/syntax/walk.ts";
 import type { Span } from "../../compiler/text/source.ts";
 import type { AnalyzedFile } from "./session.ts";

@@ -16,6 +16,7 @@ const layers = [
   "src/support",
   ...inside("src/compiler", "text diagnostics syntax catalog targets settings model link record checks generate"),
   ...inside("src/compiler", "codes.generated.ts reporting.ts analysis.ts workspace emit shell.ts output"),
+  "src/formatter",
   ...inside("src/readers", "records hosts import lint"),
   ...inside(
     "src/operations",
@@ -185,36 +186,47 @@ function place({ from, line, specifier }: Import): string {
 describe("the compiler's commands", () => {
   const cli = "src/surfaces/cli";
 
-  /** The imports from the readers and the operations in all code that a command can reach, including type imports and dynamic ones. */
-  function operationsReachedFrom(command: string, except?: string): readonly string[] {
+  /** Follows the imports of a command, including type imports and dynamic ones, and stops at the readers and the operations. */
+  function followImports(
+    command: string,
+    except?: string,
+  ): { reached: ReadonlySet<string>; stoppedAt: readonly string[] } {
     // The entry point loads the other commands, and the worker thread of `import`, only when they run.
     const loaders = [`${cli}/mesosc.ts`, `${cli}/commands.generated.ts`];
     const reached = new Set([...loaders, `${cli}/commands/${command}`]);
-    const found: string[] = [];
+    const stoppedAt: string[] = [];
     for (const file of reached) {
       for (const each of imports.filter(({ from }) => from === file)) {
         const target = targetOf(each);
         if (target === undefined || target === except || (each.kind === "dynamic" && loaders.includes(file))) continue;
-        if (/^src\/(?:readers|operations)\//.test(target)) found.push(`${each.kind} import of ${target}`);
+        if (/^src\/(?:readers|operations)\//.test(target)) stoppedAt.push(`${each.kind} import of ${target}`);
         else reached.add(target);
       }
     }
     expect(reached).toContain(`${cli}/input-files.ts`);
-    return found;
+    return { reached, stoppedAt };
   }
 
+  test("every file in src/compiler is used by `check` of a cluster file, or by `compile`", () => {
+    const used = new Set([
+      ...followImports("check.ts", `${cli}/check-plain-files.ts`).reached,
+      ...followImports("compile.ts").reached,
+    ]);
+    expect(files.filter((file) => file.startsWith("src/compiler/") && !used.has(file))).toEqual([]);
+  });
+
   test("check.ts loads the readers on demand, for files other than cluster files", () => {
-    expect(operationsReachedFrom("check.ts", `${cli}/check-plain-files.ts`)).toEqual([]);
+    expect(followImports("check.ts", `${cli}/check-plain-files.ts`).stoppedAt).toEqual([]);
     const uses = imports.filter((each) => targetOf(each) === `${cli}/check-plain-files.ts`);
     expect(new Set(uses.map(({ kind }) => kind))).toEqual(new Set(["dynamic"]));
   });
 
   test.each(["fmt.ts", "why/why.ts"])("%s needs no code of the readers or the operations", (command) => {
-    expect(operationsReachedFrom(command)).toEqual([]);
+    expect(followImports(command).stoppedAt).toEqual([]);
   });
 
   test("compile.ts loads the operations on demand, for a playbook, an output directory of mesosc 0.1.0 or an outdated snapshot", () => {
-    expect(operationsReachedFrom("compile.ts")).toEqual([
+    expect(followImports("compile.ts").stoppedAt).toEqual([
       "dynamic import of src/operations/output/compile-playbook.ts",
       "dynamic import of src/readers/compat/hosts/stores/recover-node.ts",
       "dynamic import of src/readers/hosts/stores/snapshot-state.ts",

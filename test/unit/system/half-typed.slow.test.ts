@@ -2,7 +2,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { Diagnostic } from "../../../src/compiler/diagnostics/code.ts";
-import { format } from "../../../src/compiler/syntax/format.ts";
+import { format } from "../../../src/formatter/format.ts";
 import { parse } from "../../../src/compiler/syntax/parse.ts";
 import { diagnosticsOf } from "../../helpers/analyze.ts";
 import { fewOf, runs, someOf } from "../../helpers/fuzz.ts";

@@ -11,7 +11,7 @@ import type {
   RemovalSyntax,
   SelectorSyntax,
 } from "../../syntax/syntax.ts";
-import { plainText } from "../../syntax/write-value.ts";
+import { plainText } from "../../syntax/literal-value.ts";
 import type { Span } from "../../text/source.ts";
 import { amendInvalid } from "../codes.ts";
 import { namesInText, reportReplaced, type Entries } from "../values/replaced-entries.ts";

@@ -7,7 +7,7 @@ import type { Client, ClientUse } from "../../model/clients/client.ts";
 import { findClientEndpoint } from "../../model/clients/client-endpoint.ts";
 import { rejectsUser } from "../../model/clients/client-credentials.ts";
 import type { Role } from "../../model/cluster.ts";
-import { plainText } from "../../syntax/write-value.ts";
+import { plainText } from "../../syntax/literal-value.ts";
 import type { ClientSyntax, WordSyntax } from "../../syntax/syntax.ts";
 import type { ClientFacts, Targets } from "../../targets/target.ts";
 import { clientIncomplete, productUnknown, unknownSetting } from "../codes.ts";

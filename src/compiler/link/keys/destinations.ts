@@ -11,7 +11,7 @@ import { membersOf, type Role } from "../../model/cluster.ts";
 import { roleTitle } from "../../model/role-title.ts";
 import { addItem, removeItem, type BlockOwner } from "../../syntax/edits.ts";
 import type { BlockItemSyntax, ClusterSyntax, ValueSyntax } from "../../syntax/syntax.ts";
-import { plainText } from "../../syntax/write-value.ts";
+import { plainText } from "../../syntax/literal-value.ts";
 import { spanText } from "../../text/source.ts";
 import { findOption } from "../roles/option-lookup.ts";
 import { mapTypes } from "../roles/roles.ts";

@@ -5,7 +5,7 @@ import { reword, type Diagnostic } from "../../diagnostics/code.ts";
 import { formatList } from "../../diagnostics/wording.ts";
 import { excerpt } from "../../syntax/problem.ts";
 import type { BlockItemSyntax, ClientSyntax, ValueSyntax } from "../../syntax/syntax.ts";
-import { plainText } from "../../syntax/write-value.ts";
+import { plainText } from "../../syntax/literal-value.ts";
 import type { ClientFacts, Targets } from "../../targets/target.ts";
 import { spanText } from "../../text/source.ts";
 import type { WrittenKey } from "./written-keys.ts";

@@ -14,7 +14,7 @@ import {
   type SettingSyntax,
   type ValueSyntax,
 } from "../../syntax/syntax.ts";
-import { plainText } from "../../syntax/write-value.ts";
+import { plainText } from "../../syntax/literal-value.ts";
 import type { Span } from "../../text/source.ts";
 import type { Nodes } from "../nodes/nodes.ts";
 import type { SectionArea } from "../values/blocks.ts";

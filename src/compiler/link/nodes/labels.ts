@@ -10,7 +10,7 @@ import { roleTitle } from "../../model/role-title.ts";
 import { removeItem } from "../../syntax/edits.ts";
 import { excerpt } from "../../syntax/problem.ts";
 import type { NodeSyntax, ValueSyntax } from "../../syntax/syntax.ts";
-import { plainText } from "../../syntax/write-value.ts";
+import { plainText } from "../../syntax/literal-value.ts";
 import type { DaemonTarget, Targets } from "../../targets/target.ts";
 import { spanText, type Span } from "../../text/source.ts";
 import { labelUnused, settingMisplaced, unknownSetting } from "../codes.ts";

@@ -3,7 +3,7 @@ import { parseDuration } from "../../catalog/types/amount.ts";
 import { replaceText, reword, type Diagnostic, type Fix } from "../../diagnostics/code.ts";
 import { removeItem } from "../../syntax/edits.ts";
 import type { BlockSyntax, ValueSyntax } from "../../syntax/syntax.ts";
-import { plainText } from "../../syntax/write-value.ts";
+import { plainText } from "../../syntax/literal-value.ts";
 import { isNullWord } from "../values/ambiguous.ts";
 import { sectionOptions } from "../values/language-settings.ts";
 import type { Item } from "./items.ts";

@@ -9,7 +9,7 @@ import type {
   SettingSyntax,
   ValueSyntax,
 } from "../../syntax/syntax.ts";
-import { plainText } from "../../syntax/write-value.ts";
+import { plainText } from "../../syntax/literal-value.ts";
 import { spanText } from "../../text/source.ts";
 
 /** The part of the resolver that finds the map in a value. */

@@ -1,7 +1,7 @@
 // The word `unset`, which omits an option or a variable that mesosc would otherwise set.
 import { memoize } from "../../../support/memoize.ts";
 import { optionsVariable } from "../../model/java/java-environment.ts";
-import { isUnset } from "../../syntax/write-value.ts";
+import { isUnset } from "../../syntax/literal-value.ts";
 import { featureVariables } from "../../targets/facts/feature-variables.ts";
 import type { DaemonTarget, Targets } from "../../targets/target.ts";
 import type { Entry } from "./blocks.ts";

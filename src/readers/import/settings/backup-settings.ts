@@ -3,7 +3,6 @@ import { readText } from "../../../compiler/catalog/types.ts";
 import { afterCommandPath, backupScriptPath } from "../../../compiler/generate/backup.ts";
 import { sectionOptions } from "../../../compiler/link/values/language-settings.ts";
 import { backupIntervals, formatInterval } from "../../../compiler/model/backup.ts";
-import { valueOf } from "../../../compiler/syntax/write-value.ts";
 import { hasPassword } from "../../../support/plain-passwords.ts";
 import type { DaemonArguments } from "../../hosts/daemon-arguments.ts";
 import type { NodeFiles } from "../../hosts/files/node-files.ts";
@@ -11,6 +10,7 @@ import { unknownText } from "../../hosts/syntax/shell-words.ts";
 import { readShell } from "../../hosts/syntax/shell.ts";
 import type { Setting } from "./setting-values.ts";
 import type { Unread } from "../report/unread-files.ts";
+import { valueOf } from "../../../formatter/write-value.ts";
 
 /** The script assigns its settings first, ending with `after`, which can have several lines. */
 const assignments = /^[^]*?^after=(?:'[^']*'|\\'|[^\n'\\])*$/m;

@@ -1,6 +1,6 @@
 // Collects the files that are written next to an imported cluster file: secrets and daemon configuration.
 import { reveal, Secret, type Text } from "../../../support/secret.ts";
-import type { NewValue } from "../../../compiler/syntax/write-value.ts";
+import type { NewValue } from "../../../compiler/syntax/literal-value.ts";
 import type { NewFile } from "../../hosts/stores/create-files.ts";
 
 export interface ExtractedFiles {

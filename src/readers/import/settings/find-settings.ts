@@ -11,7 +11,6 @@ import {
 import { defaultLaunch, launchNames, launchSections } from "../../../compiler/model/launch.ts";
 import { limitsIn } from "../../../compiler/record/record-of.ts";
 import { listServers, parsePort } from "../../../compiler/record/server-line.ts";
-import { valueOf } from "../../../compiler/syntax/write-value.ts";
 import { customVariables, isSecretJvmOption } from "../../hosts/daemon-record.ts";
 import { readLimits } from "../../hosts/init/service-limits.ts";
 import type { ImportedDaemon } from "../nodes/imported-node.ts";
@@ -20,6 +19,7 @@ import { optionSettings, type OptionContext } from "./option-settings.ts";
 import type { ExtractedFiles } from "./extracted-files.ts";
 import { limitText, listOf, sizeText, type Setting } from "./setting-values.ts";
 import { inferredJavaRuntime } from "../../../compiler/model/java/java-runtime.ts";
+import { valueOf } from "../../../formatter/write-value.ts";
 
 export interface SettingsContext extends OptionContext {
   /** The cluster-wide version of each daemon. */

@@ -7,7 +7,6 @@ import { environmentOf, optionsVariable } from "../../../compiler/model/java/jav
 import { layoutOf } from "../../../compiler/model/layout-of.ts";
 import { optionOf } from "../../../compiler/model/member-settings.ts";
 import { isWritten } from "../../../compiler/model/spans.ts";
-import { unset, valueOf } from "../../../compiler/syntax/write-value.ts";
 import { replacementsOf } from "../../../compiler/targets/defaults.ts";
 import { groupBy } from "../../../support/group-by.ts";
 import { resolveOption } from "../../hosts/given-option.ts";
@@ -15,6 +14,7 @@ import type { ImportedDaemon } from "../nodes/imported-node.ts";
 import type { ImportedMember } from "../roles/imported-role.ts";
 import { nodeNames, type Question } from "../report/question.ts";
 import { settingsFor, type Setting } from "./setting-values.ts";
+import { unset, valueOf } from "../../../formatter/write-value.ts";
 
 /** Nothing is known about the defaults of a daemon whose configuration file is missing. */
 export function* keptDefaults(daemon: ImportedDaemon, member: Member): Iterable<Setting> {

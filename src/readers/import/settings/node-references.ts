@@ -1,7 +1,8 @@
 // Replaces a node's own name and address in its settings with references, so that nodes can share `"${node.name}.example.com"`.
-import { plainText, writeValue, type NewValue } from "../../../compiler/syntax/write-value.ts";
+import { plainText, type NewValue } from "../../../compiler/syntax/literal-value.ts";
 import type { ImportedNode } from "../nodes/imported-node.ts";
 import { stringOf, type StringPart } from "./setting-values.ts";
+import { writeValue } from "../../../formatter/write-value.ts";
 
 export type OnNode = readonly [node: ImportedNode, value: NewValue];
 

@@ -1,6 +1,6 @@
 // Moves host-specific values, such as a rack or a size, to node blocks. Roles reference them, so new nodes must set them too.
 import { languageSetting } from "../../../compiler/link/values/language-settings.ts";
-import { plainText, type NewValue } from "../../../compiler/syntax/write-value.ts";
+import { plainText, type NewValue } from "../../../compiler/syntax/literal-value.ts";
 import type { ImportedNode } from "../nodes/imported-node.ts";
 import type { OnNode } from "./node-references.ts";
 import { stringOf } from "./setting-values.ts";

@@ -7,7 +7,7 @@ import { isSameValue, withHosts, type HostName } from "../../records/compare.ts"
 import type { RecordValue } from "../../../compiler/record/record.ts";
 import { isServerKey } from "../../../compiler/record/server-line.ts";
 import { isServerList, optionValue } from "../../../compiler/record/value.ts";
-import { valueOf, wordOf, type NewValue } from "../../../compiler/syntax/write-value.ts";
+import type { NewValue } from "../../../compiler/syntax/literal-value.ts";
 import { memoizeByText } from "../../../support/memoize.ts";
 import { Secret } from "../../../support/secret.ts";
 import { mentionsPassword } from "../../../support/plain-passwords.ts";
@@ -18,6 +18,7 @@ import { withoutPort } from "../nodes/host-names.ts";
 import type { ImportedDaemon } from "../nodes/imported-node.ts";
 import type { ExtractedFiles } from "./extracted-files.ts";
 import { listOf, settingsFor, type Setting } from "./setting-values.ts";
+import { valueOf, wordOf } from "../../../formatter/write-value.ts";
 
 export interface OptionContext {
   readonly ensembles: readonly Ensemble[];

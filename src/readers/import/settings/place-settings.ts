@@ -1,5 +1,5 @@
 // Decides where each setting of a role goes: in the role, in an `on` block for some of its nodes, or in the node blocks.
-import { plainText, writeValue, type NewValue } from "../../../compiler/syntax/write-value.ts";
+import { plainText, type NewValue } from "../../../compiler/syntax/literal-value.ts";
 import { groupBy, type Group } from "../../../support/group-by.ts";
 import type { ImportedDaemon } from "../nodes/imported-node.ts";
 import type { ImportedRole } from "../roles/imported-role.ts";
@@ -7,6 +7,7 @@ import type { NodeSettings } from "./node-settings.ts";
 import { selectorText, type Selector } from "../nodes/node-names.ts";
 import { withReferences, type OnNode } from "./node-references.ts";
 import type { Setting } from "./setting-values.ts";
+import { writeValue } from "../../../formatter/write-value.ts";
 
 export type DaemonSettings = ReadonlyMap<ImportedDaemon, ReadonlyMap<string, NewValue>>;
 

@@ -1,6 +1,7 @@
 // Converts a daemon's option strings to cluster file values.
 import type { Option } from "../../../compiler/catalog/option.ts";
-import { valueOf, wordOf, type NewValue } from "../../../compiler/syntax/write-value.ts";
+import type { NewValue } from "../../../compiler/syntax/literal-value.ts";
+import { valueOf, wordOf } from "../../../formatter/write-value.ts";
 
 /** A setting in a role's block. Its name is prefixed with its section, if any: `quorum`, `environment GLOG_v`. */
 export type Setting = readonly [name: string, value: NewValue];

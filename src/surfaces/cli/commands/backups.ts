@@ -11,8 +11,7 @@ import { withoutSharedArchives } from "../../../operations/backup/shared-archive
 import { printBackups } from "../../../operations/backup/print-backups.ts";
 import { groupBy } from "../../../support/group-by.ts";
 import { ifKnown } from "../../../support/secret.ts";
-import { analyzeWithoutCertificates } from "../analyze-files.ts";
-import { checkedOrReported } from "../../../compiler/output/print-diagnostics.ts";
+import { analyzeWithoutCertificates, checkedOrReported } from "../analyze-files.ts";
 import { withExamples, type CliCommand } from "../command.ts";
 import { formatFlag, repeated, single, withClusterFlags } from "../flags.ts";
 import { clusterFileHelp, onlyClusterFile } from "../input-files.ts";

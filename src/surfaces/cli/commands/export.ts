@@ -1,7 +1,6 @@
 // `mesosc export`: prints the resolved cluster as JSON.
 import { exportJson } from "../../../operations/export/export-json.ts";
-import { analyzeFile } from "../analyze-files.ts";
-import { checkedOrReported } from "../../../compiler/output/print-diagnostics.ts";
+import { analyzeFile, checkedOrReported } from "../analyze-files.ts";
 import { withExamples, type CliCommand } from "../command.ts";
 import { formatFlag, repeated, withClusterFlags } from "../flags.ts";
 import { clusterFileHelp, onlyClusterFile } from "../input-files.ts";

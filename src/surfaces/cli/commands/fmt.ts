@@ -6,7 +6,7 @@ import { visible } from "../../../compiler/diagnostics/visible.ts";
 import { readMain } from "../../../compiler/workspace/cluster-files.ts";
 import { realDisk } from "../../../compiler/workspace/real-disk.ts";
 import { textDifference } from "../../../compiler/emit/unified.ts";
-import { format } from "../../../compiler/syntax/format.ts";
+import { format } from "../../../formatter/format.ts";
 import { encodeLike, withoutMark } from "../../../compiler/text/decode.ts";
 import { withExamples, withSection, type CliCommand } from "../command.ts";
 import { sharedFlag } from "../flags.ts";

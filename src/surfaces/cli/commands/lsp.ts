@@ -5,12 +5,12 @@ import { commandText } from "../../../compiler/workspace/builtin-targets.ts";
 import { withExamples, withSection, type CliCommand } from "../command.ts";
 import { readState, requireCluster } from "../../../compiler/emit/state-file.ts";
 import { OutputError } from "../../../compiler/emit/problem.ts";
-import { fileDigestsOf } from "../../../compiler/emit/service-files.ts";
 import type { ReadBaseline } from "../../lsp/session.ts";
 import { openOutput } from "../../../compiler/output/read-output.ts";
 import { readDeployedCluster } from "../../../readers/hosts/stores/deployed-state.ts";
 import { linkedBuiltinTargets } from "../../../compiler/workspace/workspace.ts";
 import { UsageError } from "../../../compiler/shell.ts";
+import { fileDigestsOf } from "../../../operations/output/node-trees.ts";
 
 export const lsp: CliCommand = {
   name: "lsp",

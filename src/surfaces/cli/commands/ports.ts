@@ -1,8 +1,7 @@
 // `mesosc ports`: prints the connection table.
 import { portsJson } from "../../../operations/ports/ports-json.ts";
 import { portsCsv, printPortAdvice, printPorts } from "../../../operations/ports/print-ports.ts";
-import { analyzeWithoutCertificates } from "../analyze-files.ts";
-import { checkedOrReported } from "../../../compiler/output/print-diagnostics.ts";
+import { analyzeWithoutCertificates, checkedOrReported } from "../analyze-files.ts";
 import { withExamples, type CliCommand } from "../command.ts";
 import { formatFlag, repeated, single, withClusterFlags } from "../flags.ts";
 import { clusterFileHelp, onlyClusterFile } from "../input-files.ts";

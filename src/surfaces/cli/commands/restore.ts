@@ -1,11 +1,10 @@
 // `mesosc restore`: its operands and flags.
 import type { Command } from "commander";
 import { visible } from "../../../compiler/diagnostics/visible.ts";
-import { checkedOrReported } from "../../../compiler/output/print-diagnostics.ts";
 import { restoreEnsemble } from "../../../operations/restore/restore.ts";
 import { variablesOf } from "../../../operations/rollout/variables.ts";
 import { UsageError, type ExitCode, type Shell } from "../../../compiler/shell.ts";
-import { analyzeFile } from "../analyze-files.ts";
+import { analyzeFile, checkedOrReported } from "../analyze-files.ts";
 import { withExamples, type Call, type CliCommand } from "../command.ts";
 import { repeated, single } from "../flags.ts";
 import { clusterFileHelp, onlyClusterFile } from "../input-files.ts";

@@ -4,7 +4,7 @@ import { secretInSource, secretSuspected, type HardCodedSecret } from "../../../
 import { withoutQuotes } from "../../../compiler/link/names/findings.ts";
 import type { Syntax } from "../../../compiler/syntax/syntax.ts";
 import { syntaxAt } from "../../../compiler/syntax/walk.ts";
-import { isUnset } from "../../../compiler/syntax/write-value.ts";
+import { isUnset } from "../../../compiler/syntax/literal-value.ts";
 import { isWithin, partOf, spanText, type Span } from "../../../compiler/text/source.ts";
 import { findPasswords } from "../../../support/plain-passwords.ts";
 import { surroundingsOf } from "../block-context.ts";

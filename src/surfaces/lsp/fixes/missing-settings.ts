@@ -6,12 +6,12 @@ import type { Member, Role } from "../../../compiler/model/cluster.ts";
 import { effectiveValue, optionOf, wordsOf } from "../../../compiler/model/member-settings.ts";
 import { optionsWith, relationsOf } from "../../../compiler/model/option-relations.ts";
 import { hasValue, isSet } from "../../../compiler/model/option-values.ts";
-import { valueOf, writeValue } from "../../../compiler/syntax/write-value.ts";
 import { firstOfEach } from "../../../support/group-by.ts";
 import { itemsIn } from "../amended-items.ts";
 import { keyOf } from "../../../compiler/link/amend/merge.ts";
 import { areaOf } from "../block-context.ts";
 import type { SectionArea } from "../../../compiler/link/values/blocks.ts";
+import { valueOf, writeValue } from "../../../formatter/write-value.ts";
 
 interface Missing extends Pick<Change, "section" | "key"> {
   /** Undefined if only the user has the value. A placeholder would compile. */

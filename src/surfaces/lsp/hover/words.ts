@@ -1,6 +1,6 @@
 // Hovers for the words of the language that are neither names nor keys: clauses, `drop` in a block, functions and `unset`.
 import type { Syntax } from "../../../compiler/syntax/syntax.ts";
-import { isUnset } from "../../../compiler/syntax/write-value.ts";
+import { isUnset } from "../../../compiler/syntax/literal-value.ts";
 import type { BlockContext } from "../block-context.ts";
 import type { FilePosition } from "../session.ts";
 import { canUnset } from "../suggest/values.ts";

@@ -8,7 +8,7 @@ import {
   type TextEdit,
 } from "vscode-languageserver";
 import { describe } from "../../../compiler/diagnostics/describe.ts";
-import { formatRange } from "../../../compiler/syntax/format.ts";
+import { formatRange } from "../../../formatter/format.ts";
 import { position } from "../../../compiler/text/line-column.ts";
 import { spanOf } from "../positions.ts";
 import { declareRequest } from "../request.ts";

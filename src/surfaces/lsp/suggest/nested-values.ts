@@ -4,7 +4,7 @@ import { partAt, type Step } from "../value-parts.ts";
 import { inVersionRange } from "../../../compiler/catalog/version.ts";
 import { withoutQuotes } from "../../../compiler/link/names/findings.ts";
 import { asMap } from "../../../compiler/link/values/block-forms.ts";
-import { plainText, valueOf, writeValue } from "../../../compiler/syntax/write-value.ts";
+import { plainText } from "../../../compiler/syntax/literal-value.ts";
 import { syntaxAt } from "../../../compiler/syntax/walk.ts";
 import { spanText, type Span } from "../../../compiler/text/source.ts";
 import { roleOf } from "../block-context.ts";
@@ -13,6 +13,7 @@ import type { Cursor } from "../cursor.ts";
 import { selectedNodes } from "../name-at.ts";
 import type { FilePosition } from "../session.ts";
 import { suggestNode } from "./declared-names.ts";
+import { valueOf, writeValue } from "../../../formatter/write-value.ts";
 
 /** Skips words that the list already contains. */
 export function wordsInside(

@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import type { Diagnostic } from "../../../../src/compiler/diagnostics/code.ts";
 import { describe as inWords, fullText } from "../../../../src/compiler/diagnostics/describe.ts";
 import { applyFix } from "../../../../src/compiler/diagnostics/fixes.ts";
-import { format } from "../../../../src/compiler/syntax/format.ts";
+import { format } from "../../../../src/formatter/format.ts";
 import { spanText } from "../../../../src/compiler/text/source.ts";
 import { analysisOf, type Files } from "../../../helpers/analyze.ts";
 

@@ -1,6 +1,6 @@
 // Lists in addresses, labels and other lists, and resources with a role.
 import { expect, test } from "vitest";
-import { format } from "../../../../src/compiler/syntax/format.ts";
+import { format } from "../../../../src/formatter/format.ts";
 import { analysisOf, type Files } from "../../../helpers/analyze.ts";
 
 const cluster = (agents: string, labels = "", rest = ""): string => `cluster c { os = debian12  cgroups = v1 }

@@ -5,7 +5,7 @@ import { describe as inWords, fullText } from "../../../../src/compiler/diagnost
 import { applyFix } from "../../../../src/compiler/diagnostics/fixes.ts";
 import { findOption } from "../../../../src/compiler/link/roles/option-lookup.ts";
 import * as language from "../../../../src/compiler/link/values/language-settings.ts";
-import { format } from "../../../../src/compiler/syntax/format.ts";
+import { format } from "../../../../src/formatter/format.ts";
 import { spanText } from "../../../../src/compiler/text/source.ts";
 import { linkedBuiltinTargets } from "../../../../src/compiler/workspace/workspace.ts";
 import { diagnosticsOf } from "../../../helpers/analyze.ts";

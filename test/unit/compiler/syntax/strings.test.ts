@@ -2,8 +2,8 @@
 import { describe, expect, test } from "vitest";
 import { describe as inWords } from "../../../../src/compiler/diagnostics/describe.ts";
 import { decodeString } from "../../../../src/compiler/syntax/strings.ts";
-import { valueOf, writeValue } from "../../../../src/compiler/syntax/write-value.ts";
 import { spanText } from "../../../../src/compiler/text/source.ts";
+import { valueOf, writeValue } from "../../../../src/formatter/write-value.ts";
 
 /** Decodes a string inside a larger source. */
 function decode(text: string, closing: "closed" | "open" = "closed") {

@@ -5,7 +5,7 @@ import { dirname, join, resolve } from "node:path";
 import { openOutput, type OpenedOutput } from "../../../../compiler/output/read-output.ts";
 import { readDeployedCluster } from "../../../../readers/hosts/stores/deployed-state.ts";
 import { readState, requireCluster } from "../../../../compiler/emit/state-file.ts";
-import { fileDigestsOf, withFileDigests } from "../../../../compiler/emit/service-files.ts";
+import { withFileDigests } from "../../../../compiler/emit/service-files.ts";
 import type { StateLine } from "../../../../compiler/record/state-file.ts";
 import { STATE_SUFFIX } from "../../../../compiler/emit/output.ts";
 import { bundleRecord } from "../../../../compiler/generate/bundles.ts";
@@ -14,8 +14,8 @@ import { visible } from "../../../../compiler/diagnostics/visible.ts";
 import { locationOf } from "../../../../compiler/output/output-location.ts";
 import { outsideFiles } from "./outside-files.ts";
 import { atRevision, isRevision } from "./revision.ts";
-import { analyzeFile, analyzeFiles, diskWithoutPem } from "../../analyze-files.ts";
-import { checkedOrReported, printDiagnostics } from "../../../../compiler/output/print-diagnostics.ts";
+import { analyzeFile, analyzeFiles, diskWithoutPem, checkedOrReported } from "../../analyze-files.ts";
+import { printDiagnostics } from "../../../../compiler/output/print-diagnostics.ts";
 import { joinNames } from "../../../../compiler/link/names/collapse-ranges.ts";
 import type { CheckedCluster } from "../../../../compiler/model/cluster.ts";
 import { compare } from "../../../../readers/records/compare.ts";
@@ -28,6 +28,7 @@ import { UsageError, type Shell } from "../../../../compiler/shell.ts";
 import type { Flags } from "../../flags.ts";
 import { syntaxError } from "../../../../compiler/syntax/codes.ts";
 import { defaultOutputDirectory } from "../../../../compiler/workspace/workspace.ts";
+import { fileDigestsOf } from "../../../../operations/output/node-trees.ts";
 
 export interface PlanCall {
   readonly shell: Shell;

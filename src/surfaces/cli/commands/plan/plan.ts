@@ -1,7 +1,6 @@
 // `mesosc plan`: shows how a change to the cluster file affects the running cluster.
 import type { OpenedOutput } from "../../../../compiler/output/read-output.ts";
 import { readDeployedCluster } from "../../../../readers/hosts/stores/deployed-state.ts";
-import { fileDigestsOf } from "../../../../compiler/emit/service-files.ts";
 import { STATE_SUFFIX } from "../../../../compiler/emit/output.ts";
 import { planChange, type Plan } from "../../../../operations/plan/plan.ts";
 import {
@@ -29,6 +28,7 @@ import { terminalWidth, UsageError, type Shell, type ExitCode } from "../../../.
 import { formatFlag, repeatable, repeated, sharedFlag, single, withClusterFlags } from "../../flags.ts";
 import type { Analysis } from "../../../../compiler/analysis.ts";
 import { findBaseline, rejectOtherCluster, type Baseline, type PlanCall } from "./baseline.ts";
+import { fileDigestsOf } from "../../../../operations/output/node-trees.ts";
 
 export const plan: CliCommand = {
   name: "plan",

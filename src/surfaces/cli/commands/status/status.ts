@@ -26,8 +26,7 @@ import { printPendingRemovals } from "../../../../operations/status/pending-remo
 import { printUnreached, unreachableHosts } from "../../../../operations/plan/unreachable-hosts.ts";
 import { TextUnknown } from "../../../../support/secret.ts";
 import { defaultOutputDirectory } from "../../../../compiler/workspace/workspace.ts";
-import { analyzeWithoutCertificates } from "../../analyze-files.ts";
-import { checkedOrReported } from "../../../../compiler/output/print-diagnostics.ts";
+import { analyzeWithoutCertificates, checkedOrReported } from "../../analyze-files.ts";
 import { locationOf } from "../../../../compiler/output/output-location.ts";
 import { clusterFileHelp, onlyClusterFile } from "../../input-files.ts";
 import { withExamples, type CliCommand, type Call } from "../../command.ts";

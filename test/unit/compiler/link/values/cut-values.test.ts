@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import type { Diagnostic } from "../../../../../src/compiler/diagnostics/code.ts";
 import { applyFix } from "../../../../../src/compiler/diagnostics/fixes.ts";
 import { printText } from "../../../../../src/compiler/diagnostics/formats/text.ts";
-import { format } from "../../../../../src/compiler/syntax/format.ts";
+import { format } from "../../../../../src/formatter/format.ts";
 import { analysisOf, diagnosticsOf } from "../../../../helpers/analyze.ts";
 import { mesosc } from "../../../../helpers/cli.ts";
 import { temporaryFolder } from "../../../../helpers/folder.ts";

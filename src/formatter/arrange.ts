@@ -1,7 +1,7 @@
 // Decides where lines break, and how each line is indented.
 // A line is a line of the source, and a row is a line of the formatted text. Pieces are identified by their index.
-import { findAllows } from "../allows.ts";
-import type { FileSyntax } from "../syntax.ts";
+import { findAllows } from "../compiler/syntax/allows.ts";
+import type { FileSyntax } from "../compiler/syntax/syntax.ts";
 import {
   blanksBetween,
   commaInRow,

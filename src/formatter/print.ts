@@ -1,7 +1,7 @@
 // Prints a layout as a list of replacements that covers the whole source.
-import { lineStart } from "../../text/line-column.ts";
-import { spanText, type Source } from "../../text/source.ts";
-import { dedentLines } from "../strings.ts";
+import { lineStart } from "../compiler/text/line-column.ts";
+import { spanText, type Source } from "../compiler/text/source.ts";
+import { dedentLines } from "../compiler/syntax/strings.ts";
 import { indentStep, widthOf, type Gap, type Layout } from "./gaps.ts";
 import type { Piece } from "./pieces.ts";
 

@@ -1,23 +1,23 @@
 // Formatting any cluster file preserves its syntax and comments, and is idempotent.
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { applyFix } from "../../../../../src/compiler/diagnostics/fixes.ts";
-import { findAllows } from "../../../../../src/compiler/syntax/allows.ts";
-import { format, formatRange } from "../../../../../src/compiler/syntax/format.ts";
-import { piecesOf } from "../../../../../src/compiler/syntax/format/pieces.ts";
-import { parse } from "../../../../../src/compiler/syntax/parse.ts";
-import type { FileSyntax } from "../../../../../src/compiler/syntax/syntax.ts";
-import type { Source } from "../../../../../src/compiler/text/source.ts";
-import { anyLayout, arbitrarySource } from "../../../../helpers/arbitrary-source.ts";
-import { runs } from "../../../../helpers/fuzz.ts";
-import { outline } from "../../../../helpers/outline.ts";
+import { applyFix } from "../../../src/compiler/diagnostics/fixes.ts";
+import { findAllows } from "../../../src/compiler/syntax/allows.ts";
+import { format, formatRange } from "../../../src/formatter/format.ts";
+import { piecesOf } from "../../../src/formatter/pieces.ts";
+import { parse } from "../../../src/compiler/syntax/parse.ts";
+import type { FileSyntax } from "../../../src/compiler/syntax/syntax.ts";
+import type { Source } from "../../../src/compiler/text/source.ts";
+import { anyLayout, arbitrarySource } from "../../helpers/arbitrary-source.ts";
+import { runs } from "../../helpers/fuzz.ts";
+import { outline } from "../../helpers/outline.ts";
 import {
   clusterFiles,
   goodExamples,
   languageSources,
   starterFiles,
   goldenCaseSources,
-} from "../../../../helpers/cluster-files.ts";
+} from "../../helpers/cluster-files.ts";
 
 function sourceOf(text: string): Source {
   return { uri: "a.mesos", name: "a.mesos", text };

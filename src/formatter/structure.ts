@@ -1,6 +1,6 @@
 // The structure of a file: items (declarations, settings, elements of lists) and the bracketed groups in them.
-import { childrenOf } from "../walk.ts";
-import type { FileSyntax, Syntax } from "../syntax.ts";
+import { childrenOf } from "../compiler/syntax/walk.ts";
+import type { FileSyntax, Syntax } from "../compiler/syntax/syntax.ts";
 import type { Piece } from "./pieces.ts";
 
 /** Numbers are indexes of pieces. */

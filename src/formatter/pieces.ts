@@ -1,8 +1,8 @@
 // The tokens and comments of a file. Formatting keeps their order and changes only the whitespace between them.
-import { Comma, endOf, isOf, tokenize } from "../../../../grammar/tokens.ts";
-import { position } from "../../text/line-column.ts";
-import type { FileSyntax } from "../syntax.ts";
-import { visit } from "../walk.ts";
+import { Comma, endOf, isOf, tokenize } from "../../grammar/tokens.ts";
+import { position } from "../compiler/text/line-column.ts";
+import type { FileSyntax } from "../compiler/syntax/syntax.ts";
+import { visit } from "../compiler/syntax/walk.ts";
 
 /** A token or comment. Commas are a property of the token before them. */
 export interface Piece {

@@ -1,15 +1,7 @@
-// Builds values and prints them as source code.
-import { invisible } from "../../../grammar/scan.ts";
-import type { EntrySyntax, StringSyntax, ValueSyntax, WordSyntax } from "./syntax.ts";
-
-/** A syntax node without a source location. */
-export type New<S> = S extends readonly (infer Item)[]
-  ? readonly New<Item>[]
-  : S extends object
-    ? { readonly [Field in keyof S as Exclude<Field, "span" | "hasError">]: New<S[Field]> }
-    : S;
-
-export type NewValue = New<ValueSyntax>;
+// Builds values and prints them as source code, for `import` and the editor.
+import { invisible } from "../../grammar/scan.ts";
+import type { EntrySyntax, StringSyntax, WordSyntax } from "../compiler/syntax/syntax.ts";
+import type { NewValue, New } from "../compiler/syntax/literal-value.ts";
 
 export function wordOf(text: string): New<WordSyntax> {
   return { kind: "word", text };
@@ -25,17 +17,6 @@ export function valueOf(text: string): NewValue {
 
 /** Omits an option or a variable that mesosc would otherwise set. */
 export const unset: NewValue = wordOf("unset");
-
-export function isUnset(value: NewValue): boolean {
-  return value.kind === "word" && value.text === "unset";
-}
-
-/** The literal text of a value. Undefined for `unset`, lists, maps, calls, variables and interpolated strings. */
-export function plainText(value: NewValue): string | undefined {
-  if (value.kind === "word") return isUnset(value) ? undefined : value.text;
-  const [part, ...others] = value.kind === "string" ? value.parts : [];
-  return part?.kind === "text" && others.length === 0 ? part.text : undefined;
-}
 
 export function writeValue(value: NewValue): string {
   switch (value.kind) {

@@ -1,6 +1,6 @@
 // The formatter's style rules. Each pair is a source and its formatted version.
 import { describe, expect, test } from "vitest";
-import { format, formatRange } from "../../../../../src/compiler/syntax/format.ts";
+import { format, formatRange } from "../../../src/formatter/format.ts";
 
 function formatted(text: string): string {
   const result = format({ uri: "a.mesos", name: "a.mesos", text });

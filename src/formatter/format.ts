@@ -1,11 +1,11 @@
 // Formats files in the canonical style.
-import type { Diagnostic, Edit } from "../diagnostics/code.ts";
-import type { Source, Range } from "../text/source.ts";
-import { align } from "./format/align.ts";
-import { arrange } from "./format/arrange.ts";
-import { print, type Replacement } from "./format/print.ts";
-import { parse } from "./parse.ts";
-import type { FileSyntax } from "./syntax.ts";
+import type { Diagnostic, Edit } from "../compiler/diagnostics/code.ts";
+import type { Source, Range } from "../compiler/text/source.ts";
+import { align } from "./align.ts";
+import { arrange } from "./arrange.ts";
+import { print, type Replacement } from "./print.ts";
+import { parse } from "../compiler/syntax/parse.ts";
+import type { FileSyntax } from "../compiler/syntax/syntax.ts";
 
 /** Files with syntax errors are not formatted. */
 export interface Unformatted {

@@ -1,13 +1,13 @@
 // The cluster files in this repository are formatted.
 import { describe, expect, test } from "vitest";
-import { format } from "../../../../../src/compiler/syntax/format.ts";
+import { format } from "../../../src/formatter/format.ts";
 import {
   clusterFiles,
   goodExamples,
   languageSources,
   starterFiles,
   goldenCaseSources,
-} from "../../../../helpers/cluster-files.ts";
+} from "../../helpers/cluster-files.ts";
 
 describe.each([
   ["files of clusters", clusterFiles],
