@@ -1,5 +1,4 @@
 // Plans a rollout: the changes to the hosts, the steps, and the problems that require manual action first.
-import { isMovedByPlaybook } from "../../compiler/checks/changes/state-moved.ts";
 import type { Analysis } from "../../compiler/analysis.ts";
 import { applyAllows } from "../../compiler/checks/apply-allows.ts";
 import { checks } from "../../compiler/checks/checks.ts";
@@ -38,6 +37,7 @@ import { stepsFor } from "./steps/steps.ts";
 import { votersByGroup } from "./strategy/membership.ts";
 import { rollingStrategy, strategyFor, type GroupChange, type Strategy } from "./strategy/strategy.ts";
 import { withSoftwareSteps } from "./steps/software-steps.ts";
+import { isMovedByPlaybook } from "./changes/node-findings.ts";
 
 export interface Plan {
   readonly nodes: {

@@ -3,7 +3,6 @@ import { isNumeric } from "../../catalog/number-range.ts";
 import type { Option } from "../../catalog/option.ts";
 import { inVersionRange } from "../../catalog/version.ts";
 import { advise, assignment, together, type Advice, type Help } from "../../diagnostics/advice.ts";
-import type { Diagnostic } from "../../diagnostics/code.ts";
 import { formatList } from "../../diagnostics/wording.ts";
 import { missingAbility } from "../../model/abilities.ts";
 import { type Member, type Role, settingOf } from "../../model/cluster.ts";
@@ -20,7 +19,6 @@ import { type Finding, declareChangeCheck } from "../check.ts";
 import { groupBy, type Group } from "../../../support/group-by.ts";
 import { previousService, previousValue, movedState } from "./previous.ts";
 import { isWritten, settingSpan, spanKey } from "../../model/spans.ts";
-import { findingsOn } from "../../../operations/plan/changes/node-findings.ts";
 
 /** A new value of an option that is part of a service's identity. */
 interface Change {
@@ -32,12 +30,12 @@ interface Change {
   readonly acceptedWith: IdentityOption["extensibleWith"];
 }
 
-interface Refusal extends Finding {
+export interface RefusedRestart extends Finding {
   /** The name of the service that rejects the change. */
   readonly service: string | undefined;
 }
 
-const check = declareChangeCheck({
+export default declareChangeCheck({
   code: "identity-changed",
   severity: "warning",
   title: "changed agent identity",
@@ -64,7 +62,7 @@ agents on a[1..2] {
   attributes             = "rack:r1;disk:ssd"
   reconfiguration_policy = additive
 }`,
-  *compare({ roles }, previous): Iterable<Refusal> {
+  *compare({ roles }, previous): Iterable<RefusedRestart> {
     for (const role of roles) {
       const locate = ({ member, option }: Change) => settingSpan(settingOf(member, option), role);
       const changes = role.members.flatMap((member) => listRefusedChanges(member, previous));
@@ -84,13 +82,6 @@ agents on a[1..2] {
     }
   },
 });
-export default check;
-
-/** Whether the diagnostics report that the service on this node would refuse to restart. */
-export function refusesRestart(diagnostics: readonly Diagnostic[], node: string, service: string): boolean {
-  const refusals = findingsOn(node, check, diagnostics) as readonly Refusal[];
-  return refusals.some((refusal) => refusal.service === service);
-}
 
 function listRefusedChanges(member: Member, previous: ClusterRecord): readonly Change[] {
   const oldService = previousService(member, previous);

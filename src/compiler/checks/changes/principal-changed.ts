@@ -1,7 +1,6 @@
 // principal-changed: a framework that re-registers with a different principal, which the masters reject.
 import { inVersionRange } from "../../catalog/version.ts";
 import { advise, assignment, type Help, type Owner } from "../../diagnostics/advice.ts";
-import type { Diagnostic } from "../../diagnostics/code.ts";
 import { formatList } from "../../diagnostics/wording.ts";
 import { settingOf } from "../../model/cluster.ts";
 import { nodeNames, roleTitle } from "../../model/role-title.ts";
@@ -10,14 +9,13 @@ import { optionValue, printRecordValue } from "../../record/value.ts";
 import { isEquivalent } from "./additions.ts";
 import { declareChangeCheck, type Finding } from "../check.ts";
 import { previousService, previousValue, movedState } from "./previous.ts";
-import { findingsOn } from "../../../operations/plan/changes/node-findings.ts";
 
-interface Refusal extends Finding {
+export interface RefusedRegistration extends Finding {
   /** The name of the framework. */
   readonly role: string;
 }
 
-const check = declareChangeCheck({
+export default declareChangeCheck({
   code: "principal-changed",
   severity: "warning",
   title: "changed framework principal",
@@ -53,7 +51,7 @@ framework marathon on m[1..2] {
   },
   good: ['_principal = "apps"', '_principal = "marathon"'],
   context: { environment: { MARATHON: "s3cr3t" } },
-  *compare({ frameworks, masters }, previous): Iterable<Refusal> {
+  *compare({ frameworks, masters }, previous): Iterable<RefusedRegistration> {
     for (const framework of frameworks) {
       const { principal, keptBy } = framework.target.contracts.registration ?? {};
       if (principal === undefined || keptBy === undefined) continue;
@@ -80,7 +78,6 @@ framework marathon on m[1..2] {
     }
   },
 });
-export default check;
 
 const newInstance =
   "start a new instance with the new principal and its own ZooKeeper path, and migrate the apps or jobs to it";
@@ -88,10 +85,4 @@ const newInstance =
 function keepAdvice(framework: Owner, option: string, before: string | undefined): Help {
   if (before !== undefined) return advise`keep ${assignment(framework, option, JSON.stringify(before))}`;
   return "leave this framework without credentials, and let the masters accept unauthenticated frameworks";
-}
-
-/** Whether the diagnostics report that the masters would reject this framework on the node. */
-export function losesRegistration(diagnostics: readonly Diagnostic[], node: string, role: string | undefined): boolean {
-  const refusals = findingsOn(node, check, diagnostics) as readonly Refusal[];
-  return refusals.some((refusal) => refusal.role === role);
 }

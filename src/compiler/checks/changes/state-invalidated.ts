@@ -1,7 +1,6 @@
 // state-invalidated: a changed setting that conflicts with state stored under the previous value.
 import type { Invalidation, OptionFacts } from "../../catalog/option.ts";
 import { entryForVersion } from "../../catalog/version.ts";
-import type { Diagnostic } from "../../diagnostics/code.ts";
 import { formatList } from "../../diagnostics/wording.ts";
 import { type Member, type Role, settingOf } from "../../model/cluster.ts";
 import { applies } from "../../model/conditions.ts";
@@ -14,7 +13,6 @@ import type { ClusterRecord, RecordValue, ServiceRecord } from "../../record/rec
 import { defaultOf, isSecret, optionValue, printRecordValue } from "../../record/value.ts";
 import { declareChangeCheck, mergeNodes, type Finding } from "../check.ts";
 import { previousService, previousValue, movedState } from "./previous.ts";
-import { findingsOn } from "../../../operations/plan/changes/node-findings.ts";
 
 export interface InvalidatedState {
   /** Completes "restart, after which …". */
@@ -23,7 +21,7 @@ export interface InvalidatedState {
   readonly action: string;
 }
 
-interface Conflict extends Finding, InvalidatedState {
+export interface Conflict extends Finding, InvalidatedState {
   readonly role: string;
 }
 
@@ -34,7 +32,7 @@ interface ValueChange {
   readonly after: string | undefined;
 }
 
-const check = declareChangeCheck({
+export default declareChangeCheck({
   code: "state-invalidated",
   severity: "warning",
   title: "change that invalidates stored state",
@@ -59,17 +57,6 @@ framework marathon on m[1..2] { mesos_role = web }
     }
   },
 });
-export default check;
-
-/** The state that a change to this role invalidates on the node, as reported in the diagnostics. */
-export function invalidatedState(
-  diagnostics: readonly Diagnostic[],
-  node: string,
-  role: string | undefined,
-): readonly InvalidatedState[] {
-  const conflicts = findingsOn(node, check, diagnostics) as readonly Conflict[];
-  return conflicts.filter((conflict) => conflict.role === role).map(({ effect, action }) => ({ effect, action }));
-}
 
 function* conflictsIn(
   role: Role,

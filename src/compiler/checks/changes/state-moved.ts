@@ -1,21 +1,19 @@
 // state-moved: a service whose state location differs from the previous compile.
 import { advise, assignment } from "../../diagnostics/advice.ts";
-import type { Diagnostic } from "../../diagnostics/code.ts";
 import { formatList } from "../../diagnostics/wording.ts";
 import { type Role, settingOf } from "../../model/cluster.ts";
 import { roleWithVerb, roleTitle } from "../../model/role-title.ts";
 import { declareChangeCheck, mergeNodes, type Finding } from "../check.ts";
 import { previousService, movedState } from "./previous.ts";
 import { settingSpan, spanKey } from "../../model/spans.ts";
-import { findingsOn } from "../../../operations/plan/changes/node-findings.ts";
 
-interface Loss extends Finding {
+export interface Loss extends Finding {
   /** The option that sets the new location. */
   readonly option: string;
   readonly isMovedByPlaybook: boolean;
 }
 
-const check = declareChangeCheck({
+export default declareChangeCheck({
   code: "state-moved",
   severity: "warning",
   title: "changed state location",
@@ -55,7 +53,6 @@ ensemble main on m[1..3] { dataDir = "/data/zookeeper" }
     }
   },
 });
-export default check;
 
 function isMovable({ target }: Role, option: string): boolean {
   return target.stateDirectories.includes(option) && target.rollout.drained !== true;
@@ -90,15 +87,4 @@ function lostWording(role: Role, nodes: string, option: string, from: string): W
         ? advise`${advice}, or set ${assignment(role, option, JSON.stringify(from))} again`
         : `${advice}, or set \`${option}\` to ${from} again`,
   };
-}
-
-/** Whether the diagnostics report that changing these options makes the service start without its state. */
-export function losesState(diagnostics: readonly Diagnostic[], node: string, options: readonly string[]): boolean {
-  const losses = findingsOn(node, check, diagnostics) as readonly Loss[];
-  return losses.some((loss) => options.includes(loss.option));
-}
-
-/** Whether the diagnostic is about data that the playbook moves. Other deployment methods require manual action. */
-export function isMovedByPlaybook({ code, data }: Diagnostic): boolean {
-  return code.code === check.code && (data as Loss).isMovedByPlaybook;
 }

@@ -1,14 +1,11 @@
 // Classifies each change by its effect on the running service, mostly from the checks that compare two compiles.
-import { refusesRestart } from "../../../compiler/checks/changes/identity-changed.ts";
-import { losesRegistration } from "../../../compiler/checks/changes/principal-changed.ts";
-import { invalidatedState } from "../../../compiler/checks/changes/state-invalidated.ts";
-import { losesState } from "../../../compiler/checks/changes/state-moved.ts";
 import type { Diagnostic } from "../../../compiler/diagnostics/code.ts";
 import { membersOf, type Cluster } from "../../../compiler/model/cluster.ts";
 import type { ServiceChange } from "../../../readers/records/compare.ts";
 import { transitionRulesFor } from "../strategy/transition-rules.ts";
 import { byStartOrder, serviceName } from "../groups.ts";
 import { memberOf, type PlannedChange } from "./planned-change.ts";
+import { refusesRestart, losesRegistration, invalidatedState, losesState } from "./node-findings.ts";
 
 /** Returns the changes in start order. `cluster` is the cluster after the change. */
 export function classifyChanges(
