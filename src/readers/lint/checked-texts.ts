@@ -5,7 +5,7 @@ import { memoizeText } from "../../support/memoize.ts";
 import { tryTo } from "../../support/try-to.ts";
 import type { FileStore } from "../hosts/files/node-files.ts";
 import { unknownText } from "../hosts/syntax/shell-words.ts";
-import type { PlainFiles } from "../import/plain/search.ts";
+import type { PlainFiles } from "../import/plain/plain-files.ts";
 import { encodingAt, type RawFile } from "./zoo-cfg/raw-file.ts";
 import { decodeUnmarkedUtf16 } from "../hosts/files/encoding.ts";
 

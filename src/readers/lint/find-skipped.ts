@@ -6,8 +6,8 @@ import { fieldsOf, parseYaml } from "../hosts/containers/compose/yaml.ts";
 import { unknownText } from "../hosts/syntax/shell-words.ts";
 import type { PlainCluster, PlainClusters } from "../import/plain/plain-clusters.ts";
 import type { PlainHost } from "../import/plain/read-host.ts";
-import { withoutTemplateSuffix, type Piece } from "../import/plain/recognize.ts";
-import { folderOf } from "../import/plain/search.ts";
+import { withoutTemplateSuffix, type RecognizedInput } from "../import/plain/recognize.ts";
+import { folderOf } from "../import/plain/paths.ts";
 import { classifyUnused, type SkippedInput } from "../import/plain/skipped-input.ts";
 
 /** `partlyChecked` has the daemons on which the checks themselves stopped. Each file or service is listed once. */
@@ -20,15 +20,15 @@ export function findSkipped(
   const used = new Set(found.clusters.flatMap(({ hosts }) => hosts.flatMap(({ paths }) => paths)));
   const usedFolders = new Set([...used].map(folderOf));
   const unchecked = found.clusters.flatMap(({ hosts }) => hosts.flatMap((host) => host.uncheckedAlternatives ?? []));
-  const recognized = new Set(found.pieces.map(({ path }) => path));
-  const unusedPieces = found.pieces
+  const recognized = new Set(found.inputs.map(({ path }) => path));
+  const unusedInputs = found.inputs
     .filter(({ kind, path }) => kind !== "options" || !usedFolders.has(path))
-    .flatMap((piece) => (used.has(piece.path) ? [] : skipPiece(piece, sourceOf)));
+    .flatMap((input) => (used.has(input.path) ? [] : skipInput(input, sourceOf)));
   const unrecognized = named
     .filter((path) => !recognized.has(path))
     .map((path): SkippedInput => ({ path, reason: classifyNamed(path, sourceOf(path)) }));
   // The search can't foresee which files a daemon refers to, such as an `env_file` or a unit.
-  const whole = [...found.skipped, ...unusedPieces, ...unrecognized].filter(
+  const whole = [...found.skipped, ...unusedInputs, ...unrecognized].filter(
     ({ path, reason }) => !used.has(path) || reason === "too-large" || reason === "unreadable",
   );
   const parts = found.clusters.flatMap(skippedParts);
@@ -47,7 +47,7 @@ function classifyNamed(path: string, { text }: Source): SkipReason {
   return text === unknownText ? "too-large" : (classifyUnused(path, text) ?? "unrecognized");
 }
 
-function skipPiece({ kind, path }: Piece, sourceOf: (path: string) => Source): readonly SkippedInput[] {
+function skipInput({ kind, path }: RecognizedInput, sourceOf: (path: string) => Source): readonly SkippedInput[] {
   // The template of an ID has nothing to check.
   if (kind === "id" && path !== withoutTemplateSuffix(path)) return [];
   if (kind === "manifest" || kind === "script")

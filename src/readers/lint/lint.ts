@@ -6,7 +6,7 @@ import { applySeverities, type Settings } from "../../compiler/settings/settings
 import type { Targets } from "../../compiler/targets/target.ts";
 import { ExpansionError } from "../hosts/expansion-limit.ts";
 import { findPlainClusters, type PlainCluster, type PlainOperands } from "../import/plain/plain-clusters.ts";
-import type { PlainFiles } from "../import/plain/search.ts";
+import type { PlainFiles } from "../import/plain/plain-files.ts";
 import type { SkippedInput } from "../import/plain/skipped-input.ts";
 import type { Assumptions } from "./assumptions.ts";
 import { withAllows } from "./allow-comments.ts";
@@ -65,7 +65,7 @@ function checkFiles(input: LintInput): LintResult {
   const texts = openTexts(input.disk);
   const { sourceOf, pathOf } = texts;
   const found = findPlainClusters(input, texts.disk, targets);
-  const propertiesFiles = new Set(found.pieces.flatMap(({ kind, path }) => (kind === "properties" ? path : [])));
+  const propertiesFiles = new Set(found.inputs.flatMap(({ kind, path }) => (kind === "properties" ? path : [])));
   const context = { texts, targets, stated, propertiesFiles };
   const results = found.clusters.map((cluster) => {
     const result = checkDespiteGuesses(cluster, (part) => checkCluster(part, context), sourceOf);

@@ -16,21 +16,21 @@ import type { PlainClusters } from "../import/plain/plain-clusters.ts";
 import { withoutTemplateTags } from "../import/plain/placeholders.ts";
 import type { PlainHost } from "../import/plain/read-host.ts";
 import { isRenderedManifest } from "../import/plain/recognize.ts";
-import type { PlainFiles } from "../import/plain/search.ts";
+import type { PlainFiles } from "../import/plain/plain-files.ts";
 import { classifyUnused } from "../import/plain/skipped-input.ts";
 import { finding } from "./finding.ts";
 import { toSpan } from "./source-span.ts";
 
 export function* unusableFiles(
   files: readonly string[],
-  { clusters, pieces }: PlainClusters,
+  { clusters, inputs }: PlainClusters,
   sourceOf: (path: string) => Source,
 ): Iterable<Diagnostic> {
   const named = new Set(files);
   const used = new Set(clusters.flatMap(({ hosts }) => hosts.flatMap(({ paths }) => paths)));
-  const kinds = new Map(pieces.map(({ path, kind }) => [path, kind]));
-  const composeFiles = pieces.filter(({ kind, path }) => kind === "compose" && isComposeName(nameOf(path)));
-  for (const path of new Set([...named, ...composeFiles.map((piece) => piece.path)])) {
+  const kinds = new Map(inputs.map(({ path, kind }) => [path, kind]));
+  const composeFiles = inputs.filter(({ kind, path }) => kind === "compose" && isComposeName(nameOf(path)));
+  for (const path of new Set([...named, ...composeFiles.map((input) => input.path)])) {
     if (used.has(path)) continue;
     const source = sourceOf(path);
     const invalid =

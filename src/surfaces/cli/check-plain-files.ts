@@ -13,7 +13,7 @@ import { realDisk } from "../../compiler/workspace/real-disk.ts";
 import { filterFixes } from "../../compiler/workspace/verify-fixes.ts";
 import { targetsOf } from "../../compiler/workspace/workspace.ts";
 import { ignoredByGit } from "../../readers/hosts/stores/ignored-folders.ts";
-import { commonFolder } from "../../readers/import/plain/search.ts";
+import { findCommonFolder } from "../../readers/import/plain/paths.ts";
 import { showSkipped } from "../../readers/import/plain/skipped-input.ts";
 import { lint, type CheckedFiles } from "../../readers/lint/lint.ts";
 import { verifyLintFix } from "../../readers/lint/verify-fixes.ts";
@@ -100,7 +100,7 @@ export async function checkPlainFiles(
 function pathsAvoiding(excluded: readonly string[], clusters: readonly CheckedFiles[]): readonly string[] {
   const hosts = clusters.flatMap((cluster) => cluster.hosts);
   const isClean = (folder: string): boolean => !excluded.some((path) => path.startsWith(`${folder}/`));
-  const common = commonFolder(hosts.flatMap(({ path, paths }) => [path, ...paths]));
+  const common = findCommonFolder(hosts.flatMap(({ path, paths }) => [path, ...paths]));
   if (isClean(common)) return [common];
   return [...new Set(hosts.flatMap(({ path, paths }) => (isClean(path) ? path : paths)))];
 }

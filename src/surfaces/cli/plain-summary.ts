@@ -3,7 +3,7 @@ import type { Skipped, SkipReason } from "../../compiler/diagnostics/format.ts";
 import { visible } from "../../compiler/diagnostics/visible.ts";
 import { formatList, pluralize } from "../../compiler/diagnostics/wording.ts";
 import { sharesHost } from "../../readers/import/plain/ensembles.ts";
-import type { PlainFiles } from "../../readers/import/plain/search.ts";
+import type { PlainFiles } from "../../readers/import/plain/plain-files.ts";
 import type { CheckedFiles } from "../../readers/lint/lint.ts";
 import { firstOfEach, groupBy, type Group } from "../../support/group-by.ts";
 import { maxPlainFileSize } from "../../support/limits.ts";

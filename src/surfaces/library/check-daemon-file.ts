@@ -4,7 +4,7 @@ import { diagnosticsJson } from "../../compiler/diagnostics/formats/json.ts";
 import { filterFixes } from "../../compiler/workspace/verify-fixes.ts";
 import { settingsOf, targetsOf, type AnalysisRequest } from "../../compiler/workspace/workspace.ts";
 import { plainFilesOn } from "../../readers/import/plain/disk-files.ts";
-import { withTexts } from "../../readers/import/plain/search.ts";
+import { withTexts } from "../../readers/import/plain/plain-files.ts";
 import { showSkipped } from "../../readers/import/plain/skipped-input.ts";
 import { lint, type LintInput } from "../../readers/lint/lint.ts";
 import { verifyLintFix } from "../../readers/lint/verify-fixes.ts";

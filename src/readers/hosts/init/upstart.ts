@@ -50,22 +50,22 @@ function readJob(files: NodeFiles, name: string): ServiceDefinition {
   const [[, script] = []] = matchAll(withoutHooks, mainScript);
   const stanzas = replaceAll(withoutHooks, mainScript, () => "");
   // The last stanza wins, so an override file takes precedence.
-  const valueOf = (stanza: string): Traced | undefined => {
+  const readStanza = (stanza: string): Traced | undefined => {
     const value = [...matchAll(stanzas, new RegExp(`^[ \\t]*${stanza}[ \\t]+((?:\\\\\\n|.)*)`, "dgm"))].at(-1)?.[1];
     return value && trim(value);
   };
-  const wordOf = (stanza: string): string | undefined => valueOf(stanza)?.text.split(/\s/)[0];
+  const readFirstWord = (stanza: string): string | undefined => readStanza(stanza)?.text.split(/\s/)[0];
 
   const given = Array.from(
     matchAll(stanzas, /^[ \t]*env[ \t]+(\w+)=["']?(.*?)["']?$/dgm),
     ([, variable = "", value = ""]) => setting("variable", variable, value),
   );
-  const start = { given: indexByName(given), folder: wordOf("chdir") };
-  const main = readShell(script ?? valueOf("exec") ?? "", files, start);
+  const start = { given: indexByName(given), folder: readFirstWord("chdir") };
+  const main = readShell(script ?? readStanza("exec") ?? "", files, start);
   const others = [...matchAll(job, hooks)].flatMap(
     ([, hook, command]) => readShell(hook ?? command ?? "", files, start).commands,
   );
-  const user = wordOf("setuid");
+  const user = readFirstWord("setuid");
   return {
     name,
     init: "upstart",
@@ -76,8 +76,8 @@ function readJob(files: NodeFiles, name: string): ServiceDefinition {
     commandVariables: new Set(withoutHooks.text.match(/(?<=\$\{?)\w+/g)),
     user,
     behavior: behaviorOf({
-      open_files: openFilesIn(main.commands, valueOf("limit nofile")?.text.split(/\s+/).at(-1), user),
-      stop_timeout: wordOf("kill timeout"),
+      open_files: openFilesIn(main.commands, readStanza("limit nofile")?.text.split(/\s+/).at(-1), user),
+      stop_timeout: readFirstWord("kill timeout"),
     }),
     unhandled: unhandledStanzas(files.read(path) ?? "", user),
   };

@@ -16,7 +16,7 @@ import {
 import { readServiceHosts } from "./container-hosts.ts";
 import { mount, type MountedStore } from "./mounts.ts";
 import { readMounted, type Alternative, type HostReader, type PlainHost } from "./read-host.ts";
-import { childOf, folderOf } from "./search.ts";
+import { joinPath, folderOf } from "./paths.ts";
 
 interface ProjectHosts extends ResolvedProject {
   readonly services: readonly ServiceDefinition[];
@@ -48,7 +48,7 @@ function readHosts(resolved: ResolvedProject, reader: HostReader): ProjectHosts 
   const { project, folder, path, paths } = resolved;
   const files = new Map(resolved.composeFiles.flatMap((each) => [...copiesOfMounts(each, reader)]));
   const mounted = (): MountedStore =>
-    mount(reader.files.store, { tree: ["/", folder], files, hasParents: true }, reader.pieces);
+    mount(reader.files.store, { tree: ["/", folder], files, hasParents: true }, reader.inputs);
   const store = mounted();
   const services = readMounted(path, store, reader.files, () => listServices(project, createNodeFiles(store)));
   const hosts = readServiceHosts(path, services, { mounted, used: new Set([...paths, ...store.used]) }, reader);
@@ -125,7 +125,7 @@ function copiesOfMounts(path: string, { files }: HostReader): ReadonlyMap<string
   for (const source of sources) {
     const parts = source.split("/").filter((part) => part !== "");
     // A single name such as `conf` could be anything.
-    const endings = parts.slice(0, -1).map((_, index) => childOf(folderOf(path), parts.slice(index).join("/")));
+    const endings = parts.slice(0, -1).map((_, index) => joinPath(folderOf(path), parts.slice(index).join("/")));
     const copy = endings.find((each) => entriesOf(folderOf(each))?.has(nameOf(each)) === true);
     if (copy === undefined) continue;
     const place = `/${parts.join("/")}`;

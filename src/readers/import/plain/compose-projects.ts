@@ -9,7 +9,7 @@ import { Replacement, textsOf } from "../../hosts/containers/compose/yaml.ts";
 import { createNodeFiles, nameOf } from "../../hosts/files/node-files.ts";
 import { mount } from "./mounts.ts";
 import { readMounted, type HostReader, type Overlay } from "./read-host.ts";
-import { commonFolder, folderOf } from "./search.ts";
+import { findCommonFolder, folderOf } from "./paths.ts";
 import { mentionsDaemon } from "./skipped-input.ts";
 
 export interface ResolvedProject {
@@ -48,7 +48,7 @@ export function findComposeProjects(search: ComposeSearch, reader: HostReader): 
   const candidates = new Set(search.candidates);
   // A file that exceeds a limit stops the check only if it concerns a daemon.
   const resolveAlone = (path: string): ResolvedProject | undefined =>
-    reader.pieces.has(path)
+    reader.inputs.has(path)
       ? resolve(folderOf(path), [path], reader)
       : tryTo(() => resolve(folderOf(path), [path], reader));
   const findDefault = memoizeText((folder) => tryTo(() => resolve(folder, [], reader)));
@@ -73,10 +73,10 @@ export function findComposeProjects(search: ComposeSearch, reader: HostReader): 
   const overlays = search.hasAlternatives ? findOverlays(separate, findDefault, search.areNamed) : [];
   const overlaid = new Set(overlays.map(({ path }) => path));
   const concernsDaemon = memoizeText(
-    (path) => reader.pieces.has(path) || mentionsDaemon(reader.files.peek(path) ?? ""),
+    (path) => reader.inputs.has(path) || mentionsDaemon(reader.files.peek(path) ?? ""),
   );
   const isRelevant = ({ paths }: ResolvedProject): boolean => [...paths].some(concernsDaemon);
-  const relevant = overlays.filter(({ path, base }) => reader.pieces.has(path) || isRelevant(base));
+  const relevant = overlays.filter(({ path, base }) => reader.inputs.has(path) || isRelevant(base));
   const alone = separate.filter((each) => !overlaid.has(each.path) && isRelevant(each));
   const order = new Map(search.candidates.map((path, index) => [path, index]));
   const projects = [...new Set([...alone, ...relevant.map(({ base }) => base)])];
@@ -93,8 +93,8 @@ export function resolveOverlay({ path, base }: ProjectOverlay, reader: HostReade
   return resolved && { ...resolved, path };
 }
 
-function resolve(folder: string, named: readonly string[], { files, pieces }: HostReader): ResolvedProject | undefined {
-  const store = mount(files.store, { tree: ["/", folder], files: new Map(), hasParents: true }, pieces);
+function resolve(folder: string, named: readonly string[], { files, inputs }: HostReader): ResolvedProject | undefined {
+  const store = mount(files.store, { tree: ["/", folder], files: new Map(), hasParents: true }, inputs);
   const places = named.map((path) => toPlace(path, folder));
   const project = readMounted(named.at(-1) ?? folder, store, files, () =>
     resolveProject(places, createNodeFiles(store)),
@@ -106,7 +106,7 @@ function resolve(folder: string, named: readonly string[], { files, pieces }: Ho
 }
 
 function toPlace(path: string, folder: string): string {
-  const common = commonFolder([folder, folderOf(path)]);
+  const common = findCommonFolder([folder, folderOf(path)]);
   const listBelow = (each: string): readonly string[] => each.slice(common.length).match(/[^/]+/g) ?? [];
   return `/${[...listBelow(folder).map(() => parentName), ...listBelow(path)].join("/")}`;
 }

@@ -1,5 +1,5 @@
 // Gives the readers access to the files of the language server or the library, which are in memory in a browser.
-import type { PlainFiles } from "./search.ts";
+import type { PlainFiles } from "./plain-files.ts";
 import type { Disk } from "../../../support/disk.ts";
 import { memoizeText } from "../../../support/memoize.ts";
 import { tryTo } from "../../../support/try-to.ts";

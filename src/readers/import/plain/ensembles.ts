@@ -5,7 +5,7 @@ import { isReachable } from "../nodes/host-names.ts";
 import { fitsOneEnsemble, groupLinkedServers } from "./linked-servers.ts";
 import { isPlaceholderHost } from "./placeholders.ts";
 import type { PlainHost } from "./read-host.ts";
-import { folderOf } from "./search.ts";
+import { folderOf } from "./paths.ts";
 import { idsOnSharedHosts, namesHost, ownLine, serverOf, type Server, type ServerLine } from "./server-lines.ts";
 
 export interface PlainEnsemble {

@@ -14,8 +14,8 @@ import { isPlaceholderHost, withoutPlaceholderHost } from "./placeholders.ts";
 import type { PlainCluster } from "./plain-clusters.ts";
 import { nodesOf } from "./cluster-nodes.ts";
 import type { PlainHost } from "./read-host.ts";
-import { propertiesPlace } from "./recognize.ts";
-import type { PlainFiles } from "./search.ts";
+import { zooCfgMountPath } from "./recognize.ts";
+import type { PlainFiles } from "./plain-files.ts";
 import { aboutSharedHost } from "./shared-hosts.ts";
 
 export function importPlain(
@@ -104,7 +104,7 @@ function withoutUnknownInstallation(daemon: ImportedDaemon): ImportedDaemon {
 /** A loose zoo.cfg was read as if a package had installed it, which only its path or a start file can confirm. */
 function withDoubtfulPackaging(daemon: ImportedDaemon): ImportedDaemon {
   if (daemon.target.role !== "ensemble" || daemon.definedIn !== undefined) return daemon;
-  const isPackaged = [...daemon.options.values()].some(({ file }) => file.endsWith(propertiesPlace));
+  const isPackaged = [...daemon.options.values()].some(({ file }) => file.endsWith(zooCfgMountPath));
   if (isPackaged) return daemon;
   const defaults = Object.values(daemon.layout.packaged ?? {}).join("\n");
   const environment = new Map(

@@ -17,8 +17,8 @@ import { seemsToRunDaemon } from "./known-service.ts";
 import { mount, withEmbeddedFiles, type MountedStore } from "./mounts.ts";
 import { unknownServers } from "./placeholders.ts";
 import { nodeNameOf, readHost, readMounted, type HostReader, type PlainHost } from "./read-host.ts";
-import { idPlace, isRenderedManifest, propertiesPlace, recognizeFile } from "./recognize.ts";
-import { childOf } from "./search.ts";
+import { myidMountPath, isRenderedManifest, zooCfgMountPath, recognizeFile } from "./recognize.ts";
+import { joinPath } from "./paths.ts";
 
 interface Directory {
   readonly reader: HostReader;
@@ -39,7 +39,7 @@ export function readManifestHosts(folder: string, paths: readonly string[], read
     isYamlName(path) &&
     reader.files.isExcluded?.(path) !== true &&
     isRenderedManifest(path, reader.files.peek(path) ?? "");
-  const siblings = names.map((name) => childOf(folder, name)).filter(isSibling);
+  const siblings = names.map((name) => joinPath(folder, name)).filter(isSibling);
   const groups = [siblings.sort(), ...piped.map((path) => [path])];
   return groups.flatMap((group) => readTogether(folder, group, new Set(paths), reader));
 }
@@ -57,10 +57,10 @@ function readTogether(
   const store = mount(
     reader.files.store,
     { files: new Map(paths.map((path) => [`/${nameOf(path)}`, path])) },
-    reader.pieces,
+    reader.inputs,
   );
   const read = new Set<Traced>();
-  const pathOf = ({ file }: Resource): string => childOf(folder, nameOf(file));
+  const pathOf = ({ file }: Resource): string => joinPath(folder, nameOf(file));
   const directory: Directory = {
     reader,
     pathOf,
@@ -98,7 +98,9 @@ type Daemons = ReadonlyMap<PodContainer, PlainHost>;
 
 /** The names of the files that Kustomize merges into other manifests. */
 function listPatches(folder: string, { files }: HostReader): ReadonlySet<string> {
-  const text = ["yaml", "yml"].map((ending) => files.peek(childOf(folder, `kustomization.${ending}`)) ?? "").join("\n");
+  const text = ["yaml", "yml"]
+    .map((ending) => files.peek(joinPath(folder, `kustomization.${ending}`)) ?? "")
+    .join("\n");
   const sections = text.split(/^(?=\w)/m).filter((section) => section.startsWith("patches"));
   return new Set(sections.flatMap((section) => section.split(/[\s/"',[\]]+/)));
 }
@@ -178,7 +180,7 @@ function readUnusedFiles(
     // A start script usually appends the servers.
     const content = user === undefined || mentionsServerLine(value.text) ? value : join([value, unknownServers], "\n");
     const id = data.get("myid")?.value;
-    const files = new Map([[propertiesPlace, content], ...(id === undefined ? [] : [[idPlace, id] as const])]);
+    const files = new Map([[zooCfgMountPath, content], ...(id === undefined ? [] : [[myidMountPath, id] as const])]);
     const { node } = readHost(path, directory.mounted(files), reader);
     const replicas = user && { replicas: user.workload.replicas };
     return {

@@ -7,7 +7,7 @@ import { namePatternOf, parentOf, type PlainEnsemble } from "./ensembles.ts";
 import { createPartition } from "./partition.ts";
 import type { PlainHost } from "./read-host.ts";
 import { withoutTemplateSuffix } from "./recognize.ts";
-import { commonFolder } from "./search.ts";
+import { findCommonFolder } from "./paths.ts";
 
 /** Whether a decision may rest on a guess. */
 export type Evidence = "certain" | "likely";
@@ -173,7 +173,7 @@ function closestTo<Item>(
   hostOf: (item: Item) => PlainHost,
   evidence: Evidence,
 ): Item | undefined {
-  const depthOf = (item: Item): number => commonFolder([host.path, hostOf(item).path]).length;
+  const depthOf = (item: Item): number => findCommonFolder([host.path, hostOf(item).path]).length;
   const [best, next] = items.toSorted((left, right) => depthOf(right) - depthOf(left));
   const isTie = best !== undefined && next !== undefined && depthOf(best) === depthOf(next);
   return isTie && evidence === "certain" ? undefined : best;

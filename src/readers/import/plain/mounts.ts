@@ -1,4 +1,4 @@
-// Presents a user's files as the files of a host, each at the place where the importer expects it.
+// Presents a user's files as the files of a host, each at its mount path, where the importer expects it.
 import { mapText } from "../../../support/secret.ts";
 import { memoizeLast, memoizeText } from "../../../support/memoize.ts";
 import { tryTo } from "../../../support/try-to.ts";
@@ -7,63 +7,68 @@ import { normalize, storeOf, type FileKind, type FileStore } from "../../hosts/f
 import { traceBack } from "../../hosts/syntax/trace-back.ts";
 import { decoded, join, matchAll, type Traced } from "../../hosts/syntax/traced.ts";
 import { propertiesWithoutPlaceholders, withoutPlaceholders, withoutTemplateTags } from "./placeholders.ts";
-import type { Piece } from "./recognize.ts";
-import { folderOf } from "./search.ts";
+import type { RecognizedInput } from "./recognize.ts";
+import { folderOf } from "./paths.ts";
 
-/** The real paths by their places on the host. */
+/** Maps mount paths to real paths, such as `/etc/zookeeper/conf/zoo.cfg` to `/repo/zoo1.cfg`. */
+export type FileMounts = ReadonlyMap<string, string>;
+
 export interface Mounts {
   /** One directory that is mounted as a whole, at `/` or at `/etc`. */
-  readonly tree?: readonly [place: string, path: string] | undefined;
-  readonly files: ReadonlyMap<string, string>;
+  readonly tree?: readonly [mountPath: string, path: string] | undefined;
+  readonly files: FileMounts;
   /** Whether `parentName` leads to the directories above the tree. */
   readonly hasParents?: boolean;
 }
 
 export interface MountedStore extends FileStore {
-  /** Undefined if no file is at that place. */
-  readonly realPath: (place: string) => string | undefined;
+  /** Undefined if no file is at that mount path. */
+  readonly realPath: (mountPath: string) => string | undefined;
   /** The real paths of the files that were read. */
   readonly used: ReadonlySet<string>;
 }
 
-/** `pieces` has the recognized files and directories by their paths. */
+/** `inputs` has the recognized files and directories by their paths. */
 export function mount(
   store: FileStore,
   { tree, files, hasParents }: Mounts,
-  pieces: ReadonlyMap<string, Piece>,
+  inputs: ReadonlyMap<string, RecognizedInput>,
 ): MountedStore {
-  const [treePlace, treePath = ""] = tree ?? [];
-  const places = [...files.keys(), ...(treePlace === "/etc" ? ["/etc/."] : [])];
-  const added = storeOf(places.map((path) => ({ kind: "file", path, content: "" })));
-  const inTree = (place: string): string | undefined => {
-    if (treePlace === undefined || !`${place}/`.startsWith(treePlace === "/" ? "/" : `${treePlace}/`)) return undefined;
-    const parts = place.slice(treePlace.length).split("/");
+  const [treeMountPath, treePath = ""] = tree ?? [];
+  const mountPaths = [...files.keys(), ...(treeMountPath === "/etc" ? ["/etc/."] : [])];
+  const added = storeOf(mountPaths.map((path) => ({ kind: "file", path, content: "" })));
+  const inTree = (mountPath: string): string | undefined => {
+    if (treeMountPath === undefined || !`${mountPath}/`.startsWith(treeMountPath === "/" ? "/" : `${treeMountPath}/`))
+      return undefined;
+    const parts = mountPath.slice(treeMountPath.length).split("/");
     return normalize(
       [treePath, ...parts.map((part) => (hasParents === true && part === parentName ? ".." : part))].join("/"),
     );
   };
-  const entries = memoizeText((place): ReadonlyMap<string, FileKind> | undefined => {
-    const path = inTree(place);
+  const entries = memoizeText((mountPath): ReadonlyMap<string, FileKind> | undefined => {
+    const path = inTree(mountPath);
     const own = path === undefined ? undefined : tryTo(() => store.entries(path));
-    const others = [...(added.entries(place) ?? [])].filter(([name]) => name !== ".");
-    if (hasParents === true && place.split("/").every((part) => part === "" || part === parentName))
+    const others = [...(added.entries(mountPath) ?? [])].filter(([name]) => name !== ".");
+    if (hasParents === true && mountPath.split("/").every((part) => part === "" || part === parentName))
       others.push([parentName, "directory"]);
     return others.length === 0 ? own : new Map([...(own ?? []), ...others]);
   });
-  const pathOf = (place: string): string => files.get(place) ?? inTree(place) ?? "";
+  const pathOf = (mountPath: string): string => files.get(mountPath) ?? inTree(mountPath) ?? "";
   const used = new Set<string>();
   return {
     entries,
-    read(place) {
-      const path = pathOf(place);
+    read(mountPath) {
+      const path = pathOf(mountPath);
       used.add(path);
-      const kind = (pieces.get(path) ?? pieces.get(folderOf(path)))?.kind;
+      const kind = (inputs.get(path) ?? inputs.get(folderOf(path)))?.kind;
       return mapText(store.read(path), readerFor(kind));
     },
-    bytes: (place) => store.bytes?.(pathOf(place)),
-    readLink: (place) => store.readLink(pathOf(place)),
-    realPath: (place) =>
-      entries(folderOf(place))?.has(place.slice(place.lastIndexOf("/") + 1)) === true ? pathOf(place) : undefined,
+    bytes: (mountPath) => store.bytes?.(pathOf(mountPath)),
+    readLink: (mountPath) => store.readLink(pathOf(mountPath)),
+    realPath: (mountPath) =>
+      entries(folderOf(mountPath))?.has(mountPath.slice(mountPath.lastIndexOf("/") + 1)) === true
+        ? pathOf(mountPath)
+        : undefined,
     used,
   };
 }
@@ -75,23 +80,23 @@ export function withEmbeddedFiles(
   read: Set<Traced>,
 ): MountedStore {
   const added = storeOf([...files.keys()].map((path) => ({ kind: "file", path, content: "" })));
-  const embedded = memoizeText((place): Traced | undefined => {
-    const written = files.get(place);
+  const embedded = memoizeText((mountPath): Traced | undefined => {
+    const written = files.get(mountPath);
     if (written === undefined) return undefined;
     read.add(written);
-    const convert = /\.(?:cfg|properties|dynamic)$/.test(place) ? propertiesWithoutPlaceholders : undefined;
-    return place.endsWith("/myid")
+    const convert = /\.(?:cfg|properties|dynamic)$/.test(mountPath) ? propertiesWithoutPlaceholders : undefined;
+    return mountPath.endsWith("/myid")
       ? decoded(written, withoutPlaceholders(written.text))
       : convertLines(written, convert);
   });
   return {
     entries: added.entries,
-    read: (place) => embedded(place)?.text ?? "",
+    read: (mountPath) => embedded(mountPath)?.text ?? "",
     readLink: added.readLink,
     embedded,
-    realPath(place) {
-      const written = files.get(place);
-      return store.realPath(written === undefined ? place : (traceBack(written)?.path ?? ""));
+    realPath(mountPath) {
+      const written = files.get(mountPath);
+      return store.realPath(written === undefined ? mountPath : (traceBack(written)?.path ?? ""));
     },
     used: new Set(),
   };
@@ -107,7 +112,7 @@ function convertLines(written: Traced, convert = (text: string): string => text)
   return join(own.flat());
 }
 
-function readerFor(kind: Piece["kind"] | undefined): (text: string) => string {
+function readerFor(kind: RecognizedInput["kind"] | undefined): (text: string) => string {
   if (kind === "properties") return propertiesWithoutPlaceholders;
   return kind === "id" || kind === "url" ? withoutPlaceholders : lastWithoutTags;
 }

@@ -6,8 +6,16 @@ import { countMasters, ensembleUsedBy, hasAllMasters, mesosGroups, type Evidence
 import { createPartition } from "./partition.ts";
 import { readPlainHosts } from "./plain-hosts.ts";
 import type { HostReader, PlainHost } from "./read-host.ts";
-import { mayBeCompose, recognizeFile, recognizeImportable, startsContainers, type Piece } from "./recognize.ts";
-import { commonFolder, folderOf, searchDirectories, type PlainFiles, type SearchResult } from "./search.ts";
+import {
+  mayBeCompose,
+  recognizeFile,
+  recognizeImportable,
+  startsContainers,
+  type RecognizedInput,
+} from "./recognize.ts";
+import { findCommonFolder, folderOf } from "./paths.ts";
+import { searchDirectories, type SearchResult } from "./search.ts";
+import type { PlainFiles } from "./plain-files.ts";
 import type { SkippedInput } from "./skipped-input.ts";
 import { findStockFiles } from "./stock-files.ts";
 
@@ -40,23 +48,23 @@ export function findPlainClusters(
   targets: Targets,
   purpose: "check" | "import" = "check",
 ): PlainClusters {
-  const { pieces: below, ...search } = searchDirectories(operands.folders, files, targets);
+  const { inputs: below, ...search } = searchDirectories(operands.folders, files, targets);
   const named = operands.files.flatMap((path) => recognizeFile(path, files.peek(path) ?? "", targets) ?? []);
-  const found = [...new Map([...named, ...below].map((piece) => [piece.path, piece])).values()];
-  const toImportable = (piece: Piece): readonly Piece[] | Piece =>
-    startsContainers(piece) ? (recognizeImportable(piece.path, files.peek(piece.path) ?? "", targets) ?? []) : piece;
+  const found = [...new Map([...named, ...below].map((input) => [input.path, input])).values()];
+  const toImportable = (input: RecognizedInput): readonly RecognizedInput[] | RecognizedInput =>
+    startsContainers(input) ? (recognizeImportable(input.path, files.peek(input.path) ?? "", targets) ?? []) : input;
   const all = purpose === "check" ? found : found.flatMap(toImportable);
-  const root = commonFolder([...operands.folders, ...operands.files.map(folderOf)]);
+  const root = findCommonFolder([...operands.folders, ...operands.files.map(folderOf)]);
   const composeFiles = [
     ...operands.files.filter((path) => mayBeCompose(path, files.peek(path) ?? "")),
     ...search.composeFiles,
   ];
-  const read = (pieces: readonly Piece[]): readonly PlainHost[] =>
+  const read = (inputs: readonly RecognizedInput[]): readonly PlainHost[] =>
     readPlainHosts(
       {
-        pieces,
+        inputs,
         root,
-        readsTrees: operands.folders.length > 0,
+        hasNamedFolders: operands.folders.length > 0,
         composeFiles,
         hasAlternatives: purpose === "check",
         stated: operands.stated,
@@ -64,7 +72,7 @@ export function findPlainClusters(
       files,
       targets,
     );
-  const untouched = findStockFiles(all, search.starters, files);
+  const untouched = findStockFiles(all, search.serviceFiles, files);
   const samples = all.filter(({ path }) => untouched.has(path) && !operands.files.includes(path));
   const configured = read(without(all, samples));
   const unused = configured.length === 0 ? [] : samples;
@@ -79,7 +87,7 @@ export function findPlainClusters(
   return {
     ...search,
     clusters: clusters.toSorted((left, right) => right.hosts.length - left.hosts.length),
-    pieces: without(found, unused),
+    inputs: without(found, unused),
     skipped: [...search.skipped, ...unused.map(({ path }): SkippedInput => ({ path, reason: "sample" }))],
     stockFiles: new Set(without([...untouched], started)),
   };

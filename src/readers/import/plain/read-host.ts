@@ -1,4 +1,4 @@
-// Reads one host from mounted files, and replaces the places on the host with the user's own paths.
+// Reads one host from mounted files, and replaces the mount paths with the user's own paths.
 import type { Version } from "../../../compiler/catalog/version.ts";
 import type { Targets } from "../../../compiler/targets/target.ts";
 import { parentName, type Project } from "../../hosts/containers/compose/project.ts";
@@ -9,8 +9,8 @@ import { nameOf } from "../../hosts/files/node-files.ts";
 import type { ComposeService, ServiceDefinition } from "../../hosts/init/service-definition.ts";
 import { readNode, type ImportedDaemon, type ImportedNode } from "../nodes/imported-node.ts";
 import type { MountedStore } from "./mounts.ts";
-import type { Piece, RoleGuess } from "./recognize.ts";
-import type { PlainFiles } from "./search.ts";
+import type { RecognizedInput, RoleGuess } from "./recognize.ts";
+import type { PlainFiles } from "./plain-files.ts";
 import type { Setting } from "../../hosts/syntax/traced.ts";
 
 /** A host or a container. The `file` of each option is an absolute path, or empty for the default of a package. */
@@ -104,7 +104,7 @@ export interface HostReader {
   /** The versions that the user states, by program. */
   readonly stated?: ReadonlyMap<string, Version> | undefined;
   /** By path. */
-  readonly pieces: ReadonlyMap<string, Piece>;
+  readonly inputs: ReadonlyMap<string, RecognizedInput>;
 }
 
 export function readHost(
@@ -115,9 +115,9 @@ export function readHost(
 ): PlainHost {
   const source = { name: nodeNameOf(nameOf(path)), files: store, onlyServices: services };
   const node = readMounted(path, store, files, () => readNode(source, targets));
-  const real = (place: string): string => store.realPath(place) ?? "";
-  const shown = (place: string): string =>
-    real(place) === "" ? place.replaceAll(`/${parentName}`, "/..") : files.shown(real(place));
+  const real = (mountPath: string): string => store.realPath(mountPath) ?? "";
+  const shown = (mountPath: string): string =>
+    real(mountPath) === "" ? mountPath.replaceAll(`/${parentName}`, "/..") : files.shown(real(mountPath));
   const daemons = node.daemons.map((daemon): ImportedDaemon => ({
     ...daemon,
     realPathOf: store.realPath,
@@ -143,8 +143,8 @@ export function readMounted<Result>(
   files: PlainFiles,
   read: () => Result,
 ): Result {
-  return locateExpansionErrors(read, (place) => {
-    const path = (place === "" ? undefined : store.realPath(place)) ?? hostPath;
+  return locateExpansionErrors(read, (mountPath) => {
+    const path = (mountPath === "" ? undefined : store.realPath(mountPath)) ?? hostPath;
     return { path, shown: files.shown(path) };
   });
 }

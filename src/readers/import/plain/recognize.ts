@@ -10,12 +10,12 @@ import { withoutPlaceholders } from "./placeholders.ts";
 import { stripArtifacts } from "../../hosts/files/encoding.ts";
 
 /** A file or a directory that configures a daemon. */
-export interface Piece {
+export interface RecognizedInput {
   readonly kind: "properties" | "compose" | "manifest" | "script" | "id" | "url" | "variables" | "options";
   /** Absolute. */
   readonly path: string;
-  /** Where a package would have it. Empty for a Compose file. */
-  readonly place: string;
+  /** The path at which a package would install it on a host. Empty for a Compose file, a manifest and a script. */
+  readonly mountPath: string;
   /** Set for a directory of options whose daemon was inferred from the names in it. */
   readonly guessedRole?: RoleGuess;
 }
@@ -23,38 +23,39 @@ export interface Piece {
 /** `ambiguous` means that the files fit several daemons equally well. */
 export type RoleGuess = "likely" | "ambiguous";
 
-export const propertiesPlace = "/etc/zookeeper/conf/zoo.cfg";
-export const idPlace = "/etc/zookeeper/conf/myid";
-export const urlPlace = "/etc/mesos/zk";
+export const zooCfgMountPath = "/etc/zookeeper/conf/zoo.cfg";
+export const myidMountPath = "/etc/zookeeper/conf/myid";
+export const urlMountPath = "/etc/mesos/zk";
 
 /** `myid` for `myid.j2`. */
 export function withoutTemplateSuffix(name: string): string {
   return name.replace(/\.(?:j2|jinja2?|erb|tmpl|tpl|template)$/, "");
 }
 
-export function recognizeFile(path: string, content: string, targets: Targets): Piece | undefined {
-  if (isRenderedManifest(path, content) && daemonInManifest.test(content)) return { kind: "manifest", path, place: "" };
+export function recognizeFile(path: string, content: string, targets: Targets): RecognizedInput | undefined {
+  if (isRenderedManifest(path, content) && daemonInManifest.test(content))
+    return { kind: "manifest", path, mountPath: "" };
   return (
     recognizeImportable(path, content, targets) ??
-    (isRunScript(path, content) ? { kind: "script", path, place: "" } : undefined)
+    (isRunScript(path, content) ? { kind: "script", path, mountPath: "" } : undefined)
   );
 }
 
 /** Recognizes the kinds of files that `import` reads too. */
-export function recognizeImportable(path: string, content: string, targets: Targets): Piece | undefined {
+export function recognizeImportable(path: string, content: string, targets: Targets): RecognizedInput | undefined {
   if (content.includes("\0")) return undefined;
   const text = stripArtifacts(content);
   const name = withoutTemplateSuffix(nameOf(path));
-  if (name === "myid") return { kind: "id", path, place: idPlace };
-  if (isUrl(text)) return { kind: "url", path, place: urlPlace };
-  if (isCompose(text)) return { kind: "compose", path, place: "" };
-  if (isProperties(text, name, targets)) return { kind: "properties", path, place: propertiesPlace };
-  const place = `/etc/default/${daemonOfVariables(text) ?? name}`;
+  if (name === "myid") return { kind: "id", path, mountPath: myidMountPath };
+  if (isUrl(text)) return { kind: "url", path, mountPath: urlMountPath };
+  if (isCompose(text)) return { kind: "compose", path, mountPath: "" };
+  if (isProperties(text, name, targets)) return { kind: "properties", path, mountPath: zooCfgMountPath };
+  const mountPath = `/etc/default/${daemonOfVariables(text) ?? name}`;
   const hasVariables = /^(?:export +)?[A-Z]\w*=/m.test(text) && !text.startsWith("#!");
-  return hasVariables && variableFiles(targets).has(place) ? { kind: "variables", path, place } : undefined;
+  return hasVariables && variableFiles(targets).has(mountPath) ? { kind: "variables", path, mountPath } : undefined;
 }
 
-export function startsContainers({ kind }: Piece): boolean {
+export function startsContainers({ kind }: RecognizedInput): boolean {
   return kind === "manifest" || kind === "script";
 }
 
@@ -134,31 +135,37 @@ const variableFiles = memoize(({ daemons }: Targets): ReadonlySet<string> => {
 
 interface OptionDirectory {
   readonly target: DaemonTarget;
-  readonly place: string;
+  readonly mountPath: string;
 }
 
 const optionDirectories = memoize(({ daemons }: Targets): readonly OptionDirectory[] =>
   [...daemons.values()].flatMap((target) =>
     layoutsOf(target)
       .flatMap(({ layout }) => layout.files.filter((file) => file.layout === "file-per-option"))
-      .map(({ path }) => ({ target, place: path })),
+      .map(({ path }) => ({ target, mountPath: path })),
   ),
 );
 
 /** Recognizes a directory with one file for each option, from the names of its files. */
-export function recognizeDirectory(path: string, files: readonly string[], targets: Targets): Piece | undefined {
+export function recognizeDirectory(
+  path: string,
+  files: readonly string[],
+  targets: Targets,
+): RecognizedInput | undefined {
   const names = files.filter(isOptionFile).map((name) => withoutTemplateSuffix(name).replace(/^\?(?:no-)?/, ""));
   // No option of these daemons has a dot, and most other files do.
   if (names.every((name) => name.includes(".") || name === "zk")) return undefined;
-  const candidates = optionDirectories(targets).map(({ target, place }) => ({
+  const candidates = optionDirectories(targets).map(({ target, mountPath }) => ({
     target,
-    place,
+    mountPath,
     count: names.filter((name) => target.options.has(name)).length,
     // Every daemon of a package reads /etc/mesos/zk, so that file says nothing about the role.
     evidence: names.filter((name) => name !== "zk" && target.options.has(name)).length,
   }));
-  const installed = candidates.find(({ place, count }) => count > 0 && path.endsWith(place.slice("/etc".length)));
-  if (installed !== undefined) return { kind: "options", path, place: installed.place };
+  const installed = candidates.find(
+    ({ mountPath, count }) => count > 0 && path.endsWith(mountPath.slice("/etc".length)),
+  );
+  if (installed !== undefined) return { kind: "options", path, mountPath: installed.mountPath };
   if (!candidates.some(({ count }) => count > 1 && count * 2 > names.length)) return undefined;
 
   const most = Math.max(...candidates.map(({ evidence }) => evidence));
@@ -167,7 +174,9 @@ export function recognizeDirectory(path: string, files: readonly string[], targe
   // Nothing counts agents, so that is the harmless choice.
   const chosen = named ?? best.find(({ target }) => target.role === "agents") ?? best[0];
   const isAmbiguous = named === undefined && best.some(({ target }) => target !== chosen?.target);
-  return chosen && { kind: "options", path, place: chosen.place, guessedRole: isAmbiguous ? "ambiguous" : "likely" };
+  return (
+    chosen && { kind: "options", path, mountPath: chosen.mountPath, guessedRole: isAmbiguous ? "ambiguous" : "likely" }
+  );
 }
 
 const roleWords: Readonly<Record<string, RegExp>> = { masters: /master/i, agents: /slave|agent|worker/i };
@@ -181,6 +190,11 @@ function isNamedAfter(path: string, { role, name }: DaemonTarget): boolean {
 /** A repository has files that the hosts don't get. */
 export function isOptionFile(name: string): boolean {
   return !/^\.|^readme|\.md$/i.test(name);
+}
+
+/** An agent's attributes and resources can each be a directory, with files such as `attributes/rack`. */
+export function isOptionSubdirectory(name: string): boolean {
+  return name === "attributes" || name === "resources";
 }
 
 /** The variables of Mesos can be in a file with any name. A client has `MESOS_MASTER` too. */

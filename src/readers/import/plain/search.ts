@@ -1,12 +1,17 @@
-// Searches files and directories for the configuration of daemons.
+// Searches directories for the configuration of daemons, and records the relevant files that can't be checked.
 import { MANIFEST } from "../../../compiler/emit/output.ts";
 import { isManifest } from "../../../compiler/settings/settings.ts";
 import type { Targets } from "../../../compiler/targets/target.ts";
-import { maxPlainFileSize, maxSearchedFiles } from "../../../support/limits.ts";
+import { maxSearchedFiles } from "../../../support/limits.ts";
 import { tryTo } from "../../../support/try-to.ts";
-import { memoizeText } from "../../../support/memoize.ts";
-import { nameOf, storeOf, type FileStore } from "../../hosts/files/node-files.ts";
-import { mayBeCompose, recognizeDirectory, recognizeFile, type Piece } from "./recognize.ts";
+import { nameOf, type FileKind } from "../../hosts/files/node-files.ts";
+import {
+  isOptionSubdirectory,
+  mayBeCompose,
+  recognizeDirectory,
+  recognizeFile,
+  type RecognizedInput,
+} from "./recognize.ts";
 import {
   classifyUnused,
   isDaemonFileName,
@@ -14,174 +19,192 @@ import {
   mentionsDaemon,
   type SkippedInput,
 } from "./skipped-input.ts";
-
-/** The files that a user keeps, such as a repository. All paths are absolute. */
-export interface PlainFiles {
-  /** Its root is that of the file system. */
-  readonly store: FileStore;
-  /** Reads a file without keeping its text. Undefined if it can't be read, or exceeds `maxPlainFileSize`. */
-  readonly peek: (path: string) => string | undefined;
-  /** The name of a path in messages. */
-  readonly shown: (path: string) => string;
-  /** Distinguishes the two reasons for which `peek` has no result. */
-  readonly isUnreadable?: (path: string) => boolean;
-  /** Applies to directories too, whose paths end with a slash. */
-  readonly isExcluded?: (path: string) => boolean;
-  /** Limits a search to some files. Unlike the excluded files, the others aren't even read. */
-  readonly isExamined?: (path: string) => boolean;
-}
-
-/** Lays texts over the files, such as standard input or the documents of an editor. */
-export function withTexts(files: PlainFiles, texts: ReadonlyMap<string, string>): PlainFiles {
-  const { store, peek } = files;
-  const added = storeOf([...texts].map(([path, content]) => ({ kind: "file", path, content })));
-  const entries = memoizeText((folder) => {
-    const own = added.entries(folder);
-    if (own === undefined) return store.entries(folder);
-    return new Map([...(tryTo(() => store.entries(folder)) ?? []), ...own]);
-  });
-  return {
-    ...files,
-    store: { ...store, entries, read: (path) => texts.get(path) ?? store.read(path) },
-    peek(path) {
-      const text = texts.get(path) ?? peek(path);
-      return text !== undefined && text.length > maxPlainFileSize ? undefined : text;
-    },
-  };
-}
+import { folderOf, joinPath } from "./paths.ts";
+import type { PlainFiles } from "./plain-files.ts";
 
 export interface SearchResult {
-  readonly pieces: readonly Piece[];
+  readonly inputs: readonly RecognizedInput[];
   /** The files and directories whose content is unknown. */
   readonly unreadable: readonly string[];
   readonly skipped: readonly SkippedInput[];
-  /** The files that can start a daemon, whether or not they were recognized. */
-  readonly starters: readonly string[];
+  /** The units, Dockerfiles and Compose files, whether or not they were recognized. Any of them can start a daemon. */
+  readonly serviceFiles: readonly string[];
   /** The files that may be part of a Compose project, whether or not they were recognized. */
   readonly composeFiles: readonly string[];
-  /** The directory at which the search reached `maxSearchedFiles`. */
+  /** The directory at which the search exceeded `maxSearchedFiles`. If this is set, all lists are empty. */
   readonly stoppedAt: string | undefined;
 }
 
-/** Source code, documents and media, which make up most of a large repository. */
-const otherFile =
-  /\.(?:[ch](?:pp|c)?|java|scala|kt|go|rs|py[co]?|rb|php|[cm]?[jt]sx?|cs|class|jar|s?css|html?|xml|json|md|rst|adoc|sql|proto|lock|log|png|jpe?g|gif|svg|ico|pdf|zip|t?gz|[bx]z2?|tar|deb|rpm|so|[ao])$/i;
-/** Debian's examples, backups, and the leftovers of a reconfiguration. */
-const unusedCopy = /(?:\.(?:bak|backup|orig|old|dpkg-\w+|rpmnew|rpmsave|dynamic\.\w+)|~)$|\/conf_example\//;
-/** Units, Dockerfiles and Compose files. The units in lib/systemd come with a product, like its samples. */
-const starterName = /\.service\b|dockerfile|containerfile|compose.*\.ya?ml/i;
-const otherDirectory = /\/(?:\.[^/]*|node_modules)$|^\/(?:proc|sys|dev)$/;
+/** A search in progress, with its results so far. */
+interface Search {
+  readonly files: PlainFiles;
+  readonly targets: Targets;
+  readonly inputs: RecognizedInput[];
+  readonly skipped: SkippedInput[];
+  readonly serviceFiles: string[];
+  readonly composeFiles: string[];
+}
 
-/** Searches the directories without following links. */
+interface PendingDirectory {
+  readonly path: string;
+  /** The root of the outermost Helm chart that contains the directory. */
+  readonly helmChart?: string | undefined;
+}
+
+interface Directory extends PendingDirectory {
+  /** Sorted by name, so that results don't depend on the file system. */
+  readonly entries: readonly (readonly [name: string, kind: FileKind])[];
+}
+
+/** Searches the directories depth-first, without following links. */
 export function searchDirectories(folders: readonly string[], files: PlainFiles, targets: Targets): SearchResult {
-  const { isExcluded = () => false } = files;
-  const pieces: Piece[] = [];
-  const skipped: SkippedInput[] = [];
-  const starters: string[] = [];
-  const composeFiles: string[] = [];
-  const pending = folders.toReversed().map((folder): Visit => ({ folder, chart: undefined }));
-  let count = 0;
-  for (let visit = pending.pop(); visit !== undefined; visit = pending.pop()) {
-    const { folder } = visit;
-    const found = tryTo(() => files.store.entries(folder));
-    if (found === undefined) skipped.push({ path: folder, reason: "unreadable" });
-    const entries = [...(found ?? [])].sort(([left], [right]) => (left < right ? -1 : 1));
-    count += entries.length;
-    if (count > maxSearchedFiles)
-      return { pieces: [], unreadable: [], skipped: [], starters: [], composeFiles: [], stoppedAt: folder };
-    // An output directory is checked through its cluster file, which has the `allow` comments.
-    const isOutput = found?.has(MANIFEST) === true && isManifest(files.peek(childOf(folder, MANIFEST)) ?? "");
-    if (isOutput && !folders.includes(folder)) continue;
+  const search: Search = { files, targets, inputs: [], skipped: [], serviceFiles: [], composeFiles: [] };
+  // Directories are pushed in reverse, so that they are popped in order.
+  const stack = folders.toReversed().map((path): PendingDirectory => ({ path }));
+  let entryCount = 0;
+  for (let next = stack.pop(); next !== undefined; next = stack.pop()) {
+    const directory = readDirectory(next, search);
+    entryCount += directory.entries.length;
+    if (entryCount > maxSearchedFiles)
+      return { inputs: [], unreadable: [], skipped: [], serviceFiles: [], composeFiles: [], stoppedAt: directory.path };
+    // Unless the user names it, an output directory is checked through its cluster file, which has the `allow` comments.
+    if (isOutputDirectory(directory, files) && !folders.includes(directory.path)) continue;
 
-    const chart = visit.chart ?? (found?.has("Chart.yaml") === true ? folder : undefined);
-    const names = entries.flatMap(([name, kind]) => (kind !== "directory" || isSectionOfOptions(name) ? name : []));
-    const options = recognizeDirectory(folder, names, targets);
-    if (options !== undefined && !isExcluded(childOf(folder, names[0] ?? ""))) pieces.push(options);
-    for (const [name, kind] of entries) {
-      if (kind === "directory" || otherFile.test(name)) continue;
-      const path = childOf(folder, name);
-      if (starterName.test(name) && !folder.endsWith("/lib/systemd/system")) starters.push(path);
-      if (files.isExamined?.(path) === false) continue;
-      const isOption = options !== undefined && !name.includes(".") && name !== "myid";
-      const result = kind === "link" ? examineLink(path) : examineFile(path, { chart, isOption }, files, targets);
-      const isYaml = kind === "file" && chart === undefined && /\.ya?ml$/.test(name);
-      if (isYaml && mayBeCompose(path, files.peek(path) ?? "") && !isExcluded(path)) composeFiles.push(path);
-      if (result === undefined || isExcluded(path)) continue;
-      if ("reason" in result) skipped.push(result);
-      else pieces.push(result);
-    }
-    for (const [name, kind] of entries.toReversed()) {
-      const path = childOf(folder, name);
-      const isSearched = kind === "directory" && !otherDirectory.test(path) && !isExcluded(`${path}/`);
-      if (isSearched) pending.push({ folder: path, chart });
-    }
+    examineDirectory(directory, search);
+    for (const path of listSubdirectories(directory).toReversed())
+      if (!files.isExcluded?.(`${path}/`)) stack.push({ path, helmChart: directory.helmChart });
   }
-  const originals = new Set(withoutCopies(pieces));
-  for (const piece of pieces) if (!originals.has(piece)) skipped.push({ path: piece.path, reason: "sample" });
-  const unreadable = skipped.flatMap(({ path, reason }) => (reason === "unreadable" ? path : []));
-  return { pieces: [...originals], unreadable, skipped, starters, composeFiles, stoppedAt: undefined };
+
+  // Copies are removed last, because their originals can be in any directory.
+  const { inputs, skipped, serviceFiles, composeFiles } = search;
+  const originals = new Set(removeCopies(inputs));
+  for (const input of inputs) if (!originals.has(input)) skipped.push({ path: input.path, reason: "sample" });
+  const unreadable = skipped.filter(({ reason }) => reason === "unreadable").map(({ path }) => path);
+  return { inputs: [...originals], unreadable, skipped, serviceFiles, composeFiles, stoppedAt: undefined };
 }
 
-interface Visit {
-  readonly folder: string;
-  /** The directory of the Helm chart that contains this one. */
-  readonly chart: string | undefined;
+/** An unreadable directory is recorded as skipped, and treated as empty. */
+function readDirectory({ path, helmChart }: PendingDirectory, { files, skipped }: Search): Directory {
+  const entries = tryTo(() => files.store.entries(path));
+  if (entries === undefined) {
+    skipped.push({ path, reason: "unreadable" });
+    return { path, entries: [] };
+  }
+  return {
+    path,
+    helmChart: helmChart ?? (entries.has("Chart.yaml") ? path : undefined),
+    entries: [...entries].sort(([left], [right]) => (left < right ? -1 : 1)),
+  };
 }
 
-function examineLink(path: string): SkippedInput | undefined {
-  return isDaemonFileName(nameOf(path)) ? { path, reason: "link" } : undefined;
+function isOutputDirectory({ path, entries }: Directory, files: PlainFiles): boolean {
+  return entries.some(([name]) => name === MANIFEST) && isManifest(files.peek(joinPath(path, MANIFEST)) ?? "");
+}
+
+const ignoredDirectory = /\/(?:\.[^/]*|node_modules)$|^\/(?:proc|sys|dev)$/;
+
+function listSubdirectories(directory: Directory): readonly string[] {
+  return directory.entries
+    .filter(([, kind]) => kind === "directory")
+    .map(([name]) => joinPath(directory.path, name))
+    .filter((path) => !ignoredDirectory.test(path));
+}
+
+/** Source code, documents and media, which make up most of a large repository. */
+const ignoredFile =
+  /\.(?:[ch](?:pp|c)?|java|scala|kt|go|rs|py[co]?|rb|php|[cm]?[jt]sx?|cs|class|jar|s?css|html?|xml|json|md|rst|adoc|sql|proto|lock|log|png|jpe?g|gif|svg|ico|pdf|zip|t?gz|[bx]z2?|tar|deb|rpm|so|[ao])$/i;
+const serviceFileName = /\.service\b|dockerfile|containerfile|compose.*\.ya?ml/i;
+const yamlFile = /\.ya?ml$/;
+
+/** Records the directory itself if it has one file for each option, like `/etc/mesos-master`, and then its files. */
+function examineDirectory(directory: Directory, search: Search): void {
+  const { path, entries } = directory;
+  const names = entries
+    .filter(([name, kind]) => kind !== "directory" || isOptionSubdirectory(name))
+    .map(([name]) => name);
+  const optionDirectory = recognizeDirectory(path, names, search.targets);
+  // A pattern such as `conf/*` excludes only the files, so the first file stands for the directory.
+  if (optionDirectory !== undefined && !search.files.isExcluded?.(joinPath(path, names[0] ?? "")))
+    search.inputs.push(optionDirectory);
+
+  // The units in this directory come with a product, so they don't show that the user runs the product's samples.
+  const hasVendorUnits = path.endsWith("/lib/systemd/system");
+  for (const [name, kind] of entries) {
+    if (kind === "directory" || ignoredFile.test(name)) continue;
+    const filePath = joinPath(path, name);
+    if (serviceFileName.test(name) && !hasVendorUnits) search.serviceFiles.push(filePath);
+    const isOption = optionDirectory !== undefined && !name.includes(".") && name !== "myid";
+    examineFile({ path: filePath, kind, isOption, helmChart: directory.helmChart }, search);
+  }
+}
+
+interface FoundFile {
+  readonly path: string;
+  readonly kind: "file" | "link";
+  /** Whether the file holds the value of one option, like `/etc/mesos-master/quorum`. */
+  readonly isOption: boolean;
+  readonly helmChart: string | undefined;
+}
+
+function examineFile(file: FoundFile, search: Search): void {
+  const { path } = file;
+  const { files } = search;
+  if (files.isExamined?.(path) === false) return;
+  const input = classifyFile(file, search);
+  if (isComposeCandidate(file, files) && !files.isExcluded?.(path)) search.composeFiles.push(path);
+  if (input === undefined || files.isExcluded?.(path)) return;
+  if ("reason" in input) search.skipped.push(input);
+  else search.inputs.push(input);
+}
+
+function isComposeCandidate({ path, kind, helmChart }: FoundFile, files: PlainFiles): boolean {
+  if (kind === "link" || helmChart !== undefined) return false;
+  return yamlFile.test(path) && mayBeCompose(path, files.peek(path) ?? "");
 }
 
 /** Undefined for a file that concerns no daemon, and for an option, which is read with its directory. */
-function examineFile(
-  path: string,
-  { chart, isOption }: Pick<Visit, "chart"> & { readonly isOption: boolean },
-  files: PlainFiles,
-  targets: Targets,
-): Piece | SkippedInput | undefined {
+function classifyFile(
+  { path, kind, isOption, helmChart }: FoundFile,
+  { files, targets }: Search,
+): RecognizedInput | SkippedInput | undefined {
+  if (kind === "link") return isDaemonFileName(nameOf(path)) ? { path, reason: "link" } : undefined;
   const text = files.peek(path);
-  if (text === undefined && files.isUnreadable?.(path) === true) return { path, reason: "unreadable" };
-  if (text === undefined) return isOption || mayBeConfiguration(path) ? { path, reason: "too-large" } : undefined;
+  if (text === undefined) {
+    if (files.isUnreadable?.(path)) return { path, reason: "unreadable" };
+    return isOption || mayBeConfiguration(path) ? { path, reason: "too-large" } : undefined;
+  }
   if (isOption) return undefined;
-  const piece = recognizeFile(path, text, targets);
-  // The values of a chart resemble a Compose file.
-  const isPartOfChart =
-    piece === undefined || piece.kind === "manifest" || (piece.kind === "compose" && !nameOf(path).includes("compose"));
-  if (chart !== undefined && isPartOfChart)
-    return mentionsDaemon(text) ? { path: chart, reason: "kubernetes" } : undefined;
-  if (piece !== undefined) return piece;
+
+  const input = recognizeFile(path, text, targets);
+  if (helmChart !== undefined && !isUsableWithoutHelm(input))
+    return mentionsDaemon(text) ? { path: helmChart, reason: "kubernetes" } : undefined;
+  if (input !== undefined) return input;
   const reason = classifyUnused(path, text);
   return reason && { path, reason };
 }
 
-/** A copy counts if there is no original of its kind. Debian's `conf` is a link to `conf_example`, which Git may lack. */
-function withoutCopies(pieces: readonly Piece[]): readonly Piece[] {
-  const kinds = new Set(pieces.filter(({ path }) => !unusedCopy.test(path)).map(({ kind }) => kind));
-  const hasCompose = kinds.has("compose");
-  const paths = new Set(pieces.map(({ path }) => path));
-  // ZooKeeper reads `zoo.cfg`, which people create by copying the sample.
-  const wasCopied = (path: string): boolean =>
-    nameOf(path) === "zoo_sample.cfg" && paths.has(childOf(folderOf(path), "zoo.cfg"));
-  return pieces.filter(({ kind, path }) =>
-    unusedCopy.test(path) ? !(kinds.has(kind) || hasCompose) : !wasCopied(path),
-  );
+/** Whether a file in a chart, such as a `zoo.cfg`, can be checked without rendering the chart. */
+function isUsableWithoutHelm(input: RecognizedInput | undefined): boolean {
+  if (input === undefined || input.kind === "manifest") return false;
+  // A chart's `values.yaml` resembles a Compose file, so only the name distinguishes them.
+  return input.kind !== "compose" || nameOf(input.path).includes("compose");
 }
 
-function isSectionOfOptions(name: string): boolean {
-  return name === "attributes" || name === "resources";
-}
+/** Debian's examples, backups, and the leftovers of a reconfiguration. */
+const copyPath = /(?:\.(?:bak|backup|orig|old|dpkg-\w+|rpmnew|rpmsave|dynamic\.\w+)|~)$|\/conf_example\//;
 
-export function childOf(folder: string, name: string): string {
-  return folder === "/" ? `/${name}` : `${folder}/${name}`;
-}
-
-export function folderOf(path: string): string {
-  return path.slice(0, path.lastIndexOf("/")) || "/";
-}
-
-/** The deepest directory that contains all of these directories. */
-export function commonFolder([first = "/", ...others]: readonly string[]): string {
-  let common = first;
-  for (const other of others) while (common !== "/" && !`${other}/`.startsWith(`${common}/`)) common = folderOf(common);
-  return common;
+/**
+ * Removes backups and samples, unless they are the only configuration of their kind. For example, Debian's `conf` is a
+ * link to `conf_example`, and a repository may lack that link.
+ */
+function removeCopies(inputs: readonly RecognizedInput[]): readonly RecognizedInput[] {
+  const originalKinds = new Set(inputs.filter(({ path }) => !copyPath.test(path)).map(({ kind }) => kind));
+  const paths = new Set(inputs.map(({ path }) => path));
+  const isRedundant = ({ kind, path }: RecognizedInput): boolean => {
+    // A Compose file can configure any daemon, so it counts as an original of every kind.
+    if (copyPath.test(path)) return originalKinds.has(kind) || originalKinds.has("compose");
+    // ZooKeeper reads `zoo.cfg`, which people create by copying the sample.
+    return nameOf(path) === "zoo_sample.cfg" && paths.has(joinPath(folderOf(path), "zoo.cfg"));
+  };
+  return inputs.filter((input) => !isRedundant(input));
 }

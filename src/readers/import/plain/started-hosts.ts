@@ -6,14 +6,14 @@ import { readServiceHosts } from "./container-hosts.ts";
 import { readManifestHosts } from "./manifest-hosts.ts";
 import { mount, type MountedStore } from "./mounts.ts";
 import { readMounted, type HostReader, type PlainHost } from "./read-host.ts";
-import type { Piece } from "./recognize.ts";
-import { folderOf } from "./search.ts";
+import type { RecognizedInput } from "./recognize.ts";
+import { folderOf } from "./paths.ts";
 
 export function withStartedHosts(hosts: readonly PlainHost[], reader: HostReader): readonly PlainHost[] {
   // A service of a host can start a script, which was read with that host.
   const used = new Set(hosts.flatMap(({ paths }) => paths));
-  const listPaths = (kind: Piece["kind"]): readonly string[] =>
-    [...reader.pieces.values()].flatMap((piece) => (piece.kind === kind && !used.has(piece.path) ? piece.path : []));
+  const listPaths = (kind: RecognizedInput["kind"]): readonly string[] =>
+    [...reader.inputs.values()].flatMap((input) => (input.kind === kind && !used.has(input.path) ? input.path : []));
   const started = [
     ...listPaths("script").flatMap((path) => readScriptHosts(path, reader)),
     ...[...groupBy(listPaths("manifest"), folderOf)].flatMap(([folder, paths]) =>
@@ -23,13 +23,13 @@ export function withStartedHosts(hosts: readonly PlainHost[], reader: HostReader
   // A zoo.cfg that a container mounts isn't a server of its own.
   const mounted = new Set(started.flatMap(({ paths }) => paths));
   const isMounted = ({ service, paths }: PlainHost): boolean =>
-    service === undefined && paths.some((path) => mounted.has(path) && reader.pieces.get(path)?.kind === "properties");
+    service === undefined && paths.some((path) => mounted.has(path) && reader.inputs.get(path)?.kind === "properties");
   return [...hosts.filter((host) => !isMounted(host)), ...started];
 }
 
 function readScriptHosts(path: string, reader: HostReader): readonly PlainHost[] {
   const mounted = (): MountedStore =>
-    mount(reader.files.store, { tree: ["/", folderOf(path)], files: new Map(), hasParents: true }, reader.pieces);
+    mount(reader.files.store, { tree: ["/", folderOf(path)], files: new Map(), hasParents: true }, reader.inputs);
   const [store, file] = [mounted(), `/${nameOf(path)}`];
   const script = createNodeFiles(store).trace(file) ?? { text: "" };
   const projects = readMounted(path, store, reader.files, () => readRunScript(file, script));

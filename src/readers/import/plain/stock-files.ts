@@ -5,8 +5,9 @@ import { parseProperties } from "../../hosts/syntax/properties.ts";
 import { unknownValue } from "../../hosts/unknown-values.ts";
 import type { ImportedDaemon } from "../nodes/imported-node.ts";
 import type { PlainHost } from "./read-host.ts";
-import { withoutTemplateSuffix, type Piece } from "./recognize.ts";
-import { folderOf, type PlainFiles } from "./search.ts";
+import { withoutTemplateSuffix, type RecognizedInput } from "./recognize.ts";
+import { folderOf } from "./paths.ts";
+import type { PlainFiles } from "./plain-files.ts";
 
 interface Sample {
   readonly name: string;
@@ -32,19 +33,20 @@ const solrSample: Sample = {
   sometimes: ["admin.enableServer=false", "clientPortAddress=127.0.0.1"],
 };
 
-/** `starters` are the paths of units, Dockerfiles and Compose files, which can put a sample to use. */
+/** `serviceFiles` are the paths of units, Dockerfiles and Compose files, which can put a sample to use. */
 export function findStockFiles(
-  pieces: readonly Piece[],
-  starters: readonly string[],
+  inputs: readonly RecognizedInput[],
+  serviceFiles: readonly string[],
   files: PlainFiles,
 ): ReadonlySet<string> {
-  const isUsed = (path: string): boolean => starters.some((starter) => files.peek(starter)?.includes(nameOf(path)));
+  const isUsed = (path: string): boolean =>
+    serviceFiles.some((serviceFile) => files.peek(serviceFile)?.includes(nameOf(path)));
   const isStock = (path: string): boolean => {
     // Solr uses its file as it is.
     if (isUntouched(path, solrSample, files)) return belongsToSolr(path, files);
     return [zookeeperSample, kafkaSample].some((sample) => isUntouched(path, sample, files)) && !isUsed(path);
   };
-  return new Set(pieces.flatMap(({ kind, path }) => (kind === "properties" && isStock(path) ? path : [])));
+  return new Set(inputs.flatMap(({ kind, path }) => (kind === "properties" && isStock(path) ? path : [])));
 }
 
 function isUntouched(path: string, { name, always, sometimes }: Sample, { peek }: PlainFiles): boolean {

@@ -61,7 +61,8 @@ function explainOtherTag(subject: Subject, name: string, image: ImageFacts): Ign
   const reader = later.find((each) => readsVariable(factsOfTag(target, each), name));
   const upgrade = reader && `use a later tag that reads the variable, such as \`${reader}\``;
   const option = findIntendedOption(subject, name, [image, ...target.images]);
-  if (option === undefined) return { help: upgrade, matters: valueOf(subject, name) !== image.environment?.[name] };
+  if (option === undefined)
+    return { help: upgrade, matters: readVariable(subject, name) !== image.environment?.[name] };
   const help = [instructionFor(subject, name, option), upgrade].filter((each) => each !== undefined).join(", or ");
   return { help: help || undefined, matters: wouldChange(subject, name, option) };
 }
@@ -146,14 +147,14 @@ function toLetters(name: string): string {
   return name.toLowerCase().replaceAll(/[^a-z\d]/g, "");
 }
 
-function valueOf({ host }: Subject, name: string): string {
+function readVariable({ host }: Subject, name: string): string {
   return host.container?.variables.get(name) ?? "";
 }
 
 /** False if the user sets the option in another way too, or if it has that value anyway. */
 function wouldChange(subject: Subject, name: string, option: string): boolean {
   const { daemon, host } = subject;
-  const wanted = valueOf(subject, name);
+  const wanted = readVariable(subject, name);
   const given = daemon.written.properties.get(option)?.at(-1)?.text ?? daemon.options.get(option)?.text;
   const fallback = option === "dataLogDir" ? daemon.options.get("dataDir")?.text : optionNamed(daemon, option)?.default;
   const actual = given ?? fallback;
@@ -165,7 +166,7 @@ function wouldChange(subject: Subject, name: string, option: string): boolean {
 function instructionFor(subject: Subject, name: string, option: string): string | undefined {
   const { target, version = target.defaultRelease } = subject.daemon;
   const facts = findOption(target, version, option)?.facts;
-  const value = valueOf(subject, name);
+  const value = readVariable(subject, name);
   const isShown = facts?.sensitive !== true && !value.includes(unknownText);
   return facts && howToSet(subject, option, isShown ? value.replaceAll(/,\s+/g, ",") : "…");
 }

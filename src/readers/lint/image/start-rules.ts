@@ -73,8 +73,8 @@ function* checkRule(
   image: ImageFacts,
 ): Iterable<Fault> {
   const { variables, must } = rule;
-  const valueOf = (name: string): string => values.get(name) ?? "";
-  const unset = variables.filter((name) => valueOf(name) === "");
+  const readVariable = (name: string): string => values.get(name) ?? "";
+  const unset = variables.filter((name) => readVariable(name) === "");
   const [first = ""] = variables;
   const all = formatList(variables.map(quote));
   const exits = "the container exits at once";
@@ -90,22 +90,22 @@ function* checkRule(
     const missing = formatList(unset.map(quote));
     const message = `${exits}, because ${quote(rule.if ?? first)} requires ${missing}`;
     yield { code: optionRequired, variables: [...unset, rule.if ?? first], message, help: `set ${missing}` };
-  } else if (must === "off" && isSwitchOn(valueOf(first))) {
+  } else if (must === "off" && isSwitchOn(readVariable(first))) {
     const message = `${exits}, because ${quote(rule.if ?? first)} requires that ${all} is off`;
     const help = `set ${spellVariable(subject, first, "no")}`;
     yield { code: optionRequired, variables: [first, rule.if ?? first], message, help };
-  } else if (must === "differ" && new Set(variables.map(valueOf)).size < variables.length) {
-    const message = `${exits}, because ${all} are both ${valueOf(first)}`;
+  } else if (must === "differ" && new Set(variables.map(readVariable)).size < variables.length) {
+    const message = `${exits}, because ${all} are both ${readVariable(first)}`;
     yield { code: optionsDisagree, variables, message, help: "change one of these variables" };
   } else if (must === "same-length") {
     const syntax = image.lists?.[listVariableOf(image) ?? ""] ?? { separators: "," };
-    const lengths = variables.map((name) => String(splitList({ text: valueOf(name) }, syntax).length));
+    const lengths = variables.map((name) => String(splitList({ text: readVariable(name) }, syntax).length));
     const message = `${exits}, because ${all} have different numbers of entries, ${formatList(lengths)}`;
     if (new Set(lengths).size > 1)
       yield { code: optionsDisagree, variables, message, help: "give the lists the same length" };
   } else if (typeof must === "object") {
-    for (const name of variables.filter((each) => valueOf(each) !== "" && !hasForm(valueOf(each), must))) {
-      const message = `${exits}, because \`${valueOf(name)}\` is not valid for ${quote(name)}`;
+    for (const name of variables.filter((each) => readVariable(each) !== "" && !hasForm(readVariable(each), must))) {
+      const message = `${exits}, because \`${readVariable(name)}\` is not valid for ${quote(name)}`;
       yield { code: wrongType, variables: [name], message, help: `use ${must.means}` };
     }
   }

@@ -12,7 +12,7 @@ import { unknownNames } from "../unread-options.ts";
 
 export interface Configuration extends Subject, Server {
   /** The value that a line of the configuration gives the option. Undefined if there is none, or if it is unknown. */
-  readonly valueOf: (option: string) => string | undefined;
+  readonly readOption: (option: string) => string | undefined;
   /** Whether the files show that no line sets the option. */
   readonly lacks: (option: string) => boolean;
   /** Undefined if no likely version fails. */
@@ -36,12 +36,12 @@ export function configurationOf(subject: Subject, assumptions: Assumptions): Con
   // The options of a container describe it from its host, with different ports and directories.
   const writtenValue = (option: string): Setting | undefined =>
     daemon.written.properties.get(option)?.at(-1) ?? daemon.options.get(option)?.written;
-  const valueOf = (option: string): string | undefined => {
+  const readOption = (option: string): string | undefined => {
     const text = writtenValue(option)?.text;
     return text?.includes(unknownText) === true ? undefined : text;
   };
   const voters = server.lines.filter(({ observes }) => !observes).length;
-  const forbidsStandalone = valueOf("standaloneEnabled")?.toLowerCase() === "false";
+  const forbidsStandalone = readOption("standaloneEnabled")?.toLowerCase() === "false";
   const toRelease = (has: Release["has"], version: Version): Release => {
     const reads = (option: string): boolean => findOption(daemon.target, version, option) !== undefined;
     return { version, has, reads, isDistributed: voters > 1 || (forbidsStandalone && reads("standaloneEnabled")) };
@@ -49,7 +49,7 @@ export function configurationOf(subject: Subject, assumptions: Assumptions): Con
   return {
     ...subject,
     ...server,
-    valueOf,
+    readOption,
     // A placeholder for the servers can stand for other lines too.
     lacks: (option) => server.isListKnown && !unknown.has(option) && writtenValue(option) === undefined,
     judge: (fails) => judgeVersions(daemon, assumptions, (has, version) => fails(toRelease(has, version))),

@@ -8,10 +8,10 @@ import { locateOptionOrDaemon } from "../locate.ts";
 import type { Configuration } from "./configuration.ts";
 
 export function* invalidGroups(configuration: Configuration): Iterable<Diagnostic> {
-  const { daemon, valueOf } = configuration;
+  const { daemon, readOption } = configuration;
   const hasGroup = [...daemon.written.properties.keys()].some((key) => key.startsWith("group"));
   for (const key of daemon.options.keys()) {
-    if (!isGroupOrWeightKey(key) || key.includes(unknownText) || valueOf(key) === undefined) continue;
+    if (!isGroupOrWeightKey(key) || key.includes(unknownText) || readOption(key) === undefined) continue;
     if (!isJavaLong(key.slice(key.indexOf(".") + 1))) yield invalidKey(configuration, key);
     else if (key.startsWith("group")) yield* repeatedMember(configuration, key);
     else if (!hasGroup) yield* weightWithoutGroup(configuration, key);
@@ -41,9 +41,9 @@ function invalidKey(configuration: Configuration, key: string): Diagnostic {
 }
 
 function* repeatedMember(configuration: Configuration, key: string): Iterable<Diagnostic> {
-  const { daemon, valueOf } = configuration;
+  const { daemon, readOption } = configuration;
   const span = locateOptionOrDaemon(configuration, key).value;
-  const ids = (valueOf(key) ?? "").split(":").filter(isJavaLong).map(Number);
+  const ids = (readOption(key) ?? "").split(":").filter(isJavaLong).map(Number);
   const repeated = ids.find((id, index) => ids.indexOf(id) < index);
   if (repeated !== undefined) {
     const message = `\`${key}\` contains ${repeated} twice, so ${daemon.target.title} does not start`;

@@ -40,7 +40,7 @@ export function* missingOptions(configuration: Configuration): Iterable<Diagnost
     });
   }
   // Port 0 disables the port or selects a random one, depending on the version.
-  if (isMissing("clientPort") || configuration.valueOf("clientPort") === "0")
+  if (isMissing("clientPort") || configuration.readOption("clientPort") === "0")
     yield* missingClientPort(configuration, mayBeEmbedded);
 }
 

@@ -4,7 +4,7 @@ import optionConflict from "../../../compiler/checks/options/option-conflict.ts"
 import optionRequired from "../../../compiler/checks/options/option-required.ts";
 import settingFatal from "../../../compiler/checks/options/setting-fatal.ts";
 import zkSessionTimeouts from "../../../compiler/checks/zookeeper/zk-session-timeouts.ts";
-import { type Diagnostic } from "../../../compiler/diagnostics/code.ts";
+import type { Diagnostic } from "../../../compiler/diagnostics/code.ts";
 import { isWildcard } from "../../../compiler/model/network/loopback.ts";
 import type { ClientAddress } from "../../../compiler/record/server-line.ts";
 import { finding } from "../finding.ts";
@@ -38,8 +38,8 @@ function* missingVoters(configuration: Configuration): Iterable<Diagnostic> {
 
 /** Import takes the port from the server's own line, but ZooKeeper doesn't do that for this address. */
 function* addressWithoutPort(configuration: Configuration): Iterable<Diagnostic> {
-  const { valueOf, lacks, judge } = configuration;
-  const failure = valueOf("clientPortAddress") !== undefined && lacks("clientPort") && judge(() => true);
+  const { readOption, lacks, judge } = configuration;
+  const failure = readOption("clientPortAddress") !== undefined && lacks("clientPort") && judge(() => true);
   if (!failure) return;
   const [address, port] = [spellName(configuration, "clientPortAddress"), spellName(configuration, "clientPort")];
   const place = locateOptionOrDaemon(configuration, "clientPortAddress");
@@ -53,8 +53,8 @@ function* addressWithoutPort(configuration: Configuration): Iterable<Diagnostic>
 
 /** If the server's own line has a client address, `clientPort` and `clientPortAddress` have to describe the same one. */
 function* conflictingClientAddress(configuration: Configuration): Iterable<Diagnostic> {
-  const { valueOf, judge, daemon, lines, isListKnown } = configuration;
-  const [port = "", host = ""] = [valueOf("clientPort"), valueOf("clientPortAddress")];
+  const { readOption, judge, daemon, lines, isListKnown } = configuration;
+  const [port = "", host = ""] = [readOption("clientPort"), readOption("clientPortAddress")];
   // Without an ID, any line can be the server's own.
   const candidates = daemon.id === undefined && isListKnown ? lines : lines.filter(({ id }) => id === daemon.id);
   const conflicts = candidates.map(({ client }) => client && findConflict(client, host, port));
@@ -90,12 +90,12 @@ function findConflict(client: ClientAddress, host: string, port: string): string
 
 /** A cluster file has no negative durations. In ZooKeeper, -1 selects the default, which can overflow. */
 function* negativeSessionLimits(configuration: Configuration): Iterable<Diagnostic> {
-  const { valueOf, lacks, judge } = configuration;
-  const numberOf = (option: string, unset: number): number => (lacks(option) ? unset : Number(valueOf(option)));
+  const { readOption, lacks, judge } = configuration;
+  const numberOf = (option: string, unset: number): number => (lacks(option) ? unset : Number(readOption(option)));
   const [tick, min, max] = [numberOf("tickTime", 3000), numberOf(minimum, -1), numberOf(maximum, -1)];
   const shortest = min === -1 ? Math.imul(tick, 2) : min;
   const longest = max === -1 ? Math.imul(tick, 20) : max;
-  const negative = [maximum, minimum].find((option) => Number(valueOf(option)) < 0);
+  const negative = [maximum, minimum].find((option) => Number(readOption(option)) < 0);
   // Other checks report a tick that is invalid by itself.
   if (!(tick > 0 && tick < 2 ** 31) || (negative === undefined && longest >= 0)) return;
   const failure = judge(({ has }) => (has("needs-both-session-limits") ? min > max : shortest > longest));

@@ -6,7 +6,7 @@ import { UsageError } from "../../../compiler/shell.ts";
 import { openText, realDisk } from "../../../compiler/workspace/real-disk.ts";
 import { directoryStore } from "../../../readers/hosts/stores/directory-store.ts";
 import type { PlainOperands } from "../../../readers/import/plain/plain-clusters.ts";
-import { withTexts, type PlainFiles } from "../../../readers/import/plain/search.ts";
+import { withTexts, type PlainFiles } from "../../../readers/import/plain/plain-files.ts";
 import { maxPlainFileSize, maxSearchedFiles } from "../../../support/limits.ts";
 import { tryTo } from "../../../support/try-to.ts";
 

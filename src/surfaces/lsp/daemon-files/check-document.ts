@@ -8,7 +8,8 @@ import type { Source } from "../../../compiler/text/source.ts";
 import { plainFilesOn } from "../../../readers/import/plain/disk-files.ts";
 import type { PlainOperands } from "../../../readers/import/plain/plain-clusters.ts";
 import { recognizeFile } from "../../../readers/import/plain/recognize.ts";
-import { commonFolder, withTexts } from "../../../readers/import/plain/search.ts";
+import { findCommonFolder } from "../../../readers/import/plain/paths.ts";
+import { withTexts } from "../../../readers/import/plain/plain-files.ts";
 import { lint, type LintInput, type LintResult } from "../../../readers/lint/lint.ts";
 import { verifyLintFix } from "../../../readers/lint/verify-fixes.ts";
 import { maxPlainFileSize } from "../../../support/limits.ts";
@@ -76,7 +77,7 @@ export function createChecker(context: DaemonFilesContext): (document: OpenDocum
   function checkWithSiblings(path: string): CheckedFiles {
     const siblings = siblingsOf(path, disk).filter((each) => kindOf(each) === "properties" && !isExcluded(each));
     const files = [path, ...siblings].sort();
-    return check({ files, folders: [] }, commonFolder(files.map((each) => dirname(each))));
+    return check({ files, folders: [] }, findCommonFolder(files.map((each) => dirname(each))));
   }
 
   return memoize((document: OpenDocument): CheckedDocument => {

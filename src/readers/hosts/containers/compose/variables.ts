@@ -45,7 +45,7 @@ export function interpolate(text: Traceable, variables: Variables): Interpolated
   const whole: Draft = { parts: [], unset: [] };
   const open: OpenBrace[] = [];
   const close = (brace: OpenBrace, end: number): void => {
-    const [{ parts, unset }, current] = [valueOf(brace, variables), open.at(-1) ?? whole];
+    const [{ parts, unset }, current] = [expandReference(brace, variables), open.at(-1) ?? whole];
     current.parts.push(expanded(slice(written, brace.start, end), join(parts)));
     for (const name of unset) current.unset.push(name);
   };
@@ -61,7 +61,7 @@ export function interpolate(text: Traceable, variables: Variables): Interpolated
   return { ...join(whole.parts), unset: whole.unset };
 }
 
-function valueOf(brace: OpenBrace, variables: Variables): Draft {
+function expandReference(brace: OpenBrace, variables: Variables): Draft {
   const { name, operator } = brace;
   const value = variables.get(name);
   // With a colon, an empty variable counts as not set.

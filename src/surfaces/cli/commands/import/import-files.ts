@@ -33,13 +33,13 @@ export async function importFiles(
 
   const texts = new Map(operands.includes("-") ? [["-", shell.readStandardInput()]] : []);
   const { disk, ...paths } = plainFiles(operands, shell.folder, texts);
-  const { clusters, stoppedAt, pieces } = findPlainClusters(paths, disk, options.targets, "import");
+  const { clusters, stoppedAt, inputs } = findPlainClusters(paths, disk, options.targets, "import");
   const [largest, ...others] = clusters;
   const countToExceed = refusal === undefined ? count : 0;
   if (largest !== undefined && countDaemons(largest.hosts.map(({ node }) => node)) > countToExceed)
     return importPlain([largest, ...others], disk, options);
   if (stoppedAt !== undefined && countToExceed === 0) throw searchLimit(operands);
-  const unsupported = countToExceed === 0 ? pieces.find(startsContainers) : undefined;
+  const unsupported = countToExceed === 0 ? inputs.find(startsContainers) : undefined;
   if (unsupported !== undefined) {
     const kind = unsupported.kind === "manifest" ? "Kubernetes manifests" : "scripts with `docker run`";
     const message = `import doesn't read ${kind}, such as ${visible(disk.shown(unsupported.path))}`;

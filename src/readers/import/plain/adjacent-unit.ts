@@ -1,0 +1,44 @@
+// Adds the systemd unit that is kept beside a zoo.cfg to the files of its server.
+import { tryTo } from "../../../support/try-to.ts";
+import { parseProperties } from "../../hosts/syntax/properties.ts";
+import { unknownText } from "../../hosts/syntax/shell-words.ts";
+import { mount, type FileMounts } from "./mounts.ts";
+import { readHost, type HostReader } from "./read-host.ts";
+import { myidMountPath, zooCfgMountPath, withoutTemplateSuffix } from "./recognize.ts";
+import { joinPath, folderOf } from "./paths.ts";
+import type { PlainFiles } from "./plain-files.ts";
+
+/** Moves the server's files to the mount paths at which the unit's command reads them. `folder` is the host's directory. */
+export function addAdjacentUnit(mounts: FileMounts, folder: string, reader: HostReader): FileMounts {
+  const { files, inputs } = reader;
+  const configuration = mounts.get(zooCfgMountPath);
+  if (configuration === undefined) return mounts;
+  const units = [...new Set([folderOf(configuration), folder])].flatMap((each) => unitsIn(each, files));
+  const [unit] = units;
+  if (unit === undefined || units.length > 1) return mounts;
+  const alone = readHost(folder, mount(files.store, { files: new Map([unit]) }, inputs), reader);
+  const wanted = alone.node.daemons[0]?.missing[0] ?? "";
+  if (!wanted.startsWith("/") || wanted.includes(unknownText) || wanted.includes("{")) return mounts;
+
+  const dataDir =
+    parseProperties(files.peek(configuration) ?? "")
+      .get("dataDir")
+      ?.trim() ?? "";
+  const moved = (mountPath: string): string => {
+    if (mountPath === zooCfgMountPath) return wanted;
+    if (mountPath === myidMountPath && /^(?:\/[\w.-]+)+\/?$/.test(dataDir)) return `${dataDir.replace(/\/$/, "")}/myid`;
+    return mountPath.replace(folderOf(zooCfgMountPath), () => folderOf(wanted));
+  };
+  return new Map([unit, ...[...mounts].map(([mountPath, path]) => [moved(mountPath), path] as const)]);
+}
+
+const startsServer = /^ExecStart=.*(?:zkServer\.sh|zookeeper-server-start|QuorumPeerMain)/m;
+
+/** Returns the mount path and the path of each unit that starts ZooKeeper. */
+function unitsIn(folder: string, { store, peek }: PlainFiles): readonly (readonly [string, string])[] {
+  const names = [...(tryTo(() => store.entries(folder))?.keys() ?? [])];
+  return names
+    .filter((name) => name.includes(".service") && withoutTemplateSuffix(name).endsWith(".service"))
+    .filter((name) => startsServer.test(peek(joinPath(folder, name)) ?? ""))
+    .map((name) => [`/etc/systemd/system/${withoutTemplateSuffix(name)}`, joinPath(folder, name)]);
+}

@@ -1,0 +1,40 @@
+// The interface through which `check` and `import` read a user's own configuration files, such as a `zoo.cfg`.
+import { maxPlainFileSize } from "../../../support/limits.ts";
+import { tryTo } from "../../../support/try-to.ts";
+import { memoizeText } from "../../../support/memoize.ts";
+import { storeOf, type FileStore } from "../../hosts/files/node-files.ts";
+
+/** The files that a user keeps, such as a repository. All paths are absolute. */
+export interface PlainFiles {
+  /** Its root is that of the file system. */
+  readonly store: FileStore;
+  /** Reads a file without keeping its text. Undefined if it can't be read, or exceeds `maxPlainFileSize`. */
+  readonly peek: (path: string) => string | undefined;
+  /** The name of a path in messages. */
+  readonly shown: (path: string) => string;
+  /** Distinguishes the two reasons for which `peek` has no result. */
+  readonly isUnreadable?: (path: string) => boolean;
+  /** Applies to directories too, whose paths end with a slash. */
+  readonly isExcluded?: (path: string) => boolean;
+  /** Limits a search to some files. Unlike the excluded files, the others aren't even read. */
+  readonly isExamined?: (path: string) => boolean;
+}
+
+/** Adds or replaces files with texts that aren't on disk, such as standard input or the documents of an editor. */
+export function withTexts(files: PlainFiles, texts: ReadonlyMap<string, string>): PlainFiles {
+  const { store, peek } = files;
+  const added = storeOf([...texts].map(([path, content]) => ({ kind: "file", path, content })));
+  const entries = memoizeText((folder) => {
+    const addedEntries = added.entries(folder);
+    if (addedEntries === undefined) return store.entries(folder);
+    return new Map([...(tryTo(() => store.entries(folder)) ?? []), ...addedEntries]);
+  });
+  return {
+    ...files,
+    store: { ...store, entries, read: (path) => texts.get(path) ?? store.read(path) },
+    peek(path) {
+      const text = texts.get(path) ?? peek(path);
+      return text !== undefined && text.length > maxPlainFileSize ? undefined : text;
+    },
+  };
+}
