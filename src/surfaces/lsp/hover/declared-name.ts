@@ -1,4 +1,4 @@
-// Hovers for names of nodes, groups, roles, clients and lets, and for `${…}`.
+// Builds the hover for the name of a node, group, role, client or `let`, and for an interpolation such as `${node.rack}`.
 import { declarationAround } from "../../../compiler/link/amend/heads.ts";
 import type { Cluster, Node } from "../../../compiler/model/cluster.ts";
 import { roleTitle } from "../../../compiler/model/role-title.ts";
@@ -22,44 +22,81 @@ import { commentOn } from "./comments.ts";
 import { clientSettingsText } from "./connections.ts";
 import { evaluatedText } from "./evaluated.ts";
 import { meaningOf } from "./meaning.ts";
+import type { NameUse } from "../more-references.ts";
 import { declaredNodes, namesIn, referencesAt, selectedNodes, termMatcher } from "../name-at.ts";
 import type { FilePosition } from "../session.ts";
 import { maskPasswords } from "../../../support/plain-passwords.ts";
+
+const maxListed = 10;
+const surroundingQuotes = /^"|"$/g;
 
 export function hoverName(position: FilePosition, context: BlockContext): HoverText | undefined {
   const { declaration, path, leaf } = context;
   const { analysis, offset, source } = position;
   const { cluster } = analysis;
-  if (leaf.kind === "word" && path.at(-2)?.kind === "selector") return hoverTerm(position, leaf);
-  if (declaration.kind === "node" && leaf === declaration.pattern && cluster !== undefined) {
+  if (leaf.kind === "word" && path.at(-2)?.kind === "selector") return hoverSelectorTerm(position, leaf);
+  if (declaration.kind === "node" && leaf === declaration.pattern && cluster !== undefined)
     return { text: nodesCard(leaf.text, declaredNodes(cluster, leaf.span), cluster), span: leaf.span };
-  }
   const isAddress = "addresses" in declaration && declaration.addresses.some((address) => address === leaf);
-  if (isAddress && leaf.kind !== "let-reference") {
-    if (leaf.kind === "word" && analysis.selections.has(leaf)) return hoverTerm(position, leaf);
-    return hoverPattern(spanText(leaf.span).replace(/^"|"$/g, ""), leaf.span, "addresses");
-  }
-  const isName = [
-    "name" in declaration ? declaration.name : undefined,
-    "target" in declaration ? declaration.target : undefined,
-  ].some((name) => name === leaf);
+  if (isAddress && leaf.kind !== "let-reference") return hoverAddress(position, context);
+
   const [reference] = referencesAt(analysis, source, offset);
-  // `${cluster.name}` is handled as an interpolation below, like node settings.
-  const target =
-    reference === undefined || reference.kind === "cluster" || reference.kind === "user" ? undefined : reference.target;
-  const declared = isName ? declaration : target && declarationAround(target, analysis.files);
-  const span = reference?.span ?? leaf.span;
-  if (declared?.kind === "let")
-    return { text: paragraphs(letCard(position, declared), meaningOf(position, context)), span };
-  const text = declared && declarationCard(declared, analysis);
-  if (declared !== undefined && text !== undefined)
-    return { text: paragraphs(text, commentOn(declared, analysis)), span };
-  const named = reference?.kind === "node" && cluster !== undefined ? nodesNamed(spanText(span), cluster) : [];
-  if (named.length > 0 && cluster !== undefined) return { text: nodesCard(spanText(span), named, cluster), span };
-  return leaf.kind === "interpolation" ? hoverInterpolation(position, leaf.path, leaf.span, context) : undefined;
+  return (
+    hoverDeclaration(position, context, reference) ??
+    hoverNodeReference(position, reference) ??
+    hoverInterpolation(position, context)
+  );
 }
 
-export function declarationCard(declaration: DeclarationSyntax, analysis: Analysis): string | undefined {
+function hoverSelectorTerm({ analysis }: FilePosition, term: WordSyntax): HoverText | undefined {
+  const nodes = selectedNodes(analysis, term);
+  if (nodes.length === 0 || analysis.cluster === undefined) return hoverPattern(term.text, term.span, "names");
+  return { text: nodesCard(term.text, nodes, analysis.cluster), span: term.span };
+}
+
+function hoverAddress(position: FilePosition, { leaf }: BlockContext): HoverText | undefined {
+  // A client can name the cluster's nodes instead of addresses.
+  if (leaf.kind === "word" && position.analysis.selections.has(leaf)) return hoverSelectorTerm(position, leaf);
+  return hoverPattern(spanText(leaf.span).replace(surroundingQuotes, ""), leaf.span, "addresses");
+}
+
+/** Lists the expansion of a pattern such as `10.0.0.[1..3]`. */
+function hoverPattern(pattern: string, span: Span, nouns: "names" | "addresses"): HoverText | undefined {
+  const names = namesIn(pattern);
+  if (names.length < 2) return undefined;
+  const shown = names.length > maxListed ? [...names.slice(0, maxListed - 1), "…", names.at(-1)] : names;
+  return { text: `**\`${pattern}\`** · ${names.length} ${nouns}\n\n${shown.join(", ")}`, span };
+}
+
+/** Describes the declaration that the name at the cursor belongs to, or refers to. */
+function hoverDeclaration(
+  position: FilePosition,
+  context: BlockContext,
+  reference: NameUse | undefined,
+): HoverText | undefined {
+  const { analysis } = position;
+  const declaration = isDeclaredName(context) ? context.declaration : resolveReference(reference, analysis);
+  if (declaration === undefined) return undefined;
+  const { span } = reference ?? context.leaf;
+  if (declaration.kind === "let")
+    return { text: paragraphs(describeLet(position, declaration), meaningOf(position, context)), span };
+  const text = describeDeclaration(declaration, analysis);
+  return text === undefined ? undefined : { text: paragraphs(text, commentOn(declaration, analysis)), span };
+}
+
+/** In `framework marathon as big`, both `marathon` and `big` count. */
+function isDeclaredName({ declaration, leaf }: BlockContext): boolean {
+  if ("name" in declaration && declaration.name === leaf) return true;
+  return "target" in declaration && declaration.target === leaf;
+}
+
+function resolveReference(reference: NameUse | undefined, { files }: Analysis): DeclarationSyntax | undefined {
+  // `${cluster.name}` is left to `hoverInterpolation`, and a user has no declaration of its own.
+  if (reference === undefined || reference.kind === "cluster" || reference.kind === "user") return undefined;
+  return declarationAround(reference.target, files);
+}
+
+export function describeDeclaration(declaration: DeclarationSyntax, analysis: Analysis): string | undefined {
   const { cluster } = analysis;
   if (cluster === undefined) return undefined;
   if (declaration.kind === "cluster") return clusterCard(cluster);
@@ -73,55 +110,66 @@ export function declarationCard(declaration: DeclarationSyntax, analysis: Analys
   return role && roleCard(role);
 }
 
-function nodesNamed(text: string, { nodes }: Cluster): readonly Node[] {
-  const selects = termMatcher(text);
-  return nodes.filter(({ name }) => selects(name));
-}
+const referenceOrJsonCall = /\$|\bjson\s*\(/;
 
-/** The declaration and its comment, what it overrides or is overridden by, and its result unless that is evident. */
-function letCard(position: FilePosition, declaration: LetSyntax): string {
+/** Shows the declaration, its comment and any override. The result is shown only if the value has to be computed. */
+function describeLet(position: FilePosition, declaration: LetSyntax): string {
   const { analysis } = position;
   const { name, value, span } = declaration;
-  const given = name && analysis.definitions.get(name.text);
+  const parts = [`\`\`\`mesos\n${maskPasswords(spanText(span))}\n\`\`\``, commentOn(declaration, analysis)];
+  const showValue = (written: Span): string => inlineCode(spanText(written), name?.text);
+
   const original = changedBy(analysis, declaration).at(-1);
-  const replaced = original?.kind === "let" ? original.value : undefined;
-  const isComputed = value !== undefined && /\$|\bjson\s*\(/.test(spanText(value.span));
-  return paragraphs(
-    `\`\`\`mesos\n${maskPasswords(spanText(span))}\n\`\`\``,
-    commentOn(declaration, analysis),
-    replaced &&
-      `Overrides ${inlineCode(spanText(replaced.span), name?.text)} from \`${formatPosition(replaced.span)}\`.`,
-    given && `Overridden by the editor setting \`mesosc.definitions\`: ${inlineCode(spanText(given.span), name.text)}`,
-    isComputed && given === undefined ? evaluatedText(position, value, name?.text) : undefined,
-  );
+  if (original?.kind === "let" && original.value !== undefined)
+    parts.push(`Overrides ${showValue(original.value.span)} from \`${formatPosition(original.value.span)}\`.`);
+
+  const editorValue = name && analysis.definitions.get(name.text);
+  if (editorValue !== undefined)
+    parts.push(`Overridden by the editor setting \`mesosc.definitions\`: ${showValue(editorValue.span)}`);
+  else if (value !== undefined && referenceOrJsonCall.test(spanText(value.span)))
+    parts.push(evaluatedText(position, value, name?.text));
+  return paragraphs(...parts);
 }
 
-function hoverInterpolation(
-  position: FilePosition,
-  path: string,
-  span: Span,
-  context: BlockContext,
+/** Describes the nodes that are named outside a selector, as in `ids = { m1: 4 }`. */
+function hoverNodeReference(
+  { analysis: { cluster } }: FilePosition,
+  reference: NameUse | undefined,
 ): HoverText | undefined {
-  const { cluster } = position.analysis;
-  if (cluster === undefined) return undefined;
+  if (reference?.kind !== "node" || cluster === undefined) return undefined;
+  const term = spanText(reference.span);
+  const matches = termMatcher(term);
+  const nodes = cluster.nodes.filter(({ name }) => matches(name));
+  return nodes.length === 0 ? undefined : { text: nodesCard(term, nodes, cluster), span: reference.span };
+}
+
+/** Shows the value of `${cluster.name}`, or that of `${node.…}` on each node. */
+function hoverInterpolation({ analysis }: FilePosition, context: BlockContext): HoverText | undefined {
+  const { cluster } = analysis;
+  if (context.leaf.kind !== "interpolation" || cluster === undefined) return undefined;
+  const { path, span } = context.leaf;
   if (path === "cluster.name") return { text: `cluster name: \`${cluster.name}\``, span };
-  const key = path.replace(/^node\./, "");
-  if (key === path) return undefined;
-  const { title, nodes } = nodesOf(position, context, cluster);
-  const values = nodes.slice(0, maxNamed).flatMap((node) => {
+  if (!path.startsWith("node.")) return undefined;
+
+  const key = path.slice("node.".length);
+  const { title, nodes } = findBlockNodes(analysis, context, cluster);
+  const lines = nodes.slice(0, maxListed).flatMap((node) => {
     const value = nodeValue(node, key);
     return value === undefined ? [] : [`- ${node.name}: ${inlineCode(value)}`];
   });
-  const rest = nodes.length - maxNamed;
-  const lines = [...values, ...(rest > 0 ? [`- … and ${rest} more nodes`] : [])];
-  return { text: [`**\`\${${path}}\`** on ${title}`, lines.join("\n")].join("\n\n"), span };
+  if (nodes.length > maxListed) lines.push(`- … and ${nodes.length - maxListed} more nodes`);
+  return { text: `**\`\${${path}}\`** on ${title}\n\n${lines.join("\n")}`, span };
 }
 
-/** The nodes that the block around the cursor applies to. */
-function nodesOf({ analysis }: FilePosition, { declaration, narrowing }: BlockContext, cluster: Cluster) {
-  const selected = narrowing?.selector === undefined ? [] : selectedNodes(analysis, narrowing.selector);
-  if (narrowing?.selector !== undefined && selected.length > 0) {
-    return { title: `the nodes of ${spanText(narrowing.selector.span)}`, nodes: selected };
+/** Finds the nodes that the innermost block around the cursor applies to. */
+function findBlockNodes(
+  analysis: Analysis,
+  { declaration, narrowing }: BlockContext,
+  cluster: Cluster,
+): { readonly title: string; readonly nodes: readonly Node[] } {
+  if (narrowing?.selector !== undefined) {
+    const nodes = selectedNodes(analysis, narrowing.selector);
+    if (nodes.length > 0) return { title: `the nodes of ${spanText(narrowing.selector.span)}`, nodes };
   }
   const role = roleOf(analysis, declaration);
   if (role !== undefined)
@@ -131,19 +179,4 @@ function nodesOf({ analysis }: FilePosition, { declaration, narrowing }: BlockCo
     return { title: `the nodes of ${text}`, nodes: declaredNodes(cluster, span) };
   }
   return { title: "each node", nodes: cluster.nodes };
-}
-
-const maxNamed = 10;
-
-function hoverTerm({ analysis }: FilePosition, term: WordSyntax): HoverText | undefined {
-  const nodes = selectedNodes(analysis, term);
-  if (nodes.length === 0 || analysis.cluster === undefined) return hoverPattern(term.text, term.span, "names");
-  return { text: nodesCard(term.text, nodes, analysis.cluster), span: term.span };
-}
-
-function hoverPattern(pattern: string, span: Span, nouns: "names" | "addresses"): HoverText | undefined {
-  const names = namesIn(pattern);
-  if (names.length < 2) return undefined;
-  const shown = names.length > maxNamed ? [...names.slice(0, maxNamed - 1), "…", names.at(-1)] : names;
-  return { text: `**\`${pattern}\`** · ${names.length} ${nouns}\n\n${shown.join(", ")}`, span };
 }

@@ -15,7 +15,7 @@ import { connectionText } from "./connections.ts";
 import { platformCard, versionCard } from "./version-card.ts";
 import type { FilePosition } from "../session.ts";
 import { keysIn, resourceCard } from "../suggest/keys.ts";
-import { languageValues } from "../suggest/values.ts";
+import { suggestLanguageValues } from "../suggest/language-values.ts";
 import { sectionDocs } from "../../explain/language-docs.ts";
 
 export function hoverKey(position: FilePosition, context: BlockContext): HoverText | undefined {
@@ -131,7 +131,7 @@ function valueCard(position: FilePosition, context: BlockContext): HoverText | u
   if (platform !== undefined) return { text: platformCard(analysis, platform), span: leaf.span };
   const word =
     leaf.kind === "word"
-      ? languageValues(setting.key.text, position, declaration).find(({ label }) => label === leaf.text)
+      ? suggestLanguageValues(setting.key.text, position, declaration).find(({ label }) => label === leaf.text)
       : undefined;
   if (word?.detail !== undefined) return { text: `**\`${word.label}\`** · ${word.detail}`, span: leaf.span };
   const member = settingAt(position, context)?.member ?? daemon?.member;

@@ -12,7 +12,7 @@ import {
   type Suggestion,
   type Suggestions,
 } from "../completion-items.ts";
-import { cursorAt, type Cursor } from "../cursor.ts";
+import { analyzeCursor, type Cursor } from "../cursor.ts";
 import { optionCard } from "../hover/option-card.ts";
 import { declareRequest } from "../request.ts";
 import type { FilePosition } from "../session.ts";
@@ -22,7 +22,8 @@ import { fitClauses, fitDeclarations, fitInPlace, fitKeys, fitMapKeys, withSpace
 import { suggestMapKeys } from "../suggest/nested-values.ts";
 import { suggestKeys } from "../suggest/keys.ts";
 import { suggestIncludes, suggestInString } from "../suggest/strings.ts";
-import { optionAt, suggestAddresses, suggestValues } from "../suggest/values.ts";
+import { findCursorOption } from "../suggest/cursor-option.ts";
+import { suggestAddresses, suggestValues } from "../suggest/values.ts";
 import { codes } from "../../explain/codes.generated.ts";
 import { codeSummary } from "../hover/code-card.ts";
 import { titleOf } from "../../../compiler/link/amend/heads.ts";
@@ -57,7 +58,7 @@ export const completionResolve = declareRequest(CompletionResolveRequest.type, {
 });
 
 function complete(position: FilePosition): Completions {
-  const cursor = cursorAt(position);
+  const cursor = analyzeCursor(position);
   if (cursor.comment !== undefined) return suggestInComment(position, cursor.comment);
   if (cursor.string !== undefined) return suggestInString(position, cursor, cursor.string);
   const { expected, declaration, word: span } = cursor;
@@ -91,7 +92,7 @@ function complete(position: FilePosition): Completions {
       const keys =
         cursor.setting === undefined
           ? suggestKeys(position, cursor)
-          : suggestMapKeys(position, cursor, optionAt(position, cursor));
+          : suggestMapKeys(position, cursor, findCursorOption(position, cursor));
       return { suggestions: fitKeys([...keys, ...suggestRemoval(position, cursor)], cursor), span };
     }
     case "inherited-key":
@@ -100,7 +101,7 @@ function complete(position: FilePosition): Completions {
       const keys =
         cursor.setting === undefined && cursor.section !== undefined
           ? suggestKeys(position, cursor).map((key) => ({ ...key, snippet: `${key.label}: $0` }))
-          : suggestMapKeys(position, cursor, optionAt(position, cursor));
+          : suggestMapKeys(position, cursor, findCursorOption(position, cursor));
       return { suggestions: fitMapKeys(keys, cursor), span };
     }
     case "value":

@@ -7,7 +7,7 @@ import { keywordAt, surroundingsOf } from "../block-context.ts";
 import type { HoverText } from "../hover/cluster-cards.ts";
 import { codeSummary } from "../hover/code-card.ts";
 import { lineAt, originCard } from "../generated-lines.ts";
-import { declarationCard, hoverName } from "../hover/declared-name.ts";
+import { describeDeclaration, hoverName } from "../hover/declared-name.ts";
 import { hoverField, hoverKey, hoverRemoval, hoverValue } from "../hover/settings.ts";
 import { hoverWord, keywordCard } from "../hover/words.ts";
 import { declareRequest } from "../request.ts";
@@ -70,7 +70,7 @@ function hoverKeyword(position: FilePosition, declaration: DeclarationSyntax): H
   if (keyword === undefined || position.offset < keyword.start || position.offset > keyword.end) return undefined;
   if (declaration.kind === "unknown-declaration") return undefined;
   const hasCard = isRole(declaration) || declaration.kind === "client";
-  const card = hasCard ? declarationCard(declaration, position.analysis) : undefined;
+  const card = hasCard ? describeDeclaration(declaration, position.analysis) : undefined;
   const about = keywordCard(declarationDocs[declaration.kind]);
   const text = card === undefined ? about : `${card}\n\n---\n\n${about}`;
   return { text, span: keyword };

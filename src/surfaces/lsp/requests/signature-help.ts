@@ -1,6 +1,6 @@
 // `textDocument/signatureHelp`: shows the forms of `secret(…)`, `file(…)` and `json(…)` inside their parentheses.
 import { SignatureHelpRequest, type SignatureHelp } from "vscode-languageserver";
-import { cursorAt } from "../cursor.ts";
+import { analyzeCursor } from "../cursor.ts";
 import { declareRequest } from "../request.ts";
 import { wordDoc } from "../../explain/language-docs.ts";
 
@@ -10,7 +10,7 @@ export const signatureHelp = declareRequest(
   ({ textDocument, position }, session): SignatureHelp | null => {
     const [found] = session.filePositions(textDocument.uri, position);
     if (found === undefined) return null;
-    const { callee = "", string } = cursorAt(found);
+    const { callee = "", string } = analyzeCursor(found);
     const doc = wordDoc(callee);
     if (doc?.kind !== "function") return null;
     const forms = callee === "secret" ? [doc.form, 'secret("file:PATH")'] : [doc.form];

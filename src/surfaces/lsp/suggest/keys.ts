@@ -23,21 +23,21 @@ import { directives } from "../../../compiler/targets/directives.ts";
 import { findMissingSettings, requiredSettings } from "../fixes/missing-settings.ts";
 import { inheritedText } from "../hover/meaning.ts";
 import type { BlockItemSyntax } from "../../../compiler/syntax/syntax.ts";
-import { keyFilter } from "./valid.ts";
+import { createKeyFilter } from "./valid.ts";
 import { inSequence, literal, type Suggestion, type Suggestions } from "../completion-items.ts";
 import type { Cursor } from "../cursor.ts";
 import { optionBrief, settingCard } from "../hover/option-card.ts";
 import { daemonCard } from "../hover/version-card.ts";
 import type { FilePosition } from "../session.ts";
 import { otherEntries } from "./nested-values.ts";
-import { listedWords } from "./values.ts";
+import { listEnumValues } from "./language-values.ts";
 import { nodeKeys } from "./declared-names.ts";
 import { sectionDocs } from "../../explain/language-docs.ts";
 import { defaultValue } from "../../explain/defaults.ts";
 
 export function suggestKeys(position: FilePosition, cursor: Cursor): Suggestions {
   const used = otherEntries(position, cursor);
-  const isValid = keyFilter(position, cursor);
+  const isValid = createKeyFilter(position, cursor);
   const inherited = inheritedItems(position, cursor);
   const likely = likelyKeys(position, cursor, [...inherited.keys()]);
   return keysIn(position, cursor)
@@ -111,7 +111,7 @@ function keysOfBlock(position: FilePosition, { declaration, narrowing: outer }: 
     const setting = languageSetting(name, at);
     if (setting === undefined || (outer !== undefined && setting.narrowing === "refused")) return [];
     const option = languageOption(name);
-    const words = listedWords(name, position, declaration);
+    const words = listEnumValues(name, position, declaration);
     const brief = suggestOption(option, option.default, words.length > 0 ? words : undefined);
     return [{ ...brief, documentation: settingCard(option, { words, takes: setting.takes }), rank: beforeOptions }];
   });

@@ -10,7 +10,8 @@ import { letsOf, nodeKeys } from "./declared-names.ts";
 import { labelOnly } from "./fit.ts";
 import { suggestMapKeys } from "./nested-values.ts";
 import { takesSecret } from "./valid.ts";
-import { optionAt, separatorAt, suggestWords } from "./values.ts";
+import { findCursorOption, findListSeparator } from "./cursor-option.ts";
+import { suggestWords } from "./values.ts";
 
 export function suggestInString(
   position: FilePosition,
@@ -58,7 +59,7 @@ export function suggestInString(
   }
   const whole = span(start, /^[^]*/);
   if (cursor.expected === "map-key") {
-    const keys = suggestMapKeys(position, cursor, optionAt(position, cursor)).map(labelOnly);
+    const keys = suggestMapKeys(position, cursor, findCursorOption(position, cursor)).map(labelOnly);
     return { suggestions: keys, span: whole };
   }
   const isBegun = /(?<!\\)(?:\\\\)*\$$/.test(text);
@@ -70,7 +71,7 @@ export function suggestInString(
 /** Suggests the values of an option. In a comma-separated list each part is completed separately. */
 function suggestQuoted(position: FilePosition, cursor: Cursor, { text, rest, start }: StringCursor): Suggestions {
   const { source, offset } = position;
-  const separator = separatorAt(position, cursor);
+  const separator = findListSeparator(position, cursor);
   const [before, after] = separator === undefined ? [[text], [rest]] : [text.split(separator), rest.split(separator)];
   const others = new Set([...before.slice(0, -1), ...after.slice(1)].map((part) => part.trim()));
   const [typed = "", tail = ""] = [before.at(-1)?.trimStart(), after[0]?.trimEnd()];
@@ -100,7 +101,7 @@ function suggestPaths(position: FilePosition, cursor: Cursor): Suggestions {
     ...[...keys].map(([key, detail]): Suggestion => ({ kind: "option", label: `node.${key}`, detail })),
     { kind: "option", label: "cluster.name", detail: analysis.cluster?.name ?? "the cluster's name", rank: 2 },
     ...letsOf(position, declaration, ({ kind }) =>
-      kind === "secret" ? takesSecret(optionAt(position, cursor)) : kind !== "list" && kind !== "map",
+      kind === "secret" ? takesSecret(findCursorOption(position, cursor)) : kind !== "list" && kind !== "map",
     ),
   ];
 }
