@@ -27,7 +27,7 @@ import { originOf, type Imported } from "./origin.ts";
 import { relocate, type Relocated } from "./relocate.ts";
 import { isKnownOption, unknownNames } from "./unread-options.ts";
 import { withWrongPorts } from "./url-ports.ts";
-import { readingOf } from "./values.ts";
+import { readOptionValue } from "./values.ts";
 import { skipHost } from "./find-skipped.ts";
 import { finding } from "./finding.ts";
 import { valueOf, wordOf } from "../../formatter/write-value.ts";
@@ -162,7 +162,7 @@ function withOtherOptions(settings: DaemonSettings, { versions }: Assumption): D
         }
       }
       for (const name of options.keys()) {
-        const reading = readingOf(daemon, name);
+        const reading = readOptionValue(daemon, name);
         if (reading !== undefined) all.set(name, reading.kind === "respelled" ? valueOf(reading.text) : unknownValue);
       }
       for (const name of unknownNames(daemon)) all.set(name, unknownValue);

@@ -20,7 +20,7 @@ import { locateDaemon, type Subject } from "./locate.ts";
 import { originOf, type Imported, type Origin } from "./origin.ts";
 import { narrowTo, placeOfMembers, placeOfSetting } from "./setting-places.ts";
 import { unknownNames } from "./unread-options.ts";
-import { readingOf } from "./values.ts";
+import { readOptionValue } from "./values.ts";
 
 /** A finding of the ordinary checks in the user's files. */
 export interface Relocated extends Finding {
@@ -74,7 +74,7 @@ function placeAtDaemon({ about }: InExistingFiles, subjects: readonly Subject[])
 
 /** A placeholder stands for the value of an option that is unknown, or that `values.ts` has judged already. */
 function hasKnownValue({ daemon }: Subject, option: string): boolean {
-  const reading = readingOf(daemon, option);
+  const reading = readOptionValue(daemon, option);
   return (reading === undefined || reading.kind === "respelled") && !unknownNames(daemon).includes(option);
 }
 

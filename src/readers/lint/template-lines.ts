@@ -27,7 +27,7 @@ import { finding } from "./finding.ts";
 import type { Place, Subject } from "./locate.ts";
 import { optionNamed } from "./options.ts";
 import { isKnownOption, reportUnknownOption } from "./unread-options.ts";
-import { readingOf } from "./values.ts";
+import { readOptionValue } from "./values.ts";
 
 /** The key and the value have `unknownText` for each placeholder. */
 interface TemplateSetting {
@@ -105,7 +105,10 @@ function checkValue({ key, value, place }: TemplateSetting, { daemon }: Subject)
   const text = value.trim();
   const option = optionNamed(daemon, key);
   if (option === undefined || text === "" || text.includes(unknownText) || isVariableName(text)) return undefined;
-  const reading = readingOf({ ...daemon, options: new Map([[key, { text, content: undefined, file: "" }]]) }, key);
+  const reading = readOptionValue(
+    { ...daemon, options: new Map([[key, { text, content: undefined, file: "" }]]) },
+    key,
+  );
   if (reading === undefined ? isAccepted(text, option) : reading.kind !== "invalid") return undefined;
   return finding(wrongType, place.value, {
     message: `\`${key}\` has a value that ${daemon.target.title} can't use, if the template renders this line`,
@@ -114,7 +117,7 @@ function checkValue({ key, value, place }: TemplateSetting, { daemon }: Subject)
   });
 }
 
-/** A cluster file writes an amount with a unit, so only `readingOf` can judge one. */
+/** A cluster file writes an amount with a unit, so only `readOptionValue` can judge one. */
 function isAccepted(text: string, option: Option): boolean {
   return option.unit !== undefined || readText(text, option) !== undefined;
 }

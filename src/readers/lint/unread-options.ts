@@ -18,7 +18,7 @@ import { finding } from "./finding.ts";
 import { removeLine } from "./line-fixes.ts";
 import { locateAll, locateOptionOrDaemon, type Subject } from "./locate.ts";
 import { newestOption, suggestOption } from "./options.ts";
-import { invalidValues } from "./values.ts";
+import { reportInvalidValues } from "./invalid-values.ts";
 import { imageOf } from "./variables.ts";
 
 export function optionFindings(subjects: readonly Subject[], assumptions: Assumptions): readonly Diagnostic[] {
@@ -26,7 +26,7 @@ export function optionFindings(subjects: readonly Subject[], assumptions: Assump
     ...unknownOptions(each, assumptions),
     ...repeatedOptions(each),
     ...misplacedProperties(each),
-    ...invalidValues(each, assumptions),
+    ...reportInvalidValues(each, assumptions),
   ]);
 }
 

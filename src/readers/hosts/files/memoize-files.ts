@@ -1,6 +1,6 @@
 // Caches results that are computed from a host's files, and shares them between hosts, most of which are identical.
 import { memoize } from "../../../support/memoize.ts";
-import { createNodeFiles, internalsOf, type FileStore, type Internals, type NodeFiles } from "./node-files.ts";
+import { createNodeFiles, readStates, type FileStore, type ReadState, type NodeFiles } from "./node-files.ts";
 
 type Method = "entries" | "read" | "readLink";
 
@@ -12,23 +12,22 @@ interface RecordedRead {
 
 /** Calls `make` once for all hosts whose stores return the same results for the reads that it performs. */
 export function memoizeFiles<T extends object>(make: (files: NodeFiles) => T): (files: NodeFiles) => T {
-  let known: readonly { readonly value: T; readonly reads: readonly RecordedRead[]; readonly internals: Internals }[] =
-    [];
+  let known: readonly { readonly value: T; readonly reads: readonly RecordedRead[]; readonly state: ReadState }[] = [];
   return memoize((files) => {
-    const own = internalsOf.get(files);
+    const own = readStates.get(files);
     if (own === undefined) return make(files);
     const { store } = own;
     let match = known.find(({ reads }) => reads.every(({ method, path, result }) => store[method](path) === result));
     if (match === undefined) {
       const reads: RecordedRead[] = [];
       const recorded = createNodeFiles(recording(store, reads));
-      match = { value: make(recorded), reads, internals: internalsOf.get(recorded) ?? own };
+      match = { value: make(recorded), reads, state: readStates.get(recorded) ?? own };
       known = [match, ...known.slice(0, 3)];
     }
-    const { value, internals } = match;
-    for (const [path, text] of internals.texts) own.texts.set(path, text);
-    for (const path of internals.seen) own.seen.add(path);
-    for (const [path, what] of internals.strayCharacters) own.strayCharacters.set(path, what);
+    const { value, state } = match;
+    for (const [path, text] of state.texts) own.texts.set(path, text);
+    for (const path of state.seen) own.seen.add(path);
+    for (const [path, what] of state.strayCharacters) own.strayCharacters.set(path, what);
     return value;
   });
 }

@@ -18,13 +18,13 @@ export interface FileStore {
   readonly readLink: (path: string) => string;
   /** A file before it was decoded. Undefined if the store has only its text. */
   readonly bytes?: (path: string) => Uint8Array | undefined;
-  /** The place of a file that is written inside another one. */
+  /** The source of a file that is written inside another one, such as a value of a ConfigMap. */
   readonly embedded?: (path: string) => Traced | undefined;
 }
 
 /** Resolves paths and follows links inside the tree. Nothing outside the tree is ever read. */
 export interface NodeFiles {
-  /** A file's contents, without stray characters. Undefined if the file doesn't exist. */
+  /** A file's contents, without stray characters such as a byte-order mark. Undefined if the file doesn't exist. */
   read(path: string): string | undefined;
   /** Like `read`, for text whose position matters. */
   trace(path: string): Traced | undefined;
@@ -43,118 +43,137 @@ export interface NodeFiles {
   readonly strayCharacters: ReadonlyMap<string, TextArtifact>;
 }
 
-interface Found {
-  readonly path: string;
-  readonly kind: FileKind;
-}
-
-const maxLinks = 40;
-const merged: ReadonlySet<string> = new Set(["/bin", "/sbin", "/lib"]);
-/** The package database and the collector's output, which people don't edit. */
-const machineWritten = /^\/(?:mesosc|var\/lib\/dpkg)\//;
-
-// Each service of a Compose file reads the whole file.
-const lastArtifact = memoizeLast(findArtifact);
-const lastStripped = memoizeLast(stripArtifacts);
-
-const namesIn = memoize((entries: ReadonlyMap<string, FileKind>): readonly string[] => [...entries.keys()].sort());
-
-export function createNodeFiles(store: FileStore): NodeFiles {
-  const found = new Map<string, Found | undefined>();
-  const texts = new Map<string, Text>();
-  const seen = new Set<string>();
-  const strayCharacters = new Map<string, TextArtifact>();
-
-  /** Resolves a path that may not be normalized. Most lookups are repeats, so the cache is checked first. */
-  function findAny(path: string): Found | undefined {
-    const known = found.get(path);
-    return known !== undefined || found.has(path) ? known : find(normalize(path));
-  }
-
-  /** Resolves a normalized path, following links. */
-  function find(path: string, links = 0): Found | undefined {
-    if (path === "" || path === "/") return { path: "/", kind: "directory" };
-    const known = found.get(path);
-    if (known !== undefined || found.has(path)) return known;
-    const slash = path.lastIndexOf("/");
-    const name = path.slice(slash + 1);
-    const parent = find(path.slice(0, slash), links);
-    const kind = parent?.kind === "directory" ? store.entries(parent.path)?.get(name) : undefined;
-    // On hosts these directories are links into /usr, which backups often lack.
-    if (kind === undefined && merged.has(path)) return find(`/usr${path}`, links);
-    const place = `${parent === undefined || parent.path === "/" ? "" : parent.path}/${name}`;
-    const result = kind === "link" ? follow(place, links + 1) : kind && { path: place, kind };
-    // Don't cache a failure after following links: the link limit may have caused it, and a direct lookup could succeed.
-    if (result !== undefined || links === 0) found.set(path, result);
-    return result;
-  }
-
-  function follow(link: string, links: number): Found | undefined {
-    seen.add(link);
-    const target = store.readLink(link);
-    if (target === "/dev/null") return { path: target, kind: "file" };
-    return links > maxLinks
-      ? undefined
-      : find(normalize(target.startsWith("/") ? target : `${parentOf(link)}/${target}`), links);
-  }
-
-  function readText(path: string): Text {
-    const text = store.read(path);
-    const found = machineWritten.test(path) ? undefined : lastArtifact(reveal(text));
-    if (found === undefined) return text;
-    const bytes = found === "a byte-order mark" ? store.bytes?.(path) : undefined;
-    strayCharacters.set(path, bytes !== undefined && detectEncoding(bytes) === "UTF-16" ? "UTF-16" : found);
-    return mapText(text, lastStripped);
-  }
-
-  const files: NodeFiles = {
-    untracked: () => createNodeFiles(store),
-    read(path) {
-      const file = findAny(path);
-      if (file?.kind !== "file") return undefined;
-      seen.add(file.path);
-      if (file.path === "/dev/null") return "";
-      const text = texts.get(file.path) ?? readText(file.path);
-      texts.set(file.path, text);
-      return reveal(text);
-    },
-    trace(path) {
-      const text = files.read(path);
-      if (text === undefined) return undefined;
-      const real = findAny(path)?.path ?? path;
-      const written = store.embedded?.(real);
-      return written === undefined
-        ? fromFile(real, text)
-        : { text, origin: { kind: "embedded", written: decoded(written, text) } };
-    },
-    list(path) {
-      const directory = findAny(path);
-      const entries = directory?.kind === "directory" ? store.entries(directory.path) : undefined;
-      return entries === undefined ? [] : namesIn(entries);
-    },
-    isDirectory: (path) => findAny(path)?.kind === "directory",
-    resolve: (path) => findAny(path)?.path,
-    isPrivate: (path) => !machineWritten.test(path) && texts.get(findAny(path)?.path ?? "") instanceof Secret,
-    seen,
-    strayCharacters,
-  };
-  internalsOf.set(files, { store, texts, seen, strayCharacters });
-  return files;
-}
-
-/** The store and read history behind each `NodeFiles`. Views that combine several sources have no entry. */
-export const internalsOf = new WeakMap<NodeFiles, Internals>();
-
-export interface Internals {
+/** The store behind a `NodeFiles`, and a record of the reads so far. */
+export interface ReadState {
   readonly store: FileStore;
+  /** The contents of the files that were read, by real path. */
   readonly texts: Map<string, Text>;
   readonly seen: Set<string>;
   readonly strayCharacters: Map<string, TextArtifact>;
 }
 
+/** Lets `memoizeFiles` replay one host's reads on another. Derived views, such as `withDefaults`, have no entry. */
+export const readStates = new WeakMap<NodeFiles, ReadState>();
+
+/** The package database and the collector's output, which people don't edit. */
+const machineWritten = /^\/(?:mesosc|var\/lib\/dpkg)\//;
+
+export function createNodeFiles(store: FileStore): NodeFiles {
+  const state: ReadState = { store, texts: new Map(), seen: new Set(), strayCharacters: new Map() };
+  const resolve = createResolver(state);
+  const files: NodeFiles = {
+    read(path) {
+      const file = resolve(path);
+      return file?.kind === "file" ? readFile(file.path, state) : undefined;
+    },
+    trace(path) {
+      const file = resolve(path);
+      return file?.kind === "file" ? traceFile(file.path, state) : undefined;
+    },
+    list(path) {
+      const directory = resolve(path);
+      const entries = directory?.kind === "directory" ? store.entries(directory.path) : undefined;
+      return entries === undefined ? [] : sortNames(entries);
+    },
+    isDirectory: (path) => resolve(path)?.kind === "directory",
+    resolve: (path) => resolve(path)?.path,
+    isPrivate: (path) => !machineWritten.test(path) && state.texts.get(resolve(path)?.path ?? "") instanceof Secret,
+    untracked: () => createNodeFiles(store),
+    seen: state.seen,
+    strayCharacters: state.strayCharacters,
+  };
+  readStates.set(files, state);
+  return files;
+}
+
+const sortNames = memoize((entries: ReadonlyMap<string, FileKind>): readonly string[] => [...entries.keys()].sort());
+
+interface ResolvedPath {
+  /** Contains no links. */
+  readonly path: string;
+  readonly kind: "file" | "directory";
+}
+
+/** Ends a cycle of links. Linux has the same limit. */
+const maxLinks = 40;
+/** On most hosts these directories are links into `/usr`, but backups often lack the links. */
+const linksIntoUsr: ReadonlySet<string> = new Set(["/bin", "/sbin", "/lib"]);
+
+/** Returns a function like `realpath` for the store. It adds each link that it follows to `seen`. */
+function createResolver({ store, seen }: ReadState): (path: string) => ResolvedPath | undefined {
+  /** A missing path is cached too, as undefined. */
+  const cache = new Map<string, ResolvedPath | undefined>();
+
+  function resolveNormalized(path: string, linkCount: number): ResolvedPath | undefined {
+    if (path === "" || path === "/") return { path: "/", kind: "directory" };
+    const cached = cache.get(path);
+    if (cached !== undefined || cache.has(path)) return cached;
+
+    const name = nameOf(path);
+    const parent = resolveNormalized(path.slice(0, path.lastIndexOf("/")), linkCount);
+    const kind = parent?.kind === "directory" ? store.entries(parent.path)?.get(name) : undefined;
+    if (kind === undefined && linksIntoUsr.has(path)) return resolveNormalized(`/usr${path}`, linkCount);
+
+    let resolved: ResolvedPath | undefined;
+    if (parent !== undefined && kind !== undefined) {
+      const entry = parent.path === "/" ? `/${name}` : `${parent.path}/${name}`;
+      resolved = kind === "link" ? followLink(entry, linkCount + 1) : { path: entry, kind };
+    }
+    // Don't cache a failure after following links: the link limit may have caused it, and a direct lookup could succeed.
+    if (resolved !== undefined || linkCount === 0) cache.set(path, resolved);
+    return resolved;
+  }
+
+  function followLink(link: string, linkCount: number): ResolvedPath | undefined {
+    seen.add(link);
+    const target = store.readLink(link);
+    // systemd masks a unit with a link to this device, which a copy of the host's files doesn't include.
+    if (target === "/dev/null") return { path: target, kind: "file" };
+    if (linkCount > maxLinks) return undefined;
+    const absoluteTarget = target.startsWith("/") ? target : `${parentOf(link)}/${target}`;
+    return resolveNormalized(normalize(absoluteTarget), linkCount);
+  }
+
+  return (path) => {
+    // Most lookups are repeats, so the cache is checked before the path is normalized.
+    const cached = cache.get(path);
+    return cached !== undefined || cache.has(path) ? cached : resolveNormalized(normalize(path), 0);
+  };
+}
+
+function readFile(realPath: string, state: ReadState): string {
+  state.seen.add(realPath);
+  if (realPath === "/dev/null") return "";
+  const text = state.texts.get(realPath) ?? readWithoutStrayCharacters(realPath, state);
+  state.texts.set(realPath, text);
+  return reveal(text);
+}
+
+function traceFile(realPath: string, state: ReadState): Traced {
+  const text = readFile(realPath, state);
+  const written = state.store.embedded?.(realPath);
+  if (written === undefined) return fromFile(realPath, text);
+  return { text, origin: { kind: "embedded", written: decoded(written, text) } };
+}
+
+// The last results are cached, because each service of a Compose file reads the whole file again.
+const findStrayCharacters = memoizeLast(findArtifact);
+const removeStrayCharacters = memoizeLast(stripArtifacts);
+
+function readWithoutStrayCharacters(realPath: string, { store, strayCharacters }: ReadState): Text {
+  const text = store.read(realPath);
+  const stray = machineWritten.test(realPath) ? undefined : findStrayCharacters(reveal(text));
+  if (stray === undefined) return text;
+  // A decoded byte-order mark is the same character in every encoding, so only the bytes can identify UTF-16.
+  const bytes = stray === "a byte-order mark" ? store.bytes?.(realPath) : undefined;
+  const isUtf16 = bytes !== undefined && detectEncoding(bytes) === "UTF-16";
+  strayCharacters.set(realPath, isUtf16 ? "UTF-16" : stray);
+  return mapText(text, removeStrayCharacters);
+}
+
 /** Returns a view that falls back to `defaults` for missing files. */
 export function withDefaults(files: NodeFiles, defaults: Readonly<Record<string, string>>): NodeFiles {
-  const added = pathsByFolder(defaults);
+  const defaultsByFolder = groupPathsByFolder(defaults);
   const readDefault = (path: string): string | undefined =>
     files.resolve(path) === undefined ? defaults[path] : undefined;
   return {
@@ -164,29 +183,19 @@ export function withDefaults(files: NodeFiles, defaults: Readonly<Record<string,
       const text = readDefault(path);
       return text === undefined ? files.trace(path) : { text };
     },
-    list: (path) => [...new Set([...files.list(path), ...(added.get(path) ?? []).map(nameOf)])].sort(),
+    list: (path) => [...new Set([...files.list(path), ...(defaultsByFolder.get(path) ?? []).map(nameOf)])].sort(),
   };
 }
 
-const pathsByFolder = memoize((texts: Readonly<Record<string, string>>) => groupBy(Object.keys(texts), parentOf));
+const groupPathsByFolder = memoize((texts: Readonly<Record<string, string>>) => groupBy(Object.keys(texts), parentOf));
 
-/** Expands a glob such as `/etc/default/zookeeper*`. A path without wildcards is returned unchanged. */
+/** Expands wildcards in a file name, as in `/etc/default/zookeeper*`. A path without any is returned unchanged. */
 export function expandGlob(glob: string, files: NodeFiles): readonly string[] {
-  const at = glob.lastIndexOf("/");
-  if (!isGlob(glob.slice(at + 1))) return [glob];
-  const [folder, matches] = [glob.slice(0, at), compileGlob(glob.slice(at + 1))];
+  const pattern = nameOf(glob);
+  if (!isGlob(pattern)) return [glob];
+  const folder = glob.slice(0, glob.lastIndexOf("/"));
+  const matches = compileGlob(pattern);
   return files.list(folder).flatMap((name) => (matches(name) ? [`${folder}/${name}`] : []));
-}
-
-/** Removes `.`, `..` and repeated slashes. `..` never escapes the tree. */
-export function normalize(path: string): string {
-  if (!/\/\.|\/\/|\/$/.test(path)) return path;
-  const parts: string[] = [];
-  for (const part of path.split("/")) {
-    if (part === "..") parts.pop();
-    else if (part !== "" && part !== ".") parts.push(part);
-  }
-  return `/${parts.join("/")}`;
 }
 
 interface FileInMemory {
@@ -200,16 +209,29 @@ interface FileInMemory {
 export function storeOf(files: readonly FileInMemory[]): FileStore {
   const contents = new Map(files.map(({ path, content }) => [path, content]));
   const directories = new Map<string, Map<string, FileKind>>();
-  const put = (path: string, kind: FileKind): void => {
+  const addEntry = (path: string, kind: FileKind): void => {
     const parent = parentOf(path) || "/";
-    const known = directories.get(parent);
-    if (known === undefined && parent !== "/") put(parent, "directory");
-    const entries = known ?? new Map<string, FileKind>();
+    const siblings = directories.get(parent);
+    if (siblings === undefined && parent !== "/") addEntry(parent, "directory");
+    const entries = siblings ?? new Map<string, FileKind>();
     directories.set(parent, entries.set(nameOf(path), kind));
   };
-  for (const { path, kind } of files) put(path, kind);
+  for (const { path, kind } of files) addEntry(path, kind);
   const read = (path: string): Text => contents.get(path) ?? "";
   return { entries: (directory) => directories.get(directory), read, readLink: (path) => reveal(read(path)) };
+}
+
+const dotOrExtraSlash = /\/\.|\/\/|\/$/;
+
+/** Removes `.`, `..` and repeated slashes. `..` never escapes the tree. */
+export function normalize(path: string): string {
+  if (!dotOrExtraSlash.test(path)) return path;
+  const parts: string[] = [];
+  for (const part of path.split("/")) {
+    if (part === "..") parts.pop();
+    else if (part !== "" && part !== ".") parts.push(part);
+  }
+  return `/${parts.join("/")}`;
 }
 
 export function nameOf(path: string): string {

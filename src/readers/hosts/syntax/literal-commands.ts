@@ -2,7 +2,8 @@
 // Unlike `shell.ts`, which looks for the one command that starts a daemon, it assumes nothing about loops, branches or callers.
 import { groupBy } from "../../../support/group-by.ts";
 import { statementsAt } from "./shell-statements.ts";
-import { unknownText, type Values } from "./shell-words.ts";
+import { unknownText } from "./shell-words.ts";
+import type { Values } from "./shell-cursor.ts";
 import { expanded, join, slice, toText, type Traced } from "./traced.ts";
 
 export interface LiteralCommand {
@@ -61,7 +62,7 @@ function readBlock(script: Traced, outermost: Block, reading: Reading, isSubstit
       return (mayHaveChanged ? undefined : variables.get(name)) ?? unknown;
     },
     positional: () => Array.from({ length: 9 }, () => unknown),
-    outputOf(command) {
+    substituteCommand(command) {
       // As in `ID=$(docker run …)`. Deeper substitutions aren't read, which keeps the time linear.
       if (!isSubstitution) readBlock(command, { ...current(), assigned: new Set() }, reading, true);
       return command.text === "pwd" ? (variables.get("PWD") ?? unknown) : unknown;

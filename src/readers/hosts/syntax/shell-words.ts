@@ -1,176 +1,113 @@
-// Reads the words of a shell script: quotes, escapes and expansions.
+// Reads a word of a shell script as the shell does: it expands the word, splits it into fields, and removes its quotes.
+import { isAtEnd, peek, take, takeTraced, type Cursor, type Values } from "./shell-cursor.ts";
 import { expanded, join, matchAll, replaceAll, slice, toTraced, type Traceable, type Traced } from "./traced.ts";
 
 // The three markers are Unicode noncharacters, which are reserved for internal use. Private-use characters can occur in real files.
 
 /** A placeholder for values that can only be computed on the host, such as `$(hostname -i)`. */
 export const unknownText = "\uFDD0";
+/** Marks where an expansion splits a word into fields. */
+const splitMarker = "\uFDD1";
+/** Marks where quotes were, so that `""` remains a field although it is empty. */
+const quoteMarker = "\uFDD2";
 
-/** The values of expansions at the current position in a script. */
-export interface Values {
-  /** Undefined if the variable isn't set. */
-  variable(name: string): Traced | undefined;
-  /** `$1`, `$2` and so on. */
-  positional(): readonly Traced[];
-  outputOf(command: Traced): Traceable;
-  /** For `${NAME:=value}`. */
-  assign(name: Traced, value: Traced): void;
-}
+const fields = new RegExp(`[^${splitMarker}]+`, "g");
+const quoteMarkers = new RegExp(quoteMarker, "g");
 
-/** A position in a script. */
-export interface Cursor {
-  readonly script: Traced;
-  readonly values: Values;
-  at: number;
-}
-
-/** In quotes and in assignments, values are not split into words. */
-type Context = "words" | "assignment" | "quoted";
+/** Expansions are split into fields only in the context `unquoted`. `quoted` means in double quotes. */
+type Context = "unquoted" | "assignment" | "quoted";
 
 /** Other white space, such as a no-break space, is part of a word. The carriage return of a Windows line ending is not. */
 const endOfWord = /[ \t\r\n;&|()<>]/;
-
+const startOfAssignment = /[A-Za-z_]\w*\+?=/y;
 /** Characters that are never special to a shell. */
-const ordinary = /[\w/.:,=+@%-]+/y;
+const ordinaryText = /[\w/.:,=+@%-]+/y;
+const whitespace = /\s/g;
 
-/** Marks where an unquoted expansion splits a word. */
-const split = "\uFDD1";
-/** Marks where quotes were, because they preserve an empty word. */
-const quotes = "\uFDD2";
-
-const betweenSplits = new RegExp(`[^${split}]+`, "g");
-const allQuotes = new RegExp(quotes, "g");
-
-/** The maximum nesting depth of `${…}`. */
-const maxBraces = 8;
-
-/** Matches a sticky pattern at the cursor, without advancing. */
-export function peek({ script, at }: Cursor, pattern: RegExp): RegExpExecArray | undefined {
-  pattern.lastIndex = at;
-  return pattern.exec(script.text) ?? undefined;
-}
-
-/** Matches a sticky pattern at the cursor, and advances past the match. */
-export function take(cursor: Cursor, pattern: RegExp): string | undefined {
-  const found = peek(cursor, pattern)?.[0];
-  cursor.at += found?.length ?? 0;
-  return found;
-}
-
-/** Like `take`, for text that becomes part of a word. */
-export function takeTraced(cursor: Cursor, pattern: RegExp): Traced | undefined {
-  const start = cursor.at;
-  return take(cursor, pattern) === undefined ? undefined : slice(cursor.script, start, cursor.at);
-}
-
-export function isAtEnd({ script, at }: Cursor): boolean {
-  return at >= script.text.length;
-}
-
-/** Reads one word, which can expand to several words or to none. */
+/** Reads one word, which can expand to several fields or to none. */
 export function readWord(cursor: Cursor): readonly Traced[] {
-  const context = peek(cursor, /[A-Za-z_]\w*\+?=/y) === undefined ? "words" : "assignment";
-  return Array.from(matchAll(readText(cursor, endOfWord, context, 0), betweenSplits), ([word]) => withoutQuotes(word));
+  const context = peek(cursor, startOfAssignment) === undefined ? "unquoted" : "assignment";
+  const word = readUntil(cursor, endOfWord, context, 0);
+  // Splitting drops empty fields, so the quote markers have to stay until afterward.
+  return Array.from(matchAll(word, fields), ([field]) => removeQuoteMarkers(field));
 }
 
-function withoutQuotes(word: Traced): Traced {
-  return replaceAll(word, allQuotes, () => "");
-}
-
-/** Replaces single characters, so that all of them keep their positions. */
-function swap(value: Traceable, characters: RegExp, replacement: string): Traced {
-  const { text, origin } = slice(toTraced(value), 0);
-  return { text: text.replaceAll(characters, replacement), origin };
-}
-
-/** Reads and expands text up to a character that matches `end`. `braces` is the nesting depth of `${…}`. */
-function readText(cursor: Cursor, end: RegExp, context: Context, braces: number): Traced {
-  const parts: Traceable[] = [takeTraced(cursor, ordinary) ?? ""];
+/** Reads and expands text up to a character that matches `end`. `depth` counts the enclosing `${…}`. */
+function readUntil(cursor: Cursor, end: RegExp, context: Context, depth: number): Traced {
+  const parts: Traceable[] = [takeTraced(cursor, ordinaryText) ?? ""];
   while (!isAtEnd(cursor) && !end.test(cursor.script.text.charAt(cursor.at)))
-    parts.push(readSpecial(cursor, context, braces), takeTraced(cursor, ordinary) ?? "");
+    parts.push(readSpecial(cursor, context, depth), takeTraced(cursor, ordinaryText) ?? "");
   return join(parts);
 }
 
 /** Reads an escape, an expansion, a quoted string, or else one character. */
-function readSpecial(cursor: Cursor, context: Context, braces: number): Traceable {
+function readSpecial(cursor: Cursor, context: Context, depth: number): Traceable {
   const start = cursor.at++;
-  const literal = slice(cursor.script, start, cursor.at);
-  const character = literal.text;
-  if (character === "\\") {
-    const escaped = takeTraced(cursor, context === "quoted" ? /[\\$`"\n]/y : /[^]/y);
-    return escaped?.text === "\n" ? "" : (escaped ?? literal);
+  const character = slice(cursor.script, start, cursor.at);
+  switch (character.text) {
+    case "\\":
+      return readEscaped(cursor, context) ?? character;
+    case "$":
+    case "`": {
+      const value = character.text === "$" ? readExpansion(cursor, context, depth) : readBackquoted(cursor);
+      const written = slice(cursor.script, start, cursor.at);
+      return expanded(written, context === "unquoted" ? replaceCharacters(value, whitespace, splitMarker) : value);
+    }
+    case "'":
+      return context === "quoted" ? character : readSingleQuoted(cursor);
+    case '"':
+      // Double quotes can only nest inside braces, as in `"${A:-"b"}"`, where the inner ones are dropped.
+      return context === "quoted" ? "" : readDoubleQuoted(cursor, depth);
+    default:
+      return character;
   }
-  if (character === "$" || character === "`") {
-    const value = character === "$" ? readExpansion(cursor, context, braces) : readBackquoted(cursor);
-    return expanded(slice(cursor.script, start, cursor.at), context === "words" ? swap(value, /\s/g, split) : value);
-  }
-  if (context === "quoted") return character === '"' ? "" : literal;
-  if (character !== "'" && character !== '"') return literal;
-  const inside = character === "'" ? (takeTraced(cursor, /[^']*/y) ?? "") : readText(cursor, /"/, "quoted", braces);
+}
+
+const escapableInQuotes = /[\\$`"\n]/y;
+const anyCharacter = /[^]/y;
+
+/** Reads the character after a backslash. Undefined if the backslash escapes nothing. */
+function readEscaped(cursor: Cursor, context: Context): Traceable | undefined {
+  const escaped = takeTraced(cursor, context === "quoted" ? escapableInQuotes : anyCharacter);
+  const continuesLine = escaped?.text === "\n";
+  return continuesLine ? "" : escaped;
+}
+
+// The functions for quotes, parentheses and braces start after the opening character, and skip the closing one.
+
+function readSingleQuoted(cursor: Cursor): Traced {
+  const content = takeTraced(cursor, /[^']*/y) ?? "";
   cursor.at++;
-  return join([quotes, inside]);
+  return join([quoteMarker, content]);
+}
+
+function readDoubleQuoted(cursor: Cursor, depth: number): Traced {
+  const content = readUntil(cursor, /"/, "quoted", depth);
+  cursor.at++;
+  return join([quoteMarker, content]);
 }
 
 function readBackquoted(cursor: Cursor): Traceable {
   const command = takeTraced(cursor, /[^`]*/y) ?? { text: "" };
   cursor.at++;
-  return cursor.values.outputOf(command);
+  return cursor.values.substituteCommand(command);
 }
+
+const ansiCString = /'(?:[^'\\]|\\[^]){0,10000}'/y;
+/** A variable, or a special parameter such as `@` or `1`. */
+const parameterName = /[A-Za-z_]\w*|[@*#?$!\d]/y;
 
 /** Reads the expansion after a `$`. */
-function readExpansion(cursor: Cursor, context: Context, braces: number): Traceable {
-  const { values } = cursor;
-  if (take(cursor, /\(/y) !== undefined) return values.outputOf(readInParentheses(cursor));
+function readExpansion(cursor: Cursor, context: Context, depth: number): Traceable {
+  if (take(cursor, /\(/y) !== undefined) return cursor.values.substituteCommand(readInParentheses(cursor));
+  if (take(cursor, /\{/y) !== undefined) return readInBraces(cursor, context, depth);
   // Bash decodes the escapes in `$'…'`, and other shells don't.
-  if (context !== "quoted" && take(cursor, /'(?:[^'\\]|\\[^]){0,10000}'/y) !== undefined) return unknownText;
-  const isInBraces = take(cursor, /\{/y) !== undefined;
-  const name = takeTraced(cursor, /[A-Za-z_]\w*|[@*#?$!\d]/y);
-  if (!isInBraces) return name === undefined ? "$" : plainValue(name.text, cursor);
-  // Items rarely contain whitespace, so an array is stored as one string.
-  if (name !== undefined && take(cursor, /\[[@*]\]\}/y) !== undefined)
-    return swap(valueOf(name.text, values), / /g, split);
-
-  const suffix = name === undefined ? undefined : take(cursor, /%[\w/.]+\}/y)?.slice(1, -1);
-  if (name !== undefined && suffix !== undefined) {
-    const value = values.variable(name.text) ?? { text: unknownText };
-    return value.text.endsWith(suffix) ? slice(value, 0, value.text.length - suffix.length) : value;
-  }
-
-  const operator = take(cursor, /:?[-+=?]/y);
-  if (braces > maxBraces) cursor.at = cursor.script.text.length;
-  const alternative = readText(cursor, /\}/, context, braces + 1);
-  cursor.at++;
-  if (name === undefined || (operator === undefined && alternative.text !== "")) return unknownText;
-  if (operator === undefined) return plainValue(name.text, cursor);
-  const value = valueOf(name.text, values);
-  const countsEmpty = !operator.startsWith(":");
-  const isSet = value.text !== "" || (countsEmpty && values.variable(name.text) !== undefined);
-  if (operator.endsWith("+")) return isSet ? alternative : "";
-  if (isSet) return value;
-  // With `?`, the shell would exit, so the variable must be set somewhere that isn't visible here.
-  if (operator.endsWith("?")) return unknownText;
-  if (operator.endsWith("=")) values.assign(name, withoutQuotes(swap(alternative, new RegExp(split, "g"), " ")));
-  return alternative;
+  if (context !== "quoted" && take(cursor, ansiCString) !== undefined) return unknownText;
+  const name = take(cursor, parameterName);
+  return name === undefined ? "$" : expandParameter(name, cursor);
 }
 
-/** A directory, as in `$PWD/data`, isn't meant to be empty. If no file sets the variable, the caller's environment does. */
-function plainValue(name: string, cursor: Cursor): Traceable {
-  const isUnset = /^[A-Za-z_]/.test(name) && cursor.values.variable(name) === undefined;
-  return isUnset && peek(cursor, /"?\//y) !== undefined ? unknownText : valueOf(name, cursor.values);
-}
-
-function valueOf(name: string, values: Values): Traced {
-  const words = values.positional();
-  if (name === "@")
-    return join(
-      words.map((word) => join([quotes, word])),
-      split,
-    );
-  if (name === "*") return join(words, " ");
-  return (/^[1-9]$/.test(name) ? words[Number(name) - 1] : values.variable(name)) ?? { text: "" };
-}
-
-/** The command in `$(…)`. */
+/** Reads the command in `$(…)`. Parentheses that are escaped or in single quotes don't count. */
 function readInParentheses(cursor: Cursor): Traced {
   const { script, at: start } = cursor;
   const { text } = script;
@@ -182,4 +119,85 @@ function readInParentheses(cursor: Cursor): Traced {
     else if (character === ")") level--;
   }
   return slice(script, start, cursor.at - 1);
+}
+
+/** The end of `${NAME[@]}`. */
+const allArrayItems = /\[[@*]\]\}/y;
+/** The end of `${NAME%/bin}`. Wildcards aren't supported. */
+const suffixRemoval = /%[\w/.]+\}/y;
+const conditionalOperator = /:?[-+=?]/y;
+/** Limits the recursion. If `${…}` is nested more deeply, the rest of the script is skipped. */
+const maxDepth = 8;
+
+function readInBraces(cursor: Cursor, context: Context, depth: number): Traceable {
+  const { values } = cursor;
+  const name = takeTraced(cursor, parameterName);
+  if (name !== undefined) {
+    // Items rarely contain whitespace, so an array is stored as one string.
+    if (take(cursor, allArrayItems) !== undefined)
+      return replaceCharacters(lookUpParameter(name.text, values), " ", splitMarker);
+    const suffix = take(cursor, suffixRemoval)?.slice(1, -1);
+    if (suffix !== undefined) return removeSuffix(values.variable(name.text) ?? { text: unknownText }, suffix);
+  }
+
+  // Even an unsupported form, such as `${NAME/a/b}`, is read to its end, so that the cursor gets past it.
+  const operator = take(cursor, conditionalOperator);
+  if (depth > maxDepth) cursor.at = cursor.script.text.length;
+  const operand = readUntil(cursor, /\}/, context, depth + 1);
+  cursor.at++;
+  if (name === undefined) return unknownText;
+  if (operator !== undefined) return expandConditional(name, operator, operand, values);
+  return operand.text === "" ? expandParameter(name.text, cursor) : unknownText;
+}
+
+/** Expands `${NAME:-operand}`, and the forms with `+`, `=` and `?`. */
+function expandConditional(name: Traced, operator: string, operand: Traced, values: Values): Traceable {
+  const value = lookUpParameter(name.text, values);
+  const countsEmptyAsSet = !operator.startsWith(":");
+  const isSet = value.text !== "" || (countsEmptyAsSet && values.variable(name.text) !== undefined);
+  if (operator.endsWith("+")) return isSet ? operand : "";
+  if (isSet) return value;
+  // With `?`, the shell would exit, so the variable must be set somewhere that isn't visible here.
+  if (operator.endsWith("?")) return unknownText;
+  if (operator.endsWith("=")) values.assign(name, removeQuoteMarkers(replaceCharacters(operand, splitMarker, " ")));
+  return operand;
+}
+
+const startOfVariable = /^[A-Za-z_]/;
+const restOfPath = /"?\//y;
+const positionalName = /^[1-9]$/;
+
+/** Expands the `$NAME` or `${NAME}` that ends at the cursor. */
+function expandParameter(name: string, cursor: Cursor): Traceable {
+  const isUnset = startOfVariable.test(name) && cursor.values.variable(name) === undefined;
+  // A directory, as in `$PWD/data`, isn't meant to be empty. If no file sets it, the caller's environment does.
+  if (isUnset && peek(cursor, restOfPath) !== undefined) return unknownText;
+  return lookUpParameter(name, cursor.values);
+}
+
+/** An unset parameter is empty. */
+function lookUpParameter(name: string, values: Values): Traced {
+  const positional = values.positional();
+  if (name === "*") return join(positional, " ");
+  if (name === "@") {
+    // Even in quotes, each argument is a field of its own.
+    const quoted = positional.map((argument) => join([quoteMarker, argument]));
+    return join(quoted, splitMarker);
+  }
+  const value = positionalName.test(name) ? positional[Number(name) - 1] : values.variable(name);
+  return value ?? { text: "" };
+}
+
+function removeSuffix(value: Traced, suffix: string): Traced {
+  return value.text.endsWith(suffix) ? slice(value, 0, value.text.length - suffix.length) : value;
+}
+
+function removeQuoteMarkers(word: Traced): Traced {
+  return replaceAll(word, quoteMarkers, () => "");
+}
+
+/** Replaces single characters, so that all of them keep their positions. */
+function replaceCharacters(value: Traceable, characters: RegExp | string, replacement: string): Traced {
+  const { text, origin } = slice(toTraced(value), 0);
+  return { text: text.replaceAll(characters, replacement), origin };
 }

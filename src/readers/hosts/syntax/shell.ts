@@ -1,7 +1,8 @@
 // Reads shell scripts: the variables that they set and the commands that they run, without running anything.
 import { nameOf, type NodeFiles } from "../files/node-files.ts";
 import { statementsAt, type SimpleCommand } from "./shell-statements.ts";
-import { unknownText, type Values } from "./shell-words.ts";
+import { unknownText } from "./shell-words.ts";
+import type { Values } from "./shell-cursor.ts";
 import {
   expanded,
   join,
@@ -119,7 +120,7 @@ function run(script: Traced, shell: Shell, depth: number, file?: string): void {
   const values: Values = {
     variable: (name) => (name === "0" && shell.path !== undefined ? { text: shell.path } : shell.variables.get(name)),
     positional: () => shell.positional,
-    outputOf: (command) => outputOf(command, shell, depth + 1),
+    substituteCommand: (command) => substituteCommand(command, shell, depth + 1),
     assign: (name, value) => assign(join([name, "=", value]), false, shell),
   };
   for (const statement of statementsAt({ script, values, at: 0 })) {
@@ -136,7 +137,7 @@ function run(script: Traced, shell: Shell, depth: number, file?: string): void {
 }
 
 /** Evaluates a command substitution. Only `cat`, `dirname` and `printf` with plain lines are supported. */
-function outputOf(
+function substituteCommand(
   command: Traced,
   { files, variables, folder, path: definition, positional }: Shell,
   depth: number,

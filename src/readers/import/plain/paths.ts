@@ -1,4 +1,4 @@
-// Joins and splits absolute paths. The readers also run in a browser, which lacks Node's module for paths.
+// Joins and splits absolute paths that are already normalized.
 
 export function joinPath(folder: string, name: string): string {
   return folder === "/" ? `/${name}` : `${folder}/${name}`;

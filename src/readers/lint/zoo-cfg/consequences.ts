@@ -2,7 +2,7 @@
 import { isServerKey } from "../../../compiler/record/server-line.ts";
 import { isMembershipKey } from "../../hosts/cleaned-text.ts";
 import type { Failure } from "../failing-versions.ts";
-import { rejectsInvalid } from "../values.ts";
+import { rejectsInvalid } from "../invalid-values.ts";
 import type { Configuration } from "./configuration.ts";
 import { isRequired } from "./missing-options.ts";
 

@@ -9,7 +9,8 @@ import type { Setting } from "../../hosts/syntax/traced.ts";
 import { finding } from "../finding.ts";
 import { removeLine } from "../line-fixes.ts";
 import { locateDaemon, locateOptionOrDaemon, locateText } from "../locate.ts";
-import { correctValue, withoutDecoration } from "../values.ts";
+import { correctValue } from "../invalid-values.ts";
+import { stripDecoration } from "../values.ts";
 import type { Configuration, Release } from "./configuration.ts";
 
 const keyOf = ({ origin }: Setting): string => origin.name.text;
@@ -66,7 +67,7 @@ function* unusableReference(configuration: Configuration, reference: Setting): I
   if (problem === undefined || failure === undefined) return;
   const message = `\`dynamicConfigFile\` ${problem.cause}, so ${failure.who} does not start`;
   const place = locateOptionOrDaemon(configuration, "dynamicConfigFile");
-  const path = withoutDecoration(reference.text);
+  const path = stripDecoration(reference.text);
   const fix = path === reference.text ? undefined : correctValue(place, reference.text, path);
   yield finding(settingFatal, span, { message, help: problem.help, fix, severity: failure.severity });
 }
@@ -80,7 +81,7 @@ interface Unusable {
 
 function describeUnusable(path: string, isEmpty: boolean): Unusable | undefined {
   if (path === "") return { cause: "is empty", help: "set it to the path of the file, or remove the line" };
-  if (withoutDecoration(path) !== path)
+  if (stripDecoration(path) !== path)
     return { cause: "has quotes or a comment, which are part of the path", help: "write nothing but the path" };
   return isEmpty
     ? { cause: "names a file without servers", help: "list the servers in that file", isEmpty }

@@ -1,0 +1,169 @@
+// Reports the values that a daemon rejects or misreads, and suggests the value that the user probably intended.
+import { wrongType } from "../../compiler/catalog/codes.ts";
+import type { Option } from "../../compiler/catalog/option.ts";
+import { inVersionRange, type Version } from "../../compiler/catalog/version.ts";
+import { replaceText, type Diagnostic, type Fix } from "../../compiler/diagnostics/code.ts";
+import { findOption } from "../../compiler/link/roles/option-lookup.ts";
+import { listServers } from "../../compiler/record/server-line.ts";
+import { spanText, type Span } from "../../compiler/text/source.ts";
+import { isJavaLong } from "../hosts/cleaned-text.ts";
+import type { ImportedDaemon } from "../import/nodes/imported-node.ts";
+import type { Assumptions } from "./assumptions.ts";
+import { judgeVersions } from "./failing-versions.ts";
+import { finding } from "./finding.ts";
+import { moveComment } from "./line-fixes.ts";
+import { locateOptionOrDaemon, locateOptionPart, type Place, type Subject } from "./locate.ts";
+import { isParsedKey, optionNamed } from "./options.ts";
+import { convertAmount, howToSet, spellName } from "./spelling.ts";
+import {
+  providerClassOption,
+  readByType,
+  readOptionValue,
+  sizeWithUnit,
+  stripDecoration,
+  trailingComment,
+  usesJavaProperties,
+  type Reading,
+} from "./values.ts";
+
+interface InvalidValue extends Extract<Reading, { kind: "invalid" }> {
+  readonly name: string;
+  readonly text: string;
+  readonly option: Option;
+}
+
+export function* reportInvalidValues(subject: Subject, assumptions: Assumptions): Iterable<Diagnostic> {
+  const { daemon } = subject;
+  for (const [name, { text = "", written }] of daemon.options) {
+    // A derived value, such as the client port in a server line, is checked with its source.
+    if (written === undefined) continue;
+    const reading = readOptionValue(daemon, name);
+    if (reading?.kind !== "invalid") continue;
+    const option = optionNamed(daemon, name);
+    if (option !== undefined) yield reportValue(subject, { ...reading, name, text, option }, assumptions);
+  }
+}
+
+const whitespace = /\s+/g;
+const openingQuote = /^["']/;
+
+function reportValue(subject: Subject, value: InvalidValue, assumptions: Assumptions): Diagnostic {
+  const { daemon } = subject;
+  const { name, text, isTolerated } = value;
+  const { span, help, fix } = suggestCorrection(subject, value);
+  const failure = judgeVersions(
+    daemon,
+    assumptions,
+    (_traits, version) => !isTolerated && rejectsInvalid(daemon, name, version),
+  );
+  const shown = text === "" ? "empty" : `\`${text.replaceAll(whitespace, " ")}\``;
+  const effect =
+    failure === undefined ? `${daemon.target.title} does not read it as intended` : `${failure.who} does not start`;
+  return finding(wrongType, span, {
+    message: `\`${spellName(subject, name)}\` is ${shown}, so ${effect}`,
+    label: describeMistake(value),
+    help: trailingComment.test(text) ? "remove the comment, or move it to a line of its own" : help,
+    fix,
+    severity: failure?.severity ?? "warning",
+  });
+}
+
+function describeMistake({ text, expected }: InvalidValue): string {
+  if (trailingComment.test(text)) return "the comment is part of the value";
+  return openingQuote.test(text) ? "the quotes are part of the value" : `expected ${expected}`;
+}
+
+interface Correction {
+  readonly span: Span;
+  readonly help: string | undefined;
+  readonly fix: Fix | undefined;
+}
+
+function suggestCorrection(subject: Subject, value: InvalidValue): Correction {
+  const { name, text } = value;
+  const place = locateOptionOrDaemon(subject, name);
+  // Resources can be assembled from variables, or from the files of a directory. Only a part can be replaced then.
+  const partial = spanText(place.value) === text ? undefined : correctFirstSize(subject, value);
+  if (partial !== undefined) return partial;
+  const intended = guessIntendedValue(value, subject.daemon);
+  const help = intended === undefined ? undefined : howToSet(subject, name, intended);
+  return { span: place.value, help, fix: correctValue(place, text, intended) };
+}
+
+/** Replaces the `8G` of `mem:8G` with `8192`, wherever that part is written. */
+function correctFirstSize(subject: Subject, { name, text }: InvalidValue): Correction | undefined {
+  const [match] = text.matchAll(sizeWithUnit);
+  if (match === undefined) return undefined;
+  const [size, amount = "", unit = ""] = match;
+  const span = locateOptionPart(subject, name, { start: match.index, end: match.index + size.length });
+  const megabytes = convertToMegabytes(amount, unit);
+  return span && { span, help: `use ${megabytes}`, fix: replaceText(span, megabytes) };
+}
+
+function convertToMegabytes(amount: string, unit: string): string {
+  const megabytesPerUnit = 1024 ** ("KMGT".indexOf(unit.toUpperCase()) - 1);
+  return String(Math.ceil(Number(amount) * megabytesPerUnit));
+}
+
+/** Replaces the value `text` with `intended`. A trailing comment moves to a line of its own, where possible. */
+export function correctValue(place: Place, text: string, intended: string | undefined): Fix | undefined {
+  if (spanText(place.value) !== text) return undefined;
+  const [comment] = trailingComment.exec(text) ?? [];
+  const moved = comment === undefined ? undefined : moveComment(place, comment, intended ?? stripDecoration(text));
+  return moved ?? (intended === undefined ? undefined : replaceText(place.value, intended));
+}
+
+const idList = /^\d+(?:[,;: ]+\d+)*$/;
+const idSeparators = /\D+/g;
+const meansTrue = /^(?:yes|on|1)$/i;
+const meansFalse = /^(?:no|off|0)$/i;
+
+function guessIntendedValue({ text, option }: InvalidValue, { target, options }: ImportedDaemon): string | undefined {
+  const bare = stripDecoration(text);
+  if (bare === "") return undefined;
+  if (option.type === "resources")
+    return bare.replaceAll(sizeWithUnit, (_size, amount: string, unit: string) => convertToMegabytes(amount, unit));
+  if (option.name.startsWith("group.") && idList.test(bare)) return bare.replaceAll(idSeparators, ":");
+  if (readByType(bare, option, target)?.kind !== "invalid") return bare;
+  if (option.type === "boolean" && meansTrue.test(bare)) return "true";
+  if (option.type === "boolean" && meansFalse.test(bare)) return "false";
+  const tickTime = Number(options.get("tickTime")?.text) || undefined;
+  return convertAmount(option, bare.replace(" ", ""), tickTime);
+}
+
+/** Whether this version exits if the option's value is invalid, instead of running with an unintended value. */
+export function rejectsInvalid(daemon: ImportedDaemon, name: string, version: Version): boolean {
+  const { target, options } = daemon;
+  if (!usesJavaProperties(target)) return true;
+  const option = findOption(target, version, name);
+  if (option === undefined || !isParsedKey(target, name)) return false;
+
+  const isInEnsemble = (): boolean => listServers(options).length > 1;
+  // The wrong directory has no `myid`, which only a server of an ensemble needs.
+  if (name === "dataDir") return isInEnsemble();
+  // A version with several algorithms checks the number only when it starts an election.
+  if (name === "electionAlg" && option.values?.length !== 1 && isJavaLong(options.get(name)?.text ?? ""))
+    return isInEnsemble();
+  // Only the provider that is in use parses its options.
+  if (name.startsWith("metricsProvider.")) return name === providerClassOption;
+  switch (option.type) {
+    case "path":
+      return name === "dynamicConfigFile";
+    case "string":
+      return !name.startsWith("quorum.auth.");
+    case "boolean":
+      return rejectsInvalidBoolean(daemon, name, version);
+    default:
+      return true;
+  }
+}
+
+/** Every version of ZooKeeper that has these options rejects an invalid value. */
+const strictBooleans = new Set(["standaloneEnabled", "reconfigEnabled"]);
+
+function rejectsInvalidBoolean({ target, options }: ImportedDaemon, name: string, version: Version): boolean {
+  if (strictBooleans.has(name)) return true;
+  // An invalid value counts as false, and ZooKeeper exits if SASL is required but not enabled.
+  if (name === "quorum.auth.enableSasl" && options.get("quorum.auth.learnerRequireSasl")?.text === "true") return true;
+  return target.traits["rejects-invalid-booleans"]?.some((range) => inVersionRange(range, version)) ?? false;
+}
