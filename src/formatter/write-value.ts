@@ -8,7 +8,7 @@ export function wordOf(text: string): New<WordSyntax> {
 }
 
 /** A word if the string is valid without quotes, and a quoted string otherwise. */
-export function valueOf(text: string): NewValue {
+export function toWordOrString(text: string): NewValue {
   const isWord = /^(?:[A-Za-z][\w.-]*|-?\d+(?:\.\d+)?[A-Za-z]*|\d+(?:\.\d+){2,3})$/.test(text);
   return isWord && !/^(?:on|at|as|except|unset)$/.test(text)
     ? wordOf(text)

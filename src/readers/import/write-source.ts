@@ -10,7 +10,7 @@ import { collapseRows, createSelector, selectorText, type Selector, type Term } 
 import { placeSettings, type Placed, type DaemonSettings } from "./settings/place-settings.ts";
 import { printQuestion } from "./report/question.ts";
 import { listOf, type Setting } from "./settings/setting-values.ts";
-import { valueOf, wordOf, writeValue } from "../../formatter/write-value.ts";
+import { toWordOrString, wordOf, writeValue } from "../../formatter/write-value.ts";
 
 /** Returns unformatted source. A setting with at most `maxInRole` different values doesn't move to the nodes. */
 export function writeSource(cluster: ImportedCluster, header: Header, settings: DaemonSettings, maxInRole = 0): string {
@@ -34,13 +34,13 @@ export function writeSource(cluster: ImportedCluster, header: Header, settings: 
 }
 
 function writeHeader({ name, platform, versions, ssh = {}, questions, unconfirmed }: Header): string {
-  const settings: Setting[] = [["os", valueOf(platform)]];
-  for (const [daemon, version] of versions) settings.push([`versions ${daemon}`, valueOf(version)]);
+  const settings: Setting[] = [["os", toWordOrString(platform)]];
+  for (const [daemon, version] of versions) settings.push([`versions ${daemon}`, toWordOrString(version)]);
   for (const [key, value] of Object.entries(ssh))
-    if (value !== undefined) settings.push([`ssh ${key}`, valueOf(String(value))]);
+    if (value !== undefined) settings.push([`ssh ${key}`, toWordOrString(String(value))]);
   const comments = questions.map((question) => `# TODO: ${printQuestion(question)}\n`).join("");
   const note = unconfirmed === undefined ? "" : `# ${unconfirmed}\n`;
-  return `${note}${comments}cluster ${writeValue(valueOf(name))}${writeBlock(settings)}\n\n`;
+  return `${note}${comments}cluster ${writeValue(toWordOrString(name))}${writeBlock(settings)}\n\n`;
 }
 
 /** Groups the nodes that one line can declare: their names differ only in numbers, and they have the same block. */
@@ -53,7 +53,7 @@ function similarNodes(nodes: readonly ImportedNode[], nodeSettings: NodeSettings
 
 function nodeLines(similar: Group<ImportedNode>, nodeSettings: NodeSettings): readonly string[] {
   const settings = [...nodeSettings.settingsOf(similar[0].name)].map(
-    ([name, text]) => `${name} = ${writeValue(valueOf(text))}`,
+    ([name, text]) => `${name} = ${writeValue(toWordOrString(text))}`,
   );
   const block = settings.length === 0 ? "" : ` { ${settings.join("  ")} }`;
   const rows = similar.map(({ name, address = name }) => (address === name ? [name] : [name, address]));
@@ -68,7 +68,7 @@ function writeAddress(address: string): string {
 
 function writeExternal({ name, servers, aliasOf }: ExternalEnsemble): string {
   const settings: Setting[] = [["servers", listOf(servers)]];
-  if (aliasOf !== undefined) settings.push(["alias_of", valueOf(aliasOf)]);
+  if (aliasOf !== undefined) settings.push(["alias_of", toWordOrString(aliasOf)]);
   return `ensemble ${name}${writeBlock(settings)}\n`;
 }
 

@@ -30,7 +30,7 @@ import { withWrongPorts } from "./url-ports.ts";
 import { readOptionValue } from "./values.ts";
 import { skipHost } from "./find-skipped.ts";
 import { finding } from "./finding.ts";
-import { valueOf, wordOf } from "../../formatter/write-value.ts";
+import { toWordOrString, wordOf } from "../../formatter/write-value.ts";
 
 export interface CheckInput {
   readonly nodes: ReadonlyMap<PlainHost, ImportedNode>;
@@ -155,15 +155,16 @@ function withOtherOptions(settings: DaemonSettings, { versions }: Assumption): D
         const option = resolveOption(target, version, name, given)?.option;
         // An image's own default for an option of another version is not the user's mistake.
         const isOfOtherVersion = option === undefined && isKnownOption(target, name) && isByUser(daemon, name);
-        if (isOfOtherVersion) all.set(name, valueOf(given.text ?? "true"));
+        if (isOfOtherVersion) all.set(name, toWordOrString(given.text ?? "true"));
         if (option !== undefined && isStructured(option) && given.text?.startsWith("file:") === false) {
           for (const key of own.keys()) if (key.startsWith(`${option.name} `)) all.delete(key);
-          all.set(option.name, valueOf(given.text));
+          all.set(option.name, toWordOrString(given.text));
         }
       }
       for (const name of options.keys()) {
         const reading = readOptionValue(daemon, name);
-        if (reading !== undefined) all.set(name, reading.kind === "respelled" ? valueOf(reading.text) : unknownValue);
+        if (reading !== undefined)
+          all.set(name, reading.kind === "respelled" ? toWordOrString(reading.text) : unknownValue);
       }
       for (const name of unknownNames(daemon)) all.set(name, unknownValue);
       // Other roles depend on the client port, so an unknown one would exclude the whole ensemble from the checks.

@@ -6,7 +6,7 @@ import { withoutPort } from "../import/nodes/host-names.ts";
 import type { ImportedDaemon } from "../import/nodes/imported-node.ts";
 import type { NamedCluster } from "../import/nodes/running-names.ts";
 import type { DaemonSettings } from "../import/settings/place-settings.ts";
-import { valueOf } from "../../formatter/write-value.ts";
+import { toWordOrString } from "../../formatter/write-value.ts";
 
 export function withWrongPorts(settings: DaemonSettings, { replacedHosts }: NamedCluster): DaemonSettings {
   const daemons = [...settings.keys()];
@@ -19,7 +19,7 @@ export function withWrongPorts(settings: DaemonSettings, { replacedHosts }: Name
       const host = withoutPort(server);
       return `${replacedHosts.get(host) ?? host}:${portOf(server)}`;
     });
-    return valueOf(`zk://${servers.join(",")}${url.path}`);
+    return toWordOrString(`zk://${servers.join(",")}${url.path}`);
   };
   return new Map(
     Array.from(settings, ([daemon, own]) => [

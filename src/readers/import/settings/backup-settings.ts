@@ -10,7 +10,7 @@ import { unknownText } from "../../hosts/syntax/shell-words.ts";
 import { readShell } from "../../hosts/syntax/shell.ts";
 import type { Setting } from "./setting-values.ts";
 import type { Unread } from "../report/unread-files.ts";
-import { valueOf } from "../../../formatter/write-value.ts";
+import { toWordOrString } from "../../../formatter/write-value.ts";
 
 /** The script assigns its settings first, ending with `after`, which can have several lines. */
 const assignments = /^[^]*?^after=(?:'[^']*'|\\'|[^\n'\\])*$/m;
@@ -48,7 +48,7 @@ export function deployedBackupOf(daemon: DaemonArguments, files: NodeFiles): Dep
     const text = variables.get(name) ?? "";
     if (text === String(option.default) || (name === "after" && text === "")) continue;
     if (text.includes(unknownText) || readText(text, option) === undefined) return undefined;
-    settings.push([`backup ${name}`, valueOf(text)]);
+    settings.push([`backup ${name}`, toWordOrString(text)]);
   }
   return {
     settings,

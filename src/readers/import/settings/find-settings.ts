@@ -19,7 +19,7 @@ import { optionSettings, type OptionContext } from "./option-settings.ts";
 import type { ExtractedFiles } from "./extracted-files.ts";
 import { limitText, listOf, sizeText, type Setting } from "./setting-values.ts";
 import { inferredJavaRuntime } from "../../../compiler/model/java/java-runtime.ts";
-import { valueOf } from "../../../formatter/write-value.ts";
+import { toWordOrString } from "../../../formatter/write-value.ts";
 
 export interface SettingsContext extends OptionContext {
   /** The cluster-wide version of each daemon. */
@@ -32,16 +32,16 @@ export function* findDeployment(daemon: ImportedDaemon, member: Member, context:
   const clusterVersion = context.versions.get(daemon.target.program) ?? member.version;
   const { layout, prefix, init, user, version = clusterVersion, container } = daemon;
   const packaging = container === undefined ? daemon.packaging : container.packaging;
-  if (version !== clusterVersion) yield ["version", valueOf(version)];
-  if (packaging !== undefined && packaging !== member.packaging) yield ["packaging", valueOf(packaging)];
+  if (version !== clusterVersion) yield ["version", toWordOrString(version)];
+  if (packaging !== undefined && packaging !== member.packaging) yield ["packaging", toWordOrString(packaging)];
   // The platform's own init system also runs the SysV scripts of packages.
   const isPossible = init !== undefined && Object.hasOwn(member.node.platform.inits, init);
-  if (isPossible && init !== member.init.name) yield ["init", valueOf(init)];
+  if (isPossible && init !== member.init.name) yield ["init", toWordOrString(init)];
   const defaultPrefix = entryForVersion(layout.prefix ?? [], version)?.path.replaceAll("{release}", version);
-  if (prefix !== undefined && prefix !== defaultPrefix) yield ["prefix", valueOf(prefix)];
-  if (user !== undefined && user !== (layout.service.user ?? "root")) yield ["user", valueOf(user)];
+  if (prefix !== undefined && prefix !== defaultPrefix) yield ["prefix", toWordOrString(prefix)];
+  if (user !== undefined && user !== (layout.service.user ?? "root")) yield ["user", toWordOrString(user)];
   const home = javaHomeOf(daemon);
-  if (home !== undefined) yield ["jvm home", valueOf(home)];
+  if (home !== undefined) yield ["jvm home", toWordOrString(home)];
   yield* launchSettings(daemon);
   // The location of the masters also determines where frameworks store their state.
   const isLanguageSetting = (name: string): boolean => languageSetting(name, member.role.kind) !== undefined;
@@ -54,8 +54,8 @@ function* launchSettings({ launch = {}, layout }: ImportedDaemon): Iterable<Sett
   for (const name of launchNames) {
     const text = launch[name];
     if (!text || text === defaults[name]) continue;
-    const items = text.split(":").map((entry) => valueOf(entry));
-    yield [`${launchSections[name]} ${name}`, name === "classpath" ? { kind: "list", items } : valueOf(text)];
+    const items = text.split(":").map((entry) => toWordOrString(entry));
+    yield [`${launchSections[name]} ${name}`, name === "classpath" ? { kind: "list", items } : toWordOrString(text)];
   }
 }
 
@@ -88,9 +88,9 @@ function* serverLineSettings({ options, id }: ImportedDaemon, member: Member): I
   const [{ ports }, ...others] = line.addresses;
   const [peer, election] = ports.map((port) => parsePort(port)?.toString());
   if (peer === undefined || election === undefined) return;
-  if (peer !== String(server.peerPort)) yield ["peerPort", valueOf(peer)];
-  if (election !== String(server.electionPort)) yield ["electionPort", valueOf(election)];
-  if (line.client !== undefined) yield ["advertiseClientPort", valueOf("true")];
+  if (peer !== String(server.peerPort)) yield ["peerPort", toWordOrString(peer)];
+  if (election !== String(server.electionPort)) yield ["electionPort", toWordOrString(election)];
+  if (line.client !== undefined) yield ["advertiseClientPort", toWordOrString("true")];
   const addresses = others
     .toSorted((left, right) => (left.text < right.text ? -1 : 1))
     .map((address) => (address.ports.join() === ports.join() ? address.host : address.text));
@@ -119,7 +119,10 @@ function* variableSettings(daemon: ImportedDaemon, member: Member, files: Extrac
     const key = `environment ${name}`;
     // A library's variables aren't secrets, even if they share a file with a password. Checks need their values.
     const isPublic = role.target.variables.some(({ known }) => known.has(name) && known.get(name)?.file !== true);
-    yield [key, daemon.secrets.has(key) && !isPublic ? files.addSecret(`${role.name}-${name}`, value) : valueOf(value)];
+    yield [
+      key,
+      daemon.secrets.has(key) && !isPublic ? files.addSecret(`${role.name}-${name}`, value) : toWordOrString(value),
+    ];
   }
 }
 
@@ -128,11 +131,11 @@ function* jvmSettings(daemon: ImportedDaemon, { role }: Member, files: Extracted
   // The last heap limit wins.
   const heap = jvm.map((word) => /^-Xmx(\d+)([kmg])$/i.exec(word)).findLast((found) => found !== null);
   const [, amount, unit = ""] = heap ?? [];
-  if (amount !== undefined) yield ["jvm heap", valueOf(sizeText(amount, unit))];
+  if (amount !== undefined) yield ["jvm heap", toWordOrString(sizeText(amount, unit))];
 
   const others = amount === undefined ? jvm : jvm.filter((word) => !/^-Xmx\d/.test(word));
   const items = others.map((word) =>
-    isSecretJvmOption(daemon, word) ? files.addSecret(`${role.name}-jvm`, word) : valueOf(word),
+    isSecretJvmOption(daemon, word) ? files.addSecret(`${role.name}-jvm`, word) : toWordOrString(word),
   );
   if (items.length > 0) yield ["jvm options", { kind: "list", items }];
 }
@@ -141,13 +144,17 @@ function* jvmSettings(daemon: ImportedDaemon, { role }: Member, files: Extracted
 function* javaVersionSettings({ hostJava, target, container }: ImportedDaemon, member: Member): Iterable<Setting> {
   if (hostJava === undefined || container !== undefined || !sectionsOf(target).includes("jvm")) return;
   const assumed = inferredJavaRuntime(member);
-  if (assumed?.source === "platform" && assumed.version !== hostJava) yield ["jvm version", valueOf(String(hostJava))];
+  if (assumed?.source === "platform" && assumed.version !== hostJava)
+    yield ["jvm version", toWordOrString(String(hostJava))];
 }
 
 function* limitSettings({ behavior }: ImportedDaemon, member: Member): Iterable<Setting> {
   const clusterVersion = limitsIn(member);
   for (const [name, value] of Object.entries(readLimits(behavior))) {
     if (clusterVersion[name] === value) continue;
-    yield [`service ${name}`, value.includes("\n") ? listOf(value.split("\n")) : valueOf(limitText(name, value))];
+    yield [
+      `service ${name}`,
+      value.includes("\n") ? listOf(value.split("\n")) : toWordOrString(limitText(name, value)),
+    ];
   }
 }

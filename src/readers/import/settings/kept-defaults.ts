@@ -14,7 +14,7 @@ import type { ImportedDaemon } from "../nodes/imported-node.ts";
 import type { ImportedMember } from "../roles/imported-role.ts";
 import { nodeNames, type Question } from "../report/question.ts";
 import { settingsFor, type Setting } from "./setting-values.ts";
-import { unset, valueOf } from "../../../formatter/write-value.ts";
+import { unset, toWordOrString } from "../../../formatter/write-value.ts";
 
 /** Nothing is known about the defaults of a daemon whose configuration file is missing. */
 export function* keptDefaults(daemon: ImportedDaemon, member: Member): Iterable<Setting> {
@@ -86,7 +86,7 @@ function isGiven(name: string, { target, options }: ImportedDaemon, { version }:
 /** Prefers the daemon's default value to `unset`. A required option keeps mesosc's value. */
 function keptOption(option: Option, member: Member): readonly Setting[] {
   const { name, facts } = option;
-  if (facts.omittedIf !== undefined) return [[name, valueOf(facts.omittedIf)]];
+  if (facts.omittedIf !== undefined) return [[name, toWordOrString(facts.omittedIf)]];
   if (option.default === undefined) return isRequired(option, member) ? [] : [[name, unset]];
   const text = String(option.default);
   return text === member.settings.get(name)?.text ? [] : settingsFor(option, name, text);

@@ -18,7 +18,7 @@ import { withoutPort } from "../nodes/host-names.ts";
 import type { ImportedDaemon } from "../nodes/imported-node.ts";
 import type { ExtractedFiles } from "./extracted-files.ts";
 import { listOf, settingsFor, type Setting } from "./setting-values.ts";
-import { valueOf, wordOf } from "../../../formatter/write-value.ts";
+import { toWordOrString, wordOf } from "../../../formatter/write-value.ts";
 
 export interface OptionContext {
   readonly ensembles: readonly Ensemble[];
@@ -65,7 +65,7 @@ function settingsOf(
   // An invalid value is written unchanged, and becomes a question.
   if (content === undefined && !isValid(option, text)) {
     const isSecret = isPrivate || givenValue(resolved) instanceof Secret;
-    return [[key, isSecret ? context.files.addSecret(fileName(member, option), text) : valueOf(text)]];
+    return [[key, isSecret ? context.files.addSecret(fileName(member, option), text) : toWordOrString(text)]];
   }
   if (followsFromRoles(option)) return [];
   const configured = withHosts(givenValue(resolved), context.hostName);

@@ -1,7 +1,7 @@
 // Converts a daemon's option strings to cluster file values.
 import type { Option } from "../../../compiler/catalog/option.ts";
 import type { NewValue } from "../../../compiler/syntax/literal-value.ts";
-import { valueOf, wordOf } from "../../../formatter/write-value.ts";
+import { toWordOrString, wordOf } from "../../../formatter/write-value.ts";
 
 /** A setting in a role's block. Its name is prefixed with its section, if any: `quorum`, `environment GLOG_v`. */
 export type Setting = readonly [name: string, value: NewValue];
@@ -14,7 +14,7 @@ export function settingsFor({ type, separator }: Option, name: string, text: str
     if (joined !== undefined) return joined.map(([key, value]) => [`${name} ${key}`, value]);
   }
   const isList = type === "list" && text !== "" && separator === undefined;
-  return [[name, isList ? listOf(text.split(",").map((item) => item.trim())) : valueOf(text)]];
+  return [[name, isList ? listOf(text.split(",").map((item) => item.trim())) : toWordOrString(text)]];
 }
 
 /** Merges repeated ranges, as in `ports:[1-2];ports:[5-6]`. Returns undefined if any other entry is repeated. */
@@ -43,19 +43,19 @@ export function limitText(name: string, value: string): string {
 }
 
 export function listOf(texts: readonly string[]): NewValue {
-  return { kind: "list", items: texts.map(valueOf) };
+  return { kind: "list", items: texts.map(toWordOrString) };
 }
 
 /** Parses `cpus:8` or `ports:[31000-32000]`. Returns undefined for entries that need a string, such as reservations. */
 function readEntry(entry: string, type: "resources" | "attributes"): Setting | undefined {
   const [, name, value = ""] = /^([A-Za-z][\w-]*)\s*:\s*(.*)$/.exec(entry.trim()) ?? [];
   if (name === undefined || value === "") return undefined;
-  if (type === "attributes") return [name, valueOf(value)];
+  if (type === "attributes") return [name, toWordOrString(value)];
   const ranges = /^\[(\d+-\d+(?:\s*,\s*\d+-\d+)*)\]$/.exec(value)?.[1]?.split(",");
   const items = ranges?.map((range) => wordOf(range.trim().replace("-", "..")));
   if (items !== undefined) return [name, { kind: "list", items }];
   if (!/^[\d.]+$/.test(value)) return undefined;
-  return [name, valueOf(name === "mem" || name === "disk" ? sizeText(value, "M") : value)];
+  return [name, toWordOrString(name === "mem" || name === "disk" ? sizeText(value, "M") : value)];
 }
 
 /** `30720` megabytes are `30GB`. */

@@ -11,7 +11,7 @@ import { itemsIn } from "../amended-items.ts";
 import { keyOf } from "../../../compiler/link/amend/merge.ts";
 import { areaOf } from "../block-context.ts";
 import type { SectionArea } from "../../../compiler/link/values/blocks.ts";
-import { valueOf, writeValue } from "../../../formatter/write-value.ts";
+import { toWordOrString, writeValue } from "../../../formatter/write-value.ts";
 
 interface Missing extends Pick<Change, "section" | "key"> {
   /** Undefined if only the user has the value. A placeholder would compile. */
@@ -67,7 +67,7 @@ function* missingInSections({ syntax }: Role): Iterable<Missing> {
 }
 
 function written(text: string): string {
-  return writeValue(valueOf(text));
+  return writeValue(toWordOrString(text));
 }
 
 function usualValue({ name, type, values, facts }: Option): string | undefined {

@@ -13,7 +13,7 @@ import type { Cursor } from "../cursor.ts";
 import { selectedNodes } from "../name-at.ts";
 import type { FilePosition } from "../session.ts";
 import { suggestNode } from "./declared-names.ts";
-import { valueOf, writeValue } from "../../../formatter/write-value.ts";
+import { toWordOrString, writeValue } from "../../../formatter/write-value.ts";
 
 /** Skips words that the list already contains. */
 export function wordsInside(
@@ -43,7 +43,7 @@ export function suggestedIn({ facts: { suggestions, classes }, version }: Option
       kind: "value",
       label: name,
       detail: summary,
-      snippet: literal(writeValue(valueOf(name))),
+      snippet: literal(writeValue(toWordOrString(name))),
       rank: inSequence(index),
     }));
 }

@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { describe as inWords } from "../../../../src/compiler/diagnostics/describe.ts";
 import { decodeString } from "../../../../src/compiler/syntax/strings.ts";
 import { spanText } from "../../../../src/compiler/text/source.ts";
-import { valueOf, writeValue } from "../../../../src/formatter/write-value.ts";
+import { toWordOrString, writeValue } from "../../../../src/formatter/write-value.ts";
 
 /** Decodes a string inside a larger source. */
 function decode(text: string, closing: "closed" | "open" = "closed") {
@@ -84,5 +84,5 @@ describe('between """ and """', () => {
 });
 
 test.each(["\u200b", "a\ufeffb", 'say "\u00ad" twice', "a\rb", "\u001b[0m"])("%j is read as it was written", (text) => {
-  expect(decode(writeValue(valueOf(text)))).toMatchObject({ parts: [text], faults: [] });
+  expect(decode(writeValue(toWordOrString(text)))).toMatchObject({ parts: [text], faults: [] });
 });
