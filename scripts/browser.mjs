@@ -1,9 +1,9 @@
 // The esbuild options for browser bundles. They embed the data in targets/, so nothing is read from disk.
 import { join } from "node:path";
-import { importCompiler } from "./targets.mjs";
+import { importSource } from "./targets.mjs";
 import { precompiledTemplates } from "./templates.mjs";
 
-const { builtinTargets, commandText } = await importCompiler("workspace/builtin-targets.ts");
+const { builtinTargets, commandText } = await importSource("compiler/workspace/builtin-targets.ts");
 
 const targetsInBundle = {
   name: "targets in the bundle",

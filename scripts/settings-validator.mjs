@@ -2,9 +2,9 @@
 import { readFileSync } from "node:fs";
 import { Ajv } from "ajv";
 import standaloneCode from "ajv/dist/standalone/index.js";
-import { importCompiler } from "./targets.mjs";
+import { importSource } from "./targets.mjs";
 
-const { ajvOptions } = await importCompiler("targets/validate/validate-json.ts");
+const { ajvOptions } = await importSource("compiler/targets/validate/validate-json.ts");
 
 function printValidator() {
   const path = new URL("../src/compiler/settings/settings.schema.json", import.meta.url);

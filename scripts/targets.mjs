@@ -7,11 +7,11 @@ const root = join(import.meta.dirname, "..");
 
 const loader = register({ namespace: "build" });
 
-/** Imports a module of the compiler. All callers share its instance, so each YAML file is parsed once. */
-export const importCompiler = (path) => loader.import(`../src/compiler/${path}`, import.meta.url);
+/** Imports a module of `src/`. All callers share its instance, so each YAML file is parsed once. */
+export const importSource = (path) => loader.import(`../src/${path}`, import.meta.url);
 
-export const { wrappedSchemas } = await importCompiler("targets/parse-yaml.ts");
-const { builtinFormat } = await importCompiler("workspace/builtin-format.ts");
+export const { wrappedSchemas } = await importSource("compiler/targets/parse-yaml.ts");
+const { builtinFormat } = await importSource("compiler/workspace/builtin-format.ts");
 
 /** `path` is relative to the project. */
 export const readYaml = (path) => JSON.parse(builtinFormat.toJson(readFileSync(join(root, path), "utf8"), path));

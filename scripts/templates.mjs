@@ -2,13 +2,13 @@
 // faster than the compiler and doesn't evaluate strings as code, so it also works under a Content-Security-Policy.
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { importCompiler } from "./targets.mjs";
+import { importSource } from "./targets.mjs";
 
 const root = join(import.meta.dirname, "..");
-const { precompileTemplate } = await importCompiler("targets/compile-template.ts");
-const { clientTemplate } = await importCompiler("targets/render.ts");
-const { linkTargets } = await importCompiler("targets/link.ts");
-const { builtinTargets } = await importCompiler("workspace/builtin-targets.ts");
+const { precompileTemplate } = await importSource("compiler/targets/compile-template.ts");
+const { clientTemplate } = await importSource("operations/clients/connection-settings.ts");
+const { linkTargets } = await importSource("compiler/targets/link.ts");
+const { builtinTargets } = await importSource("compiler/workspace/builtin-targets.ts");
 
 function builtinTemplates() {
   const files = ["targets", "src/runtime"]

@@ -157,7 +157,7 @@ function kerberosOptions({ login, original, servers }: ClientAccess): readonly s
 }
 
 /** The template of a client, whose declaration lists it line by line. */
-const clientTemplate = memoize(({ name, template }: ClientFacts): Template => ({
+export const clientTemplate = memoize(({ name, template }: ClientFacts): Template => ({
   name,
   text: template.map((line) => `${line}\n`).join(""),
 }));
