@@ -17,6 +17,8 @@ const signalNames =
 export interface Exit {
   readonly end: RunEnd;
   readonly status: number | undefined;
+  /** The signal that has killed the process, such as `KILL`. Undefined for a stop, and for the kernel's OOM killer. */
+  readonly signal: string | undefined;
   /** The first errors of the run. */
   readonly errors: readonly string[];
   /** Set if the daemon has exited by design, which can still be part of a crash loop. */
@@ -52,8 +54,8 @@ export function exitsOf(status: ServiceStatus, report: HostReport, announced: An
   return exits.map((exit) => (isExpected(exit) ? { ...exit, end: { ...exit.end, isCrash: false } } : exit));
 }
 
-function isPlainKill({ end, errors }: Exit): boolean {
-  return end.how === "killed by SIGKILL" && !errors.some(isOutOfMemory);
+function isPlainKill({ signal, errors }: Exit): boolean {
+  return signal === "KILL" && !errors.some(isOutOfMemory);
 }
 
 function isInLoop(exit: Exit, exits: readonly Exit[]): boolean {
@@ -82,6 +84,7 @@ function exitOf(line: string, number: number, { service }: ServiceStatus, report
   const how = descriptions[kind] ?? "started, and nothing has recorded its end";
   const ageSeconds = Number(time) > 0 ? report.now - Number(time) : null;
   const status = kind === "status" ? Number(value) : undefined;
+  const signal = kind === "signal" ? value : undefined;
   const isCrash = kind !== "started" && kind !== "stopped" && status !== 0;
   const errors = logged("crash-error");
   const { role, version } = service.member;
@@ -89,7 +92,7 @@ function exitOf(line: string, number: number, { service }: ServiceStatus, report
     isCrash && kind !== "oom" && !errors.some(isOutOfMemory)
       ? exitByDesign([...logged("last-line"), ...errors], role.target, { version, status })
       : undefined;
-  return { end: { kind, how, ageSeconds, isCrash }, status, errors, byDesign };
+  return { end: { kind, how, ageSeconds, isCrash }, status, signal, errors, byDesign };
 }
 
 function kindOf(reported: string, value: string, time: number, report: HostReport): string {

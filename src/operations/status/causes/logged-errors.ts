@@ -33,7 +33,7 @@ function listRunErrors({ status, facts, situation }: Evidence): readonly string[
 /** SIGKILL is unrelated to the log, except that Java sends it to itself when it runs out of memory. */
 function listErrorsBefore(exit: Exit | undefined, runErrors: readonly string[]): readonly string[] {
   const logged = [...(exit?.errors ?? []), ...runErrors];
-  return logged.filter((line) => (exit?.end.how === "killed by SIGKILL" ? isOutOfMemory(line) : !isWarning(line)));
+  return logged.filter((line) => (exit?.signal === "KILL" ? isOutOfMemory(line) : !isWarning(line)));
 }
 
 /** Such as `java.io.IOException: …`, which follows a log entry, and has no level of its own. */
