@@ -7,7 +7,7 @@ import { parseImage } from "../hosts/containers/container-images.ts";
 import type { Assumptions } from "./assumptions.ts";
 import { finding } from "./finding.ts";
 import { ignoredVariables } from "./image/ignored-variables.ts";
-import { brokenStartRules } from "./image/start-rules.ts";
+import { checkStartRules } from "./image/start-rules.ts";
 import { locateDaemon, locateImage, locateNames, type Subject } from "./locate.ts";
 import { missingRequiredOptions } from "./required-options.ts";
 import { imageOf } from "./variables.ts";
@@ -21,7 +21,7 @@ export function* startFindings(subject: Subject, assumptions: Assumptions): Iter
   const image = container?.isComplete === true ? imageOf(subject.daemon) : undefined;
   if (container === undefined || image?.writes === undefined) return;
   yield* ignoredVariables(subject, image, container);
-  yield* brokenStartRules(subject, image, container, assumptions);
+  yield* checkStartRules(subject, image, container, assumptions);
 }
 
 function* unitMistakes(subject: Subject): Iterable<Diagnostic> {

@@ -1,6 +1,6 @@
 // Lists the commands of a shell script with only the values that are certain without running it.
 // Unlike `shell.ts`, which looks for the one command that starts a daemon, it assumes nothing about loops, branches or callers.
-import { groupBy } from "../../../support/group-by.ts";
+import { groupsOfSeveral } from "../../../support/group-by.ts";
 import { statementsAt } from "./shell-statements.ts";
 import { unknownText } from "./shell-words.ts";
 import type { Values } from "./shell-cursor.ts";
@@ -15,118 +15,180 @@ export interface LiteralCommand {
   readonly isRepeated: boolean;
 }
 
+/** The whole script, a function's body, a command substitution, a loop, an `if` or a `case`. */
 interface Block {
   readonly isRepeated: boolean;
   branch: number;
-  /** The variables that it assigns, which are unknown after it. */
+  /** The variables that the current branch has assigned, which are unknown after it. */
   readonly assigned: Set<string>;
 }
 
-interface Reading {
-  readonly variables: Map<string, Traced>;
+/** The values that are certain at the current statement. Any other variable is unknown. */
+type Variables = Map<string, Traced>;
+
+interface ScriptState {
+  readonly variables: Variables;
   /** The variables that the script assigns in several places. */
-  readonly changing: ReadonlySet<string>;
+  readonly reassigned: ReadonlySet<string>;
   readonly commands: LiteralCommand[];
-  readonly functions: Traced[];
-  branches: number;
+  readonly functionBodies: Traced[];
+  lastBranch: number;
+}
+
+/** A part of the script that is parsed on its own. */
+interface Scope {
+  readonly kind: "script" | "function" | "substitution";
+  readonly outermost: Block;
+  /** The loops and conditionals around the current statement, with the innermost last. */
+  readonly openBlocks: Block[];
 }
 
 const unknown: Traced = { text: unknownText };
-const keyword = /^(?:if|then|else|elif|fi|while|until|for|select|do|done|case|esac|time|exec|[!{}])$/;
+const anyKeyword = /^(?:if|then|else|elif|fi|while|until|for|select|do|done|case|esac|time|exec|[!{}])$/;
+const loopKeyword = /^(?:while|until|for|select)$/;
+const closingKeyword = /^(?:fi|esac|done)$/;
+/** `NAME=` or `NAME+=` */
 const assignment = /^([A-Za-z_]\w*)(\+?)=/;
+/** The name in `N=`, `N+=`, `N-=`, `N++` or `N--`, but not in the arguments `--name=` and `-e N=`. */
+const assignedName = /(?<![\w-])(?<!-e ["']?)[A-Za-z_]\w*(?=[-+]?=|\+\+|--)/g;
+const afterName = /\W[^]*/;
+
+const runsUnknownCode = /^(?:\.|source|eval)$/;
+const changesDirectory = /^(?:cd|pushd)$/;
+const changesNamedVariables = /^(?:read|unset|let|getopts)$/;
+const declaresVariables = /^(?:export|readonly|local|declare)$/;
 
 /** The script is assumed to run in its own directory, which is `.`. */
 export function listLiteralCommands(script: Traced): readonly LiteralCommand[] {
-  const names = script.text.match(/(?<![\w-])(?<!-e ["']?)[A-Za-z_]\w*(?=[-+]?=|\+\+|--)/g) ?? [];
-  const changing = new Set([...groupBy(names, (name) => name)].flatMap(([name, all]) => (all.length > 1 ? name : [])));
-  const reading: Reading = {
+  const state: ScriptState = {
     variables: new Map([["PWD", { text: "." }]]),
-    changing,
+    reassigned: findReassignedVariables(script),
     commands: [],
-    functions: [],
-    branches: 0,
+    functionBodies: [],
+    lastBranch: 0,
   };
-  readBlock(script, { isRepeated: false, branch: 0, assigned: new Set() }, reading);
-  for (const body of reading.functions)
-    readBlock(body, { isRepeated: true, branch: ++reading.branches, assigned: new Set() }, reading);
-  return reading.commands;
+  readScope(script, createScope("script", { isRepeated: false, branch: 0 }), state);
+  // Functions come last, because they can use variables that the script assigns below their definitions.
+  for (const body of state.functionBodies)
+    readScope(body, createScope("function", { isRepeated: true, branch: ++state.lastBranch }), state);
+  return state.commands;
 }
 
-function readBlock(script: Traced, outermost: Block, reading: Reading, isSubstitution = false): void {
-  const { variables } = reading;
-  const inner: Block[] = [];
-  const current = (): Block => inner.at(-1) ?? outermost;
-  const values: Values = {
+function findReassignedVariables(script: Traced): ReadonlySet<string> {
+  const names = script.text.match(assignedName) ?? [];
+  return new Set(groupsOfSeveral(names, (name) => name).keys());
+}
+
+function createScope(kind: Scope["kind"], { isRepeated, branch }: Omit<Block, "assigned">): Scope {
+  return { kind, outermost: { isRepeated, branch, assigned: new Set() }, openBlocks: [] };
+}
+
+function getCurrentBlock({ openBlocks, outermost }: Scope): Block {
+  return openBlocks.at(-1) ?? outermost;
+}
+
+function readScope(script: Traced, scope: Scope, state: ScriptState): void {
+  const cursor = { script, values: createValues(scope, state), at: 0 };
+  // A function inside a function or a substitution is read as a part of it.
+  const findsFunctions = scope.kind === "script";
+  let isConditional = false;
+  for (const statement of statementsAt(cursor, findsFunctions)) {
+    if (statement.kind === "function") {
+      state.functionBodies.push(statement.body);
+      continue;
+    }
+    readCommand(statement.words, isConditional, scope, state);
+    // Each character of `&&`, `||` and `;;` ends a statement, and the cursor is now just after that character.
+    isConditional = script.text.endsWith("&&", cursor.at) || script.text.endsWith("||", cursor.at);
+    const endsCaseBranch = script.text.startsWith(";;", cursor.at - 1);
+    if (endsCaseBranch) startNextBranch(scope, state);
+  }
+  // A function may never be called, and a substitution runs in a subshell.
+  if (scope.kind !== "script") forgetAssigned(scope.outermost, state.variables);
+}
+
+/** Supplies the values with which the parser expands `$NAME`, `$1` and `$(…)`. */
+function createValues(scope: Scope, state: ScriptState): Values {
+  const readVariable = (name: string): Traced => state.variables.get(name) ?? unknown;
+  return {
     variable(name) {
-      const mayHaveChanged = current().isRepeated && reading.changing.has(name) && !current().assigned.has(name);
-      return (mayHaveChanged ? undefined : variables.get(name)) ?? unknown;
+      const { isRepeated, assigned } = getCurrentBlock(scope);
+      const mayDifferBetweenRuns = isRepeated && state.reassigned.has(name) && !assigned.has(name);
+      return mayDifferBetweenRuns ? unknown : readVariable(name);
     },
     positional: () => Array.from({ length: 9 }, () => unknown),
     substituteCommand(command) {
-      // As in `ID=$(docker run …)`. Deeper substitutions aren't read, which keeps the time linear.
-      if (!isSubstitution) readBlock(command, { ...current(), assigned: new Set() }, reading, true);
-      return command.text === "pwd" ? (variables.get("PWD") ?? unknown) : unknown;
+      // Lists the command in `ID=$(docker run …)`. Deeper substitutions aren't read, which keeps the time linear.
+      if (scope.kind !== "substitution") readScope(command, createScope("substitution", getCurrentBlock(scope)), state);
+      return command.text === "pwd" ? readVariable("PWD") : unknown;
     },
     assign: () => undefined,
   };
-  let isConditional = false;
-  const cursor = { script, values, at: 0 };
-  // Functions inside a function are read as a part of it.
-  for (const statement of statementsAt(cursor, !outermost.isRepeated && !isSubstitution)) {
-    if (statement.kind === "function") {
-      reading.functions.push(statement.body);
-      continue;
-    }
-    const found = statement.words.findIndex(({ text }) => !keyword.test(text));
-    const start = found < 0 ? statement.words.length : found;
-    const keywords = statement.words.slice(0, start).map(toText);
-    for (const word of keywords) followKeyword(word, inner, current(), reading);
-    const words = statement.words.slice(start);
-    // An assignment after `&&` or `||` may not happen.
-    if (keywords.includes("for") || (isConditional && assignment.test(words[0]?.text ?? "")))
-      variables.delete(words[0]?.text.replace(/\W[^]*/, "") ?? "");
-    else if (!changeVariables(words, current(), variables))
-      reading.commands.push({ words, branch: current().branch, isRepeated: current().isRepeated });
-    isConditional = /^(?:&&|\|\|)$/.test(script.text.slice(cursor.at - 2, cursor.at));
-    // `;;` ends a branch of `case`.
-    if (script.text.startsWith(";;", cursor.at - 1)) followKeyword("else", inner, current(), reading);
+}
+
+/** Updates the variables if the command changes any, and otherwise lists it. `isConditional` is true after `&&` or `||`. */
+function readCommand(allWords: readonly Traced[], isConditional: boolean, scope: Scope, state: ScriptState): void {
+  const keywords = listLeadingKeywords(allWords);
+  // Keywords come first, because the command in `else X=1` belongs to the branch that its keyword starts.
+  for (const keyword of keywords) followKeyword(keyword, scope, state);
+
+  const { variables } = state;
+  const block = getCurrentBlock(scope);
+  const words = allWords.slice(keywords.length);
+  const first = words[0]?.text ?? "";
+  const isLoopVariable = keywords.includes("for");
+  const isUncertainAssignment = isConditional && assignment.test(first);
+  const onlyAssigns = declaresVariables.test(first) || words.every(({ text }) => assignment.test(text));
+
+  if (isLoopVariable || isUncertainAssignment) forgetVariable(first, variables);
+  else if (runsUnknownCode.test(first)) variables.clear();
+  else if (changesDirectory.test(first)) variables.delete("PWD");
+  else if (changesNamedVariables.test(first)) for (const { text } of words) forgetVariable(text, variables);
+  else if (onlyAssigns) for (const word of words) assignVariable(word, block, variables);
+  else state.commands.push({ words, branch: block.branch, isRepeated: block.isRepeated });
+}
+
+function listLeadingKeywords(words: readonly Traced[]): readonly string[] {
+  const end = words.findIndex(({ text }) => !anyKeyword.test(text));
+  return (end < 0 ? words : words.slice(0, end)).map(toText);
+}
+
+function followKeyword(keyword: string, scope: Scope, state: ScriptState): void {
+  const isLoop = loopKeyword.test(keyword);
+  if (isLoop || keyword === "if" || keyword === "case") {
+    const { isRepeated, branch } = getCurrentBlock(scope);
+    scope.openBlocks.push({ isRepeated: isRepeated || isLoop, branch, assigned: new Set() });
+  } else if (keyword === "else" || keyword === "elif") {
+    startNextBranch(scope, state);
+  } else if (closingKeyword.test(keyword)) {
+    const closed = scope.openBlocks.pop();
+    if (closed !== undefined) forgetAssigned(closed, state.variables);
   }
-  if (outermost.isRepeated || isSubstitution) forget(outermost, variables);
 }
 
-function followKeyword(word: string, blocks: Block[], current: Block, reading: Reading): void {
-  if (/^(?:if|case|while|until|for|select)$/.test(word)) {
-    const isRepeated = current.isRepeated || !/^(?:if|case)$/.test(word);
-    blocks.push({ isRepeated, branch: current.branch, assigned: new Set() });
-  } else if (/^(?:else|elif)$/.test(word) && blocks.length > 0) {
-    forget(current, reading.variables);
-    current.branch = ++reading.branches;
-  } else if (/^(?:fi|esac|done)$/.test(word) && blocks.pop() !== undefined) forget(current, reading.variables);
+function startNextBranch({ openBlocks }: Scope, state: ScriptState): void {
+  const block = openBlocks.at(-1);
+  if (block === undefined) return;
+  forgetAssigned(block, state.variables);
+  block.branch = ++state.lastBranch;
 }
 
-function forget({ assigned }: Block, variables: Reading["variables"]): void {
+/** Ignores a word that isn't an assignment, such as `declare` or `-r`. */
+function assignVariable(word: Traced, block: Block, variables: Variables): void {
+  const [prefix = "", name, plus] = assignment.exec(word.text) ?? [];
+  if (name === undefined) return;
+  const value = slice(word, prefix.length);
+  const previous = variables.get(name) ?? unknown;
+  variables.set(name, plus === "+" ? join([expanded(word, previous), value]) : value);
+  block.assigned.add(name);
+}
+
+/** `word` starts with the variable's name, as in `N`, `N=1` or `N++`. */
+function forgetVariable(word: string, variables: Variables): void {
+  variables.delete(word.replace(afterName, ""));
+}
+
+function forgetAssigned({ assigned }: Block, variables: Variables): void {
   for (const name of assigned) variables.delete(name);
   assigned.clear();
-}
-
-/** Returns false if the words are a command that changes no variable. */
-function changeVariables(words: readonly Traced[], block: Block, variables: Reading["variables"]): boolean {
-  const name = words[0]?.text ?? "";
-  if (name === "." || name === "source" || name === "eval") variables.clear();
-  else if (name === "cd" || name === "pushd") variables.delete("PWD");
-  else if (/^(?:read|unset|let|getopts)$/.test(name))
-    for (const { text } of words) variables.delete(text.replace(/\W[^]*/, ""));
-  else if (/^(?:export|readonly|local|declare)$/.test(name) || words.every(({ text }) => assignment.test(text))) {
-    for (const word of words) {
-      const [start = "", variable, appends] = assignment.exec(word.text) ?? [];
-      if (variable === undefined) continue;
-      const value = slice(word, start.length);
-      variables.set(
-        variable,
-        appends === "" ? value : join([expanded(word, variables.get(variable) ?? unknown), value]),
-      );
-      block.assigned.add(variable);
-    }
-  } else return false;
-  return true;
 }

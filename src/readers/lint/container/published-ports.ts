@@ -1,4 +1,4 @@
-// Reports the published ports of a container that lead to nothing.
+// Reports the ports that a container publishes or declares, but on which its server can't be reached.
 import type { Diagnostic } from "../../../compiler/diagnostics/code.ts";
 import { isLoopback } from "../../../compiler/model/network/loopback.ts";
 import { endpointUnavailable } from "../codes.ts";
@@ -12,62 +12,101 @@ import { findListeners, findMeantListener } from "./listeners.ts";
 /** Images expose these for SSH and for peers, so files publish them out of habit. */
 const habitualPorts: ReadonlySet<number> = new Set([22, 2888, 3888]);
 
+/** `2181` or `2181-2183` */
+const portRange = /^(\d+)(?:-(\d+))?$/;
+
+/** A declaration of one known port, as opposed to a range or a placeholder. */
+interface SinglePort extends ContainerPort {
+  readonly number: number;
+  /** Whether a client port is declared too, and is forwarded if this port is. If not, this port may be meant for clients. */
+  readonly isClientPortCovered: boolean;
+}
+
 export function* checkPublishedPorts(server: ContainedServer): Iterable<Diagnostic> {
-  const { name, ports: declared = [], network } = server.facts;
-  const { ports, clientPorts, clientAddress } = findListeners(server);
+  const { ports: listeningPorts, clientPorts, clientAddress } = findListeners(server);
   const [clientPort] = clientPorts;
-  if (ports === undefined || clientPort === undefined) return;
-  // The host's network ignores published ports, and in a shared one they can be those of another container.
-  if ((network !== undefined && network.mode !== "own") || hasSharedNetwork(server.host.container?.project ?? []))
-    return;
+  if (listeningPorts === undefined || clientPort === undefined || !hasOwnNetwork(server)) return;
 
-  const forClients = declared.filter((each) => clientPorts.some((port) => mayCover(each, port)));
-  const isClientPortForwarded = forClients.some(isForwarded);
-  for (const each of declared) {
-    const { target, isPublished, published } = each;
-    const hasClientPort = isForwarded(each) ? isClientPortForwarded : forClients.length > 0;
-    const port = parsePort(target.text);
-    if (port === undefined || habitualPorts.has(port) || (!isPublished && hasClientPort)) continue;
-    const subject = `${name} ${isForwarded(each) ? "publishes" : "declares"} the container's port ${port}`;
-    if (isPublished && port === clientPort && clientAddress !== undefined && isLoopback(clientAddress))
-      yield finding(endpointUnavailable, locateOrDaemon(server, target), {
-        message: `${subject}, but the server listens there only on ${clientAddress}`,
-        label: "unreachable from outside the container",
-        help: `replace the client address ${clientAddress} with 0.0.0.0`,
-      });
-    if (ports.has(port)) continue;
-
-    const meant = findMeantListener(server, port);
-    const replacement = meant === undefined && !hasClientPort ? String(clientPort) : meant?.port;
-    const otherwise = meant?.howToEnable === undefined ? "" : `, or ${meant.howToEnable}`;
-    const kept = published === undefined ? "" : `, and keep ${published} as the published port`;
-    yield finding(endpointUnavailable, locateOrDaemon(server, target), {
-      message: `${subject}, but ${meant?.state ?? `the client port is ${clientPort}`}`,
-      label: "nothing listens on this port",
-      help:
-        replacement === undefined ? `remove the port${otherwise}` : `use ${replacement} as the container's port${kept}`,
-      fix: replaceWritten(server, target, replacement),
-      // A port without a recognizable purpose is only superfluous.
-      severity: hasClientPort && meant === undefined ? "information" : "warning",
-    });
+  const listensOnLoopback = clientAddress !== undefined && isLoopback(clientAddress);
+  for (const port of selectPortsToCheck(server.facts.ports ?? [], clientPorts)) {
+    const publishesClientPort = port.isPublished && port.number === clientPort;
+    if (publishesClientPort && listensOnLoopback) yield reportLoopback(server, port, clientAddress);
+    if (!listeningPorts.has(port.number)) yield reportNoListener(server, port, clientPort);
   }
+}
+
+/** The host's network ignores published ports, and in a shared one they can be those of another container. */
+function hasOwnNetwork({ facts, host }: ContainedServer): boolean {
+  const mode = facts.network?.mode ?? "own";
+  return mode === "own" && !hasSharedNetwork(host.container?.project ?? []);
 }
 
 export function hasSharedNetwork(project: readonly ContainerFacts[]): boolean {
   return listNetworkModes(project).has("shared");
 }
 
+/** Cached, because it is needed for each server of the project. */
 const listNetworkModes = memoize(
   (project: readonly ContainerFacts[]) => new Set(project.map(({ network }) => network?.mode)),
 );
+
+function* selectPortsToCheck(declared: readonly ContainerPort[], clientPorts: readonly number[]): Iterable<SinglePort> {
+  const forClients = declared.filter((port) => clientPorts.some((number) => mayCover(port, number)));
+  const isClientPortDeclared = forClients.length > 0;
+  const isClientPortForwarded = forClients.some(isForwarded);
+  for (const port of declared) {
+    const number = parsePort(port.target.text);
+    if (number === undefined || habitualPorts.has(number)) continue;
+    const isClientPortCovered = isForwarded(port) ? isClientPortForwarded : isClientPortDeclared;
+    // An unpublished port matters only if it may be a mistake for the client port.
+    if (port.isPublished || !isClientPortCovered) yield { ...port, number, isClientPortCovered };
+  }
+}
+
+/** An unknown port can be any port. */
+function mayCover({ target }: ContainerPort, number: number): boolean {
+  const [, first, last = first] = portRange.exec(target.text) ?? [];
+  return first === undefined || (Number(first) <= number && number <= Number(last));
+}
 
 /** A Kubernetes Service forwards a port too, although only within the cluster. */
 function isForwarded({ isPublished, published }: ContainerPort): boolean {
   return isPublished || published !== undefined;
 }
 
-/** An unknown port can be any port. */
-function mayCover({ target }: ContainerPort, port: number): boolean {
-  const [, first, last = first] = /^(\d+)(?:-(\d+))?$/.exec(target.text) ?? [];
-  return first === undefined || (Number(first) <= port && port <= Number(last));
+function reportLoopback(server: ContainedServer, port: SinglePort, clientAddress: string): Diagnostic {
+  return finding(endpointUnavailable, locateOrDaemon(server, port.target), {
+    message: `${describePort(server, port)}, but the server listens there only on ${clientAddress}`,
+    label: "unreachable from outside the container",
+    help: `replace the client address ${clientAddress} with 0.0.0.0`,
+  });
+}
+
+function reportNoListener(server: ContainedServer, port: SinglePort, clientPort: number): Diagnostic {
+  const meantListener = findMeantListener(server, port.number);
+  const isMeantForClients = meantListener === undefined && !port.isClientPortCovered;
+  const isOnlySuperfluous = meantListener === undefined && port.isClientPortCovered;
+  const replacement = isMeantForClients ? String(clientPort) : meantListener?.port;
+  const reason = meantListener?.state ?? `the client port is ${clientPort}`;
+  return finding(endpointUnavailable, locateOrDaemon(server, port.target), {
+    message: `${describePort(server, port)}, but ${reason}`,
+    label: "nothing listens on this port",
+    help:
+      replacement === undefined ? suggestRemoval(meantListener?.howToEnable) : suggestReplacement(port, replacement),
+    fix: replaceWritten(server, port.target, replacement),
+    severity: isOnlySuperfluous ? "information" : "warning",
+  });
+}
+
+function describePort({ facts }: ContainedServer, port: SinglePort): string {
+  return `${facts.name} ${isForwarded(port) ? "publishes" : "declares"} the container's port ${port.number}`;
+}
+
+function suggestRemoval(howToEnable: string | undefined): string {
+  return howToEnable === undefined ? "remove the port" : `remove the port, or ${howToEnable}`;
+}
+
+function suggestReplacement({ published }: ContainerPort, replacement: string): string {
+  const help = `use ${replacement} as the container's port`;
+  return published === undefined ? help : `${help}, and keep ${published} as the published port`;
 }

@@ -18,14 +18,44 @@ import { variablesFor } from "../variables.ts";
 import { spanOfLine, type EnsembleContext } from "./context.ts";
 import { hasUsableList } from "./list-separators.ts";
 
-interface ReplicatedServer extends Replicas {
+interface Workload extends Replicas {
   readonly count: number;
+  /** The first of the workload's servers, which stands for all of them. */
   readonly server: Server;
   readonly subject: Subject;
-  /** Its `replicas`, or else its image. */
+  /** The value of `replicas`, or else the image. */
   readonly span: Span;
   /** False if a script can change the settings. */
   readonly isCertain: boolean;
+  /** False if other workloads run servers of the same ensemble. */
+  readonly isOnlyWorkload: boolean;
+}
+
+/** The server lines whose hosts are named like the pods of a StatefulSet. */
+interface PodLines {
+  readonly all: readonly ServerLine[];
+  /** Such as `zk-3`, if the pods are `zk-0` to `zk-2`. */
+  readonly outOfRange: readonly ServerLine[];
+}
+
+/** A StatefulSet's name and an ordinal, such as `zk-0`. */
+const podName = /^(.*)-(\d+)$/;
+
+export function* checkReplicas(context: EnsembleContext): Iterable<Diagnostic> {
+  for (const workload of listRunningWorkloads(context)) {
+    const { count, server, isCertain, isOnlyWorkload } = workload;
+    const hasPeers = hasUsableList(server) && server.lines.length > 1;
+    const isStandalone = !hasPeers && isCertain && hasUsableList(server);
+    const isWholeEnsemble = isOnlyWorkload && server.host.service !== undefined;
+    if (hasPeers) {
+      yield* compareWithList(workload, context);
+      if (count > 1) yield* checkSharedId(workload);
+    } else if (isStandalone && count > 1) {
+      yield reportStandalone(workload);
+    } else if (isWholeEnsemble && count % 2 === 0) {
+      yield reportEvenCount(workload);
+    }
+  }
 }
 
 /** Whether the server shares its settings with other pods, so that it can't be given an ID of its own. */
@@ -33,110 +63,117 @@ export function isReplica({ host: { replicas } }: Server): boolean {
   return replicas !== undefined && replicas.count !== 1;
 }
 
-export function* checkReplicas(context: EnsembleContext): Iterable<Diagnostic> {
-  const workloads = groupBy(context.servers, ({ host }) => host.replicas);
-  for (const [replicas, [server]] of workloads) {
-    const { count = 0, written } = replicas;
-    // No replicas is how a workload is stopped.
-    if (count === 0) continue;
+/** Omits a workload whose count is unknown, or that is stopped with `replicas: 0`. */
+function* listRunningWorkloads(context: EnsembleContext): Iterable<Workload> {
+  const serversByWorkload = groupBy(context.servers, ({ host }) => host.replicas);
+  for (const [replicas, [server]] of serversByWorkload) {
+    const { count, written } = replicas;
+    if (count === undefined || count === 0) continue;
     const subject = context.subjectOf(server);
     const span = (written && locateText(subject, written)) ?? locateDaemon(subject);
     const isCertain = server.host.container?.isComplete === true;
-    const workload = { ...replicas, count, server, subject, span, isCertain };
-    if (hasUsableList(server) && server.lines.length > 1) {
-      yield* compareWithList(workload, workloads.size === 1, context);
-      if (count > 1) yield* checkSharedId(workload);
-    } else if (count > 1 && isCertain && hasUsableList(server)) yield reportStandalone(workload);
-    else if (count % 2 === 0 && workloads.size === 1 && server.host.service !== undefined)
-      yield reportEvenCount(workload);
+    yield { ...replicas, count, server, subject, span, isCertain, isOnlyWorkload: serversByWorkload.size === 1 };
   }
 }
 
-function* compareWithList(
-  workload: ReplicatedServer,
-  isAlone: boolean,
-  context: EnsembleContext,
-): Iterable<Diagnostic> {
-  const { name, count, server, span, written, firstOrdinal, isCertain } = workload;
-  const findOrdinal = ({ host }: ServerLine): number | undefined => {
-    const [, prefix, number] = /^(.*)-(\d+)$/.exec(shortName(host)) ?? [];
-    return workload.kind === "StatefulSet" && prefix === name ? Number(number) : undefined;
-  };
-  const { lines } = server;
-  const named = lines.filter((line) => findOrdinal(line) !== undefined);
-  const isPod = (line: ServerLine): boolean => {
-    const index = (findOrdinal(line) ?? NaN) - firstOrdinal;
-    return index >= 0 && index < count;
-  };
-  const absent = named.filter((line) => !isPod(line));
-  const related = [
-    { span: spanOfLine(server, (absent[0] ?? lines.at(-1))?.key ?? "", context), message: "the server list" },
-  ];
-  const subject = `${name} has ${pluralize(count, "replica")}`;
-  // The other lines can be servers of other workloads, or outside Kubernetes.
-  const isWholeList = named.length === lines.length || (named.length === 0 && isAlone && count > 1);
-  if (count > lines.length || (isWholeList && count < lines.length)) {
-    const voters = lines.filter(({ observes }) => !observes).length;
-    const lacksQuorum = count < majority(voters);
-    const effect = lacksQuorum
-      ? "the ensemble has no quorum"
-      : `${pluralize(lines.length - count, "listed server")} can't start`;
-    yield finding(serverListMismatch, span, {
-      message: `${subject}, but its server list has ${lines.length} servers`,
-      label: count > lines.length ? `${pluralize(count - lines.length, "pod")} can't join the ensemble` : effect,
-      help: `set \`replicas: ${lines.length}\`, or list one server for each pod`,
-      related,
-      fix: written && replaceText(span, String(lines.length)),
-      severity: isCertain && (count > lines.length || (lacksQuorum && named.length > 0)) ? "error" : "warning",
-    });
-  } else if (absent[0] !== undefined) {
-    const pods = `${name}-${firstOrdinal}${count > 1 ? ` to ${name}-${firstOrdinal + count - 1}` : ""}`;
-    yield finding(serverListMismatch, spanOfLine(server, absent[0].key, context), {
-      message: `the server list has ${formatList(absent.map(({ host }) => shortName(host)))}, but ${subject}: ${pods}`,
-      label: "no such pod",
-      help: `list the pods by their names, whose numbers start at ${firstOrdinal}`,
-      severity: "warning",
-    });
-  }
+function* compareWithList(workload: Workload, context: EnsembleContext): Iterable<Diagnostic> {
+  const { count, server, isOnlyWorkload } = workload;
+  const listed = server.lines.length;
+  const podLines = findPodLines(workload);
+  // A longer list can be right, because it can include servers of other workloads, or outside Kubernetes.
+  const mayListPodsByOtherNames = podLines.all.length === 0 && isOnlyWorkload && count > 1;
+  const listsOnlyOwnPods = podLines.all.length === listed || mayListPodsByOtherNames;
+  const isCountWrong = count > listed || (listsOnlyOwnPods && count < listed);
+  // The count comes first, because too few replicas also leave listed pods missing.
+  if (isCountWrong) yield reportWrongCount(workload, podLines, context);
+  else if (podLines.outOfRange.length > 0) yield reportMissingPods(workload, podLines, context);
 }
 
-function* checkSharedId({
-  kind,
-  name,
-  count,
-  server,
-  subject,
-  span,
-  isCertain,
-}: ReplicatedServer): Iterable<Diagnostic> {
+function findPodLines({ kind, name, count, firstOrdinal, server }: Workload): PodLines {
+  const all: ServerLine[] = [];
+  const outOfRange: ServerLine[] = [];
+  for (const line of server.lines) {
+    const [, prefix, ordinal] = podName.exec(shortName(line.host)) ?? [];
+    if (kind !== "StatefulSet" || prefix !== name) continue;
+    all.push(line);
+    const index = Number(ordinal) - firstOrdinal;
+    const podExists = index >= 0 && index < count;
+    if (!podExists) outOfRange.push(line);
+  }
+  return { all, outOfRange };
+}
+
+function reportWrongCount(workload: Workload, podLines: PodLines, context: EnsembleContext): Diagnostic {
+  const { name, count, server, span, written, isCertain } = workload;
+  const listed = server.lines.length;
+  const voters = server.lines.filter(({ observes }) => !observes).length;
+  const lacksQuorum = count < majority(voters);
+  // If no line names a pod, the rest of the quorum may run elsewhere.
+  const isFatal = count > listed || (lacksQuorum && podLines.all.length > 0);
+  const relatedLine = podLines.outOfRange[0] ?? server.lines.at(-1);
+  return finding(serverListMismatch, span, {
+    message: `${name} has ${pluralize(count, "replica")}, but its server list has ${listed} servers`,
+    label: describeWrongCount(count, listed, lacksQuorum),
+    help: `set \`replicas: ${listed}\`, or list one server for each pod`,
+    related: [{ span: spanOfLine(server, relatedLine?.key ?? "", context), message: "the server list" }],
+    fix: written && replaceText(span, String(listed)),
+    severity: isCertain && isFatal ? "error" : "warning",
+  });
+}
+
+function describeWrongCount(count: number, listed: number, lacksQuorum: boolean): string {
+  if (count > listed) return `${pluralize(count - listed, "pod")} can't join the ensemble`;
+  return lacksQuorum ? "the ensemble has no quorum" : `${pluralize(listed - count, "listed server")} can't start`;
+}
+
+function reportMissingPods(workload: Workload, { outOfRange }: PodLines, context: EnsembleContext): Diagnostic {
+  const { name, count, server, firstOrdinal } = workload;
+  const missing = formatList(outOfRange.map(({ host }) => shortName(host)));
+  const firstPod = `${name}-${firstOrdinal}`;
+  const pods = count > 1 ? `${firstPod} to ${name}-${firstOrdinal + count - 1}` : firstPod;
+  return finding(serverListMismatch, spanOfLine(server, outOfRange[0]?.key ?? "", context), {
+    message: `the server list has ${missing}, but ${name} has ${pluralize(count, "replica")}: ${pods}`,
+    label: "no such pod",
+    help: `list the pods by their names, whose numbers start at ${firstOrdinal}`,
+    severity: "warning",
+  });
+}
+
+/** Reports replicas that all have the same ID, or that have none. */
+function* checkSharedId(workload: Workload): Iterable<Diagnostic> {
+  const { name, count, server, subject, span, isCertain } = workload;
   const { id } = server.daemon;
   const { variables, mountsIdFile } = server.host.container ?? {};
-  const [variable] = variablesFor(server.daemon, "myid");
-  const place = locateId(subject)?.value;
-  const separate = "declare one workload with `replicas: 1` for each server";
-  const computed = variable === undefined ? "write `myid`" : `\`export ${variable}=$((\${HOSTNAME##*-} + 1))\``;
-  const help =
-    kind === "StatefulSet"
-      ? `derive the ID from the pod's name in \`command\`, before the image's own script: ${computed}\nor ${separate}`
-      : separate;
+  const [idVariable] = variablesFor(server.daemon, "myid");
+  const lacksIdVariable = idVariable !== undefined && variables?.has(idVariable) !== true;
+  // An image keeps the `myid` that an init container has written.
+  const isIdCertain = isCertain && mountsIdFile !== true;
+  const help = suggestDistinctIds(workload, idVariable);
   const related = [{ span, message: "each replica is a server" }];
   if (id !== undefined) {
-    yield finding(myidDuplicate, place ?? locateDaemon(subject), {
+    const idSpan = locateId(subject)?.value;
+    yield finding(myidDuplicate, idSpan ?? locateDaemon(subject), {
       message: `the ${count} replicas of ${name} have the same ZooKeeper server ID, ${id}`,
-      label: place === undefined ? "the image's default ID" : "every pod gets this value",
+      label: idSpan === undefined ? "the image's default ID" : "every pod gets this value",
       help,
       related,
-      // An image keeps the `myid` that an init container has written.
-      severity: isCertain && mountsIdFile !== true ? "error" : "warning",
+      severity: isIdCertain ? "error" : "warning",
     });
-    return;
+  } else if (isIdCertain && lacksIdVariable) {
+    const message = `the replicas of ${name} have no server ID`;
+    yield finding(myidWrong, locateDaemon(subject), { message, label: `without \`${idVariable}\``, help, related });
   }
-  if (!isCertain || variable === undefined || mountsIdFile === true || variables?.has(variable) === true) return;
-  const message = `the replicas of ${name} have no server ID`;
-  yield finding(myidWrong, locateDaemon(subject), { message, label: `without \`${variable}\``, help, related });
 }
 
-function reportStandalone({ name, count, server, span }: ReplicatedServer): Diagnostic {
+function suggestDistinctIds({ kind }: Workload, idVariable: string | undefined): string {
+  const splitWorkload = "declare one workload with `replicas: 1` for each server";
+  // Only the pods of a StatefulSet have an ordinal in their names.
+  if (kind !== "StatefulSet") return splitWorkload;
+  const setId = idVariable === undefined ? "write `myid`" : `\`export ${idVariable}=$((\${HOSTNAME##*-} + 1))\``;
+  return `derive the ID from the pod's name in \`command\`, before the image's own script: ${setId}\nor ${splitWorkload}`;
+}
+
+function reportStandalone({ name, count, server, span }: Workload): Diagnostic {
   const [list = serverKey(1)] = variablesFor(server.daemon, serverKey(1));
   return finding(serverListMismatch, span, {
     message: `${name} has ${count} replicas but no server list, so each pod runs standalone and has its own data`,
@@ -147,7 +184,7 @@ function reportStandalone({ name, count, server, span }: ReplicatedServer): Diag
 }
 
 /** Only a warning, because the script that computes the list can make one of the pods an observer. */
-function reportEvenCount({ name, count, span }: ReplicatedServer): Diagnostic {
+function reportEvenCount({ name, count, span }: Workload): Diagnostic {
   return finding(ensembleEven, span, {
     message: `${name} has an even number of replicas, ${count}`,
     label: describeEvenCount(count, "voters"),

@@ -4,7 +4,7 @@ import optionsDisagree from "../../../compiler/checks/options/options-disagree.t
 import type { Code, Diagnostic } from "../../../compiler/diagnostics/code.ts";
 import { formatList } from "../../../compiler/diagnostics/wording.ts";
 import { wrongType } from "../../../compiler/catalog/codes.ts";
-import type { ImageFacts, StartRule } from "../../../compiler/targets/target.ts";
+import type { ImageFacts, StartRule, ValueForm } from "../../../compiler/targets/target.ts";
 import { firstOfEach } from "../../../support/group-by.ts";
 import { effectiveVariables, isSwitchOn } from "../../hosts/containers/contained-service.ts";
 import { ignoresVariable } from "../../hosts/containers/container-images.ts";
@@ -27,102 +27,167 @@ interface Fault {
   readonly help: string;
 }
 
-export function* brokenStartRules(
+/** A container's environment with one tag of its image. */
+interface Environment {
+  readonly subject: Subject;
+  readonly image: ImageFacts;
+  /** Includes the image's defaults. */
+  readonly values: ReadonlyMap<string, string>;
+}
+
+const containerExits = "the container exits at once";
+/** A line of the image's template, such as `tickTime=$ZOO_TICK_TIME`. */
+const optionFromVariable = /^([^=]+)=\$(\w+)$/;
+
+export function* checkStartRules(
   subject: Subject,
   image: ImageFacts,
   container: PlainContainer,
   assumptions: Assumptions,
 ): Iterable<Diagnostic> {
-  const faultsWith = (facts: ImageFacts): readonly Fault[] => [...findFaults(subject, facts, container)];
-  for (const { code, variables, message, help } of firstOfEach(faultsWith(image), (each) => each.variables[0])) {
-    const { severity, affected } = judgeTags(subject.daemon, assumptions, (facts) =>
-      faultsWith(facts).some((other) => other.variables[0] === variables[0]),
-    );
-    const span = locateNames(subject, variables)?.value ?? locateDaemon(subject);
-    yield finding(code, span, { message: message + affected, help, severity });
+  for (const fault of firstOfEach(findFaults(subject, image, container), identifyFault)) {
+    const hasSameFault = (otherTag: ImageFacts): boolean =>
+      Array.from(findFaults(subject, otherTag, container), identifyFault).includes(identifyFault(fault));
+    const { severity, affected } = judgeTags(subject.daemon, assumptions, hasSameFault);
+    const span = locateNames(subject, fault.variables)?.value ?? locateDaemon(subject);
+    yield finding(fault.code, span, { message: fault.message + affected, help: fault.help, severity });
   }
+}
+
+function identifyFault({ variables }: Fault): string | undefined {
+  return variables[0];
 }
 
 function* findFaults(subject: Subject, image: ImageFacts, container: PlainContainer): Iterable<Fault> {
-  const values = effectiveVariables(image, container.variables);
-  // The environment in which Compose runs can have such a variable.
-  const isUnknown = (name: string): boolean =>
-    values.get(name)?.includes(unknownText) === true || subject.host.compose?.unsetVariables.has(name) === true;
-  const isOn = (name: string): boolean => isSwitchOn(values.get(name) ?? "");
-  const isSet = (name: string): boolean =>
-    image.switches?.includes(name) === true ? isOn(name) : (values.get(name) ?? "") !== "";
-  const { requiresOneOf: switches = [], rules = [] } = image;
-  if (switches.length > 0 && !switches.some((name) => isOn(name) || isUnknown(name))) {
-    const message = `the container exits at once unless ${switches.map(quote).join(" or ")} is \`yes\``;
-    yield { code: optionRequired, variables: switches, message, help: "set one of these variables" };
-  }
-  for (const rule of rules) {
+  const environment = { subject, image, values: effectiveVariables(image, container.variables) };
+  const writesConfiguration = container.mountsConfiguration !== true;
+  yield* checkRequiredSwitches(environment);
+  for (const rule of image.rules ?? []) {
     // The scripts check some features only while they write the configuration.
-    const applies = rule.if === undefined || (isSet(rule.if) && container.mountsConfiguration !== true);
-    if (applies && !rule.variables.some((name) => isUnknown(name) || ignoresVariable(image, name)))
-      yield* checkRule(rule, values, subject, image);
+    const applies = rule.if === undefined || (writesConfiguration && isSet(rule.if, environment));
+    if (applies && isCheckable(rule, environment)) yield* checkRule(rule, environment);
   }
-  if (image.emptyVariables === "written" && container.mountsConfiguration !== true)
-    yield* emptyValues(values, subject, image);
+  // These come last, because only a variable's first fault is reported, and the scripts exit before the daemon starts.
+  if (writesConfiguration && image.emptyVariables === "written") yield* checkEmptyValues(environment);
 }
 
-function* checkRule(
-  rule: StartRule,
-  values: ReadonlyMap<string, string>,
-  subject: Subject,
-  image: ImageFacts,
-): Iterable<Fault> {
-  const { variables, must } = rule;
-  const readVariable = (name: string): string => values.get(name) ?? "";
-  const unset = variables.filter((name) => readVariable(name) === "");
+function* checkRequiredSwitches(environment: Environment): Iterable<Fault> {
+  const switches = environment.image.requiresOneOf ?? [];
+  const mayBeOn = (name: string): boolean =>
+    isSwitchOn(readVariable(name, environment)) || isUnknown(name, environment);
+  if (switches.length === 0 || switches.some(mayBeOn)) return;
+  const message = `${containerExits} unless ${switches.map(quote).join(" or ")} is \`yes\``;
+  yield { code: optionRequired, variables: switches, message, help: "set one of these variables" };
+}
+
+function isCheckable({ variables }: StartRule, environment: Environment): boolean {
+  return !variables.some((name) => isUnknown(name, environment) || ignoresVariable(environment.image, name));
+}
+
+function checkRule(rule: StartRule, environment: Environment): Iterable<Fault> {
+  if (typeof rule.must === "object") return requireForm(rule, rule.must, environment);
+  return requirements[rule.must](rule, environment);
+}
+
+const requirements = {
+  "any-set": requireAnySet,
+  "all-set": requireAllSet,
+  off: requireOff,
+  differ: requireDifferent,
+  "same-length": requireSameLength,
+};
+
+function* requireAnySet({ variables, example }: StartRule, environment: Environment): Iterable<Fault> {
+  if (variables.some((name) => readVariable(name, environment) !== "")) return;
   const [first = ""] = variables;
-  const all = formatList(variables.map(quote));
-  const exits = "the container exits at once";
-  if (must === "any-set" && unset.length === variables.length) {
-    const message = `${exits} unless ${variables.map(quote).join(" or ")} is set`;
-    yield {
-      code: optionRequired,
-      variables,
-      message,
-      help: `set ${spellVariable(subject, first, rule.example ?? "…")}`,
-    };
-  } else if (must === "all-set" && unset.length > 0) {
-    const missing = formatList(unset.map(quote));
-    const message = `${exits}, because ${quote(rule.if ?? first)} requires ${missing}`;
-    yield { code: optionRequired, variables: [...unset, rule.if ?? first], message, help: `set ${missing}` };
-  } else if (must === "off" && isSwitchOn(readVariable(first))) {
-    const message = `${exits}, because ${quote(rule.if ?? first)} requires that ${all} is off`;
-    const help = `set ${spellVariable(subject, first, "no")}`;
-    yield { code: optionRequired, variables: [first, rule.if ?? first], message, help };
-  } else if (must === "differ" && new Set(variables.map(readVariable)).size < variables.length) {
-    const message = `${exits}, because ${all} are both ${readVariable(first)}`;
-    yield { code: optionsDisagree, variables, message, help: "change one of these variables" };
-  } else if (must === "same-length") {
-    const syntax = image.lists?.[listVariableOf(image) ?? ""] ?? { separators: "," };
-    const lengths = variables.map((name) => String(splitList({ text: readVariable(name) }, syntax).length));
-    const message = `${exits}, because ${all} have different numbers of entries, ${formatList(lengths)}`;
-    if (new Set(lengths).size > 1)
-      yield { code: optionsDisagree, variables, message, help: "give the lists the same length" };
-  } else if (typeof must === "object") {
-    for (const name of variables.filter((each) => readVariable(each) !== "" && !hasForm(readVariable(each), must))) {
-      const message = `${exits}, because \`${readVariable(name)}\` is not valid for ${quote(name)}`;
-      yield { code: wrongType, variables: [name], message, help: `use ${must.means}` };
-    }
+  const message = `${containerExits} unless ${variables.map(quote).join(" or ")} is set`;
+  const help = `set ${spellVariable(environment.subject, first, example ?? "…")}`;
+  yield { code: optionRequired, variables, message, help };
+}
+
+function* requireAllSet(rule: StartRule, environment: Environment): Iterable<Fault> {
+  const unset = rule.variables.filter((name) => readVariable(name, environment) === "");
+  if (unset.length === 0) return;
+  const requiredBy = rule.if ?? rule.variables[0] ?? "";
+  const missing = quoteAll(unset);
+  const message = `${containerExits}, because ${quote(requiredBy)} requires ${missing}`;
+  yield { code: optionRequired, variables: [...unset, requiredBy], message, help: `set ${missing}` };
+}
+
+function* requireOff(rule: StartRule, environment: Environment): Iterable<Fault> {
+  const [first = ""] = rule.variables;
+  if (!isSwitchOn(readVariable(first, environment))) return;
+  const requiredBy = rule.if ?? first;
+  const message = `${containerExits}, because ${quote(requiredBy)} requires that ${quoteAll(rule.variables)} is off`;
+  const help = `set ${spellVariable(environment.subject, first, "no")}`;
+  yield { code: optionRequired, variables: [first, requiredBy], message, help };
+}
+
+function* requireDifferent({ variables }: StartRule, environment: Environment): Iterable<Fault> {
+  const values = variables.map((name) => readVariable(name, environment));
+  if (new Set(values).size === values.length) return;
+  const message = `${containerExits}, because ${quoteAll(variables)} are both ${values[0]}`;
+  yield { code: optionsDisagree, variables, message, help: "change one of these variables" };
+}
+
+function* requireSameLength({ variables }: StartRule, environment: Environment): Iterable<Fault> {
+  const { image } = environment;
+  const serverListSyntax = image.lists?.[listVariableOf(image) ?? ""] ?? { separators: "," };
+  const lengths = variables.map(
+    (name) => splitList({ text: readVariable(name, environment) }, serverListSyntax).length,
+  );
+  if (new Set(lengths).size <= 1) return;
+  const numbers = formatList(lengths.map(String));
+  const message = `${containerExits}, because ${quoteAll(variables)} have different numbers of entries, ${numbers}`;
+  yield { code: optionsDisagree, variables, message, help: "give the lists the same length" };
+}
+
+function* requireForm({ variables }: StartRule, form: ValueForm, environment: Environment): Iterable<Fault> {
+  for (const name of variables) {
+    const value = readVariable(name, environment);
+    if (value === "" || hasForm(value, form)) continue;
+    const message = `${containerExits}, because ${quote(value)} is not valid for ${quote(name)}`;
+    yield { code: wrongType, variables: [name], message, help: `use ${form.means}` };
   }
 }
 
-function* emptyValues(values: ReadonlyMap<string, string>, { daemon }: Subject, image: ImageFacts): Iterable<Fault> {
+function* checkEmptyValues({ subject, image, values }: Environment): Iterable<Fault> {
+  const { title } = subject.daemon.target;
   for (const line of Object.values(image.writes ?? {}).flat()) {
-    const [, option = "", name = ""] = /^([^=]+)=\$(\w+)$/.exec(line) ?? [];
-    if (values.get(name) !== "" || !isParsedKey(daemon.target, option)) continue;
-    const isNumber = ["integer", "duration", "port"].includes(optionNamed(daemon, option)?.type ?? "");
-    // Only some versions reject an empty value for the other booleans.
-    if (!isNumber && option !== "standaloneEnabled") continue;
-    const message = `${quote(name)} is empty, so the image writes \`${option}=\`, and ${daemon.target.title} doesn't start`;
+    const [, option = "", name = ""] = optionFromVariable.exec(line) ?? [];
+    if (values.get(name) !== "" || !rejectsEmptyValue(subject, option)) continue;
+    const message = `${quote(name)} is empty, so the image writes \`${option}=\`, and ${title} doesn't start`;
     yield { code: wrongType, variables: [name], message, help: "set a value, or remove the variable" };
   }
 }
 
-function quote(name: string): string {
-  return `\`${name}\``;
+function rejectsEmptyValue({ daemon }: Subject, option: string): boolean {
+  if (!isParsedKey(daemon.target, option)) return false;
+  const isNumber = ["integer", "duration", "port"].includes(optionNamed(daemon, option)?.type ?? "");
+  // Only some versions reject an empty value for the other booleans.
+  return isNumber || option === "standaloneEnabled";
+}
+
+function readVariable(name: string, { values }: Environment): string {
+  return values.get(name) ?? "";
+}
+
+function isSet(name: string, environment: Environment): boolean {
+  const value = readVariable(name, environment);
+  const isSwitch = environment.image.switches?.includes(name) === true;
+  return isSwitch ? isSwitchOn(value) : value !== "";
+}
+
+function isUnknown(name: string, environment: Environment): boolean {
+  // The shell that runs Compose can supply a value that the files lack.
+  const mayBeInherited = environment.subject.host.compose?.unsetVariables.has(name) === true;
+  return mayBeInherited || readVariable(name, environment).includes(unknownText);
+}
+
+function quote(text: string): string {
+  return `\`${text}\``;
+}
+
+function quoteAll(names: readonly string[]): string {
+  return formatList(names.map(quote));
 }
