@@ -171,7 +171,7 @@ const areaParts: readonly Part[] = [
       `${host}/{copies,rollout}/**`,
       ...backupScript,
       "{editors/vscode,test/integration/simulators}/**",
-      "{package.json,scripts/build.mjs}",
+      "{package.json,scripts/build.mjs,scripts/launcher/**}",
     ],
     include: [
       ...slowIntegrationTests,

@@ -14,7 +14,9 @@ exports.openCacheDirectory = function openCacheDirectory() {
   // A relative path would lead into the project that is being checked, which may be someone else's.
   for (const candidate of listCandidates().filter(isAbsolute)) {
     try {
-      return openPrivateDirectory(candidate);
+      const directory = openPrivateDirectory(candidate);
+      fs.accessSync(directory, fs.constants.W_OK);
+      return directory;
     } catch {
       // The next candidate may be usable.
     }

@@ -2,7 +2,7 @@
 // Node's own compile cache isn't used, because it is created before a module runs, and so lacks nearly all functions.
 "use strict";
 const fs = require("node:fs");
-const { dirname, join } = require("node:path");
+const { join } = require("node:path");
 const { Script } = require("node:vm");
 const zlib = require("node:zlib");
 const { openCacheDirectory } = require("./cache-directory.cjs");
@@ -32,11 +32,17 @@ exports.compileWithCache = function compileWithCache(source, filename, key) {
 
   // V8 compiles each function on its first call, so the cache is complete only at exit.
   process.once("exit", (status) => {
-    // After a usage error, the command hasn't run, and may not even exist.
+    // With this exit code, the command has stopped early, and may not even exist.
     if (status === 2) return;
     const data = script.createCachedData();
     // During a long run, V8 discards the code of idle functions, so a refresh can yield less than the cache has.
-    saveCache(file, isUsed && cache.data.length > data.length ? cache.data : data);
+    const larger = isUsed && cache.data.length > data.length ? cache.data : data;
+    try {
+      saveCache(file, larger);
+      removeOldestFiles(directory);
+    } catch {
+      // The disk may be full. The command has done its work, so that must not change its exit code.
+    }
   });
   return script;
 };
@@ -74,11 +80,10 @@ function saveCache(file, data) {
   // The rename is atomic, so a concurrent run never reads half of a cache.
   const temporary = `${file}.${process.pid}`;
   try {
-    removeOldestFiles(dirname(file));
     fs.writeFileSync(temporary, Buffer.concat([data, checksum(data)]), { mode: 0o600 });
     fs.renameSync(temporary, file);
-  } catch {
-    // The disk may be full or read-only. The command has done its work, so that must not change its exit code.
+  } finally {
+    fs.rmSync(temporary, { force: true });
   }
 }
 
@@ -96,7 +101,7 @@ function checksum(data) {
 }
 
 /**
- * Makes room for one more cache. The oldest files belong to builds that are out of use, or to interrupted runs.
+ * The oldest files belong to builds that are out of use, or to interrupted runs.
  * @param {string} directory
  */
 function removeOldestFiles(directory) {
@@ -105,5 +110,5 @@ function removeOldestFiles(directory) {
     return { path, modified: fs.statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0 };
   });
   files.sort((left, right) => right.modified - left.modified);
-  for (const { path } of files.slice(maxCaches - 1)) fs.rmSync(path, { force: true });
+  for (const { path } of files.slice(maxCaches)) fs.rmSync(path, { force: true });
 }

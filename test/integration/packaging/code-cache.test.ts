@@ -79,6 +79,7 @@ test("a cache that can't be written doesn't fail the command", async () => {
   fs.rmSync(cache);
   fs.mkdirSync(cache);
   expect(await run()).toBe("uncached");
+  expect(caches()).toEqual([cache]);
 });
 
 test("a cache from other V8 flags is replaced", async () => {
