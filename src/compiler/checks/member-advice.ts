@@ -13,7 +13,7 @@ import {
   type Advice,
   type Help,
 } from "../diagnostics/advice.ts";
-import { membersOf, type Cluster, type Member } from "../model/cluster.ts";
+import { membersOf, type Cluster, type Member, type Role } from "../model/cluster.ts";
 import { effectiveValue, optionOf, withRelease, wordsOf } from "../model/member-settings.ts";
 import { recommendedVersion } from "../model/recommended-version.ts";
 import { versionConflicts } from "./mesos/version-conflicts.ts";
@@ -43,21 +43,39 @@ export function versionAdvice(
   const affected = isMesos
     ? membersOf(cluster.roles.filter((role) => role.target.program === target.program))
     : members;
-  const roles = [...new Set(affected.map(({ role }) => role))];
-  const number = isMesos
+  const setVersion = isMesos
     ? newValue(clusterOwner, ["versions", target.program], version)
-    : onEach(roles, (role) => newValue(role, "version", version));
+    : onEach(listRoles(affected), (role) => newValue(role, "version", version));
 
-  const requirements: Advice[] = [];
-  const lacking = affected.find((member) => !provides(member.packaging, version, member));
-  const packaging = lacking && Object.keys(target.packagings).find((name) => provides(name, version, lacking));
-  if (packaging !== undefined && existingFilesAt(first.role) === undefined)
-    requirements.push(onEach(roles, (role) => assignment(role, "packaging", packaging)));
-  const upgraded = { ...first.role, members: [withRelease(first, version)] };
-  const [conflict] = kind === "framework" && cluster.masters ? versionConflicts(upgraded, cluster.masters) : [];
-  if (conflict !== undefined)
-    requirements.push(advise`Mesos ${versionAdvice(cluster, [conflict.other], conflict.needs.version)}`);
-  return advise`${number}${qualifier}${requirements.length === 0 ? "" : " with "}${together(requirements)}${remark}`;
+  const requirements = [
+    suggestPackaging(first.role, affected, version),
+    suggestMesosVersion(cluster, first, version),
+  ].filter((each) => each !== undefined);
+  return advise`${setVersion}${qualifier}${requirements.length === 0 ? "" : " with "}${together(requirements)}${remark}`;
+}
+
+function listRoles(members: readonly Member[]): readonly Role[] {
+  return [...new Set(members.map(({ role }) => role))];
+}
+
+/** A packaging that provides the version, if the current packaging of an affected member doesn't. */
+function suggestPackaging(role: Role, affected: readonly Member[], version: Version): Advice | undefined {
+  // Only a cluster file can set `packaging`. Existing files, such as a zoo.cfg, have no such setting.
+  if (existingFilesAt(role) !== undefined) return undefined;
+  const memberWithoutPackage = affected.find((member) => !provides(member.packaging, version, member));
+  if (memberWithoutPackage === undefined) return undefined;
+  const packaging = Object.keys(role.target.packagings).find((name) => provides(name, version, memberWithoutPackage));
+  if (packaging === undefined) return undefined;
+  return onEach(listRoles(affected), (each) => assignment(each, "packaging", packaging));
+}
+
+/** The version of Mesos that a framework requires at `version`, if it would conflict with the current masters. */
+function suggestMesosVersion(cluster: Cluster, member: Member, version: Version): Advice | undefined {
+  if (member.role.kind !== "framework" || cluster.masters === undefined) return undefined;
+  const frameworkAtVersion = { ...member.role, members: [withRelease(member, version)] };
+  const [conflict] = versionConflicts(frameworkAtVersion, cluster.masters);
+  if (conflict === undefined) return undefined;
+  return advise`Mesos ${versionAdvice(cluster, [conflict.other], conflict.needs.version)}`;
 }
 
 function provides(packaging: string, version: Version, member: Member): boolean {
@@ -79,29 +97,32 @@ export function suggestVersion(
   member: Member,
   works: (member: Member) => boolean,
 ): Advice | undefined {
-  const { releases } = member.role.target;
+  const { releases, program } = member.role.target;
   // A version of Mesos applies to all masters and agents.
-  const { program } = member.role.target;
   const peers = cluster.roles.flatMap((role) =>
     role !== member.role && role.kind !== "ensemble" && role.target.program === program ? role.members.slice(0, 1) : [],
   );
   const isWorking = (version: Version): boolean =>
     works(withRelease(member, version)) && [member, ...peers].every((each) => keepsOptions(each, version));
+
   const later = releases.slice(releases.indexOf(member.version));
   const newer = recommendedVersion([member], later.filter(isWorking));
-  // `--as` asks what a version requires, and an older version is no answer to that.
-  const earlier = member.versionOrigin.kind === "derived" ? [] : releases.slice(0, -later.length);
+  // Only `check --as mesos=1.11.0` derives a version. That user wants to reach the version, so don't suggest an older one.
+  const isRequestedWithAs = member.versionOrigin.kind === "derived";
+  const earlier = isRequestedWithAs ? [] : releases.slice(0, -later.length);
   const best = newer ?? recommendedVersion([member], earlier.filter(isWorking).reverse());
   if (best === undefined) return undefined;
   const allWork = newer !== undefined && later.slice(later.indexOf(newer.version)).every(isWorking);
   return versionAdvice(cluster, [member], best.version, { qualifier: allWork ? " or newer" : "", remark: best.remark });
 }
 
+/** Whether the version has every option that the user has set for the member. */
 function keepsOptions(member: Member, version: Version): boolean {
-  const other = withRelease(member, version);
-  return [...member.settings.values()].every(
-    ({ keySpan, option }) => keySpan === undefined || optionOf(other, option.name) !== undefined,
-  );
+  const memberAtVersion = withRelease(member, version);
+  return [...member.settings.values()].every(({ keySpan, option }) => {
+    const isSetByUser = keySpan !== undefined;
+    return !isSetByUser || optionOf(memberAtVersion, option.name) !== undefined;
+  });
 }
 
 /** Makes an option meet a condition. A list keeps its items. Only names the option if any value will do. */
@@ -119,12 +140,19 @@ const recommendation = /(`[\w.-]+ = [^`]+`|(?<=\b(?:upgrade to|use) (?:[A-Z]\w+ 
 
 /** Reads a `help` of the target data, in which each setting or version is an alternative for the member's role. */
 export function targetAdvice(cluster: Cluster, member: Member, help: string | undefined): Advice | undefined {
-  const parts = help?.split(recommendation).map((part, index) => {
-    if (index % 2 === 0) return part;
-    if (part.startsWith("`")) return assignments(member.role, settingsIn(part));
-    const [since = ""] = part.split(" ");
-    const version = member.role.target.releases.find((each) => inVersionRange({ since }, each)) ?? since;
-    return versionAdvice(cluster, [member], version, { qualifier: part.slice(since.length) });
-  });
-  return either(parts ?? [], "");
+  if (help === undefined) return undefined;
+  // The pattern has one group, so `split` alternates between prose and recommendations.
+  const parts = help
+    .split(recommendation)
+    .map((part, index) => (index % 2 === 0 ? part : parseRecommendation(cluster, member, part)));
+  // The prose already connects the alternatives, so they need no separator. It adds only text, and no remedy.
+  return either(parts, "");
+}
+
+function parseRecommendation(cluster: Cluster, member: Member, text: string): Advice {
+  if (text.startsWith("`")) return assignments(member.role, settingsIn(text));
+  // "1.5 or newer" becomes the first release since 1.5, followed by " or newer".
+  const [since = ""] = text.split(" ");
+  const version = member.role.target.releases.find((each) => inVersionRange({ since }, each)) ?? since;
+  return versionAdvice(cluster, [member], version, { qualifier: text.slice(since.length) });
 }

@@ -13,6 +13,7 @@ import {
 } from "./old-tree.ts";
 import {
   MANIFEST,
+  NO_NODE,
   parentOf,
   validatePaths,
   topOf,
@@ -23,14 +24,11 @@ import {
 import { otherCluster, stray } from "./output-codes.ts";
 import { outputProblem, type OutputProblem } from "./problem.ts";
 
-/** Takes the place of a node's name for the files that belong to no node, such as the playbook. */
-export const NO_NODE = "";
-
 /** The effect of a compile on one node, or on the files that belong to no node. */
 export interface NodeComparison {
   /** A name, or `NO_NODE`. */
   readonly node: string;
-  /** The node's line in the new manifest; undefined if the node is no longer in the cluster. */
+  /** The node's line in the new manifest; undefined for `NO_NODE`, and if the node is no longer in the cluster. */
   readonly entry: string | undefined;
   /** Undefined if the node was not selected. */
   readonly files: FileComparison | undefined;

@@ -10,7 +10,7 @@ import {
   writtenFiles,
   type WrittenFile,
 } from "./manifest.ts";
-import { KEY, MANIFEST, parentOf, type ClusterOutput, type Output } from "./output.ts";
+import { KEY, MANIFEST, NO_NODE, parentOf, type ClusterOutput, type Output } from "./output.ts";
 import { directoryLookup, type OldTree } from "./old-tree.ts";
 import { locateFor } from "./output-folder.ts";
 import { damaged, unwritable } from "./output-codes.ts";
@@ -41,12 +41,17 @@ type Changes = AsyncIterable<ChangedFile | OutputProblem>;
 /** The files that mesosc wrote for a node, by path. Undefined if the node's manifest entry is damaged. */
 type WrittenFiles = ReadonlyMap<string, WrittenFile> | undefined;
 
+type SelectedNode = NodeComparison & { readonly files: FileComparison };
+
 /** The existing output directory, and the circumstances in which a difference from it isn't a change. */
 interface Baseline {
   readonly old: OldTree;
-  /** Without the digest key, the digests of secrets can't be compared. */
+  /** Whether the digest key was found, in the output directory or in secrets/. Comparing digests of secrets requires it. */
   readonly hasKey: boolean;
-  /** A fresh clone lacks the files that Git ignores, including the key. The manifest has their digests. */
+  /**
+   * A fresh clone lacks the files that Git ignores, although the manifest has their digests. It is recognized by the missing
+   * copy of the key in the output directory. `hasKey` is still true if secrets/ has the key.
+   */
   readonly isClone: boolean;
   /** The version of mesosc that wrote the directory. */
   readonly writtenBy: string;
@@ -124,34 +129,49 @@ async function* compareWith(baseline: Baseline, output: ClusterOutput, options: 
       continue;
     }
     const { node, entry, files } = comparison;
-    const oldEntry = old.manifest?.entries.get(node) ?? "";
-    // The common files have no entry. They are mesosc's own code, so those of a different version count as equivalent.
-    const isEquivalent = node === "" ? baseline.hasOtherPlaybook : areEquivalent(baseline, node, oldEntry, entry ?? "");
-    // The writer compares text, so it gets the old entry if the differences don't count.
-    if (entry !== undefined) manifest.addNode(isEquivalent ? oldEntry : entry);
+    // Removed nodes and the common files have no entry in the new manifest.
+    if (entry !== undefined) manifest.addNode(chooseEntry(baseline, node, entry));
+    // The files of a node that `--node` excludes aren't compared.
     if (files === undefined) continue;
 
     // Edited and foreign files are shown as diffs instead of problems.
     yield* files.problems.filter(({ code }) => code === damaged.code);
-
-    const written = writtenFiles(old.manifest, node);
-    const changed = selectChanges(baseline, files, comparison.ignored, written, options);
-    const hasDifferences = changed.length + files.removed.length > 0;
-    if (isEquivalent && differsOnlyInOwnCode(baseline, files, changed, written)) {
-      if (hasDifferences) options.onOtherCode?.(baseline.writtenBy);
-      continue;
+    for (const change of describeNodeChanges(baseline, { ...comparison, files }, options)) {
+      hasChangedFiles = true;
+      yield change;
     }
-    for (const file of changed) {
-      // The diff also shows the old content, which may be a secret even if the new content isn't.
-      const isSecret = file.secret || written?.get(file.path)?.secret === true;
-      yield describeChange(old, file.path, toSide(file), isSecret);
-    }
-    for (const { path, secret } of files.removed) yield describeChange(old, path, undefined, secret);
-    hasChangedFiles ||= hasDifferences;
   }
 
   // Any changed file also changes the manifest, so the manifest is reported only if nothing else differs.
   if (!hasChangedFiles && manifest.finish() === "changed") yield describeManifestChange(old);
+}
+
+/** The manifest writer compares text, so it gets the old entry if the differences from the new one don't count. */
+function chooseEntry(baseline: Baseline, node: string, newEntry: string): string {
+  const oldEntry = baseline.old.manifest?.entries.get(node) ?? "";
+  return areEquivalent(baseline, node, oldEntry, newEntry) ? oldEntry : newEntry;
+}
+
+function* describeNodeChanges(
+  baseline: Baseline,
+  comparison: SelectedNode,
+  options: CompareOptions,
+): Iterable<ChangedFile> {
+  const { old } = baseline;
+  const { node, files, ignored } = comparison;
+  const written = writtenFiles(old.manifest, node);
+  const changed = selectChanges(baseline, files, ignored, written, options);
+  if (changed.length === 0 && files.removed.length === 0) return;
+  if (differsOnlyInOwnCode(baseline, comparison, changed, written)) {
+    options.onOtherCode?.(baseline.writtenBy);
+    return;
+  }
+  for (const file of changed) {
+    // The diff also shows the old content, which may be a secret even if the new content isn't.
+    const isSecret = file.secret || written?.get(file.path)?.secret === true;
+    yield describeChange(old, file.path, toSide(file), isSecret);
+  }
+  for (const { path, secret } of files.removed) yield describeChange(old, path, undefined, secret);
 }
 
 /** Whether two manifest entries of a node are equal, apart from the digests that can't be compared. */
@@ -197,14 +217,20 @@ function ignorePrivateMode(old: OldTree, file: Output): readonly Output[] {
   return existing.text === file.content ? [] : [{ ...file, mode: existing.mode }];
 }
 
-/** For a node with equivalent entries: if nobody has touched its files, only mesosc's version can explain their differences. */
+/** If the configuration is the same and nobody has touched the files, only mesosc's version can explain their differences. */
 function differsOnlyInOwnCode(
-  { old, isOtherVersion }: Baseline,
-  { problems }: FileComparison,
+  baseline: Baseline,
+  { node, entry = "", files }: SelectedNode,
   changed: readonly Output[],
   written: WrittenFiles,
 ): boolean {
-  return isOtherVersion && problems.length === 0 && changed.every((file) => isIntact(old, file, written));
+  const { old, isOtherVersion, hasOtherPlaybook } = baseline;
+  if (!isOtherVersion || files.problems.length > 0) return false;
+  const areFilesIntact = (): boolean => changed.every((file) => isIntact(old, file, written));
+  // The common files have no entry to compare. All of them count as mesosc's own code.
+  if (node === NO_NODE) return hasOtherPlaybook && areFilesIntact();
+  const oldEntry = old.manifest?.entries.get(node) ?? "";
+  return areEquivalent(baseline, node, oldEntry, entry) && areFilesIntact();
 }
 
 /** Whether a file was neither deleted nor given a different mode after mesosc wrote it. An edit is reported as a problem. */

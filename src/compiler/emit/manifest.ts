@@ -12,7 +12,16 @@ import { isObject, itemsOf, JsonError, locateJson, parseJson } from "../../suppo
 import { describeUnparsable } from "../record/state-file.ts";
 import { decodeText, withoutMark } from "../text/decode.ts";
 import { contentDigest, fileDigests, octalMode, withFileDigests } from "./service-files.ts";
-import { contentOf, isSafeNode, isSafePath, MANIFEST, type Content, type Digest, type Output } from "./output.ts";
+import {
+  contentOf,
+  isSafeNode,
+  isSafePath,
+  MANIFEST,
+  NO_NODE,
+  type Content,
+  type Digest,
+  type Output,
+} from "./output.ts";
 import { damaged, newer, settings } from "./output-codes.ts";
 import { outputProblem, type OutputProblem } from "./problem.ts";
 import { kindOf } from "./system.ts";
@@ -302,10 +311,11 @@ function layOut(value: unknown): string {
   return headerText(value["mesosc"], value["cluster"], common) + lines.join(SEPARATOR) + FOOTER;
 }
 
-/** The files that mesosc wrote for a node, by path. The name "" selects the common files. Undefined if the entry is damaged. */
+/** The files that mesosc wrote for a node, by path. `NO_NODE` selects the common files. Undefined if the entry is damaged. */
 export function writtenFiles(old: Manifest | undefined, node: string): ReadonlyMap<string, WrittenFile> | undefined {
   const entry = old?.entries.get(node);
-  if (node === "") return byPath(itemsOf(parseJson(old?.common ?? "")).map((record) => writtenFile("", record)));
+  if (node === NO_NODE)
+    return byPath(itemsOf(parseJson(old?.common ?? "")).map((record) => writtenFile(NO_NODE, record)));
   if (entry === undefined) return new Map();
   const value = entryOf(node, entry);
   if (value === undefined || !Array.isArray(value["files"])) return undefined;
@@ -326,7 +336,7 @@ function writtenFile(node: string, record: unknown): WrittenFile | undefined {
   if (typeof path !== "string" || !(path === ".tar" || isSafePath(path))) return undefined;
   const text = (value: unknown): string | undefined => (typeof value === "string" ? value : undefined);
   return {
-    path: node === "" ? path.slice(1) : node + path,
+    path: node === NO_NODE ? path.slice(1) : node + path,
     secret: secret === true,
     digest: text(hmac ?? sha256),
     target: text(target),

@@ -5,6 +5,9 @@ import { reveal, Secret } from "../../support/secret.ts";
 import { escapes, pathConflict } from "./output-codes.ts";
 import { outputProblem, type OutputProblem } from "./problem.ts";
 
+/** Takes the place of a node's name for the files that belong to no node, such as the playbook. */
+export const NO_NODE = "";
+
 /** The content of a file. Only this module handles secrets as plain strings, because it writes them. */
 export interface Content {
   readonly content: string | Uint8Array;

@@ -14,7 +14,7 @@ import { pathExists } from "./system.ts";
 /** The number of files to write in one batch. Alternating between generating and writing for each node takes a tenth longer. */
 const batchSize = 500;
 
-/** Throws a system error if the output directory is read-only, so it is called only when something has to be written. */
+/** Returns the staging directory. Throws a system error if the output directory is read-only. */
 export type RequireStaging = () => Staging;
 
 export class Transaction {

@@ -1,6 +1,6 @@
 // Updates the files in an output directory: those of the nodes, the digest key, .gitignore and the manifest.
 import { appendFileSync, chmodSync, readdirSync, writeFileSync } from "node:fs";
-import { compareNodes, NO_NODE, validateCluster } from "./compare-node.ts";
+import { compareNodes, validateCluster } from "./compare-node.ts";
 import { createKey, digestWith, readKey, readKeyFile } from "./digest.ts";
 import { ignoreText } from "./ignore-file.ts";
 import {
@@ -12,7 +12,7 @@ import {
   type Manifest,
 } from "./manifest.ts";
 import type { OldTree } from "./old-tree.ts";
-import { IGNORE, KEY, MANIFEST, SOURCES, STAGING, type ClusterOutput, type Digest } from "./output.ts";
+import { IGNORE, KEY, MANIFEST, NO_NODE, SOURCES, STAGING, type ClusterOutput, type Digest } from "./output.ts";
 import { notOurs, settings } from "./output-codes.ts";
 import type { OutputFolder } from "./output-folder.ts";
 import { outputProblem, type OutputProblem } from "./problem.ts";

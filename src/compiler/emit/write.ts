@@ -3,6 +3,7 @@
 // This file creates and locks the directory, and reports system errors. update-files.ts changes the files in it.
 import { mkdirSync, rmdirSync } from "node:fs";
 import { dirname } from "node:path";
+import { trimTrailingSlashes } from "../../support/trailing-slashes.ts";
 import { STAGING, type ClusterOutput } from "./output.ts";
 import { busy, unwritable } from "./output-codes.ts";
 import { locateFor, type OutputFolder } from "./output-folder.ts";
@@ -11,8 +12,6 @@ import { closeStaging, openStaging, type Staging } from "./staging.ts";
 import { attempt, errnoOf, pathOf } from "./system.ts";
 import { updateFiles } from "./update-files.ts";
 import { failWith, type WriteOptions, type WriteOutcome } from "./write-outcome.ts";
-
-const trailingSlashes = /(?<=.)\/+$/;
 
 /**
  * Updates a directory so that it contains exactly the cluster's files, plus any foreign files that don't conflict. After a failure,
@@ -24,7 +23,7 @@ export async function writeOutput(
   directory: string,
   options: WriteOptions,
 ): Promise<WriteOutcome> {
-  const shown = directory.replace(trailingSlashes, "");
+  const shown = trimTrailingSlashes(directory);
   try {
     const folder = locateFor(output.trees, shown);
     if ("code" in folder) return failWith(folder);

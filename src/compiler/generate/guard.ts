@@ -1,4 +1,7 @@
-// The script that prevents a service from starting without its data. All init systems run it; its source is in targets/runtime/host/guard.
+// Generates the guard: the script that prevents a service from starting without its data. All init systems run it.
+//
+// Each service gets a short script with its own values, which loads a shared library. The sources of both are in
+// targets/runtime/host/guard. A "view" holds the values for the script's template, already quoted for the shell.
 import { memoize } from "../../support/memoize.ts";
 import { guardPath, stateDirectoriesOf, type StateDirectory } from "../model/state-directories.ts";
 import { render, type View } from "../targets/render.ts";
@@ -33,79 +36,98 @@ export function guardFiles(
     quoter.addOrigin({ kind: "written", span: member.role.span });
     const directories = stateDirectoriesOf(member);
     const context = { installation, drafts, directories, quoter };
-    return render(template ?? guard.values, {
+    const scriptTemplate = template ?? guard.values;
+    return render(scriptTemplate, {
       name: service.name,
       user: quoter.quote({ text: service.user }),
       startCommand: quoter.quote({ text: start.replaceAll("{service}", service.name) }),
-      directories: directories.map((directory, index) => directoryView(directory, index, context)),
-      files: directories.flatMap((directory, index) => fileViews(directory, index, context)),
+      directories: directories.map((directory, index) => createDirectoryView(directory, index, context)),
+      files: directories.flatMap((directory, index) => createFileViews(directory, index, context)),
     });
   }
 
   const facts = { path: guardPath(service.name), reader: "shell" } as const;
+  // The path has no placeholders to fill.
   const metadata = draftMetadata(facts, member, service.name, (text) => text);
-  return [createDraft(metadata, write), libraryDraft("guard.sh", codeOf(guard), member, service.name)];
+  return [createDraft(metadata, write), libraryDraft("guard.sh", readLibrary(guard), member, service.name)];
 }
 
-/** `code` reads the files on each access. */
-const codeOf = memoize(({ code }: GuardSource) => code);
+/** Cached, because `code` is a getter that reads the files on each access. */
+const readLibrary = memoize(({ code }: GuardSource) => code);
 
-function variableOf(index: number): string {
-  return `directory_${index + 1}`;
-}
-
-/** A shell word for a path in the directory with this index. `rest` is empty, or starts with a slash. */
-function pathIn(index: number, rest: string, quoter: Quoter): string {
-  return `"$${variableOf(index)}"${rest === "" ? "" : quoter.quote({ text: rest })}`;
-}
-
-function directoryView(directory: StateDirectory, index: number, context: Context): View {
-  const { fallback, setting, base, below, files } = directory;
+/**
+ * At each start, the script sets `variable` to the directory that it reads from `file` (under `key`), or else to `otherwise`.
+ * The data is in `path`, such as `"$directory_1"/version-2`, and its files match `patterns`.
+ */
+function createDirectoryView(directory: StateDirectory, index: number, context: Context): View {
+  const { fallback, setting, base: configuredPath, below: dataSubdirectory, files } = directory;
   const { directories, quoter } = context;
-  const source = sourceOf(directory, context);
-  const earlier = directories.slice(0, index).findIndex(({ option }) => option === fallback);
-  const fallsBack = earlier >= 0 && (source !== undefined || setting === undefined);
+  const source = findOptionSource(directory, context);
+  // An unset option can default to another, as `dataLogDir` does to `dataDir`. The script sets its variables in order, so
+  // it can only refer to an earlier one.
+  const fallbackIndex = directories.slice(0, index).findIndex(({ option }) => option === fallback);
+  // If the option is set but the script can't read it from a file, `otherwise` has to supply its value.
+  const isHardCoded = setting !== undefined && source === undefined;
+  const usesFallback = fallbackIndex >= 0 && !isHardCoded;
   return {
-    variable: variableOf(index),
-    otherwise: fallsBack ? pathIn(earlier, "", quoter) : quoter.quote({ text: base, origin: setting?.origin }),
+    variable: formatVariable(index),
+    otherwise: usesFallback
+      ? quotePath(fallbackIndex, "", quoter)
+      : quoter.quote({ text: configuredPath, origin: setting?.origin }),
     file: source === undefined ? "" : quoter.quote({ text: source.path, origin: setting?.origin }),
     key: source?.key === undefined ? "" : quoter.quote({ text: source.key }),
-    path: pathIn(index, below, quoter),
+    path: quotePath(index, dataSubdirectory, quoter),
     patterns: quoter.quote({ text: files.join(" ") }),
   };
 }
+
+const plainAbsolutePath = /^\/[\w./@+-]*$/;
 
 /**
  * The file from which the guard reads the option at each start, so that it follows manual edits: a properties file with its key, or
  * a file for this option alone. Undefined for a value that is relative or would be escaped there.
  */
-function sourceOf(
+function findOptionSource(
   { option, setting }: StateDirectory,
   { installation, drafts }: Context,
 ): { readonly path: string; readonly key?: string } | undefined {
-  if (setting !== undefined && !/^\/[\w./@+-]*$/.test(setting.text)) return undefined;
-  const own = drafts.find((draft) => setting !== undefined && draft.setting === setting);
-  if (own !== undefined) return { path: own.path };
+  if (setting !== undefined && !plainAbsolutePath.test(setting.text)) return undefined;
+  const optionFile = drafts.find((draft) => setting !== undefined && draft.setting === setting);
+  if (optionFile !== undefined) return { path: optionFile.path };
+  // A file whose template receives `settings`, such as zoo.cfg, lists the daemon's options.
   const properties = installation.layout.files.find(
     ({ reader, view = {} }) => reader === "properties" && Object.values(view).includes("settings"),
   );
   return properties && { path: fillPath(properties.path, installation), key: option };
 }
 
-/** The generated files next to the data, such as ZooKeeper's `myid`: links, and single lines without a secret. */
-function fileViews({ option, files }: StateDirectory, index: number, context: Context): View[] {
+/**
+ * The generated files that are lost together with the data, such as ZooKeeper's `myid`. The guard prints a command that
+ * restores them, so only links and single lines without a secret qualify.
+ */
+function createFileViews({ option, files: dataPatterns }: StateDirectory, index: number, context: Context): View[] {
   const { installation, drafts, quoter } = context;
-  if (files.length === 0) return [];
+  if (dataPatterns.length === 0) return [];
   const prefix = `{setting:${option}}`;
   return installation.layout.files.flatMap(({ path }): View[] => {
     if (!path.startsWith(`${prefix}/`)) return [];
     const draft = drafts.find((each) => each.path === fillPath(path, installation));
     if (draft === undefined) return [];
-    const own = new Quoter(draft.reader, "unmarked");
-    const text = draft.write(own).replace(/\n$/, "");
-    if (own.hasSecret || text.includes("\n")) return [];
+    // Render the file as it is written to disk, without the origin markers that `why` adds.
+    const fileQuoter = new Quoter(draft.reader, "unmarked");
+    const text = draft.write(fileQuoter).replace(/\n$/, "");
+    if (fileQuoter.hasSecret || text.includes("\n")) return [];
     const rest = fillPath(path.slice(prefix.length), installation);
-    const content = quoter.quote({ text, origin: own.origins[0] });
-    return [{ kind: draft.kind, path: pathIn(index, rest, quoter), content }];
+    const content = quoter.quote({ text, origin: fileQuoter.origins[0] });
+    return [{ kind: draft.kind, path: quotePath(index, rest, quoter), content }];
   });
+}
+
+function formatVariable(index: number): string {
+  return `directory_${index + 1}`;
+}
+
+/** A shell word for a path in the directory with this index. `rest` is empty, or starts with a slash. */
+function quotePath(index: number, rest: string, quoter: Quoter): string {
+  return `"$${formatVariable(index)}"${rest === "" ? "" : quoter.quote({ text: rest })}`;
 }

@@ -1,4 +1,8 @@
 // Reads the manifest of an output directory, and the records that a compile is compared with.
+//
+// The manifest has one *line* of text for each node, which is parsed into an *entry*. An entry has the node's *facts* (its
+// address, operating system and versions), the *records* of its services and bundles, and the list of its files.
+import { trimTrailingSlashes } from "../../support/trailing-slashes.ts";
 import { listOf, MalformedRecord, mapOf, optionalString, readString } from "../record/fields.ts";
 import type { ClusterRecord, NodeRecord } from "../record/record.ts";
 import { deployedRecord, type StateLine } from "../record/state-file.ts";
@@ -16,9 +20,20 @@ import { attempt, errnoOf } from "../emit/system.ts";
 import { systemReason } from "../emit/system-reason.ts";
 import { addServiceDigests } from "../compat/output/service-digests.ts";
 
+type Entry = Readonly<Record<string, unknown>>;
+
 /** Names a node whose compiled files are missing. They are needed because its entry in the manifest has no records. */
 export interface MissingFiles {
   readonly gone: string;
+}
+
+/** The manifest's facts about a node, other than its services. */
+export interface NodeFacts {
+  readonly address: string | undefined;
+  /** The oldest manifests have none. */
+  readonly os: string | undefined;
+  /** Keyed by service name. */
+  readonly releases: Readonly<Record<string, string>>;
 }
 
 /** A node whose entry in the manifest has no records. */
@@ -37,90 +52,13 @@ export interface OpenedOutput extends OutputLocation {
   readonly digestOf: DigestOf | undefined;
 }
 
-/** The deployed state, or else the last compile. Undefined if there is neither. Throws `OutputError` if the manifest is damaged. */
-export async function readBaseline(
-  output: OpenedOutput,
-  state: readonly StateLine[],
-  targets: Targets,
-  recoverNode: RecoverNode,
-): Promise<ClusterRecord | MissingFiles | undefined> {
-  const problem = manifestProblem(output);
-  if (problem !== undefined) throw new OutputError(problem);
-  return deployedRecord(state) ?? (await compiledCluster(output, targets, recoverNode));
-}
-
-/** Why an existing manifest can't be used. */
-function manifestProblem({ problem }: OpenedOutput): OutputProblem | undefined {
-  return problem?.code === damaged.code || problem?.code === newer.code ? problem : undefined;
-}
-
-async function compiledCluster(
-  output: OpenedOutput,
-  targets: Targets,
-  recoverNode: RecoverNode,
-): Promise<ClusterRecord | MissingFiles | undefined> {
-  const { root, manifest, digestOf } = output;
-  if (manifest === undefined) return undefined;
-  const nodes: NodeRecord[] = [];
-  const decode = settingsDecoder();
-  for (const [name, entry] of manifestLines(output)) {
-    const node =
-      validated(output, name, () => readNode(name, entry, digestOf, decode)) ??
-      (await recoverNode(unrecordedNode(name, entry), root, targets));
-    if ("gone" in node) return node;
-    const hasDigests = node.services.every(({ files }) => files !== undefined);
-    const addDigests = (): NodeRecord => addServiceDigests(node, entryOf(name, entry)?.["files"], targets);
-    nodes.push(hasDigests ? node : validated(output, name, addDigests));
-  }
-  return { cluster: manifest.cluster, nodes };
-}
-
-function* manifestLines({ root, shown, manifest }: OpenedOutput): Iterable<readonly [node: string, entry: string]> {
-  for (const line of manifest?.lines() ?? []) {
-    if (line === undefined) throw new OutputError(manifestDamage(root, shown));
-    yield line;
-  }
-}
-
-/** Adds the file and the line to an error in a node's entry. */
-function validated<Result>({ root, shown }: OpenedOutput, node: string, read: () => Result): Result {
-  try {
-    return read();
-  } catch (error) {
-    if (!(error instanceof MalformedRecord)) throw error;
-    throw new OutputError(manifestDamage(root, shown, { node, what: `in the entry for ${node}, ${error.message}` }));
-  }
-}
-
-/** The manifest's facts about a node, other than its services. */
-export interface NodeFacts {
-  readonly address: string | undefined;
-  /** The oldest manifests have none. */
-  readonly os: string | undefined;
-  /** Keyed by service name. */
-  readonly releases: Readonly<Record<string, string>>;
-}
-
-/** Throws `OutputError` if the directory has a damaged manifest. */
-export function nodeFacts(directory: string, shown: string): (node: string) => NodeFacts | undefined {
-  const output = openOutput(directory, shown);
-  const problem = manifestProblem(output);
-  if (problem !== undefined) throw new OutputError(problem);
-  const facts = new Map<string, NodeFacts>();
-  for (const [node, entry] of manifestLines(output)) {
-    const read = (): NodeFacts => factsIn(parsePrefix(node, entry, /,"(?:fixed":\{|files":\[)/));
-    facts.set(node, validated(output, node, read));
-  }
-  return (node) => facts.get(node);
-}
-
 /** `name` is the directory's name in messages. `keyFile` is its digest key in secrets/. */
 export function openOutput(directory: string, name = directory, keyFile?: string): OpenedOutput {
   return { ...openWithKey(directory, name, keyFile), keyFile };
 }
 
 function openWithKey(directory: string, name: string, keyFile: string | undefined): OpenedOutput {
-  const shown = name.replace(/(?<=.)\/+$/, "");
+  const shown = trimTrailingSlashes(name);
   let root = directory;
   try {
     const folder = locate(directory);
@@ -129,7 +67,7 @@ function openWithKey(directory: string, name: string, keyFile: string | undefine
     // Only its owner can read the key. For other users, secrets are reported as not compared.
     const key = attempt(() => readKey({ root, keyFile }), "EACCES");
     const digestOf = typeof key === "string" ? secretDigests(digestWith(key)) : undefined;
-    const manifest = intactManifest(root, shown);
+    const manifest = openIntactManifest(root, shown);
     if (manifest !== undefined && "code" in manifest)
       return { root, shown, manifest: undefined, problem: manifest, digestOf };
     return { root, shown, manifest, digestOf };
@@ -141,7 +79,7 @@ function openWithKey(directory: string, name: string, keyFile: string | undefine
 }
 
 /** Validates every line, even if the state file makes the manifest's records unnecessary. */
-function intactManifest(root: string, shown: string): OpenManifest | OutputProblem | undefined {
+function openIntactManifest(root: string, shown: string): OpenManifest | OutputProblem | undefined {
   const manifest = attempt(() => openManifest(root, shown), "EACCES", "EIO");
   if (manifest === undefined || "code" in manifest) return manifest;
   if ("errno" in manifest) {
@@ -152,18 +90,90 @@ function intactManifest(root: string, shown: string): OpenManifest | OutputProbl
   return manifest;
 }
 
-type Entry = Readonly<Record<string, unknown>>;
-
-/** Parses only the part before `rest`, because the list of files at the end makes up most of a node's line. */
-function parsePrefix(node: string, entry: string, rest = /,"files":\[/): Entry {
-  const end = entry.search(rest);
-  // `rest` can also match an option of the same name.
-  const parsed = (end < 0 ? undefined : entryOf(node, `${entry.slice(0, end)}}`)) ?? entryOf(node, entry);
-  if (parsed === undefined) throw new MalformedRecord("the JSON is invalid");
-  return parsed;
+/** The deployed state, or else the last compile. Undefined if there is neither. Throws `OutputError` if the manifest is damaged. */
+export async function readBaseline(
+  output: OpenedOutput,
+  state: readonly StateLine[],
+  targets: Targets,
+  recoverNode: RecoverNode,
+): Promise<ClusterRecord | MissingFiles | undefined> {
+  const problem = findManifestProblem(output);
+  if (problem !== undefined) throw new OutputError(problem);
+  return deployedRecord(state) ?? (await readLastCompile(output, targets, recoverNode));
 }
 
-function factsIn({ address, os, releases = {} }: Entry): NodeFacts {
+/** Why an existing manifest can't be used. */
+function findManifestProblem({ problem }: OpenedOutput): OutputProblem | undefined {
+  return problem?.code === damaged.code || problem?.code === newer.code ? problem : undefined;
+}
+
+async function readLastCompile(
+  output: OpenedOutput,
+  targets: Targets,
+  recoverNode: RecoverNode,
+): Promise<ClusterRecord | MissingFiles | undefined> {
+  const { root, manifest, digestOf } = output;
+  if (manifest === undefined) return undefined;
+  const nodes: NodeRecord[] = [];
+  // Long settings that bundles share are stored only in the first line that uses them, so lines must be read in order.
+  const restoreSharedSettings = settingsDecoder();
+  for (const [name, line] of readLines(output)) {
+    const recorded = withErrorLocation(output, name, () => readNode(name, line, digestOf, restoreSharedSettings));
+    const node = recorded ?? (await recoverNode(readUnrecordedNode(name, line), root, targets));
+    if ("gone" in node) return node;
+    const hasDigests = node.services.every(({ files }) => files !== undefined);
+    const addDigests = (): NodeRecord => addServiceDigests(node, entryOf(name, line)?.["files"], targets);
+    nodes.push(hasDigests ? node : withErrorLocation(output, name, addDigests));
+  }
+  return { cluster: manifest.cluster, nodes };
+}
+
+function* readLines({ root, shown, manifest }: OpenedOutput): Iterable<readonly [node: string, line: string]> {
+  for (const line of manifest?.lines() ?? []) {
+    if (line === undefined) throw new OutputError(manifestDamage(root, shown));
+    yield line;
+  }
+}
+
+/** Adds the file and the line to an error in a node's entry. */
+function withErrorLocation<Result>({ root, shown }: OpenedOutput, node: string, read: () => Result): Result {
+  try {
+    return read();
+  } catch (error) {
+    if (!(error instanceof MalformedRecord)) throw error;
+    throw new OutputError(manifestDamage(root, shown, { node, what: `in the entry for ${node}, ${error.message}` }));
+  }
+}
+
+/** Throws `OutputError` if the directory has a damaged manifest. */
+export function readNodeFacts(directory: string, shown: string): (node: string) => NodeFacts | undefined {
+  const output = openOutput(directory, shown);
+  const problem = findManifestProblem(output);
+  if (problem !== undefined) throw new OutputError(problem);
+  const facts = new Map<string, NodeFacts>();
+  for (const [node, line] of readLines(output)) {
+    const read = (): NodeFacts => readFacts(parsePrefix(node, line, endOfFacts));
+    facts.set(node, withErrorLocation(output, node, read));
+  }
+  return (node) => facts.get(node);
+}
+
+/** In a line, the facts are followed by the key `fixed`, then by the records, and last by the key `files`. */
+const endOfFacts = /,"(?:fixed":\{|files":\[)/;
+const endOfRecords = /,"files":\[/;
+
+/** Parses a line only up to `end`. That saves time, because the list of files makes up most of the line. */
+function parsePrefix(node: string, line: string, end: RegExp): Entry {
+  const length = line.search(end);
+  const prefix = length < 0 ? undefined : entryOf(node, `${line.slice(0, length)}}`);
+  if (prefix !== undefined) return prefix;
+  // Either `end` didn't match, or it matched a nested key, such as an option named `files`, which leaves invalid JSON.
+  const whole = entryOf(node, line);
+  if (whole === undefined) throw new MalformedRecord("the JSON is invalid");
+  return whole;
+}
+
+function readFacts({ address, os, releases = {} }: Entry): NodeFacts {
   return {
     address: optionalString(address, "address"),
     os: optionalString(os, "os"),
@@ -176,20 +186,29 @@ function readNode(
   name: string,
   line: string,
   digestOf: DigestOf | undefined,
-  decode: SettingsDecoder,
+  restoreSharedSettings: SettingsDecoder,
 ): NodeRecord | undefined {
-  const entry = parsePrefix(name, line);
-  const { address, os } = factsIn(entry);
+  const entry = parsePrefix(name, line, endOfRecords);
+  const { address, os } = readFacts(entry);
   if (entry["programs"] === undefined) return undefined;
   const services = listOf((each) => readService(each, digestOf))(entry["programs"], "programs");
-  const stored = listOf(decode)(entry["bundles"] ?? [], "bundles");
-  const bundles = stored.includes(undefined)
-    ? undefined
-    : listOf((each) => readBundle(each, digestOf))(stored, "bundles");
-  return { name, address, os, services, bundles };
+  return { name, address, os, services, bundles: readBundles(entry, digestOf, restoreSharedSettings) };
 }
 
-function unrecordedNode(name: string, line: string): UnrecordedNode {
-  const entry = parsePrefix(name, line);
-  return { ...factsIn(entry), name, entry };
+/** Undefined means that the node's bundles are unknown. */
+function readBundles(
+  entry: Entry,
+  digestOf: DigestOf | undefined,
+  restoreSharedSettings: SettingsDecoder,
+): NodeRecord["bundles"] {
+  const bundles = listOf(restoreSharedSettings)(entry["bundles"] ?? [], "bundles");
+  // Shared settings are lost if `compile --node` replaced the line that had them. Omitting only the affected bundle would
+  // claim that the node doesn't have it.
+  if (bundles.includes(undefined)) return undefined;
+  return listOf((each) => readBundle(each, digestOf))(bundles, "bundles");
+}
+
+function readUnrecordedNode(name: string, line: string): UnrecordedNode {
+  const entry = parsePrefix(name, line, endOfRecords);
+  return { ...readFacts(entry), name, entry };
 }

@@ -1,5 +1,6 @@
 // Loads the built-in targets and those in the directories given with `--targets`.
 import type { Disk } from "../../support/disk.ts";
+import { trimTrailingSlashes } from "../../support/trailing-slashes.ts";
 import { diagnose, type Diagnostic } from "../diagnostics/code.ts";
 import { targetInvalid } from "./codes.ts";
 import { upgradeTargetFiles } from "../compat/targets/target-files.ts";
@@ -24,7 +25,7 @@ export async function loadTargets(disk: Disk, folders: readonly string[], builti
   let all = builtin;
   let targets = linkTargets(builtin);
   for (const folder of folders) {
-    const uri = folder.replace(/(?<=.)\/+$/, "");
+    const uri = trimTrailingSlashes(folder);
     const raw = readTargetFolder(disk, folder, uri);
     if ([raw.targets, raw.platforms, raw.variables, raw.shapes, raw.clients].every(({ length }) => length === 0)) {
       const source = { uri, name: uri, text: "" };

@@ -10,12 +10,58 @@ import {
   type Advice,
 } from "../../diagnostics/advice.ts";
 import { usableNames } from "../../link/clients/uses.ts";
-import { membersOf, type Cluster, type Node } from "../../model/cluster.ts";
+import type { Client } from "../../model/clients/client.ts";
+import { membersOf, type Address, type Cluster, type Node } from "../../model/cluster.ts";
 import { sourceAddressesOf } from "../../model/network/connection-sources.ts";
 import { ownerOf } from "../clients/client-sessions.ts";
 
 /** The rules use the `fib` expression. */
 export const oldestKernel = "4.10";
+
+type AddressKinds = ReadonlySet<Address["kind"]>;
+
+/** Undefined if a node can't load the firewall. */
+export function firewallAdvice(cluster: Cluster): Advice | undefined {
+  const nodes = [...new Set(membersOf(cluster.roles).map(({ node }) => node))];
+  if (!nodes.every(({ platform }) => supportsFirewall(platform))) return undefined;
+  const nodeAddressKinds = new Set(nodes.flatMap((node) => sourceAddressesOf(cluster, node).map(({ kind }) => kind)));
+
+  const steps = [
+    advise`set ${assignment(clusterOwner, "firewall", "nftables")} in the cluster block`,
+    suggestNodeNetworks(cluster, nodeAddressKinds),
+    ...cluster.clients.map((client) => suggestClientAddresses(cluster, client, nodeAddressKinds)),
+    suggestOperatorsClient(cluster),
+  ].filter((step) => step !== undefined);
+  return together(steps, steps.length > 2 ? ";\n" : ", and ");
+}
+
+/** Rules can't match a DNS name, and a node needs an address in the family of each node that it connects to. */
+function suggestNodeNetworks(cluster: Cluster, nodeAddressKinds: AddressKinds): Advice | undefined {
+  const mixesFamilies = nodeAddressKinds.has("ipv4") && nodeAddressKinds.has("ipv6");
+  if (!nodeAddressKinds.has("name") && !mixesFamilies) return undefined;
+  const sources = assignment(clusterOwner, "source_addresses", `[${networks(cluster, "10.0.0.0/24")}]`);
+  return advise`add the nodes' networks (such as ${sources})`;
+}
+
+/** Rules admit a client by its IP addresses, so it needs one in each family that the nodes use. */
+function suggestClientAddresses(cluster: Cluster, client: Client, nodeAddressKinds: AddressKinds): Advice | undefined {
+  const clientAddressKinds = new Set(client.addresses.map(({ kind }) => kind));
+  const hasOnlyIpAddresses = clientAddressKinds.size > 0 && !clientAddressKinds.has("name");
+  const nodeFamilies = [...nodeAddressKinds].filter((kind) => kind !== "name");
+  if (hasOnlyIpAddresses && nodeFamilies.every((family) => clientAddressKinds.has(family))) return undefined;
+  const at = newValue(ownerOf(client), "at", networks(cluster, "10.30.0.0/24"));
+  return advise`give client ${client.name} IP addresses (such as \`at ${at}\`)`;
+}
+
+/** The firewall blocks undeclared clients, and `firewall-no-clients` reports each role that is left without any. */
+function suggestOperatorsClient(cluster: Cluster): Advice | undefined {
+  // For ZooKeeper alone, the declared clients are assumed to be enough. Mesos also has APIs and task ports to open.
+  if (cluster.masters === undefined && cluster.clients.length > 0) return undefined;
+  // The metrics ports are for a scraper, such as `client prometheus`, and not for operators.
+  const uses = usableNames(cluster.roles).filter((name) => name !== "metrics");
+  const client = exampleClient(cluster, "operators", "10.9.0.0/24", "uses", `[${uses.join(", ")}]`);
+  return together(["declare who may connect, for example", client], "\n");
+}
 
 export function supportsFirewall({ kernel }: Pick<Node["platform"], "kernel">): boolean {
   return kernel === undefined || inVersionRange({ since: oldestKernel }, kernel);
@@ -30,29 +76,4 @@ export function networks({ nodes }: Cluster, ipv4: string): string {
 export function exampleClient(cluster: Cluster, name: string, network: string, key: string, value: string): Advice {
   const isTaken = cluster.clients.some((client) => client.name === name);
   return clientDeclaration(isTaken ? `more_${name}` : name, networks(cluster, network), key, value);
-}
-
-/** Undefined if a node can't load the firewall. */
-export function firewallAdvice(cluster: Cluster): Advice | undefined {
-  const nodes = [...new Set(membersOf(cluster.roles).map(({ node }) => node))];
-  if (!nodes.every(({ platform }) => supportsFirewall(platform))) return undefined;
-  const kinds = new Set(nodes.flatMap((node) => sourceAddressesOf(cluster, node).map(({ kind }) => kind)));
-
-  const steps = [advise`set ${assignment(clusterOwner, "firewall", "nftables")} in the cluster block`];
-  if (kinds.has("name") || (kinds.has("ipv4") && kinds.has("ipv6"))) {
-    const sources = assignment(clusterOwner, "source_addresses", `[${networks(cluster, "10.0.0.0/24")}]`);
-    steps.push(advise`add the nodes' networks (such as ${sources})`);
-  }
-  for (const client of cluster.clients) {
-    const own = new Set(client.addresses.map(({ kind }) => kind));
-    if (own.size > 0 && !own.has("name") && [...kinds].every((kind) => kind === "name" || own.has(kind))) continue;
-    const at = newValue(ownerOf(client), "at", networks(cluster, "10.30.0.0/24"));
-    steps.push(advise`give client ${client.name} IP addresses (such as \`at ${at}\`)`);
-  }
-  if (cluster.masters !== undefined || cluster.clients.length === 0) {
-    const uses = usableNames(cluster.roles).filter((name) => name !== "metrics");
-    const client = exampleClient(cluster, "operators", "10.9.0.0/24", "uses", `[${uses.join(", ")}]`);
-    steps.push(together(["declare who may connect, for example", client], "\n"));
-  }
-  return together(steps, steps.length > 2 ? ";\n" : ", and ");
 }

@@ -63,8 +63,6 @@ export function needsExistingPath(product: ClientFacts | undefined, path: string
   return path !== "" && (product === undefined || product.name === "plain" || product.interactive === true);
 }
 
-// Where a client keeps its certificates and credentials on its own hosts.
-
 /** ACLs refer to the subject of a client's certificate, so it is the same on all hosts of the client. */
 export function certificateSubject(name: string): string {
   return `CN=${name}`;

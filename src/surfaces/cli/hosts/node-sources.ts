@@ -5,7 +5,7 @@ import type { FileStore } from "../../../readers/hosts/files/node-files.ts";
 import { isTree, treeIn } from "../../../readers/hosts/files/tree-in.ts";
 import { visible } from "../../../compiler/diagnostics/visible.ts";
 import { directoryStore } from "../../../readers/hosts/stores/directory-store.ts";
-import { nodeFacts } from "../../../compiler/output/read-output.ts";
+import { readNodeFacts } from "../../../compiler/output/read-output.ts";
 import { archiveName, readArchive } from "../../../readers/hosts/stores/read-archive.ts";
 import type { NodeSource } from "../../../readers/import/nodes/imported-node.ts";
 import { maxNodes } from "../../../support/limits.ts";
@@ -38,7 +38,7 @@ export async function* nodeSources(paths: readonly string[], folder: string): As
     if (status.isFile() && !archiveName.test(path))
       throw new NoNodes(`${visible(shown)} is not a tar archive, or a configuration of ZooKeeper or Mesos`);
     const isNode = status.isFile() || isTree(directoryStore(path));
-    const factsOf = nodeFacts(path, shown);
+    const factsOf = readNodeFacts(path, shown);
     let count = 0;
     const names = isNode ? [""] : readdirSync(path).sort();
     if (names.length > maxNodes)
