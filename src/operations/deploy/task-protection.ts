@@ -1,7 +1,8 @@
 // The parts of `plan.json` that protect running tasks: deadlines, drains, and registration with the masters.
 import { frameworkName } from "../../compiler/model/health.ts";
 import { durationOf } from "../../compiler/model/timing.ts";
-import { isSameValue, type Change } from "../../readers/records/compare.ts";
+import { isSameValue } from "../../readers/records/compare-values.ts";
+import type { Change } from "../../readers/records/compare-settings.ts";
 import { defaultOf, isServerList, printRecordValue } from "../../compiler/record/value.ts";
 import { downtimeBlocker, takesDown, type DowntimeLimits } from "../plan/steps/downtime.ts";
 import { replacesStore } from "../plan/certificates/store-changes.ts";

@@ -6,7 +6,9 @@ import { knownCodes } from "../../compiler/codes.generated.ts";
 import { diagnose, type Diagnostic } from "../../compiler/diagnostics/code.ts";
 import type { CheckedCluster, Node } from "../../compiler/model/cluster.ts";
 import { wayUnsafe } from "./codes.ts";
-import { compare, hostNameOf, withNewNames, type HostName, type NotCompared } from "../../readers/records/compare.ts";
+import { compare, indexHostNames, withNewNames } from "../../readers/records/compare.ts";
+import type { HostName } from "../../readers/records/compare-values.ts";
+import type { NotCompared } from "../../readers/records/compare-settings.ts";
 import { recordOf } from "../../compiler/record/record-of.ts";
 import type { ClusterRecord, NodeRecord } from "../../compiler/record/record.ts";
 import { unreachableHosts, type UnreachableHost } from "./unreachable-hosts.ts";
@@ -85,7 +87,7 @@ export function planChange(
   const { services, notCompared } = compare(previous, record, analysis.targets, files?.compareFiles);
   const all = classifyChanges(withDeployedFiles(services, cluster, analysis.host), cluster, diagnostics);
   const deployed = withNewNames(previous.nodes, record.nodes);
-  const hostName = hostNameOf([...previous.nodes, ...deployed, ...record.nodes]);
+  const hostName = indexHostNames([...previous.nodes, ...deployed, ...record.nodes]);
   const changes = withMovedServers(
     all.filter(({ host }) => host !== "unreached"),
     hostName,

@@ -2,7 +2,7 @@
 import { clockSkewed, memoryInsufficient, platformMismatch } from "./codes.ts";
 import type { Member, Node } from "../../compiler/model/cluster.ts";
 import { applies } from "../../compiler/model/conditions.ts";
-import { heapIn } from "../../readers/records/compare.ts";
+import { findMaxHeap } from "../../readers/records/compare-values.ts";
 import { daemonTitle } from "../../compiler/model/role-title.ts";
 import { jvmArguments } from "../../compiler/model/service-settings.ts";
 import { settingSpan } from "../../compiler/model/spans.ts";
@@ -43,7 +43,7 @@ export function systemRequirements(node: Node, services: readonly ServiceContext
 }
 
 function memoryRequirement(members: readonly Member[]): readonly Requirement[] {
-  const heapOf = (member: Member): number => heapIn(jvmArguments(member).map(String)) ?? 0;
+  const heapOf = (member: Member): number => findMaxHeap(jvmArguments(member).map(String)) ?? 0;
   const [largest] = members.toSorted((left, right) => heapOf(right) - heapOf(left));
   const total = Math.ceil(members.reduce((sum, member) => sum + heapOf(member), 0));
   if (largest === undefined || total === 0) return [];

@@ -3,7 +3,7 @@ import { diagnose, type Diagnostic } from "../../compiler/diagnostics/code.ts";
 import { addressOf } from "../clients/connection-settings.ts";
 import { groupBy } from "../../support/group-by.ts";
 import type { Cluster, Role } from "../../compiler/model/cluster.ts";
-import type { Change } from "../../readers/records/compare.ts";
+import type { Change } from "../../readers/records/compare-settings.ts";
 import type { RecordValue } from "../../compiler/record/record.ts";
 import { isAddress, isList, isRecordText, isServerList, printRecordValue } from "../../compiler/record/value.ts";
 import { leaderMissing, serviceDiffers, serviceDown, statusUnknown, type DifferenceData } from "./codes.ts";

@@ -15,13 +15,9 @@ import {
   serviceUnmanaged,
   statusUnknown,
 } from "./codes.ts";
-import {
-  compareServices,
-  isSameService,
-  unknownSettings,
-  type Change,
-  type HostName,
-} from "../../readers/records/compare.ts";
+import { isSameService } from "../../readers/records/compare.ts";
+import type { HostName } from "../../readers/records/compare-values.ts";
+import { compareServices, listUnknownSettings, type Change } from "../../readers/records/compare-settings.ts";
 import type { ClusterRecord, ServiceRecord } from "../../compiler/record/record.ts";
 import { describePredecessor } from "../../readers/records/predecessor.ts";
 import { emptyProbeResult, type ProbeResult } from "./probe-result.ts";
@@ -112,7 +108,7 @@ function inspectService(service: LiveService, files: HostFiles, hostName: HostNa
   const running = recordIn(files.running);
   if (running === undefined) return { service, probe, record: desired, notKnown: ["release"], changes: [] };
   const starting = recordIn(files.starting);
-  const unknown = [desired, running].flatMap((record) => unknownSettings(record, target));
+  const unknown = [desired, running].flatMap((record) => listUnknownSettings(record, target));
   const secrets = [...new Set(unknown.map(({ name }) => name))];
   return {
     service,

@@ -1,5 +1,5 @@
 // Prints the status of a cluster as text: the verdict, a row for each role, and the problems of each host.
-import { unknownSettings } from "../../readers/records/compare.ts";
+import { listUnknownSettings } from "../../readers/records/compare-settings.ts";
 import { describeNotCompared } from "../plan/changes/hidden-values.ts";
 import { groupBy } from "../../support/group-by.ts";
 import type { Palette } from "../../compiler/diagnostics/palette.ts";
@@ -104,7 +104,7 @@ function explanations(status: ClusterStatus, palette: Palette, width: number): r
 /** A line about the settings whose secrets are missing; empty if there are none. */
 export function printNotCompared({ services }: ClusterStatus): string {
   const settings = services.flatMap(({ service: { desired, member } }) =>
-    unknownSettings(desired, member.role.target).map((setting) => ({ service: desired.name, ...setting })),
+    listUnknownSettings(desired, member.role.target).map((setting) => ({ service: desired.name, ...setting })),
   );
   return describeNotCompared(settings)
     .map((sentence) => `${sentence}\n`)

@@ -1,6 +1,6 @@
 // Probes all services of a cluster concurrently, and compares the results with the cluster file.
 import type { Cluster } from "../../compiler/model/cluster.ts";
-import { compareServices } from "../../readers/records/compare.ts";
+import { compareServices } from "../../readers/records/compare-settings.ts";
 import { Slots } from "../../support/slots.ts";
 import { TextUnknown } from "../../support/secret.ts";
 import { probeCertificates } from "./presented-certificates.ts";

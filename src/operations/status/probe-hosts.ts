@@ -1,6 +1,6 @@
 // Adds health and leaders to the status from the hosts' files, by probing each service from its own host.
 import type { Node } from "../../compiler/model/cluster.ts";
-import { compareServices } from "../../readers/records/compare.ts";
+import { compareServices } from "../../readers/records/compare-settings.ts";
 import { Slots } from "../../support/slots.ts";
 import { divergedServers } from "./diverged-servers.ts";
 import { differencesIn, healthProblems, roleProblems } from "./find-problems.ts";

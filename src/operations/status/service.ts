@@ -16,7 +16,7 @@ import {
 import { healthOf } from "../../compiler/model/health.ts";
 import { passedText } from "../../compiler/model/secret-settings.ts";
 import { endpointOf, type HealthEndpoint } from "../../compiler/generate/endpoint.ts";
-import type { HostName } from "../../readers/records/compare.ts";
+import type { HostName } from "../../readers/records/compare-values.ts";
 import { serviceRecord } from "../../compiler/record/record-of.ts";
 import type { ServiceRecord } from "../../compiler/record/record.ts";
 import { ifKnown, isKnown, matches, type Text } from "../../support/secret.ts";

@@ -1,7 +1,7 @@
 // The status of a running cluster.
 import type { Diagnostic } from "../../compiler/diagnostics/code.ts";
 import type { Cluster } from "../../compiler/model/cluster.ts";
-import type { Change } from "../../readers/records/compare.ts";
+import type { Change } from "../../readers/records/compare-settings.ts";
 import { counterCodes, type CounterData } from "./counters/codes.ts";
 import type { ServiceRecord } from "../../compiler/record/record.ts";
 import type { BackupListing, UnknownListing } from "../backup/listing.ts";

@@ -1,9 +1,48 @@
-// Lists the text that the readers tolerate in zoo.cfg and myid although ZooKeeper doesn't, for the report of `import`.
+// Finds text in zoo.cfg and myid that ZooKeeper rejects or misreads, such as a blank after a server's address. The readers
+// tolerate such text, so `import` reports what it left out. Lint uses the same predicates.
 import { formatList } from "../../compiler/diagnostics/wording.ts";
 import { isServerKey, parseServerValue } from "../../compiler/record/server-line.ts";
 import type { Unused } from "./daemon-arguments.ts";
 import { findLostBackslashes, readPropertyEntries, trimLikeJava, type Property } from "./syntax/properties.ts";
 import type { Traced } from "./syntax/traced.ts";
+
+/** Yields one entry for trailing blanks and one for backslashes. An entry without names isn't reported. */
+export function* describeCleanedProperties({ text, origin }: Traced, file: string): Iterable<Unused> {
+  if (origin?.kind !== "file") return;
+  const properties = readPropertyEntries(text);
+
+  const keysWithBlank = properties.filter(hasHarmfulBlank).map(({ key }) => key);
+  yield {
+    names: keysWithBlank,
+    file,
+    reason: `the blank after ${formatList(keysWithBlank)}, with which current versions of ZooKeeper don't start`,
+  };
+
+  const hasLostBackslash = ({ valueAt }: Property): boolean =>
+    findLostBackslashes(text.slice(valueAt.start, valueAt.end)).length > 0;
+  const keysWithBackslash = properties.filter(hasLostBackslash).map(({ key }) => key);
+  yield {
+    names: keysWithBackslash,
+    file,
+    reason: `the single backslashes in ${formatList(keysWithBackslash)}, which ZooKeeper reads as escape sequences`,
+  };
+}
+
+/** ZooKeeper parses the first line of `myid` as a number, without trimming it. */
+export function* describeCleanedId({ text, origin }: Traced, file: string): Iterable<Unused> {
+  const [firstLine = ""] = text.split(/[\r\n]/);
+  if (origin?.kind !== "file" || isJavaLong(firstLine)) return;
+  yield { names: ["myid"], file, reason: "the characters around the server ID, with which ZooKeeper doesn't start" };
+}
+
+/** Whether a blank around the value stops current versions of ZooKeeper. Since 3.5, the values of membership keys aren't trimmed. */
+export function hasHarmfulBlank({ key, value }: Property): boolean {
+  if (!isMembershipKey(key) || trimLikeJava(value) === value) return false;
+  // Since 3.6, ZooKeeper trims a server's role, so a blank after `zk1:2888:3888:observer` is harmless.
+  const isAfterRole =
+    isServerKey(key) && parseServerValue(value).faults.some(({ kind }) => kind === "blank-after-role");
+  return !isAfterRole;
+}
 
 /** ZooKeeper takes any key with these prefixes for a group or a weight, even without a dot. */
 export function isGroupOrWeightKey(key: string): boolean {
@@ -15,33 +54,7 @@ export function isMembershipKey(key: string): boolean {
   return isServerKey(key) || isGroupOrWeightKey(key);
 }
 
-/** Versions with dynamic configuration trim every value except these. */
-export function hasHarmfulBlank({ key, value }: Property): boolean {
-  const endsWithRole =
-    isServerKey(key) && parseServerValue(value).faults.some(({ kind }) => kind === "blank-after-role");
-  return isMembershipKey(key) && trimLikeJava(value) !== value && !endsWithRole;
-}
-
-export function* describeCleanedProperties({ text, origin }: Traced, file: string): Iterable<Unused> {
-  if (origin?.kind !== "file") return;
-  const entries = readPropertyEntries(text);
-  const padded = entries.filter(hasHarmfulBlank).map(({ key }) => key);
-  const effect = "with which current versions of ZooKeeper don't start";
-  yield { names: padded, file, reason: `the blank after ${formatList(padded)}, ${effect}` };
-  const hasLostBackslash = ({ valueAt }: Property): boolean =>
-    findLostBackslashes(text.slice(valueAt.start, valueAt.end)).length > 0;
-  const escaped = entries.filter(hasLostBackslash).map(({ key }) => key);
-  const reason = `the single backslashes in ${formatList(escaped)}, which ZooKeeper reads as escape sequences`;
-  yield { names: escaped, file, reason };
-}
-
 /** Whether Java's `Long.parseLong` accepts the text. */
 export function isJavaLong(text: string): boolean {
   return /^[+-]?\d+$/.test(text) && BigInt.asIntN(64, BigInt(text)) === BigInt(text);
-}
-
-export function* describeCleanedId({ text, origin }: Traced, file: string): Iterable<Unused> {
-  const [firstLine = ""] = text.split(/[\r\n]/);
-  if (origin?.kind !== "file" || isJavaLong(firstLine)) return;
-  yield { names: ["myid"], file, reason: "the characters around the server ID, with which ZooKeeper doesn't start" };
 }

@@ -11,7 +11,7 @@ import { resolveOption, type ResolvedOption } from "./given-option.ts";
 import type { GivenOption, DaemonArguments } from "./daemon-arguments.ts";
 import { readLimits } from "./init/service-limits.ts";
 import { unknownDirectory } from "./unknown-values.ts";
-import { isSameValue } from "../records/compare.ts";
+import { isSameValue } from "../records/compare-values.ts";
 
 /** Option names are resolved in `version`, or else in the latest version that has them. `address` is the node's address. */
 export function daemonRecord(daemon: DaemonArguments, version: Version | undefined, address?: string): ServiceRecord {

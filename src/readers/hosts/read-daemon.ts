@@ -14,7 +14,7 @@ import { nameOf, type NodeFiles } from "./files/node-files.ts";
 import type { DaemonArguments } from "./daemon-arguments.ts";
 import { createDraft, ownScriptOf, type DaemonDraft } from "./daemon-draft.ts";
 import { parseProperties } from "./syntax/properties.ts";
-import { unresolvedLogs, readJava } from "./read-java.ts";
+import { describeUnresolvedLogs, readJava } from "./read-java.ts";
 import { launchToKeep, resolveRelativePaths } from "./read-launch.ts";
 import { hasVariables, readSettingsFile } from "./read-settings.ts";
 import { siblingPath } from "./overrides.ts";
@@ -65,7 +65,7 @@ export function readDaemon(
     secrets,
     id,
     behavior,
-    unused: [...daemon.unused, ...unresolvedLogs(daemon), ...unused],
+    unused: [...daemon.unused, ...describeUnresolvedLogs(daemon), ...unused],
     missing: missingFiles(daemon, located),
     written: { ...daemon.written, jvm: writtenJvm, id: writtenId },
   };

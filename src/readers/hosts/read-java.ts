@@ -1,4 +1,5 @@
 // Reads a daemon's JVM settings: the Java installation, its arguments, and the system properties that are daemon options.
+// The `read…` functions record their results in the draft. A word is one argument of a command.
 import { optionOfProperty } from "../../compiler/model/java/system-properties.ts";
 import type { OptionFacts } from "../../compiler/catalog/option.ts";
 import type { DaemonTarget } from "../../compiler/targets/target.ts";
@@ -17,44 +18,104 @@ import { traceVariables, traceWords } from "./syntax/written.ts";
 export interface JavaSettings {
   /** Without the system properties that are options of the daemon. */
   readonly jvm: readonly string[];
-  /** With those system properties. */
+  /** With those system properties, and with the place where each argument is written. */
   readonly written: readonly Traced[];
 }
 
-/** `after` holds the JVM arguments that the command passes to the daemon's start script. */
-export function readJava(daemon: DaemonDraft, after: readonly string[]): JavaSettings {
+/**
+ * `scriptWords` are the JVM arguments that the command passes to the daemon's start script. Call this after the daemon's files
+ * are read, because it needs their variables, and their options take precedence over system properties.
+ */
+export function readJava(daemon: DaemonDraft, scriptWords: readonly string[]): JavaSettings {
   readJavaHome(daemon);
-  const written = withLastSizes(readJvmWords(daemon, after));
-  return { jvm: takeOptions(daemon, written), written };
+  const words = dropOverriddenSizes(readJvmWords(daemon, scriptWords));
+  return { jvm: extractOptions(daemon, words), written: words };
 }
 
-function readJvmWords(daemon: DaemonDraft, after: readonly string[]): readonly Traced[] {
-  const { jvm, command } = daemon.found;
-  if (jvm !== undefined) {
+/** The generic packaging runs Java directly, without a package's start script that adds or interprets arguments. */
+function hasGenericPackaging({ found }: DaemonDraft): boolean {
+  return found.launch !== undefined;
+}
+
+/** Sets `JAVA_HOME` so that the generated service runs the same Java. */
+function readJavaHome(daemon: DaemonDraft): void {
+  const { found, environment } = daemon;
+  const { before: javaCommand, layout } = found;
+  const java = javaCommand.find(isJava);
+  if (java === undefined || keepsJavaHome(daemon, java)) return;
+  // The packaging's start script runs this Java, whatever is on the PATH.
+  if (java === layout.installed?.java) return;
+  // `/usr/bin/java` is a link to the default Java, so `/usr` isn't its home.
+  const homeFromCommand = java === "/usr/bin/java" ? undefined : parseJavaHome(java);
+  const home = homeFromCommand ?? parseJavaHome(findNonDefaultJava(daemon));
+  if (home === undefined) environment.delete("JAVA_HOME");
+  else environment.set("JAVA_HOME", home);
+}
+
+/** An existing `JAVA_HOME` is kept, unless the command bypasses it by running a different Java directly. */
+function keepsJavaHome(daemon: DaemonDraft, java: string): boolean {
+  const home = daemon.environment.get("JAVA_HOME");
+  if (home === undefined) return false;
+  return !hasGenericPackaging(daemon) || normalize(`${home}/bin/java`) === normalize(java);
+}
+
+const javaInHome = /^(\/.+)\/bin\/java$/;
+
+function parseJavaHome(java = ""): string | undefined {
+  return java.includes(unknownText) ? undefined : javaInHome.exec(normalize(java))?.[1];
+}
+
+/** The Java that runs, unless the generated service finds it too. The default Java isn't pinned, because updates move it. */
+function findNonDefaultJava({ service, hostFiles, environment }: DaemonDraft): string | undefined {
+  const { executable, defaultJava } = installationOf(service.file, hostFiles) ?? {};
+  return executable === defaultJava || environment.has("PATH") ? undefined : executable;
+}
+
+function readJvmWords(daemon: DaemonDraft, scriptWords: readonly string[]): readonly Traced[] {
+  const { jvm: genericWords, command } = daemon.found;
+  // With the generic packaging, the command has all arguments.
+  if (genericWords !== undefined) {
     if (command !== undefined) noteSecret(daemon, "jvm", command.file);
-    // The generic packaging has no start script that adds or interprets anything.
-    return traceInCommand(daemon, [...jvm, ...after]);
+    return traceInCommand(daemon, [...genericWords, ...scriptWords]);
   }
   readLogging(daemon);
-  readStartWords(daemon);
+  readScriptVariables(daemon);
+  return mergeUserWords(daemon, scriptWords);
+}
+
+/** The arguments from variables such as `JVMFLAGS`, then those from the command. Omits those that mesosc's templates add. */
+function mergeUserWords(daemon: DaemonDraft, scriptWords: readonly string[]): readonly Traced[] {
+  const { ownJvmWords: templateWords = [] } = daemon.found.layout;
+  const fromVariables = [...daemon.jvmVariables.values()].flat().filter(({ text }) => !templateWords.includes(text));
   // Some scripts copy a variable's words to the command. Plain deduplication would break `--add-opens A --add-opens B`.
-  const { ownJvmWords = [] } = daemon.found.layout;
-  const fromVariables = [...daemon.jvmVariables.values()].flat().filter(({ text }) => !ownJvmWords.includes(text));
-  const known = new Set([...fromVariables.map(toText), ...ownJvmWords]);
-  const fromCommand = [...after, ...wordsBefore(daemon)].filter((word) => !known.has(word));
+  const known = new Set([...fromVariables.map(toText), ...templateWords]);
+  const fromCommand = [...scriptWords, ...listCommandWords(daemon)].filter((word) => !known.has(word));
   return [...fromVariables, ...traceInCommand(daemon, fromCommand)];
 }
 
-/** Start scripts pass `-J-Xmx1g` on as `-Xmx1g`. */
+/** The JVM arguments before the main class, excluding those that the start script adds itself. */
+function listCommandWords({ found, files }: DaemonDraft): readonly string[] {
+  const { before: javaCommand, target, layout, environment } = found;
+  const addedByScript = (layout.startWords ?? []).map((word) => expandText(word, files, environment));
+  const jvmWords = jvmWordsIn(javaCommand);
+  return javaCommand
+    .filter((word) => jvmWords.includes(word) || findOption(word, target) !== undefined)
+    .filter((word) => !addedByScript.some((pattern) => isLike(word, pattern)));
+}
+
+/** Finds where each word is written in the command. Start scripts pass `-J-Xmx1g` on as `-Xmx1g`. */
 function traceInCommand({ found: { command } }: DaemonDraft, words: readonly string[]): readonly Traced[] {
-  const written = command?.written.words ?? [];
+  const commandWords = command?.written.words ?? [];
   return traceWords(
     words,
-    written.map((word) => (word.text.startsWith("-J-") ? slice(word, "-J".length) : word)),
+    commandWords.map((word) => (word.text.startsWith("-J-") ? slice(word, "-J".length) : word)),
   );
 }
 
-/** `word` is `-Dname=value`. If the name ends with that of the option, the rest of it is a prefix. */
+/**
+ * Splits a system property into a prefix, a name and a value. For the option `snapCount`, `-Dzookeeper.snapCount=9` has the
+ * prefix `-Dzookeeper.`. If the property's name doesn't end with `option`, the prefix is `-D`.
+ */
 function parseSystemProperty(word: Traced, option = ""): Setting {
   const end = word.text.indexOf("=");
   const start = option !== "" && word.text.endsWith(option, end) ? end - option.length : "-D".length;
@@ -63,132 +124,120 @@ function parseSystemProperty(word: Traced, option = ""): Setting {
 
 /** Reads `-Dzookeeper.root.logger=INFO,ROLLINGFILE`, and the log directory. */
 function readLogging(daemon: DaemonDraft): void {
-  const given = variablesAndProperties(daemon);
-  for (const { name, instead } of daemon.found.layout.reservedVariables ?? []) {
+  const settings = indexVariablesAndProperties(daemon);
+  for (const { name, instead: equivalentSetting } of daemon.found.layout.reservedVariables ?? []) {
     // Variables were already recorded when their files were read.
-    const written = name.startsWith("-D") ? given.get(name) : undefined;
-    if (written !== undefined) addReserved(daemon, { name, value: written.text, file: daemon.file, written }, instead);
-    if (daemon.logDestinations.size > 0) readLogDirectory(daemon, name, given);
+    const written = name.startsWith("-D") ? settings.get(name) : undefined;
+    if (written !== undefined)
+      addReserved(daemon, { name, value: written.text, file: daemon.file, written }, equivalentSetting);
+    // The directory matters only if the daemon logs to a file, which `addReserved` has recorded by now.
+    if (daemon.logDestinations.size > 0) readLogDirectory(daemon, name, settings);
   }
 }
 
 /** System properties are keyed as `-Dname`. */
-function variablesAndProperties(daemon: DaemonDraft): ReadonlyMap<string, Setting> {
+function indexVariablesAndProperties(daemon: DaemonDraft): ReadonlyMap<string, Setting> {
   const { found, variables, environment, written } = daemon;
-  const given = new Map([...variables, ...traceVariables(environment, [...written.names.values()])]);
+  const settings = new Map([...variables, ...traceVariables(environment, [...written.names.values()])]);
   for (const word of traceInCommand(daemon, found.before)) {
     const name = /^(-D[^=]+)=.*$/.exec(word.text)?.[1];
-    if (name !== undefined) given.set(name, parseSystemProperty(word));
+    if (name !== undefined) settings.set(name, parseSystemProperty(word));
   }
-  return given;
+  return settings;
 }
 
 /** The name follows from `logger`: `-Dzookeeper.log.dir` from `-Dzookeeper.root.logger`, `ZOO_LOG_DIR` from `ZOO_LOG4J_PROP`. */
-function readLogDirectory(daemon: DaemonDraft, logger: string, given: ReadonlyMap<string, Setting>): void {
+function readLogDirectory(daemon: DaemonDraft, logger: string, settings: ReadonlyMap<string, Setting>): void {
   const name = logger.replace("root.logger", "log.dir").replace("LOG4J_PROP", "LOG_DIR");
-  const directory = given.get(name);
+  const directory = settings.get(name);
   if (name === logger || directory?.text.startsWith("/") !== true) return;
   if (!daemon.options.has("log_dir")) addOption(daemon, "log_dir", normalize(directory.text), daemon.file, directory);
   daemon.environment.delete(name);
 }
 
-/** Sets `JAVA_HOME` so that the generated service runs the same Java. */
-function readJavaHome(daemon: DaemonDraft): void {
-  const { found, environment } = daemon;
-  const java = found.before.find(isJava);
-  const given = environment.get("JAVA_HOME");
-  if (java === undefined || (given !== undefined && found.launch === undefined)) return;
-  if (given !== undefined && normalize(`${given}/bin/java`) === normalize(java)) return;
-  // The packaging's start script runs this Java, whatever is on the PATH.
-  if (java === found.layout.installed?.java) return;
-  const home = homeOf(java === "/usr/bin/java" ? "java" : java) ?? homeOf(foundOnPath(daemon));
-  if (home === undefined) environment.delete("JAVA_HOME");
-  else environment.set("JAVA_HOME", home);
-}
+/** Captures `-Dname=` and `VARIABLE` in `-Dname=${VARIABLE}` or `-Dname=${VARIABLE:-default}`. */
+const propertyFromVariable = /^(-D[\w.]+=)\$\{(\w+)(?::-\w+)?\}$/;
 
-function homeOf(java = ""): string | undefined {
-  return java.includes(unknownText) ? undefined : /^(\/.+)\/bin\/java$/.exec(normalize(java))?.[1];
-}
-
-/** The Java that runs, unless the generated service finds it too. The default Java isn't pinned, because updates move it. */
-function foundOnPath({ service, hostFiles, environment }: DaemonDraft): string | undefined {
-  const { executable, defaultJava } = installationOf(service.file, hostFiles) ?? {};
-  return executable === defaultJava || environment.has("PATH") ? undefined : executable;
-}
-
-/** Start scripts pass variables as `-Dname=${VARIABLE}`, so a non-default value in the command is imported as that variable. */
-function readStartWords({ found: { before, layout }, environment, files }: DaemonDraft): void {
-  for (const word of layout.startWords ?? []) {
-    const [, start = "", variable] = /^(-D[\w.]+=)\$\{(\w+)(?::-\w+)?\}$/.exec(word) ?? [];
-    const actual = before.findLast((each) => each.startsWith(start));
+/** Start scripts pass variables as system properties, so a non-default value in the command is imported as that variable. */
+function readScriptVariables({ found: { before: javaCommand, layout }, environment, files }: DaemonDraft): void {
+  for (const addedByScript of layout.startWords ?? []) {
+    const [, prefix = "", variable] = propertyFromVariable.exec(addedByScript) ?? [];
+    const actual = javaCommand.findLast((word) => word.startsWith(prefix));
     if (variable === undefined || actual === undefined || actual.includes(unknownText)) continue;
-    if (actual !== expandText(word, files, [])) environment.set(variable, actual.slice(start.length));
+    const isDefault = actual === expandText(addedByScript, files, []);
+    if (!isDefault) environment.set(variable, actual.slice(prefix.length));
   }
 }
 
-/** The JVM arguments before the main class, excluding those that the start script adds itself. */
-function wordsBefore({ found: { before, target, layout, environment }, files }: DaemonDraft): readonly string[] {
-  const added = (layout.startWords ?? []).map((word) => expandText(word, files, environment));
-  const own = jvmWordsIn(before);
-  return before
-    .filter((word) => own.includes(word) || optionIn(word, target) !== undefined)
-    .filter((word) => !added.some((pattern) => isLike(word, pattern)));
-}
+const sizeFlag = /^-Xm[nsx](?=\d)/;
 
 /** If `-Xmx`, `-Xms` or `-Xmn` is repeated, Java uses the last one. */
-function withLastSizes(words: readonly Traced[]): readonly Traced[] {
+function dropOverriddenSizes(words: readonly Traced[]): readonly Traced[] {
   return words.filter((word, index) => {
-    const size = /^-Xm[nsx](?=\d)/.exec(word.text)?.[0];
+    const size = sizeFlag.exec(word.text)?.[0];
     return size === undefined || !words.slice(index + 1).some((later) => later.text.startsWith(size));
   });
 }
 
 /** Records the system properties that are daemon options, and returns the remaining words. */
-function takeOptions(daemon: DaemonDraft, words: readonly Traced[]): readonly string[] {
+function extractOptions(daemon: DaemonDraft, words: readonly Traced[]): readonly string[] {
   const { target } = daemon.found;
   const configured = new Set(daemon.options.keys());
-  const others: string[] = [];
-  for (const written of words) {
-    const word = written.text;
-    const option = optionIn(word, target);
-    if (option === undefined || staysJvmOption(word, option, daemon)) {
-      if (word.includes(unknownText)) addUnknown(daemon, word.replaceAll(unknownText, "…"), daemon.file);
-      else others.push(word);
+  const remaining: string[] = [];
+  for (const word of words) {
+    const { text } = word;
+    const option = findOption(text, target);
+    if (option === undefined || staysJvmOption(text, option, daemon)) {
+      if (text.includes(unknownText)) addUnknown(daemon, text.replaceAll(unknownText, "…"), daemon.file);
+      else remaining.push(text);
       continue;
     }
     const facts = target.options.get(option);
     // The configuration file takes precedence, unless the daemon reads the option only as a system property.
     if (configured.has(option) && facts?.systemProperty === undefined) continue;
-    const property = parseSystemProperty(written, option);
-    addOption(daemon, option, decimal(property.text, facts), daemon.file, property);
-    const given = daemon.found.launch && daemon.options.get(option);
-    if (given !== undefined) daemon.options.set(option, { ...given, property: { word, index: others.length } });
+    const property = parseSystemProperty(word, option);
+    addOption(daemon, option, toDecimal(property.text, facts), daemon.file, property);
+    if (hasGenericPackaging(daemon)) rememberPosition(daemon, option, text, remaining.length);
   }
-  return others;
+  return remaining;
 }
 
+/** The version isn't known yet. If it lacks the option, `withVendorProperties` puts `word` back among the JVM arguments at `index`. */
+function rememberPosition({ options }: DaemonDraft, name: string, word: string, index: number): void {
+  const option = options.get(name);
+  if (option !== undefined) options.set(name, { ...option, property: { word, index } });
+}
+
+const dotSegment = /\/\.\.?\//;
+
 /** The generic packaging keeps a path that the option would reject, such as `-Dlog4j.configuration=log4j.properties`. */
-function staysJvmOption(word: string, option: string, { found }: DaemonDraft): boolean {
-  if (found.launch === undefined) return false;
-  const { type, pattern } = found.target.options.get(option) ?? {};
+function staysJvmOption(word: string, option: string, daemon: DaemonDraft): boolean {
+  if (!hasGenericPackaging(daemon)) return false;
+  const { type, pattern } = daemon.found.target.options.get(option) ?? {};
   const value = word.slice(word.indexOf("=") + 1);
-  return type === "path" && (!new RegExp(pattern ?? "^/").test(value) || /\/\.\.?\//.test(value));
+  return type === "path" && (!new RegExp(pattern ?? "^/").test(value) || dotSegment.test(value));
 }
 
 /** The option that `-Dname=value` sets. */
-function optionIn(word: string, target: DaemonTarget): string | undefined {
+function findOption(word: string, target: DaemonTarget): string | undefined {
   const property = /^-D([^=]+)=/.exec(word)?.[1];
   return property === undefined ? undefined : optionOfProperty(target, property);
 }
 
+const hexadecimal = /^(?:0x|#)([\da-f]+)$/i;
+
 /** Java's `Integer.getInteger` also takes `0x9fffff`. */
-function decimal(text: string, option: OptionFacts | undefined): string {
-  const [, digits] = /^(?:0x|#)([\da-f]+)$/i.exec(text) ?? [];
+function toDecimal(text: string, option: OptionFacts | undefined): string {
+  const [, digits] = hexadecimal.exec(text) ?? [];
   return digits === undefined || option?.type === "string" ? text : String(Number.parseInt(digits, 16));
 }
 
 /** Reports a log file whose directory is unknown. */
-export function unresolvedLogs({ found: { target }, logDestinations, options }: DaemonDraft): readonly Unused[] {
+export function describeUnresolvedLogs({
+  found: { target },
+  logDestinations,
+  options,
+}: DaemonDraft): readonly Unused[] {
   if (options.has("log_dir")) return [];
   return [...logDestinations].map(([destination, file]) => ({
     names: [destination],

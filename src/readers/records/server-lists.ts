@@ -1,5 +1,5 @@
 // Compares the `server.N` lists of ZooKeeper servers, which show whether the servers run as one ensemble.
-import type { HostName } from "./compare.ts";
+import type { HostName } from "./compare-values.ts";
 import type { ServiceRecord } from "../../compiler/record/record.ts";
 import { peerPortsOf } from "../../compiler/record/server-address.ts";
 import { isServerKey, serverKey } from "../../compiler/record/server-line.ts";

@@ -1,7 +1,8 @@
 // Finds the deployed keys and truststores in the certificate directory, because records have only their digests.
 import type { CompilerHost } from "../../../compiler/link/values/compiler-host.ts";
 import type { Cluster } from "../../../compiler/model/cluster.ts";
-import type { Change, ServiceChange } from "../../../readers/records/compare.ts";
+import type { ServiceChange } from "../../../readers/records/compare.ts";
+import type { Change } from "../../../readers/records/compare-settings.ts";
 import { certificateId, storeFiles, storesOf } from "../../../compiler/record/tls-stores.ts";
 import { SecretDigest } from "../../../support/secret.ts";
 import { PemFile, truststoreOf } from "./pem-file.ts";

@@ -1,5 +1,6 @@
 // How the certificate and the truststore of a service with `tls = true` change.
-import { isSameValue, type Change } from "../../../readers/records/compare.ts";
+import { isSameValue } from "../../../readers/records/compare-values.ts";
+import type { Change } from "../../../readers/records/compare-settings.ts";
 import type { RecordValue, ServiceRecord } from "../../../compiler/record/record.ts";
 import { certificatesOf, storeFiles, storesOf, storeValue } from "../../../compiler/record/tls-stores.ts";
 import type { StoreFacts } from "../../../compiler/targets/facts/rollout-facts.ts";

@@ -1,6 +1,7 @@
 // Finds the ensembles and masters whose data no member keeps after the change.
 import { joinNames } from "../../../compiler/link/names/collapse-ranges.ts";
-import { isSameService, type HostName } from "../../../readers/records/compare.ts";
+import { isSameService } from "../../../readers/records/compare.ts";
+import type { HostName } from "../../../readers/records/compare-values.ts";
 import type { NodeRecord, ServiceRecord } from "../../../compiler/record/record.ts";
 import { serverKey } from "../../../compiler/record/server-line.ts";
 import { peersOf, shareEndpoint } from "../../../readers/records/server-lists.ts";

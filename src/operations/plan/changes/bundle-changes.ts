@@ -5,7 +5,8 @@ import { servicesOn } from "../../../compiler/generate/node-drafts.ts";
 import type { Bundle } from "../../../compiler/generate/tree.ts";
 import { joinNames } from "../../../compiler/link/names/collapse-ranges.ts";
 import type { CheckedCluster, Node } from "../../../compiler/model/cluster.ts";
-import { isSameValue, type NotCompared } from "../../../readers/records/compare.ts";
+import { isSameValue } from "../../../readers/records/compare-values.ts";
+import type { NotCompared } from "../../../readers/records/compare-settings.ts";
 import { isFirewall, parseRule } from "../../../compiler/record/firewall-rules.ts";
 import {
   driftedFiles,

@@ -3,7 +3,7 @@ import { visible } from "../../../compiler/diagnostics/visible.ts";
 import { formatList } from "../../../compiler/diagnostics/wording.ts";
 import type { Member, Setting } from "../../../compiler/model/cluster.ts";
 import { optionOf } from "../../../compiler/model/member-settings.ts";
-import type { Change, NotCompared } from "../../../readers/records/compare.ts";
+import type { Change, NotCompared } from "../../../readers/records/compare-settings.ts";
 import type { RecordValue } from "../../../compiler/record/record.ts";
 import { isList, isRecordText } from "../../../compiler/record/value.ts";
 import { Secret, SecretDigest } from "../../../support/secret.ts";

@@ -1,5 +1,5 @@
 // Servers that move between ensembles. They must not bring their data, so they leave the old ensemble and join the new one empty.
-import type { HostName } from "../../../readers/records/compare.ts";
+import type { HostName } from "../../../readers/records/compare-values.ts";
 import { peersOf } from "../../../readers/records/server-lists.ts";
 import { groupBy, without } from "../../../support/group-by.ts";
 import { groupOf } from "../groups.ts";

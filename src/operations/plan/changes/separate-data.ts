@@ -1,6 +1,7 @@
 // Detects servers that form one ensemble in the cluster file, but are deployed as separate ensembles with their own data.
 import { formatList } from "../../../compiler/diagnostics/wording.ts";
-import { isSameService, type HostName } from "../../../readers/records/compare.ts";
+import { isSameService } from "../../../readers/records/compare.ts";
+import type { HostName } from "../../../readers/records/compare-values.ts";
 import { driftedFiles, otherFiles, type NodeRecord } from "../../../compiler/record/record.ts";
 import { peersOf, separateEnsembles, shareEndpoint, type ServerPeers } from "../../../readers/records/server-lists.ts";
 import type { Ensemble } from "../../../compiler/model/cluster.ts";

@@ -1,6 +1,6 @@
 // When a client needs other credentials, another certificate, or another CA.
 import { accessParts, accessValue, type AccessFile } from "../../../compiler/record/access-parts.ts";
-import { isSameValue } from "../../../readers/records/compare.ts";
+import { isSameValue } from "../../../readers/records/compare-values.ts";
 import { kerberosPart } from "../../../compiler/record/peer-credentials.ts";
 import type { RecordText, RecordValue } from "../../../compiler/record/record.ts";
 import { timingOf, type RequiredChange, type Works } from "./client-change.ts";

@@ -6,7 +6,7 @@ import { missingAbility } from "../../../compiler/model/abilities.ts";
 import type { Member } from "../../../compiler/model/cluster.ts";
 import { roleTitle } from "../../../compiler/model/role-title.ts";
 import { wayUnsafe } from "../codes.ts";
-import type { Change } from "../../../readers/records/compare.ts";
+import type { Change } from "../../../readers/records/compare-settings.ts";
 import { isSecret, isServerList } from "../../../compiler/record/value.ts";
 import { acceptsPreviousCredential, credentialChanges } from "../strategy/previous-credential.ts";
 import { beforeChange, type GroupState, type Sample } from "./mixed-cluster.ts";

@@ -1,7 +1,7 @@
 // Summarizes the changed settings of a service.
 import { pluralize } from "../../../compiler/diagnostics/wording.ts";
 import { visible } from "../../../compiler/diagnostics/visible.ts";
-import type { Change } from "../../../readers/records/compare.ts";
+import type { Change } from "../../../readers/records/compare-settings.ts";
 import type { Parts, RecordText, RecordValue, ServerList } from "../../../compiler/record/record.ts";
 import { withoutRole } from "../../../compiler/record/server-address.ts";
 import { printSettingName } from "../../../readers/records/setting-name.ts";

@@ -3,7 +3,7 @@
 // To replace C with D, the lists go from ABC through ABCD to ABD. Any three of ABCD include two of ABC and two of ABD, so ABCD
 // can be in use together with either list. ABC and ABD must never be in use together: each could have its own quorum.
 import { isIPv6 } from "../../../compiler/catalog/ip-address.ts";
-import { isSameValue } from "../../../readers/records/compare.ts";
+import { isSameValue } from "../../../readers/records/compare-values.ts";
 import type { ServerAddress, ServiceRecord } from "../../../compiler/record/record.ts";
 import { suffixOf } from "../../../compiler/record/server-address.ts";
 import { isAddress } from "../../../compiler/record/value.ts";

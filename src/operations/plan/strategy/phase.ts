@@ -1,6 +1,7 @@
 // A phase of a rollout, and the interim settings that a service has during it.
 import type { PhaseFacts } from "../../../compiler/catalog/option.ts";
-import { isSameValue, type Change } from "../../../readers/records/compare.ts";
+import { isSameValue } from "../../../readers/records/compare-values.ts";
+import type { Change } from "../../../readers/records/compare-settings.ts";
 import type { RecordText, RecordValue } from "../../../compiler/record/record.ts";
 import {
   isSameSetting,

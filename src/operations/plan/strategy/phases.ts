@@ -1,7 +1,7 @@
 // Plans the phases of a change: restarts with interim settings, for cases where the old and the new settings are incompatible.
 import type { TransitionRule } from "../../../compiler/catalog/option.ts";
 import { majority } from "../../../compiler/model/voters.ts";
-import type { Change } from "../../../readers/records/compare.ts";
+import type { Change } from "../../../readers/records/compare-settings.ts";
 import { isSameSetting, readOptionOrVariable } from "../../../readers/records/setting-name.ts";
 import { printRecordValue } from "../../../compiler/record/value.ts";
 import { quorumOption, votersByPhase } from "./membership.ts";

@@ -1,7 +1,8 @@
 // Checks whether the masters' new `credentials` include the deployed credential of an agent or framework, given only its digest.
 import { credentials, credentialsIn, type SecretCredential } from "../../../compiler/catalog/types/credentials.ts";
 import { findOption } from "../../../compiler/link/roles/option-lookup.ts";
-import { isSameValue, type Change } from "../../../readers/records/compare.ts";
+import { isSameValue } from "../../../readers/records/compare-values.ts";
+import type { Change } from "../../../readers/records/compare-settings.ts";
 import type { RecordValue } from "../../../compiler/record/record.ts";
 import { contentValue } from "../../../compiler/record/value.ts";
 import { joinTexts, Secret } from "../../../support/secret.ts";

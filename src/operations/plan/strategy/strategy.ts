@@ -1,5 +1,5 @@
 // The rollout strategy of a group: what its change requires beyond a rolling restart, which is usually nothing.
-import type { Change } from "../../../readers/records/compare.ts";
+import type { Change } from "../../../readers/records/compare-settings.ts";
 import { peerPortsOf } from "../../../compiler/record/server-address.ts";
 import { serverKey } from "../../../compiler/record/server-line.ts";
 import { isAddress, isServerList } from "../../../compiler/record/value.ts";

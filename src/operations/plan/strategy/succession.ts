@@ -6,7 +6,7 @@
 // A new ID can't do that in an ensemble of three, and needs four interim voters instead: see overlap.ts.
 import { formatList } from "../../../compiler/diagnostics/wording.ts";
 import { majority } from "../../../compiler/model/voters.ts";
-import type { Change } from "../../../readers/records/compare.ts";
+import type { Change } from "../../../readers/records/compare-settings.ts";
 import { parseServerId } from "../../../compiler/record/server-line.ts";
 import { isAddress } from "../../../compiler/record/value.ts";
 import { isObserverLine } from "../changes/observers.ts";

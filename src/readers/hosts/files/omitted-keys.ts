@@ -1,5 +1,5 @@
 // Private keys that the collector (src/runtime/host/collect.sh) left on the host. Their values are unknown.
-import { isSameValue } from "../../records/compare.ts";
+import { isSameValue } from "../../records/compare-values.ts";
 import type { RecordValue, ServiceRecord } from "../../../compiler/record/record.ts";
 import { isSecret } from "../../../compiler/record/value.ts";
 import { Secret } from "../../../support/secret.ts";

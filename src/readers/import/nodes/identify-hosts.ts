@@ -1,5 +1,5 @@
 // Maps the host names and addresses in the configuration to nodes: first the certain matches, then the likely ones.
-import type { HostName } from "../../records/compare.ts";
+import type { HostName } from "../../records/compare-values.ts";
 import { deriveNodeName, isAddress, isReachable, isReachableFrom, shortName, zkServersIn } from "./host-names.ts";
 import { nodeWithoutFiles, type ImportedNode } from "./imported-node.ts";
 import type { ImportedMember, ImportedRole } from "../roles/imported-role.ts";

@@ -17,11 +17,11 @@ import { addressesIn, javaVersionIn, knownAddress, platformIn, systemsIn } from 
 import { overridingFiles } from "../report/overriding-files.ts";
 import {
   isVersionOf,
-  movingTagOf,
-  packagedVersion,
-  versionOfPackage,
+  findMovingTag,
+  findPackageVersion,
+  findVersionIfPackaged,
   closestVersion,
-  versionOf,
+  detectVersion,
 } from "./daemon-version.ts";
 import { predecessorOf } from "./predecessor.ts";
 import { separateInstances } from "../roles/separate-instances.ts";
@@ -103,7 +103,7 @@ export function readNode(source: NodeSource, targets: Targets): ImportedNode {
 function readSource(source: NodeSource, targets: Targets): ImportedNode {
   const files = createNodeFiles(source.files);
   const installedVersion = (target: DaemonTarget, service: string): string | undefined =>
-    source.releases?.[service] ?? packagedVersion(files, target);
+    source.releases?.[service] ?? findPackageVersion(files, target);
   const supportedVersion = (target: DaemonTarget, service: string): Version | undefined =>
     closestVersion(target, installedVersion(target, service) ?? "");
   const platform = platformNamed(targets.platforms, source.os ?? "") ?? platformIn(files, targets);
@@ -112,7 +112,7 @@ function readSource(source: NodeSource, targets: Targets): ImportedNode {
       ? readDaemons(files, targets, supportedVersion, platform)
       : daemonsOf(source.onlyServices, { files, targets, version: supportedVersion, platform });
   const services = found.map((daemon) =>
-    withVersion(daemon, source.releases?.[daemon.service] ?? versionOfPackage(daemon, files), platform, files),
+    withVersion(daemon, source.releases?.[daemon.service] ?? findVersionIfPackaged(daemon, files), platform, files),
   );
   if (source.onlyServices !== undefined) {
     const unread = unusedSettings(services, files);
@@ -155,12 +155,12 @@ function withVersion(
   files: NodeFiles,
 ): ImportedDaemon {
   const platformVersion = platform?.packages?.[daemon.target.program];
-  const stated = versionOf(daemon, files, installed, platformVersion);
+  const stated = detectVersion(daemon, files, installed, platformVersion);
   const version = closestVersion(daemon.target, stated ?? "");
   const isKnown = stated === undefined || version === undefined || isVersionOf(stated, version);
   return {
     ...withImpliedOptions({ ...withVendorProperties(daemon, version), version }, files),
-    unknownVersion: isKnown ? movingTagOf(daemon, files) : stated,
+    unknownVersion: isKnown ? findMovingTag(daemon, files) : stated,
     hasPlatformVersion: version === platformVersion,
     hostJava: javaVersionIn(files),
     lines: linesOfUnknown(daemon, version, files),

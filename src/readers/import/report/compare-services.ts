@@ -1,5 +1,6 @@
 // Compares each existing service with the one that the imported cluster file describes.
-import { isSameService, type Change, type ServiceChange } from "../../records/compare.ts";
+import { isSameService, type ServiceChange } from "../../records/compare.ts";
+import type { Change } from "../../records/compare-settings.ts";
 import type { ClusterRecord, Predecessor, ServiceRecord } from "../../../compiler/record/record.ts";
 import { printSettingName, singleSetting } from "../../records/setting-name.ts";
 import type { ImportedDaemon } from "../nodes/imported-node.ts";

@@ -1,7 +1,7 @@
 // Finds the ensembles of an imported cluster, both managed and external.
 import { splitZkUrl } from "../../../compiler/catalog/zk-url.ts";
 import { compareNames } from "../../../compiler/link/names/collapse-ranges.ts";
-import type { HostName } from "../../records/compare.ts";
+import type { HostName } from "../../records/compare-values.ts";
 import { groupBy, type Group } from "../../../support/group-by.ts";
 import { isLocalOn, isReachableFrom, withoutPort, zkServersIn } from "../nodes/host-names.ts";
 import type { ImportedNode } from "../nodes/imported-node.ts";

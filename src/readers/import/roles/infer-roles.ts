@@ -2,7 +2,7 @@
 import type { RoleKind } from "../../../compiler/catalog/data-types.ts";
 import { splitZkUrl } from "../../../compiler/catalog/zk-url.ts";
 import { compareNames } from "../../../compiler/link/names/collapse-ranges.ts";
-import type { HostName } from "../../records/compare.ts";
+import type { HostName } from "../../records/compare-values.ts";
 import { groupBy } from "../../../support/group-by.ts";
 import { externalEnsembles, findEnsembles, isOwnEnsemble, localServers } from "./find-ensembles.ts";
 import { withLocalNames } from "../nodes/host-names.ts";

@@ -1,5 +1,5 @@
 // Determines which daemons refer to the same ZooKeeper path or master, whatever names they use for the hosts.
-import type { HostName } from "../../records/compare.ts";
+import type { HostName } from "../../records/compare-values.ts";
 import { groupBy } from "../../../support/group-by.ts";
 import { hostsUsedBy, isLocalOn, locationIn, withoutPort } from "../nodes/host-names.ts";
 import type { ImportedMember, ImportedRole } from "./imported-role.ts";

@@ -15,7 +15,7 @@ import { customVariables, isSecretJvmOption } from "../../hosts/daemon-record.ts
 import { readLimits } from "../../hosts/init/service-limits.ts";
 import type { ImportedDaemon } from "../nodes/imported-node.ts";
 import { keptDefaults } from "./kept-defaults.ts";
-import { optionSettings, type OptionContext } from "./option-settings.ts";
+import { convertOptions, type OptionContext } from "./option-settings.ts";
 import type { ExtractedFiles } from "./extracted-files.ts";
 import { limitText, listOf, sizeText, type Setting } from "./setting-values.ts";
 import { inferredJavaRuntime } from "../../../compiler/model/java/java-runtime.ts";
@@ -66,7 +66,7 @@ export function* settingsToWrite(
   context: SettingsContext,
   isWanted: (option: string) => boolean = () => true,
 ): Iterable<Setting> {
-  yield* optionSettings(daemon, member, context, isWanted);
+  yield* convertOptions(daemon, member, context, isWanted);
   yield* serverLineSettings(daemon, member);
   yield* keptDefaults(daemon, member);
   yield* variableSettings(daemon, member, context.files);

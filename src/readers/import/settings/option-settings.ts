@@ -3,7 +3,7 @@ import type { Option } from "../../../compiler/catalog/option.ts";
 import { readText } from "../../../compiler/catalog/types.ts";
 import { splitZkUrl } from "../../../compiler/catalog/zk-url.ts";
 import type { Ensemble, Member } from "../../../compiler/model/cluster.ts";
-import { isSameValue, withHosts, type HostName } from "../../records/compare.ts";
+import { isSameValue, withHosts, type HostName } from "../../records/compare-values.ts";
 import type { RecordValue } from "../../../compiler/record/record.ts";
 import { isServerKey } from "../../../compiler/record/server-line.ts";
 import { isServerList, optionValue } from "../../../compiler/record/value.ts";
@@ -29,8 +29,14 @@ export interface OptionContext {
   readonly reportSkipped: (file: string, reason: string, lines?: readonly number[]) => void;
 }
 
-/** Omits the options that `member` already has with the same value. */
-export function* optionSettings(
+/** A NUL, or the replacement character for bytes that aren't UTF-8. */
+const binaryCharacter = /[\0\uFFFD]/;
+
+/**
+ * `member` is the same daemon in a draft of the cluster file that doesn't set these options yet, so it has the values that
+ * mesosc would choose. An option with such a value needs no setting.
+ */
+export function* convertOptions(
   daemon: ImportedDaemon,
   member: Member,
   context: OptionContext,
@@ -38,7 +44,7 @@ export function* optionSettings(
 ): Iterable<Setting> {
   const { target, options, secrets, version = member.version } = daemon;
   for (const [name, given] of options) {
-    if (/[\0\uFFFD]/.test(given.text ?? "")) {
+    if (binaryCharacter.test(given.text ?? "")) {
       context.reportSkipped(given.file, "the value isn't valid text");
       continue;
     }
@@ -49,12 +55,12 @@ export function* optionSettings(
     }
     // An unqualified `user` is the service's user.
     const key = resolved.option.name === "user" ? `${target.name}.user` : resolved.option.name;
-    if (isWanted(key)) yield* settingsOf(key, resolved, secrets.has(name), member, context);
+    if (isWanted(key)) yield* convertOption(key, resolved, secrets.has(name), member, context);
   }
 }
 
 /** `isPrivate` is true if the option comes from a file that only its owner can read. */
-function settingsOf(
+function convertOption(
   key: string,
   resolved: ResolvedOption,
   isPrivate: boolean,
@@ -62,29 +68,37 @@ function settingsOf(
   context: OptionContext,
 ): readonly Setting[] {
   const { option, text = "true", content } = resolved;
-  // An invalid value is written unchanged, and becomes a question.
+  // The name in `secrets/` or `files/`, if the value is extracted from the cluster file.
+  const fileName = `${member.role.name}-${option.name}`;
+  // An invalid value is written unchanged, so that import asks the user to correct it.
   if (content === undefined && !isValid(option, text)) {
     const isSecret = isPrivate || givenValue(resolved) instanceof Secret;
-    return [[key, isSecret ? context.files.addSecret(fileName(member, option), text) : toWordOrString(text)]];
+    return [[key, isSecret ? context.files.addSecret(fileName, text) : toWordOrString(text)]];
   }
   if (followsFromRoles(option)) return [];
   const configured = withHosts(givenValue(resolved), context.hostName);
-  const expected = optionValue(member, option.name);
-  const isExpected = expected !== undefined && isSameValue(configured, withHosts(expected, context.hostName)) === true;
-  if (isExpected && !replacesDerived(option, member)) return [];
+  if (isRedundant(option, configured, member, context.hostName)) return [];
 
-  const name = fileName(member, option);
-  if (content !== undefined) return [[key, contentValue(option, content, isPrivate, name, context.files)]];
-  const value = reference(option, text, hasSecret(configured), name, context);
-  return value === undefined ? settingsFor(option, key, text) : [[key, value]];
+  if (content !== undefined) return [[key, convertContent(option, content, isPrivate, fileName, context.files)]];
+  // The contents of a file can be secret, but its path isn't.
+  if (hasSecret(configured) && !isFilePath(option, text)) return [[key, extractSecret(text, fileName, context)]];
+  const ensemblePath = toEnsemblePath(text, context);
+  return ensemblePath === undefined ? settingsFor(option, key, text) : [[key, ensemblePath]];
 }
 
-/** Such an option has an effect on the cluster file even with its default value. */
-function replacesDerived({ name }: Option, { role: { target } }: Member): boolean {
+/** Whether the cluster file has the same effect without a setting for the option. */
+function isRedundant(option: Option, configured: RecordValue, member: Member, hostName: HostName): boolean {
+  const draftValue = optionValue(member, option.name);
+  if (draftValue === undefined) return false;
+  return isSameValue(configured, withHosts(draftValue, hostName)) === true && !disablesDerivation(option, member);
+}
+
+/** For example, setting `hostname_lookup`, even to its default, stops mesosc from deriving `hostname`. */
+function disablesDerivation({ name }: Option, { role: { target } }: Member): boolean {
   return Object.keys(target.derived).some((derived) => replacementsOf(target, derived).includes(name));
 }
 
-/** Most nodes have the same values. */
+/** Cached, because most nodes have the same values. */
 const isValid = memoizeByText((option: Option, text) => readText(text, option) !== undefined);
 
 /** Whether the option is derived from the roles, like an ensemble's server list. */
@@ -92,21 +106,16 @@ function followsFromRoles({ name, facts: { managed } }: Option): boolean {
   return managed !== undefined && (managed.follows !== undefined || isServerKey(name));
 }
 
-/** The name of the option's file in `secrets/` or `files/`. */
-function fileName(member: Member, option: Option): string {
-  return `${member.role.name}-${option.name}`;
-}
-
 function hasSecret(value: RecordValue): boolean {
   return value instanceof Secret || (isServerList(value) && value.login !== undefined);
 }
 
 /** Converts the contents of the file that an option references. */
-function contentValue(
+function convertContent(
   option: Option,
   content: string,
   isPrivate: boolean,
-  name: string,
+  fileName: string,
   files: ExtractedFiles,
 ): NewValue {
   const hosts = option.type === "whitelist" ? content.match(/\S+/g) : null;
@@ -114,29 +123,32 @@ function contentValue(
   const isConfiguration = option.type === "path" && option.facts.certificates === undefined;
   // The file is already readable by other users, and contains no passwords.
   const isPublic = isConfiguration && !isPrivate && !mentionsPassword(content);
-  return isPublic ? files.addFile(name, content) : files.addSecret(name, content);
+  return isPublic ? files.addFile(fileName, content) : files.addSecret(fileName, content);
 }
 
-/** Returns a reference to a secret or an ensemble path, if the value needs one. */
-function reference(
-  option: Option,
-  text: string,
-  isSecret: boolean,
-  name: string,
-  context: OptionContext,
-): NewValue | undefined {
+const absolutePathOrFileUrl = /^(?:file:\/\/)?\//;
+
+function isFilePath(option: Option, text: string): boolean {
+  return option.type !== "string" && absolutePathOrFileUrl.test(text);
+}
+
+/** Moves the text to a file in `secrets/`, and returns the reference to that file. */
+function extractSecret(text: string, fileName: string, context: OptionContext): NewValue {
+  const { servers = [] } = splitZkUrl(text) ?? {};
+  const isEnsembleUrl = findEnsemble(servers, context) !== undefined;
+  return context.files.addSecret(fileName, isEnsembleUrl ? renameServers(text, context) : text);
+}
+
+/** Converts `zk://a:2181,b:2181/mesos` to `main/mesos`, if `a` and `b` are the servers of the ensemble `main`. */
+function toEnsemblePath(text: string, context: OptionContext): NewValue | undefined {
   const { credentials, servers = [], path = "" } = splitZkUrl(text) ?? {};
-  const ensemble = ensembleOf(servers, context);
-  // The contents of a file can be secret, but its path isn't.
-  const isPath = option.type !== "string" && /^(?:file:\/\/)?\//.test(text);
-  if (isSecret && !isPath)
-    return context.files.addSecret(name, ensemble === undefined ? text : withHostsOf(text, context));
+  const ensemble = findEnsemble(servers, context);
   if (ensemble === undefined || credentials !== undefined || path === "") return undefined;
   return wordOf(`${ensemble.name}${path}`);
 }
 
 /** The ensemble that has exactly these servers. */
-function ensembleOf(servers: readonly string[], { ensembles, hostName }: OptionContext): Ensemble | undefined {
+function findEnsemble(servers: readonly string[], { ensembles, hostName }: OptionContext): Ensemble | undefined {
   const used = new Set(servers.map((server) => hostName(withoutPort(server))));
   return ensembles.find((ensemble) => {
     const own = new Set(ensemble.servers.map(({ clientHost }) => hostName(clientHost)));
@@ -144,9 +156,11 @@ function ensembleOf(servers: readonly string[], { ensembles, hostName }: OptionC
   });
 }
 
+const hostBeforePort = /[\w.-]+(?=:\d)/g;
+
 /** Rewrites a ZooKeeper URL with credentials to use the cluster file's names for the servers. */
-function withHostsOf(url: string, { hostName }: OptionContext): string {
+function renameServers(url: string, { hostName }: OptionContext): string {
   const start = url.lastIndexOf("@") + 1;
-  const list = url.slice(start).replaceAll(/[\w.-]+(?=:\d)/g, (host) => hostName(host));
+  const list = url.slice(start).replaceAll(hostBeforePort, (host) => hostName(host));
   return url.slice(0, start) + list;
 }

@@ -1,7 +1,8 @@
 // Tests that every form of a `server.N` line survives an import, and is compared.
 import { expect, test } from "vitest";
 import { generate } from "../../../../src/compiler/generate/generate.ts";
-import { compare, isSameValue } from "../../../../src/readers/records/compare.ts";
+import { compare } from "../../../../src/readers/records/compare.ts";
+import { isSameValue } from "../../../../src/readers/records/compare-values.ts";
 import { recordOf } from "../../../../src/compiler/record/record-of.ts";
 import { parseServerAddress } from "../../../../src/compiler/record/server-address.ts";
 import { readService, storedService } from "../../../../src/compiler/record/stored.ts";

@@ -1,7 +1,7 @@
 // An option that a version adds, removes or renames is not a changed value in itself.
 import { expect, test } from "vitest";
 import { optionIn } from "../../../../src/compiler/catalog/option.ts";
-import { compareServices } from "../../../../src/readers/records/compare.ts";
+import { compareServices } from "../../../../src/readers/records/compare-settings.ts";
 import type { ServiceRecord } from "../../../../src/compiler/record/record.ts";
 import { parseOptionValue } from "../../../../src/compiler/record/value.ts";
 import { diagnosticsOf } from "../../../helpers/analyze.ts";
