@@ -82,7 +82,7 @@ export function planChange(
 ): Plan {
   const diagnostics = [...analysis.diagnostics, ...analysis.allowed];
   const digestsOf = digestFiles && memoize((node: Node) => digestFiles(cluster, node));
-  const files = digestsOf && digestFiles && fileComparer(cluster, digestsOf, digestFiles);
+  const files = digestsOf && fileComparer(cluster, digestsOf, digestFiles);
   const record = recordOf(cluster);
   const { services, notCompared } = compare(previous, record, analysis.targets, files?.compareFiles);
   const all = classifyChanges(withDeployedFiles(services, cluster, analysis.host), cluster, diagnostics);

@@ -48,7 +48,7 @@ interface Context extends Pick<LinkContext, "targets" | "report"> {
 /** What a key may have been meant as. These guesses don't depend on the node, so they are made once for each key. */
 interface Guesses {
   /** The advice for a key from a different tool. */
-  readonly habit: Words | undefined;
+  readonly foreignConvention: Words | undefined;
   readonly roleSetting: string | undefined;
   readonly failureDomain: string | undefined;
   readonly firewallSetting: string | undefined;
@@ -87,7 +87,7 @@ function collectLabels({ drafts }: Nodes): readonly Label[] {
 
 function guessMeaning(key: string, { declared, daemons, domainsInUse }: Context): Guesses {
   return {
-    habit: describeHabit(key),
+    foreignConvention: describeForeignConvention(key),
     roleSetting: isKnownKey(key, declared) ? key : findSimilarSetting(key, daemons),
     // `ack` and `one` are words of their own, unless other nodes have a `rack` or a `zone`.
     failureDomain: failureDomainFor(key) ?? domainsInUse.find((domain) => domain.slice(1) === key),
@@ -123,7 +123,7 @@ function describeLabel(label: Label, guesses: Guesses, context: Context): (Words
   const address = describeAddress(key, value, syntax);
   if (address !== undefined) return { ...address, fix: moveToAt(key, syntax) };
   return (
-    guesses.habit ??
+    guesses.foreignConvention ??
     describeRoleLabel(label, guesses.roleSetting, context) ??
     describeDomain(key, guesses.failureDomain, block) ??
     describeFirewall(key, guesses.firewallSetting, block) ??
@@ -185,7 +185,7 @@ const sshKey =
   /^(?:(?:ansible|ssh|ansible_ssh|remote|login)[-_.]?(?:user(?:name)?|port|become|sudo|jump)|sudo|become|jump(?:[-_]?host)?|proxy[-_]?jump)$/i;
 
 /** Describes the arguments of Terraform's resources, and the variables of Ansible's hosts. */
-function describeHabit(key: string): Words | undefined {
+function describeForeignConvention(key: string): Words | undefined {
   const message = `\`${key}\` has no effect in a node block`;
   const label = "only a label";
   if (key === "count" || key === "for_each")
