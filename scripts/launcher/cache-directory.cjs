@@ -10,7 +10,7 @@ const currentUser = process.geteuid?.();
  * Returns the first usable directory, which it creates if necessary, or undefined if there is none.
  * @returns {string | undefined}
  */
-exports.openCacheDirectory = function openCacheDirectory() {
+function openCacheDirectory() {
   // A relative path would lead into the project that is being checked, which may be someone else's.
   for (const candidate of listCandidates().filter(isAbsolute)) {
     try {
@@ -22,7 +22,15 @@ exports.openCacheDirectory = function openCacheDirectory() {
     }
   }
   return undefined;
-};
+}
+
+/**
+ * @param {fs.Stats} status
+ * @returns {boolean}
+ */
+function isPrivate({ uid, mode }) {
+  return currentUser === undefined || (uid === currentUser && (mode & 0o077) === 0);
+}
 
 /** @returns {string[]} */
 function listCandidates() {
@@ -54,8 +62,7 @@ function openPrivateDirectory(path) {
   // The last part must not be a link: in /tmp, anyone can create one that points to a private directory with other files.
   const directory = join(resolveTrustedPath(dirname(path)), basename(path));
   const status = fs.lstatSync(directory);
-  const isPrivate = status.isDirectory() && status.uid === currentUser && (status.mode & 0o077) === 0;
-  if (!isPrivate) throw new Error(`${path} isn't private`);
+  if (!status.isDirectory() || !isPrivate(status)) throw new Error(`${path} isn't private`);
   return directory;
 }
 
@@ -85,3 +92,5 @@ function resolveTrustedPath(path) {
     if (directory === "/") return realPath;
   }
 }
+
+module.exports = { isPrivate, openCacheDirectory };

@@ -5,7 +5,7 @@ const fs = require("node:fs");
 const { join } = require("node:path");
 const { Script } = require("node:vm");
 const zlib = require("node:zlib");
-const { openCacheDirectory } = require("./cache-directory.cjs");
+const { isPrivate, openCacheDirectory } = require("./cache-directory.cjs");
 
 /** A cache takes up about 3 MB, and there is one for each command, build of mesosc and build of Node. */
 const maxCaches = 24;
@@ -57,16 +57,19 @@ function identifyNode() {
 }
 
 /**
- * Returns undefined if the cache is missing or damaged.
+ * Returns undefined if the cache is missing or damaged, or isn't private.
  * @param {string} file
  * @returns {{ data: Buffer, age: number } | undefined}
  */
 function readCache(file) {
   try {
+    const status = fs.lstatSync(file);
+    // The directory is private now, but may not always have been.
+    if (!status.isFile() || !isPrivate(status)) return undefined;
     const content = fs.readFileSync(file);
     const data = content.subarray(0, -checksumLength);
     if (data.length === 0 || !checksum(data).equals(content.subarray(-checksumLength))) return undefined;
-    return { data, age: Date.now() - fs.statSync(file).mtimeMs };
+    return { data, age: Date.now() - status.mtimeMs };
   } catch {
     return undefined;
   }
@@ -80,7 +83,7 @@ function saveCache(file, data) {
   // The rename is atomic, so a concurrent run never reads half of a cache.
   const temporary = `${file}.${process.pid}`;
   try {
-    fs.writeFileSync(temporary, Buffer.concat([data, checksum(data)]), { mode: 0o600 });
+    fs.writeFileSync(temporary, Buffer.concat([data, checksum(data)]), { mode: 0o600, flag: "wx" });
     fs.renameSync(temporary, file);
   } finally {
     fs.rmSync(temporary, { force: true });

@@ -151,6 +151,13 @@ describe.skipIf(lacks("root"))("with other users", () => {
     expect(await run()).toBe("uncached");
   });
 
+  test("another user's cache in a private directory is replaced", async () => {
+    const { run, caches } = createUser();
+    await run();
+    for (const cache of caches()) fs.chownSync(cache, nobody, nobody);
+    expect([await run(), await run()]).toEqual(["uncached", "cached"]);
+  });
+
   test("root creates nothing in another user's home", async () => {
     const { run, home } = createUser();
     fs.chownSync(home, nobody, nobody);
