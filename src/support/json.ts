@@ -46,6 +46,9 @@ export class JsonError extends Error {
   }
 }
 
+/** The document may be valid, but exceeds the limit for nesting. */
+export class JsonDepthError extends JsonError {}
+
 const blanks = /[ \t\r\n]*/y;
 const scalar =
   /"(?:[^"\\\u0000-\u001f]|\\(?:["\\/bfnrt]|u[\da-fA-F]{4}))*"|-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?|true|false|null/y;
@@ -89,7 +92,7 @@ export function locateJson(text: string, maxDepth: number): JsonNode {
   function readItems<Item>(close: string, readItem: () => Item): readonly Item[] {
     const items: Item[] = [];
     if (accept(close)) return items;
-    if (++depth > maxDepth) throw new JsonError(offset, `nested more than ${maxDepth} levels deep`);
+    if (++depth > maxDepth) throw new JsonDepthError(offset, `nested more than ${maxDepth} levels deep`);
     do items.push(readItem());
     while (accept(","));
     depth--;

@@ -1,6 +1,13 @@
 // Reads the value of `json("PATH#/KEY")`. Its parts have spans in the JSON file, so that errors point there.
 import { groupBy } from "../../../support/group-by.ts";
-import { JsonError, locateJson, maskValues, type JsonEntry, type JsonNode } from "../../../support/json.ts";
+import {
+  JsonDepthError,
+  JsonError,
+  locateJson,
+  maskValues,
+  type JsonEntry,
+  type JsonNode,
+} from "../../../support/json.ts";
 import { maxJsonDepth, maxValueSize } from "../../../support/limits.ts";
 import { memoize } from "../../../support/memoize.ts";
 import { hasPassword, isRelatedToPasswords } from "../../../support/plain-passwords.ts";
@@ -92,8 +99,8 @@ function parseFile(
   }
 }
 
-function adviceOn({ message }: JsonError, path: string): string {
-  if (message.startsWith("nested")) return adviceOnSize;
+function adviceOn(error: JsonError, path: string): string {
+  if (error instanceof JsonDepthError) return adviceOnSize;
   return /\.json$/i.test(path)
     ? "JSON has no comments, single quotes or trailing commas; if a command writes the file, check that it prints only JSON"
     : "convert the file to JSON first, for example with `ansible-inventory --list` or `terraform output -json`";
