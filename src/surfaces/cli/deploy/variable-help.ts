@@ -48,7 +48,7 @@ const descriptions: Readonly<Record<string, readonly [example: string, effect: s
   unlock: ["unlock=true", "take over the lock from another run, even if this run has nothing to change"],
   unsafe: [
     "unsafe=true",
-    "proceed with a blocked change, or although a task user is missing, at the risk of downtime, lost tasks or lost data",
+    "proceed despite a blocked change or a missing task user, at the risk of downtime, lost tasks or lost data",
   ],
 };
 
