@@ -45,8 +45,9 @@ function generateServers(shape: Shape, layout: Layout, group = 0, isSeries = fal
     ids.map((id) => `server.${id}=${id === own && shape.ownHost !== "listed" ? shape.ownHost : hostOf(id)}:2888:3888`);
   // Without an ID, nothing shows that `localhost` is in the server's own line.
   const hasIds = shape.hasIds || layout === "Compose" || shape.ownHost === "localhost";
-  // A server that binds only `localhost` is unreachable.
-  const binding = shape.ownHost === "localhost" ? ["quorumListenOnAllIPs=true"] : [];
+  // A server that binds only `localhost` is unreachable, and a container can't bind an address that Compose hasn't assigned to it.
+  const bindsForeignAddress = layout === "Compose" && shape.hosts === "addresses" && shape.ownHost === "listed";
+  const binding = shape.ownHost === "localhost" || bindsForeignAddress ? ["quorumListenOnAllIPs=true"] : [];
   const linesOf = (id: number): string[] => (ids.length > 1 ? [...listOf(id), ...binding] : []);
   return ids.map((id) => ({ name: nameOf(id), id: hasIds ? id : undefined, lines: linesOf(id) }));
 }
