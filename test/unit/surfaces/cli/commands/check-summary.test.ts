@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { mesosc } from "../../../../helpers/cli.ts";
 import { temporaryFolder } from "../../../../helpers/folder.ts";
+import { lacks } from "../../../../helpers/needs.ts";
 import { basicSettings, checkFiles, zooCfg, type Files } from "../../../../helpers/plain-files.ts";
 
 const server = { "z1/zoo.cfg": zooCfg() };
@@ -82,7 +83,7 @@ test("a directory in which everything was skipped isn't a success", async () => 
   });
 });
 
-describe("directories that Git ignores", () => {
+describe.skipIf(lacks("git"))("directories that Git ignores", () => {
   const wrong = zooCfg(["a", "b"]);
 
   function createRepository(files: Files, ...tracked: readonly string[]): string {
