@@ -1,4 +1,4 @@
-// Times a backup of 1 GB beside tar, and its load check beside a server. docs/reference/performance.md says what is counted.
+// Times a backup of 1 GB beside tar, and its load check beside a server. operations.md says what is counted.
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";

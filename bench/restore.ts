@@ -1,4 +1,4 @@
-// Times a restore of 1 GB beside tar. docs/reference/performance.md says what is counted.
+// Times a restore of 1 GB beside tar. operations.md says what is counted.
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

@@ -96,17 +96,21 @@ function anchorsOf(page: string): string[] {
   return headings.map(anchorOf);
 }
 
-test.each(["CHANGELOG.md", "CONTRIBUTING.md", "bench/README.md", "bench/build.md", ...manualPages])(
-  "the links of %s work",
-  (page) => {
-    const links = [...read(page).matchAll(/\]\((?!https?:)([^)#]*)#?([^)]*)\)/g)];
-    const broken = links.filter(([, path = "", anchor = ""]) => {
-      const target = path === "" ? page : join(dirname(page), path);
-      return !existsSync(join(root, target)) || (anchor !== "" && !anchorsOf(target).includes(anchor));
-    });
-    expect(broken.map(([link]) => link)).toEqual([]);
-  },
-);
+test.each([
+  "CHANGELOG.md",
+  "CONTRIBUTING.md",
+  "bench/README.md",
+  "bench/build.md",
+  "bench/operations.md",
+  ...manualPages,
+])("the links of %s work", (page) => {
+  const links = [...read(page).matchAll(/\]\((?!https?:)([^)#]*)#?([^)]*)\)/g)];
+  const broken = links.filter(([, path = "", anchor = ""]) => {
+    const target = path === "" ? page : join(dirname(page), path);
+    return !existsSync(join(root, target)) || (anchor !== "" && !anchorsOf(target).includes(anchor));
+  });
+  expect(broken.map(([link]) => link)).toEqual([]);
+});
 
 test("docs/reference/platforms.md says where each tarball has to be", () => {
   const layouts = [...linkedBuiltinTargets().daemons.values()].flatMap(({ packagings }) =>
