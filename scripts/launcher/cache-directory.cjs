@@ -1,4 +1,4 @@
-// Finds a directory for the code cache. Whoever can write a cache can run code as the current user, so it must be private.
+// Finds a private directory for the code cache, because write access to a cache allows code execution as the current user.
 "use strict";
 const fs = require("node:fs");
 const { basename, dirname, isAbsolute, join } = require("node:path");
