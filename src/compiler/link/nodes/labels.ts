@@ -5,6 +5,7 @@ import { mistyped, nearest } from "../../diagnostics/nearest.ts";
 import { didYouMean } from "../../diagnostics/wording.ts";
 import { firstOfEach, groupBy } from "../../../support/group-by.ts";
 import { memoizeByText, memoizeText } from "../../../support/memoize.ts";
+import type { Ensemble } from "../../model/cluster.ts";
 import { failureDomainFor, failureDomains } from "../../model/failure-domains.ts";
 import { roleTitle } from "../../model/role-title.ts";
 import { removeItem } from "../../syntax/edits.ts";
@@ -138,7 +139,7 @@ function describeRoleLabel(
   { nodes, declared }: Context,
 ): (Words & Partial<Misplaced>) | undefined {
   const intent = readIntent(key, plainText(value) ?? "");
-  const isAboutRole = setting !== undefined || serverId.test(key) || intent !== undefined;
+  const isAboutRole = setting !== undefined || possibleServerId.test(key) || intent !== undefined;
   const owner = isAboutRole ? nodeOwners(nodes).get(syntax) : undefined;
   if (owner === undefined) return undefined;
   const membership = intent && describeMembership(intent, key, owner, declared);
@@ -209,12 +210,28 @@ function describeForeignConvention(key: string): Words | undefined {
 
 /** Names for a server's ID in Ansible inventories and similar tools. */
 const serverId = /^(?:my|zk|zookeeper|server)[-_]?id$/i;
+/** Also includes names that can mean something else, such as `id` and `node_id`, but not `rack_id` or `broker_id`. */
+const possibleServerId = /^(?:(?:zk|zoo|zookeeper)[-_.]?)?(?:(?:my|s|server|node|peer)[-_.]?)?id$/i;
 
-function describeServerId(key: string, owner: Owner, { roles }: Declared): Words | undefined {
-  const role = roles.find((each) => each.kind === "ensemble" && serverId.test(key) && nodesIn(each, owner).length > 0);
+function describeServerId(key: string, owner: Owner, { roles }: Declared): (Words & Partial<Misplaced>) | undefined {
+  if (!possibleServerId.test(key)) return undefined;
+  const isCertain = serverId.test(key);
+  const role = roles.find(
+    (each) =>
+      each.kind === "ensemble" && (isCertain ? nodesIn(each, owner).length > 0 : contradictsId(key, owner, each)),
+  );
   if (role === undefined) return undefined;
   const help = `write \`ids = { NODE: ID }\` in the block of ${roleTitle(role)}`;
-  return { message: `\`${key}\` has no effect in a node block`, label: "not the server's ID", help };
+  return { message: `\`${key}\` has no effect in a node block`, label: "not the server's ID", help, isCertain };
+}
+
+/** True for `id = 3` on the first server of a selector. False for `id = "i-0abc"`, `id = 4711` and servers in `ids`. */
+function contradictsId(key: string, { nodes }: Owner, { servers }: Ensemble): boolean {
+  return servers.some(({ id, idKey, member }) => {
+    if (member === undefined || idKey !== undefined || nodes?.has(member.node.name) !== true) return false;
+    const written = Number(member.node.settings.get(key)?.text);
+    return Number.isInteger(written) && written >= 0 && written <= 255 && written !== id;
+  });
 }
 
 /** `dataDir` for `data_dir`, `heap` for `jvm_heap`, and `home` for `java_home`. */
