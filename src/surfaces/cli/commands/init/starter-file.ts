@@ -135,6 +135,7 @@ export function starterEnsemble(
     clients: clientLines(clients, isProduction ? ` at ${admitted}` : ""),
     nodes: nodeLines(hosts),
     servers: selector(hosts),
+    ids: hosts.map(({ name }, index) => `${name}: ${index + 1}`).join(", "),
     hasOneServer: count === 1,
     // A client of a custom target may require its own installation.
     version: settings.some(({ option }) => option === "packaging" || option === "version") ? "" : zooKeeperVersion(),
