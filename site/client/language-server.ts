@@ -31,7 +31,6 @@ export function servePage(requests: Partial<Requests>, loadDaemonFiles?: ServerO
     temporaryFiles: { write: (name) => name.join("/") },
     folder: "/",
     environment: { MESOSC_LSP_DEBOUNCE: "50" },
-    lastCompile: () => Promise.resolve(undefined),
     loadDaemonFiles,
   });
 }

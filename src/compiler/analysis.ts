@@ -1,6 +1,7 @@
 // Parses, links and checks a cluster file. All input is passed in, so nothing here reads the disk.
 import { checks } from "./checks/checks.ts";
 import { dropRolesWithErrors } from "./checks/drop-roles-with-errors.ts";
+import { ownHistory, reportUnreadable, type History } from "./checks/history.ts";
 import { compareWithBase } from "./checks/inherited/compare-with-base.ts";
 import type { Diagnostic } from "./diagnostics/code.ts";
 import { fileClashes } from "./generate/file-clashes.ts";
@@ -30,6 +31,8 @@ export interface AnalysisInput {
   readonly targetDiagnostics: readonly Diagnostic[];
   /** The deployed state, if it is known. */
   readonly previous: ClusterRecord | undefined;
+  /** The default output directory. It takes the place of `previous` if it belongs to this cluster. */
+  readonly history?: History | undefined;
   /** The mesosc.json that applies to the cluster file. */
   readonly settings?: Settings;
   /** Makes a missing secret an error, as compiling requires. Otherwise, checks that need its value are skipped. */
@@ -65,8 +68,11 @@ export function analyze(input: AnalysisInput): Analysis {
   const parsed = parse(input);
   const { files, includes } = parsed;
   const linked = link({ files, includes, mainSource: main.source }, targets, host);
-  const { cluster, bases, raw } = check(parsed, linked, input);
-  const { diagnostics, allowed } = report(raw, files, linked, { ...input, settings });
+  // Only now, because the cluster's name decides whether the history is its own.
+  const history = ownHistory(input.history, linked.cluster);
+  const previous = input.previous ?? history?.record;
+  const { cluster, bases, raw } = check(parsed, linked, { ...input, previous, history });
+  const { diagnostics, allowed } = report(raw, files, linked, { ...input, previous, settings });
   // Only now, because `allow` comments and mesosc.json decide which diagnostics are errors.
   const isValid = raw.isComplete && !diagnostics.some(isError);
 
@@ -131,9 +137,10 @@ function check(parsed: Parsed, linked: Linked, input: AnalysisInput, selected = 
 function runChecks(
   selected: typeof checks,
   cluster: Cluster,
-  { previous, host }: AnalysisInput,
+  { previous, history, host }: AnalysisInput,
 ): readonly Diagnostic[] {
-  return selected.flatMap((each) => each.run(cluster, previous, host.pem)).map(withJsonLocation);
+  const found = selected.flatMap((each) => each.run(cluster, previous, host.pem));
+  return [...found.map(withJsonLocation), ...reportUnreadable(history, cluster)];
 }
 
 /** The diagnostics of parsing and linking. */
@@ -153,7 +160,7 @@ function analyzeBase({ inheritance }: Linked, input: AnalysisInput): Analysis | 
   const main = inheritance?.base;
   if (main === undefined) return undefined;
   const host = { ...input.host, secret: () => undefined };
-  return analyze({ ...input, main, host, previous: undefined, needsSecrets: false });
+  return analyze({ ...input, main, host, previous: undefined, history: undefined, needsSecrets: false });
 }
 
 interface Problems extends Pick<Checked, "cluster"> {

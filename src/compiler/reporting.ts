@@ -1,7 +1,7 @@
 // Decides which diagnostics are reported, by applying `allow` comments and the severities in mesosc.json.
 import { applyAllows } from "./checks/apply-allows.ts";
 import { checks } from "./checks/checks.ts";
-import { portShared } from "./checks/codes.ts";
+import { comparisonSkipped, portShared } from "./checks/codes.ts";
 import { relocate } from "./checks/inherited/relocate.ts";
 import { knownCodes } from "./codes.generated.ts";
 import type { Code, Diagnostic } from "./diagnostics/code.ts";
@@ -81,15 +81,19 @@ function applyComments(raw: RawDiagnostics, files: readonly FileSyntax[], linked
 /** The codes that this analysis can't report, so an `allow` comment for one of them isn't unused. */
 function skippedCodes({ previous, host }: Options): ReadonlySet<string> {
   return new Set([
-    ...(previous === undefined ? comparingCodes : []),
+    ...(previous === undefined ? comparingCodes : firstCompileCodes),
     ...(host.pem === undefined ? certificateCodes : []),
     ...liveCodes,
+    comparisonSkipped.code,
     portShared.code,
   ]);
 }
 
 /** Codes that compare with the deployed state, so they can't occur in a first compile. */
 const comparingCodes = checks.flatMap(({ code, comparesCompiles }) => (comparesCompiles === true ? [code] : []));
+
+/** Codes that a comparison with the deployed state replaces. */
+const firstCompileCodes = checks.flatMap(({ code, isForFirstCompile }) => (isForFirstCompile === true ? [code] : []));
 
 /** Whether the diagnostic comes from a comparison with the earlier state. */
 export function comparesStates({ code }: { readonly code: Pick<Code, "code"> }): boolean {

@@ -54,6 +54,8 @@ interface Rule extends Omit<Code, "message" | "label" | "help"> {
 export interface Check extends Rule, Omit<Code<Finding>, "existingFiles"> {
   /** Only runs if there is a previous compile. */
   readonly comparesCompiles?: true;
+  /** Only runs if there is no previous compile. */
+  readonly isForFirstCompile?: true;
   /** Only runs where certificates can be read. */
   readonly readsCertificates?: true;
   /** `previous` is the deployed state, if it is known. */
@@ -95,6 +97,17 @@ export function declareChangeCheck({
     previous === undefined ? [] : compare(cluster, previous),
   );
   return { ...check, comparesCompiles: true };
+}
+
+/** Declares a check that looks for signs of an unsafe change if there is no earlier state to compare with. */
+export function declareFirstCompileCheck({
+  run,
+  ...rule
+}: Omit<Rule, "existingFiles"> & { readonly run: Find<[Cluster]> }): Check {
+  const check = makeCheck({ ...rule, existingFiles: false }, (cluster, previous) =>
+    previous === undefined ? run(cluster) : [],
+  );
+  return { ...check, isForFirstCompile: true };
 }
 
 /** Declares a check that inspects the certificates and keys of one role at a time. */

@@ -1,4 +1,4 @@
-// The diagnostics about allow comments, and about differences between environments.
+// The diagnostics about allow comments, skipped comparisons, and differences between environments.
 import { declare, declareError, fromWords } from "../diagnostics/code.ts";
 
 export const allowMalformed = declareError({
@@ -47,6 +47,26 @@ node zk[1..3] at 10.0.0.[1..3]
 ensemble main on zk*`,
   },
   good: ["cluster staging", "cluster staging\namend node zk[1..3] at 10.1.0.[1..3]"],
+  complete: true,
+  ...fromWords,
+});
+
+export const comparisonSkipped = declare({
+  code: "comparison-skipped",
+  severity: "information",
+  title: "unreadable earlier state",
+  why: `\`mesosc check\` and editors compare a cluster with its state file, out.deployed, or else with its last compile in out/. That is how they find unsafe changes, such as \`myid-changed\`. If either can't be read, they run only the other checks, so the cluster file may still contain an unsafe change.
+
+The usual causes are a merge conflict, and a compile by a different user or by a newer version of mesosc.`,
+  bad: {
+    "cluster.mesos": `
+cluster prod { os = debian12 }
+        ^^^^ not compared with its earlier state
+node zk[1..3] at 10.0.0.[1..3]
+ensemble main on zk*`,
+    "out.deployed": "<<<<<<< HEAD\n",
+  },
+  good: ["<<<<<<< HEAD\n", ""],
   complete: true,
   ...fromWords,
 });

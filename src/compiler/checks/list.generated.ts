@@ -122,6 +122,7 @@ export { default as groupWrong } from "./zookeeper/group-wrong.ts";
 export { default as kerberosPrincipal } from "./zookeeper/kerberos-principal.ts";
 export { default as loginUnusable } from "./zookeeper/login-unusable.ts";
 export { default as myidDuplicate } from "./zookeeper/myid-duplicate.ts";
+export { default as myidPositional } from "./zookeeper/myid-positional.ts";
 export { default as myidUnstable } from "./zookeeper/myid-unstable.ts";
 export { default as myidZero } from "./zookeeper/myid-zero.ts";
 export { default as peerAuthentication } from "./zookeeper/peer-authentication.ts";

@@ -12,7 +12,7 @@ import { readState, requireCluster } from "../emit/state-file.ts";
 import type { CheckedCluster } from "../model/cluster.ts";
 import type { ClusterRecord } from "../record/record.ts";
 import { deployedRecord, type StateLine } from "../record/state-file.ts";
-import { defaultOutputDirectory, linkedBuiltinTargets } from "../workspace/workspace.ts";
+import { defaultOutputDirectory, defaultOutputOf, linkedBuiltinTargets } from "../workspace/workspace.ts";
 import { openOutput, readBaseline, type OpenedOutput, type RecoverNode } from "./read-output.ts";
 import { UsageError, type Shell } from "../shell.ts";
 import { locationOf } from "./output-location.ts";
@@ -40,7 +40,7 @@ export async function openOutputDirectory(
   file: string | undefined,
   options: OpenOptions,
 ): Promise<OutputDirectory> {
-  const folder = given ?? join(dirname(file ?? "."), defaultOutputDirectory);
+  const folder = given ?? defaultOutputOf(file);
   if (folder === "") throw new UsageError("-o: missing directory", "use -o out/");
   const directory = isAbsolute(folder) ? folder : relative(process.cwd(), resolve(shell.folder, folder)) || ".";
   const compiled = openOutput(directory, directory, locationOf(shell, folder, file).keyFile);

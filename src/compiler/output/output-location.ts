@@ -6,7 +6,7 @@ import type { OutputLocation } from "../emit/state-file.ts";
 import type { Shell } from "../shell.ts";
 
 /** Without `file`, the cluster file is in the working directory. */
-export function locationOf({ folder }: Shell, output: string, file = "."): OutputLocation {
+export function locationOf({ folder }: Pick<Shell, "folder">, output: string, file = "."): OutputLocation {
   const root = resolve(folder, output);
   return { root, shown: trimTrailingSlashes(output), keyFile: keyFileOf(root, resolve(folder, dirname(file))) };
 }

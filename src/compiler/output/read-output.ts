@@ -49,6 +49,8 @@ export interface OpenedOutput extends OutputLocation {
   readonly manifest: OpenManifest | undefined;
   /** Why there is no manifest, unless nothing was compiled. */
   readonly problem?: OutputProblem;
+  /** Set instead of `problem` if a system call failed. */
+  readonly systemError?: Error;
   readonly digestOf: DigestOf | undefined;
 }
 
@@ -74,7 +76,7 @@ function openWithKey(directory: string, name: string, keyFile: string | undefine
   } catch (error) {
     if (errnoOf(error) === undefined) throw error;
     // The command that writes to the directory reports the system error.
-    return { root, shown, manifest: undefined, digestOf: undefined };
+    return { root, shown, manifest: undefined, systemError: error as Error, digestOf: undefined };
   }
 }
 

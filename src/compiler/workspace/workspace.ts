@@ -1,8 +1,9 @@
 // Loads a cluster file with its targets and settings. This is the entry point to analysis for the CLI and the library.
-import { dirname, resolve } from "node:path";
+import { dirname, join, resolve } from "node:path";
 import { analyze, type Analysis, type AnalysisInput } from "../analysis.ts";
 import { builtinTargets } from "./builtin-targets.ts";
 import type { Version } from "../catalog/version.ts";
+import type { History } from "../checks/history.ts";
 import { knownCodes } from "../codes.generated.ts";
 import type { Disk } from "../../support/disk.ts";
 import type { FoundFile } from "../link/includes.ts";
@@ -39,6 +40,8 @@ export interface AnalysisRequest {
   readonly environment: Readonly<Record<string, string | undefined>>;
   readonly standardInput: () => string;
   readonly previous?: ClusterRecord | undefined;
+  /** Reads the default output directory of a cluster file. */
+  readonly historyOf?: ((file: string) => Promise<History | undefined>) | undefined;
   /** Whether a missing secret is an error. */
   readonly needsSecrets?: boolean | undefined;
   /** Reads neither secrets nor the certificate directory, so that the result is the same for everyone. */
@@ -66,6 +69,7 @@ export async function inputOnDisk(request: AnalysisRequest): Promise<AnalysisInp
     targets,
     targetDiagnostics: diagnostics,
     previous: request.previous,
+    history: await request.historyOf?.(request.file),
     needsSecrets: request.needsSecrets,
     settings: await settingsOf(request.disk, dirname(main.identity), request.folder),
   };
@@ -100,6 +104,11 @@ export async function targetsOf({
 
 /** The default output directory of the docs and editors, next to the cluster file. */
 export const defaultOutputDirectory = "out";
+
+/** `prod/out` for `prod/cluster.mesos`. For standard input, or without a file, it is in the working directory. */
+export function defaultOutputOf(file = "."): string {
+  return join(dirname(file), defaultOutputDirectory);
+}
 
 let builtin: Targets | undefined;
 

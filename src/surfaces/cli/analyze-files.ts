@@ -20,7 +20,7 @@ import { knownVersion } from "../../compiler/catalog/newer-version.ts";
 import { requestedVersion } from "./daemon-lookup.ts";
 
 type ExtraRequest = Partial<
-  Pick<AnalysisRequest, "previous" | "original" | "needsSecrets" | "withholdsSecrets" | "disk">
+  Pick<AnalysisRequest, "previous" | "historyOf" | "original" | "needsSecrets" | "withholdsSecrets" | "disk">
 >;
 
 /** Analyzes each file as a separate cluster. Throws `UsageError` for a `-D` or `--as` that applies to none of them. */

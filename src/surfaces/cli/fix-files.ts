@@ -18,6 +18,7 @@ import { groupBy } from "../../support/group-by.ts";
 import { tryTo } from "../../support/try-to.ts";
 import { analyzeFiles, analysisRequest, unchangingDisk } from "./analyze-files.ts";
 import { repeated, type Flags } from "./flags.ts";
+import { defaultHistory } from "./history-reader.ts";
 import { isExcluded } from "./input-files.ts";
 import { UsageError, type Shell } from "../../compiler/shell.ts";
 
@@ -36,11 +37,14 @@ export async function fixFiles(
 ): Promise<FixedFiles> {
   const isFilter = files.includes("-");
   const disk = unchangingDisk(source);
+  const historyOf = defaultHistory(shell, flags);
   // Rejects invalid flags before anything is written.
-  const analyses = await analyzeFiles(shell, files, flags, { disk });
+  const analyses = await analyzeFiles(shell, files, flags, { disk, historyOf });
   const inputsOf = (paths: readonly string[], given: Flags): Promise<AnalysisInput[]> =>
     Promise.all(
-      paths.map(async (file) => unmarked(await inputOnDisk({ ...analysisRequest(shell, given), disk, file }))),
+      paths.map(async (file) =>
+        unmarked(await inputOnDisk({ ...analysisRequest(shell, given), disk, historyOf, file })),
+      ),
     );
   const requested = await inputsOf(files, flags);
   // Fixes come from the files as they are written, because `-D` and `--as` apply only to this run.

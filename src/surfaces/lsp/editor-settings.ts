@@ -6,11 +6,13 @@ import {
   linkedBuiltinTargets,
   targetsOf,
   defaultOutputDirectory,
+  defaultOutputOf,
 } from "../../compiler/workspace/workspace.ts";
 import { isObject } from "../../support/json.ts";
 import type { Disk } from "../../support/disk.ts";
 import type { Client } from "./client.ts";
 import type { EditorSettings } from "./project.ts";
+import { isCompiled } from "./outputs.ts";
 import { pathOf } from "./documents.ts";
 
 /** `output` is not yet resolved to an absolute path. */
@@ -81,7 +83,10 @@ export function createSettings(
         targets: { targets: linkedBuiltinTargets(), diagnostics: [] },
         output: defaultOutputDirectory,
       };
-      return { ...found, output: resolve(found.folder === "" ? dirname(path) : found.folder, found.output) };
+      const configured = resolve(found.folder === "" ? dirname(path) : found.folder, found.output);
+      // By default, the command line compiles next to the cluster file, and editors compile in the workspace folder.
+      const usesDefault = found.output === defaultOutputDirectory && isCompiled(defaultOutputOf(path), disk);
+      return { ...found, output: usesDefault ? defaultOutputOf(path) : configured };
     },
   };
 }

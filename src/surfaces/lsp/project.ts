@@ -1,5 +1,6 @@
 // The clusters of a workspace. Each is analyzed on first use after a change.
 import { analyze, type Analysis, type AnalysisInput } from "../../compiler/analysis.ts";
+import type { History } from "../../compiler/checks/history.ts";
 import type { Disk } from "../../support/disk.ts";
 import type { FoundFile } from "../../compiler/link/includes.ts";
 import { resolveReference, readReference } from "../../compiler/workspace/cluster-files.ts";
@@ -9,6 +10,7 @@ import type { LoadedTargets } from "../../compiler/targets/load.ts";
 import type { Source } from "../../compiler/text/source.ts";
 import type { Documents } from "./documents.ts";
 import type { Files } from "./files.ts";
+import { historyIn, type Outputs } from "./outputs.ts";
 
 /** The editor's counterpart to the command line's `-D` and `--targets`. */
 export interface EditorSettings {
@@ -40,11 +42,13 @@ export interface ProjectContext {
   readonly files: Files;
   readonly settingsOf: (path: string) => EditorSettings;
   readonly environment: Readonly<Record<string, string | undefined>>;
+  readonly outputs?: Outputs | undefined;
 }
 
-export function createProject({ disk, documents, files, settingsOf, environment }: ProjectContext) {
+export function createProject({ disk, documents, files, settingsOf, environment, outputs }: ProjectContext) {
   const analyzed = new Map<string, EditorClusterFile>();
   const lastValid = new Map<string, Analysis>();
+  const histories = new Map<string, History | undefined>();
   let mainFiles: ReadonlyMap<string, ReadonlySet<string>> | undefined;
 
   function findAll(): ReadonlyMap<string, ReadonlySet<string>> {
@@ -59,9 +63,13 @@ export function createProject({ disk, documents, files, settingsOf, environment 
     return new Map([...found].filter(([, parts]) => [...parts].some((identity) => workspace.has(identity))));
   }
 
+  const settingsOfMain = (identity: string): EditorSettings =>
+    settingsOf(files.inWorkspace().get(identity) ?? identity);
+  const isOpen = (parts: ReadonlySet<string>): boolean => documents.all().some(({ identity }) => parts.has(identity));
+
   function analyzeMain(main: FoundFile, parts: ReadonlySet<string>): EditorClusterFile {
     const { identity } = main;
-    const { definitions, targets, output } = settingsOf(files.inWorkspace().get(identity) ?? identity);
+    const { definitions, targets, output } = settingsOfMain(identity);
     const { settings, isExcluded } = files.settings(identity);
     const valueFiles = new Set<string>();
     const read = (path: string, from: Source) => {
@@ -81,6 +89,7 @@ export function createProject({ disk, documents, files, settingsOf, environment 
       targets: targets.targets,
       targetDiagnostics: targets.diagnostics,
       previous: undefined,
+      history: histories.get(identity),
       settings,
     };
     const analysis = analyze(clusterFile);
@@ -112,8 +121,19 @@ export function createProject({ disk, documents, files, settingsOf, environment 
     /** The cluster files that include a file, or the file itself if it is a main file. */
     clusterFilesWith: (identity: string) => select((parts) => parts.has(identity)),
     /** The cluster files that are open or include an open document. */
-    openClusterFiles: () => select((parts) => documents.all().some(({ identity }) => parts.has(identity))),
+    openClusterFiles: () => select(isOpen),
     allClusterFiles: () => select(() => true),
+    /** Call this before using the analyses. It notices a new compile or rollout even if the editor watches no files. */
+    async updateHistories(): Promise<void> {
+      if (outputs === undefined) return;
+      mainFiles ??= findAll();
+      for (const [identity, parts] of mainFiles) {
+        if (!isOpen(parts)) continue;
+        const history = await historyIn(outputs, settingsOfMain(identity).output, identity);
+        if (history !== histories.get(identity)) analyzed.delete(identity);
+        histories.set(identity, history);
+      }
+    },
     /** Call this after an edit of an open document. */
     edited(identity: string): void {
       for (const [main, clusterFile] of analyzed) if (clusterFile.files.has(identity)) analyzed.delete(main);

@@ -16,7 +16,7 @@ import {
 } from "vscode-languageserver";
 import type { Disk } from "../../support/disk.ts";
 import type { TemporaryFiles } from "./temporary-files.ts";
-import { type ReadBaseline, createSession, type Session } from "./session.ts";
+import { createSession, type Session } from "./session.ts";
 import { version } from "../../support/version.ts";
 import { clientOf, type Client } from "./client.ts";
 import { isContainerFormat } from "./daemon-files/container-files.ts";
@@ -25,6 +25,7 @@ import { createPublisher } from "./diagnostics.ts";
 import { createDocuments, pathOf } from "./documents.ts";
 import { createSettings } from "./editor-settings.ts";
 import { createFiles } from "./files.ts";
+import { historyFiles, type Outputs } from "./outputs.ts";
 import { createProject } from "./project.ts";
 import type { EditorRequest } from "./request.ts";
 import * as requestsByName from "./requests.generated.ts";
@@ -37,8 +38,8 @@ export interface ServerOptions {
   /** The working directory. */
   readonly folder: string;
   readonly environment: Readonly<Record<string, string | undefined>>;
-  /** Reads the deployed state or the last compile of an output directory. */
-  readonly lastCompile: ReadBaseline;
+  /** Without it, no cluster is compared with its earlier state. */
+  readonly outputs?: Outputs | undefined;
   /** Without it, the server ignores documents that aren't cluster files. */
   readonly loadDaemonFiles?: LoadDaemonFiles | undefined;
 }
@@ -74,14 +75,14 @@ function start(
   connection: Connection,
   client: Client,
   params: InitializeParams,
-  { disk, temporaryFiles, folder, environment, lastCompile, loadDaemonFiles }: ServerOptions,
+  { disk, temporaryFiles, folder, environment, outputs, loadDaemonFiles }: ServerOptions,
 ): void {
   let folders = foldersOf(params);
   const documents = createDocuments(disk, folder);
   const files = createFiles(disk, documents, () => folders.map(({ uri }) => pathOf(uri)));
   const settings = createSettings(connection, client, disk, () => folders, params.initializationOptions);
   const settingsOf = (path: string) => settings.of(path);
-  const project = createProject({ disk, documents, files, settingsOf, environment });
+  const project = createProject({ disk, documents, files, settingsOf, environment, outputs });
   const session = createSession({
     client,
     documents,
@@ -90,16 +91,20 @@ function start(
     disk,
     folder,
     open: createOpener(connection, client, temporaryFiles),
-    lastCompile,
+    outputs,
   });
   const daemonFiles = createRouter({ session, disk, files, settingsOf }, folder, loadDaemonFiles);
   const publish = createPublisher(connection, session, daemonFiles.diagnostics);
   const watch = client.registersWatchers ? createWatcher(connection) : () => {};
 
   const update = debounce(
-    () => {
+    async () => {
+      await project.updateHistories();
       publish();
-      watch([...project.openClusterFiles().flatMap(({ valueFiles }) => [...valueFiles]), ...daemonFiles.paths()]);
+      const read = project
+        .openClusterFiles()
+        .flatMap(({ valueFiles, output }) => [...valueFiles, ...historyFiles(output)]);
+      watch([...read, ...daemonFiles.paths()]);
       void refresh(connection, session);
     },
     Number(environment["MESOSC_LSP_DEBOUNCE"] ?? defaultDebounce),
@@ -165,6 +170,7 @@ function start(
   for (const request of requests) {
     connection.onRequest(request.method, async (requestParams: never) => {
       await ready();
+      await project.updateHistories();
       return daemonFiles.answer(request.method, requestParams) ?? request.answer(requestParams, session);
     });
   }
@@ -178,11 +184,11 @@ function foldersOf(params: InitializeParams): readonly WorkspaceFolder[] {
 }
 
 /** Returns a function that runs the task when it hasn't been called again for `delay` milliseconds. */
-function debounce(task: () => void, delay: number): () => void {
+function debounce(task: () => Promise<void>, delay: number): () => void {
   let timer: NodeJS.Timeout | undefined;
   return () => {
     clearTimeout(timer);
-    timer = setTimeout(task, delay);
+    timer = setTimeout(() => void task(), delay);
   };
 }
 
@@ -217,7 +223,7 @@ function createWatcher(connection: Connection): (valueFiles: readonly string[]) 
     const names = valueFiles.map((path) => `**/${basename(path).replace(/[*?[\]{}]/g, "?")}`);
     // A new overlay, `.env` or ConfigMap can change a project.
     const projects = valueFiles.some((path) => isContainerFormat(path)) ? ["**/*.{yml,yaml,env}"] : [];
-    const wanted = [...always, ...projects, ...new Set(names.sort())];
+    const wanted = [...new Set([...always, ...projects, ...names.sort()])];
     if (String(wanted) === String(globs)) return;
     globs = wanted;
     const previous = registration;

@@ -2,17 +2,15 @@
 import type { Location, MarkupContent, Position, WorkspaceEdit } from "vscode-languageserver";
 import type { Analysis } from "../../compiler/analysis.ts";
 import type { Edit } from "../../compiler/diagnostics/code.ts";
-import type { OutputProblem } from "../../compiler/emit/problem.ts";
-import type { ClusterRecord } from "../../compiler/record/record.ts";
 import type { FileSyntax } from "../../compiler/syntax/syntax.ts";
 import { alignColumns } from "../../compiler/text/columns.ts";
 import type { Source, Span } from "../../compiler/text/source.ts";
-import type { DigestFiles } from "../../operations/plan/changes/file-changes.ts";
 import type { Disk } from "../../support/disk.ts";
 import { firstOfEach, groupBy } from "../../support/group-by.ts";
 import type { Client } from "./client.ts";
 import { identityOfUri, uriOf, type Documents } from "./documents.ts";
 import type { Files } from "./files.ts";
+import type { Outputs } from "./outputs.ts";
 import { offsetOf, rangeOf } from "./positions.ts";
 import type { EditorClusterFile, Project } from "./project.ts";
 
@@ -41,8 +39,7 @@ interface SessionContext {
   readonly folder: string;
   /** Opens a virtual document in the editor, if it can. */
   readonly open: (uri: string, text: string) => Promise<void>;
-  /** Reads the deployed state or the last compile of an output directory. */
-  readonly lastCompile: ReadBaseline;
+  readonly outputs?: Outputs | undefined;
 }
 
 export function createSession({ files, disk, folder, ...given }: SessionContext) {
@@ -104,15 +101,6 @@ function aligned(table: string): string {
   const cells = rows.map((line) => line.slice(1, -1).split(/(?<!\\)\|/));
   return alignColumns(cells.map((row) => row.map((cell) => cell.trim().replaceAll("\\|", "|")))).join("\n");
 }
-
-/** The state that a plan compares with. The caller of `serve` reads it, because browsers have no output directory. */
-export interface Baseline {
-  readonly record: ClusterRecord;
-  readonly digestFiles: DigestFiles;
-}
-
-/** Undefined if the cluster was neither compiled to the directory nor deployed from it. */
-export type ReadBaseline = (directory: string, cluster: string) => Promise<Baseline | OutputProblem | undefined>;
 
 /** Converts edits to a workspace edit. Identical edits from several clusters are applied once. */
 export function workspaceEdit(edits: readonly Edit[], session: Session): WorkspaceEdit {

@@ -215,8 +215,10 @@ describe("the compiler's commands", () => {
     expect(files.filter((file) => file.startsWith("src/compiler/") && !used.has(file))).toEqual([]);
   });
 
-  test("check.ts loads the readers on demand, for files other than cluster files", () => {
-    expect(followImports("check.ts", `${cli}/check-plain-files.ts`).stoppedAt).toEqual([]);
+  test("check.ts loads the readers on demand, for files other than cluster files and for an output directory of mesosc 0.1.0", () => {
+    expect(followImports("check.ts", `${cli}/check-plain-files.ts`).stoppedAt).toEqual([
+      "dynamic import of src/readers/compat/hosts/stores/recover-node.ts",
+    ]);
     const uses = imports.filter((each) => targetOf(each) === `${cli}/check-plain-files.ts`);
     expect(new Set(uses.map(({ kind }) => kind))).toEqual(new Set(["dynamic"]));
   });

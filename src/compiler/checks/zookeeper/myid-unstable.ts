@@ -51,7 +51,8 @@ function isUnstable({ id, idKey, member }: EnsembleServer): boolean {
   return address.matchedBy === "position" ? idKey !== "address" : idKey === undefined && id !== numberIn(name);
 }
 
-function numberIn(name: string): number {
+/** 3 for `zk3` and `zk03.example.com`. NaN if the name has no such number. */
+export function numberIn(name: string): number {
   return Number(/(?<!\d)\d+$/.exec(name.split(".", 1)[0] ?? "")?.[0]);
 }
 

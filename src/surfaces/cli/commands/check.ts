@@ -16,6 +16,7 @@ import { withExamples, withSection, type CliCommand, type Call } from "../comman
 import { checkOperands, daemonOperands, type CheckOperands } from "../check-operands.ts";
 import { UsageError, type Shell, type ExitCode } from "../../../compiler/shell.ts";
 import { repeatable, repeated, sharedFlag, single, withClusterFlags, type Flags } from "../flags.ts";
+import { defaultHistory } from "../history-reader.ts";
 import type { CheckResults, ClusterResults, PlainResult } from "../check-results.ts";
 
 export const check: CliCommand = {
@@ -131,7 +132,8 @@ async function checkClusterFiles(
     const { fixFiles } = await import("../fix-files.ts");
     return fixFiles(shell, clusterFiles, flags, disk);
   }
-  return { analyses: await analyzeFiles(shell, clusterFiles, flags, { disk }), fixed: shouldFix ? [] : undefined };
+  const analyses = await analyzeFiles(shell, clusterFiles, flags, { disk, historyOf: defaultHistory(shell, flags) });
+  return { analyses, fixed: shouldFix ? [] : undefined };
 }
 
 function withoutClusterSources(operands: readonly string[], analyses: readonly Analysis[], folder: string): string[] {

@@ -14,7 +14,7 @@ import {
   requireOwnState,
   type OutputDirectory,
 } from "../../../compiler/output/output-directory.ts";
-import type { RecoverNode } from "../../../compiler/output/read-output.ts";
+import { recoverNode } from "../history-reader.ts";
 import { compileSnapshot, isSnapshotFile } from "../output/snapshot-file.ts";
 import { selectedNodes } from "../node-selection.ts";
 import { UsageError, type ExitCode, type Shell } from "../../../compiler/shell.ts";
@@ -47,11 +47,9 @@ export const compile: CliCommand = {
   run,
 };
 
-// The operations are loaded only for a playbook, and for an output directory that mesosc 0.1.0 wrote.
+// The operations are loaded only for a playbook.
 const loadPlaybookCompiler = async () =>
   (await import("../../../operations/output/compile-playbook.ts")).compilePlaybook;
-const recoverNode: RecoverNode = async (node, root, targets) =>
-  (await import("../../../readers/compat/hosts/stores/recover-node.ts")).recoverNode(node, root, targets);
 
 async function run(shell: Shell, { operands: [file], flags }: Call): Promise<ExitCode> {
   if (isSnapshotRequested(shell, flags)) return compileSnapshot(shell, file ?? onlyClusterFile(shell.folder), flags);

@@ -1,14 +1,8 @@
 // `mesosc lsp`: starts the language server.
-import { basename } from "node:path";
 import { Option } from "commander";
 import { commandText } from "../../../compiler/workspace/builtin-targets.ts";
 import { withExamples, withSection, type CliCommand } from "../command.ts";
-import { readState, requireCluster } from "../../../compiler/emit/state-file.ts";
-import { OutputError } from "../../../compiler/emit/problem.ts";
-import type { ReadBaseline } from "../../lsp/session.ts";
-import { openOutput } from "../../../compiler/output/read-output.ts";
-import { readDeployedCluster } from "../../../readers/hosts/stores/deployed-state.ts";
-import { linkedBuiltinTargets } from "../../../compiler/workspace/workspace.ts";
+import { createHistoryReader } from "../history-reader.ts";
 import { UsageError } from "../../../compiler/shell.ts";
 import { fileDigestsOf } from "../../../operations/output/node-trees.ts";
 
@@ -35,21 +29,7 @@ export const lsp: CliCommand = {
     if (flags["stdio"] !== true) throw new UsageError("lsp: missing --stdio", "use `mesosc lsp --stdio`");
     const { serveStandardStreams } = await import("../../lsp/stdio.ts");
     const { folder, environment } = shell;
-    return serveStandardStreams({ folder, environment, lastCompile: readBaseline });
+    const outputs = { readHistory: createHistoryReader(), digestFiles: fileDigestsOf };
+    return serveStandardStreams({ folder, environment, outputs });
   },
-};
-
-const readBaseline: ReadBaseline = async (directory, cluster) => {
-  try {
-    const output = openOutput(directory, basename(directory));
-    const state = readState(output, output.digestOf);
-    const previous = await readDeployedCluster(directory, linkedBuiltinTargets(), output, state);
-    // Several cluster files in one directory have the same default output directory.
-    if ((output.manifest?.cluster ?? cluster) !== cluster) return undefined;
-    requireCluster(state, output.shown, cluster);
-    return previous === undefined || "gone" in previous ? undefined : { record: previous, digestFiles: fileDigestsOf };
-  } catch (error) {
-    if (error instanceof OutputError) return error.problem;
-    throw error;
-  }
 };

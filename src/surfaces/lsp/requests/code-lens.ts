@@ -9,7 +9,8 @@ import { spanText } from "../../../compiler/text/source.ts";
 import { keywordAt, roleOf } from "../block-context.ts";
 import { commandNames, readNodeFile, type NodeFile } from "../commands.ts";
 import { filesOfNodes, listedNodes } from "../node-files.ts";
-import { isCompiled, planOf } from "../plan.ts";
+import { isCompiled } from "../outputs.ts";
+import { planOf } from "../plan.ts";
 import { declareRequest } from "../request.ts";
 import type { AnalyzedFile, Session } from "../session.ts";
 
@@ -52,7 +53,7 @@ function lensOf(
 ): NodeFile | string | undefined {
   if (declaration.modifier?.text === "drop") return undefined;
   const { uri } = clusterFile.main.source;
-  if (declaration.kind === "cluster") return isCompiled(clusterFile) ? uri : undefined;
+  if (declaration.kind === "cluster") return isCompiled(clusterFile.output, clusterFile.disk) ? uri : undefined;
   const list = { program: uri, node: "", path: "", role: "" };
   if (declaration.kind === "node") {
     return declaration.pattern === undefined ? undefined : { ...list, node: spanText(declaration.pattern.span) };

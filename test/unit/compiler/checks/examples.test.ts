@@ -36,6 +36,7 @@ const fixable: readonly string[] = [
   "module-missing",
   "myid-changed",
   "myid-duplicate",
+  "myid-positional",
   "myid-unstable",
   "network-malformed",
   "not-in-enum",

@@ -130,7 +130,6 @@ export async function startEditorInProcess(files: Files, options: EditorOptions 
     temporaryFiles: createTemporaryFiles(),
     folder,
     environment: environmentOf(options),
-    lastCompile: () => Promise.resolve(undefined),
     loadDaemonFiles: () => import("../../../../src/surfaces/lsp/daemon-files/daemon-files.ts"),
   });
   const editor = await initialize(createProtocolConnection(toEditor, toServer), folder, null, options);

@@ -50,8 +50,7 @@ export function openTexts(texts: string | Readonly<Record<string, string>>, opti
   });
   const opened: string[] = [];
   const open = (uri: string) => Promise.resolve(void opened.push(uri));
-  const lastCompile = () => Promise.resolve(undefined);
-  const session = createSession({ disk, client, documents, project, files, folder, open, lastCompile });
+  const session = createSession({ disk, client, documents, project, files, folder, open });
   const uri = (name = "cluster.mesos") => `file:///memory/${name}`;
   for (const [name, text] of Object.entries(named)) {
     documents.open(uri(name), 1, text);

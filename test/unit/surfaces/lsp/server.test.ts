@@ -564,6 +564,32 @@ test("the lens of the cluster shows the plan for the changes since the last comp
   expect(await editor.request("workspace/executeCommand", damaged)).toContain("= help: restore");
 });
 
+test("an edit is compared with the output directory next to the cluster file, from the first compile on", async () => {
+  const before = "cluster p { os = debian13 }\nnode zk[1..3] at 10.0.0.[1..3]\nensemble main on zk*\n";
+  const after = before.replaceAll("[1..3]", "[2..4]");
+  const editor = await startEditor({ "prod/c.mesos": before });
+  const codes = async () => (await editor.diagnostics("prod/c.mesos")).map(({ code }) => code);
+  await editor.open("prod/c.mesos", after);
+  expect(await codes()).toEqual(["myid-positional"]);
+
+  await mesosc(["compile", "prod/c.mesos"], { folder: editor.folder });
+  await editor.notify("workspace/didChangeWatchedFiles", {
+    changes: [{ uri: editor.uri("prod/out/mesosc.json"), type: 1 }],
+  });
+  expect(await codes()).toEqual(["myid-changed"]);
+  const actions = await editor.request<{ title: string }[]>("textDocument/codeAction", {
+    textDocument: { uri: editor.uri("prod/c.mesos") },
+    range: { start: { line: 2, character: 18 }, end: { line: 2, character: 18 } },
+    context: { diagnostics: [] },
+  });
+  expect(actions[0]?.title).toBe("Add `ids = { zk2: 2, zk3: 3, zk4: 4 }`");
+
+  // An editor that watches no files reports only the next edit.
+  writeFileSync(join(editor.folder, "prod/out.deployed"), "<<<<<<< HEAD\n");
+  await editor.change("prod/c.mesos", [{ text: before }]);
+  expect(await codes()).toEqual(["comparison-skipped"]);
+});
+
 test("an editor that can't open documents gets no explanations and code lenses", async () => {
   const { window: _, ...capabilities } = capableEditor;
   const editor = await startEditorInProcess({}, { capabilities });

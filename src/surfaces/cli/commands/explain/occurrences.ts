@@ -9,6 +9,7 @@ import type { Shell } from "../../../../compiler/shell.ts";
 import { alreadyRead, analyzeFiles } from "../../analyze-files.ts";
 import { checkOperands } from "../../check-operands.ts";
 import type { Flags } from "../../flags.ts";
+import { defaultHistory } from "../../history-reader.ts";
 
 export async function printOccurrences(
   wanted: string,
@@ -16,12 +17,12 @@ export async function printOccurrences(
   flags: Flags,
   shell: Shell,
 ): Promise<string> {
-  if (comparesStates({ code: { code: wanted } }))
-    return "This diagnostic compares a cluster with its earlier state. `mesosc plan` shows how to deploy the change.\n";
   const { palette } = shell.results;
   const all = await checkPaths(paths, flags, shell);
   const found = sortDiagnostics(all.filter(({ code, allowed }) => code.code === wanted && allowed === undefined));
   const place = visible(formatList(paths));
+  if (found.length === 0 && comparesStates({ code: { code: wanted } }))
+    return `\`mesosc check\` doesn't report ${wanted} for ${place}. It compares only with out/ and out.deployed; for a different earlier state, use \`mesosc plan\`.\n`;
   if (found.length === 0) return `\`mesosc check\` doesn't report ${wanted} for ${place}.\n`;
   const secrets = collectSecrets(all);
   const frames = found.map((diagnostic) => printDiagnostic(diagnostic, palette, secrets));
@@ -30,7 +31,8 @@ export async function printOccurrences(
 
 async function checkPaths(paths: readonly string[], flags: Flags, shell: Shell): Promise<readonly Diagnostic[]> {
   const { clusterFiles, others, texts } = await checkOperands(paths, shell);
-  const analyses = await analyzeFiles(shell, clusterFiles, flags, { disk: alreadyRead(texts, shell) });
+  const more = { disk: alreadyRead(texts, shell), historyOf: defaultHistory(shell, flags) };
+  const analyses = await analyzeFiles(shell, clusterFiles, flags, more);
   const inClusterFiles = analyses.flatMap(({ diagnostics, allowed }) => [...diagnostics, ...allowed]);
   if (others.length === 0) return inClusterFiles;
   const { checkPlainFiles } = await import("../../check-plain-files.ts");

@@ -1,7 +1,7 @@
 // Reads the state that `mesosc plan` compares the cluster file with: an output directory and its state file, files collected
 // from the hosts, or a git revision.
 import { existsSync } from "node:fs";
-import { dirname, join, resolve } from "node:path";
+import { resolve } from "node:path";
 import { openOutput, type OpenedOutput } from "../../../../compiler/output/read-output.ts";
 import { readDeployedCluster } from "../../../../readers/hosts/stores/deployed-state.ts";
 import { readState, requireCluster } from "../../../../compiler/emit/state-file.ts";
@@ -27,7 +27,7 @@ import { hostsIn } from "../../hosts/node-sources.ts";
 import { UsageError, type Shell } from "../../../../compiler/shell.ts";
 import type { Flags } from "../../flags.ts";
 import { syntaxError } from "../../../../compiler/syntax/codes.ts";
-import { defaultOutputDirectory } from "../../../../compiler/workspace/workspace.ts";
+import { defaultOutputDirectory, defaultOutputOf } from "../../../../compiler/workspace/workspace.ts";
 import { fileDigestsOf } from "../../../../operations/output/node-trees.ts";
 
 export interface PlanCall {
@@ -57,7 +57,7 @@ export async function findBaseline(call: PlanCall): Promise<Baseline | undefined
   const { shell, flags, file, from, since } = call;
   if (since !== undefined) return readRevision(since, call);
 
-  const directory = from?.replace(stateFileSuffix, "") ?? join(dirname(file), defaultOutputDirectory);
+  const directory = from?.replace(stateFileSuffix, "") ?? defaultOutputOf(file);
   const recorded = await readOutputDirectory(directory, call);
   if (recorded !== undefined) return recorded;
   if (from === undefined) {
