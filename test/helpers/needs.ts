@@ -33,7 +33,10 @@ export const needs = {
   cgroups: { advice: privileged, isMet: () => canMakeGroup(`try-${process.pid}`) },
   linux: { advice: "run the tests on Linux", isMet: () => process.platform === "linux" },
   // Only the download itself can detect this: see `downloadFailed`.
-  downloads: { advice: "allow access to the registries of Debian, npm, PyPI and Maven", isMet: () => true },
+  downloads: {
+    advice: "allow access to the registries of Debian, npm, PyPI, Maven and conda-forge",
+    isMet: () => true,
+  },
 
   ansible: { debian: "ansible-core", isMet: () => hasPrograms("ansible-playbook") },
   "ansible-lint": { advice: "npm run test:install" },

@@ -1,6 +1,8 @@
 -- Neovim before 0.11: `require("mesosc").setup()` starts the language server for cluster files and for a daemon's own files.
 local M = {}
 
+local uv = vim.uv or vim.loop -- renamed in Neovim 0.10
+
 local markers = { "mesosc.json", ".git" }
 
 -- A `.env` has the file type `sh` or `env`, depending on the version of Neovim.
@@ -33,7 +35,7 @@ local function root_of(path)
   local folder = own
   while true do
     for _, marker in ipairs(markers) do
-      if vim.loop.fs_stat(folder .. "/" .. marker) then
+      if uv.fs_stat(folder .. "/" .. marker) then
         return folder
       end
     end
@@ -129,12 +131,14 @@ local function create_buffer(client, uri)
   vim.api.nvim_buf_set_name(buffer, name)
   vim.bo[buffer].bufhidden = "wipe"
   for keys, action in pairs({ ["<CR>"] = follow, gd = follow, gf = follow, K = describe }) do
-    vim.keymap.set("n", keys, function()
+    local function callback()
       action(client, { textDocument = { uri = uri }, position = { line = vim.fn.line(".") - 1, character = 0 } })
-    end, { buffer = buffer })
+    end
+    vim.api.nvim_buf_set_keymap(buffer, "n", keys, "", { callback = callback })
   end
   vim.api.nvim_create_autocmd("BufWipeout", {
-    buffer = buffer,
+    -- The key that takes a buffer's number has a different name since Neovim 0.12.
+    pattern = ("<buffer=%d>"):format(buffer),
     callback = function()
       buffers[uri] = nil
       call(client, "notify", "textDocument/didClose", { textDocument = { uri = uri } })
@@ -160,14 +164,28 @@ local function run(command, context)
   open(vim.lsp.get_client_by_id(context.client_id), uri_of(command), "belowright vsplit")
 end
 
+-- Neovim 0.12 refreshes the lenses of a buffer once they are enabled. A user who then disables them isn't overruled.
+local function enable_lenses(err, params, context)
+  for buffer in pairs(vim.lsp.get_client_by_id(context.client_id).attached_buffers) do
+    if not vim.b[buffer].mesosc_enabled_lenses then
+      vim.b[buffer].mesosc_enabled_lenses = true
+      vim.lsp.codelens.enable(true, { bufnr = buffer })
+    end
+  end
+  return vim.lsp.handlers[context.method](err, params, context)
+end
+
+-- Before Neovim 0.12, lenses are only requested explicitly.
+local function request_lenses(_, _, context)
+  for _, buffer in ipairs(vim.lsp.get_buffers_by_client_id(context.client_id)) do
+    vim.api.nvim_buf_call(buffer, function() vim.lsp.codelens.refresh({ bufnr = buffer }) end)
+  end
+  return vim.NIL
+end
+
 -- The server requests these refreshes after each edit.
 local handlers = {
-  ["workspace/codeLens/refresh"] = function(_, _, context)
-    for _, buffer in ipairs(vim.lsp.get_buffers_by_client_id(context.client_id)) do
-      vim.api.nvim_buf_call(buffer, function() vim.lsp.codelens.refresh({ bufnr = buffer }) end)
-    end
-    return vim.NIL
-  end,
+  ["workspace/codeLens/refresh"] = vim.lsp.codelens.enable and enable_lenses or request_lenses,
   ["workspace/textDocumentContent/refresh"] = function(_, params, context)
     request(vim.lsp.get_client_by_id(context.client_id), "workspace/textDocumentContent", params, function(content)
       if buffers[params.uri] then
@@ -221,7 +239,7 @@ local function start(buffer, options)
   end
 end
 
--- `options` are passed to |vim.lsp.start_client()|: `cmd`, `on_attach`, `settings` and others.
+-- `options` are passed to |vim.lsp.start()|: `cmd`, `on_attach`, `settings` and others.
 function M.setup(options)
   local group = vim.api.nvim_create_augroup("mesosc", { clear = true })
   vim.api.nvim_create_autocmd("FileType", {

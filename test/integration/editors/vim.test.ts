@@ -7,7 +7,7 @@ import { drawMarked } from "../../helpers/marked.ts";
 import { lacks } from "../../helpers/needs.ts";
 import { formattedClusterFiles, unindent } from "./formatted-files.ts";
 import { coloredText, coloredWords, nameIn } from "../../helpers/colors.ts";
-import { runVim } from "./vim-run.ts";
+import { neovims, runVim, type Editor } from "./vim-run.ts";
 
 /** Groups that differ only in what may follow them. */
 const equivalentGroups: Readonly<Record<string, string>> = {
@@ -16,9 +16,9 @@ const equivalentGroups: Readonly<Record<string, string>> = {
   mesosLetName: "mesosLet",
 };
 
-describe.each(["vim", "nvim"] as const)("%s", (editor) => {
-  const isInstalled = !lacks(editor);
+const vim: Editor = { name: "Vim", program: "vim", isInstalled: !lacks("vim") };
 
+describe.each([vim, ...neovims])("$name", ({ program: editor, isInstalled }) => {
   test.skipIf(!isInstalled)("detects cluster files and sets their options", () => {
     const folder = temporaryFolder({ "cluster.mesos": "" });
     const script =
