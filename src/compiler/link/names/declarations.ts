@@ -61,7 +61,7 @@ function checkDeclarations(
   targets: Targets,
   report: Report,
 ): Record<"kept" | "dropped", readonly DeclarationSyntax[]> {
-  const kept = new Map<string, DeclarationSyntax>();
+  const kept = new Map<string | DeclarationSyntax, DeclarationSyntax>();
   const dropped: DeclarationSyntax[] = [];
   for (const declaration of declarations) {
     const { kind } = declaration;
@@ -71,8 +71,8 @@ function checkDeclarations(
       continue;
     }
     const identity = identify(declaration);
-    // Declarations without a name are numbered, so that they aren't duplicates of each other.
-    const key = identity ?? `${kind} ${kept.size}`;
+    // A declaration without a name is its own key, so that it is never a duplicate.
+    const key = identity ?? declaration;
     const first = kept.get(key);
     if (first !== undefined) report(diagnoseDuplicate(declaration, first));
 

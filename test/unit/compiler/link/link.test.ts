@@ -82,6 +82,12 @@ describe("several files", () => {
   });
 });
 
+it("agents without a name are no duplicate of agents whose name is a number", () => {
+  const nodes = "cluster c\nnode m[1..3] at 10.0.0.[1..3]\nnode a[1..2] at 10.0.1.[1..2]";
+  const roles = "ensemble main on m*\nmasters on m*\nagents 4 on a1\nagents on a2";
+  expect(sentences(linkTexts({ "a.mesos": `${nodes}\n${roles}` }).diagnostics)).toEqual([]);
+});
+
 describe("one mistake is reported once", () => {
   it.each([
     [
