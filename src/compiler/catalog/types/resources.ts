@@ -38,6 +38,11 @@ function readResource(entry: DatumEntry, fault: Fault, report: Report): readonly
   if (role !== undefined && readRole(role, keySpan, fault) === undefined) return undefined;
   if (value.kind === "map") {
     if (value.entries.length === 0) return fault(value, "the map is empty", "empty");
+    // The map's roles replace the one in the name, so `cpus(web) = { db: 2 }` would reserve nothing for `web`.
+    if (role !== undefined && !value.entries.some((each) => each.key === role)) {
+      const label = `write \`${name}\`, and list every role in the map`;
+      return fault({ span: keySpan }, `the name has the role \`${role}\`, but the map has only other roles`, label);
+    }
     return allOf(value.entries.map((reservation) => readReservation(name, reservation, fault, report)));
   }
   const text = readResourceValue(name, value, fault, report);

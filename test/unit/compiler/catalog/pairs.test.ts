@@ -59,12 +59,19 @@ describe("resources", () => {
     [{ cpus: map({ "a b": word("4") }) }, "is not a plain word"],
     [{ cpus: map({ "": word("4") }) }, "the role is missing"],
     [{ cpus: map({ "-x": word("4") }) }, "Mesos rejects the role `-x`"],
+    [{ "cpus(a)": map({ b: word("1") }) }, "the name has the role `a`, but the map has only other roles"],
+    [{ "ports(*)": map({ b: word("80") }) }, "the name has the role `*`"],
     [{ "cpus(": word("4") }, "unbalanced parentheses"],
     [{ "?cpus": word("4") }, "the start script ignores or misreads this name"],
     [{ "a;b": word("4") }, "the name must be a plain word"],
   ])("invalid case %# is rejected", (entries, why) => {
     expect(valueOrError(map(entries), resources)).toMatch(/^resources-malformed: /);
     expect(valueOrError(map(entries), resources)).toContain(why);
+  });
+
+  test("a map can repeat the role in the name", () => {
+    const entries = { "cpus(a)": map({ a: word("1"), b: word("2") }) };
+    expect(valueOrError(map(entries), resources)).toBe("cpus(a):1;cpus(b):2");
   });
 
   test("all errors in a block are reported", () => {
