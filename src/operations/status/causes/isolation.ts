@@ -1,6 +1,6 @@
 // Explains an outage by a server's separation from its peers: it is misconfigured, its peers are down, or the network fails.
 import { formatList } from "../../../compiler/diagnostics/wording.ts";
-import { majority } from "../../../compiler/model/voters.ts";
+import { toleratedByVotes } from "../fault-tolerance.ts";
 import type { Trouble } from "../logged-trouble.ts";
 import { misplacedServer } from "../misplaced-servers.ts";
 import type { ServiceStatus } from "../status.ts";
@@ -11,16 +11,14 @@ export function explainIsolation(evidence: Evidence): Explanation | undefined {
   return misplacedServer(status, peers, facts("deployed").length > 0) ?? explainMissingPeers(evidence);
 }
 
-/** A voter can't finish starting unless it reaches a majority of the voters, including the leader if there is one. */
+/** A server can't finish starting unless it reaches a quorum of the voters, including the leader if there is one. */
 function explainMissingPeers({ status, peers, facts, trouble }: Evidence): Explanation | undefined {
   if (status.probe.state !== "starting") return undefined;
   const unreachedPortByNode = new Map(facts("unreached").map((line) => splitFirstWord(line)));
   const missing = peers.filter(({ service }) => unreachedPortByNode.has(service.node.name));
-  // `peers` doesn't include this server.
-  const voters = 1 + peers.filter(({ service }) => !service.member.observer).length;
-  const reachesMajority = voters - missing.length >= majority(voters);
+  if (missing.length === 0) return undefined;
   const isLeaderMissing = missing.some(({ probe }) => probe.leads);
-  if (reachesMajority && !isLeaderMissing) return undefined;
+  if (hasQuorumWithout(missing, status, peers) && !isLeaderMissing) return undefined;
 
   const running = missing.filter(({ probe }) => probe.state === "working" || probe.state === "starting");
   if (running.length === 0) return { cause: `it has no quorum without ${formatNodes(missing)}`, remedy: null };
@@ -33,6 +31,18 @@ function explainMissingPeers({ status, peers, facts, trouble }: Evidence): Expla
     cause: `the network: it can't connect to port ${ports} of ${formatNodes(running)}, which ${verb} running`,
     remedy: "Check the routes and the firewalls between these hosts, for example with `nft list ruleset`",
   };
+}
+
+/** Observers don't vote, even if `own` is one. Groups and weights count as they do in ZooKeeper. */
+function hasQuorumWithout(
+  missing: readonly ServiceStatus[],
+  own: ServiceStatus,
+  peers: readonly ServiceStatus[],
+): boolean {
+  const voters = [own, ...peers].filter(({ service }) => !service.member.observer);
+  const reached = voters.filter((each) => !missing.includes(each)).map(({ service }) => service.member);
+  const options = Array.from(own.service.member.settings, ([name, { text }]) => [name, text] as const);
+  return toleratedByVotes(reached, voters.length, options) >= 0;
 }
 
 const networkSymptom = /timed out|refused|reset|No route to host/;

@@ -33,10 +33,12 @@ const withoutData: Host = ["down", ended(20, "status 1"), fact("data lost /var/l
 const statusOf = (...hosts: readonly Host[]) => statusWith(() => ({}), hosts);
 
 /** `inFiles` returns what the files of z1 add to its status. */
-async function statusWith(inFiles: (desired: ServiceRecord) => Partial<ServiceStatus>, hosts: readonly Host[]) {
-  const cluster =
-    analysisOf("cluster c { os = debian12 }\nnode z[1..3] at 10.0.0.[1..3]\nensemble main on z*").checked ??
-    expect.unreachable();
+async function statusWith(
+  inFiles: (desired: ServiceRecord) => Partial<ServiceStatus>,
+  hosts: readonly Host[],
+  ensemble = "node z[1..3] at 10.0.0.[1..3]\nensemble main on z*",
+) {
+  const cluster = analysisOf(`cluster c { os = debian12 }\n${ensemble}`).checked ?? expect.unreachable();
   const services = servicesOf(cluster).map((service, index) => {
     const probe = { ...emptyProbeResult, state: hosts[index]?.[0] ?? "working", leads: index === 2 };
     return {
@@ -136,6 +138,15 @@ test("advises a resync for a minority without data, and a restore only for a maj
 test("blames the network only if the unreachable peers are running", async () => {
   const { text } = await statusOf(waiting("z2", "z3"), healthy, healthy);
   expect(text).toContain("the network: it can't connect to port 3888 of z2 and z3, which are running");
+});
+
+test.each([
+  ["an observer has no vote", "observers = [z1]"],
+  ["weights count", 'group.1 = "1:2:3:4:5"  weight.2 = 2  weight.4 = 2'],
+])("in the quorum that a starting server needs, %s", async (_, settings) => {
+  const ensemble = `node z[1..5] at 10.0.0.[1..5]\n# mesosc: allow ensemble-even a test\nensemble main on z* { ${settings} }`;
+  const { text } = await statusWith(() => ({}), [waiting("z2", "z4")], ensemble);
+  expect(text).toContain("the network: it can't connect to port 3888 of z2 and z4");
 });
 
 test("shows the uptime and the recent crashes of healthy services", async () => {
