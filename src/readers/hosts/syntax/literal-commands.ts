@@ -1,6 +1,7 @@
 // Lists the commands of a shell script with only the values that are certain without running it.
 // Unlike `shell.ts`, which looks for the one command that starts a daemon, it assumes nothing about loops, branches or callers.
 import { groupsOfSeveral } from "../../../support/group-by.ts";
+import { AssignmentLifetimes } from "./assignment-lifetimes.ts";
 import { statementsAt } from "./shell-statements.ts";
 import { unknownText } from "./shell-words.ts";
 import type { Values } from "./shell-cursor.ts";
@@ -41,6 +42,7 @@ interface Scope {
   readonly outermost: Block;
   /** The loops and conditionals around the current statement, with the innermost last. */
   readonly openBlocks: Block[];
+  readonly lifetimes: AssignmentLifetimes;
 }
 
 const unknown: Traced = { text: unknownText };
@@ -56,7 +58,7 @@ const afterName = /\W[^]*/;
 const runsUnknownCode = /^(?:\.|source|eval)$/;
 const changesDirectory = /^(?:cd|pushd)$/;
 const changesNamedVariables = /^(?:read|unset|let|getopts)$/;
-const declaresVariables = /^(?:export|readonly|local|declare)$/;
+const declaresVariables = /^(?:export|readonly|local|declare|typeset)$/;
 
 /** The script is assumed to run in its own directory, which is `.`. */
 export function listLiteralCommands(script: Traced): readonly LiteralCommand[] {
@@ -67,10 +69,10 @@ export function listLiteralCommands(script: Traced): readonly LiteralCommand[] {
     functionBodies: [],
     lastBranch: 0,
   };
-  readScope(script, createScope("script", { isRepeated: false, branch: 0 }), state);
+  readScope(script, "script", { isRepeated: false, branch: 0 }, state);
   // Functions come last, because they can use variables that the script assigns below their definitions.
   for (const body of state.functionBodies)
-    readScope(body, createScope("function", { isRepeated: true, branch: ++state.lastBranch }), state);
+    readScope(body, "function", { isRepeated: true, branch: ++state.lastBranch }, state);
   return state.commands;
 }
 
@@ -79,29 +81,34 @@ function findReassignedVariables(script: Traced): ReadonlySet<string> {
   return new Set(groupsOfSeveral(names, (name) => name).keys());
 }
 
-function createScope(kind: Scope["kind"], { isRepeated, branch }: Omit<Block, "assigned">): Scope {
-  return { kind, outermost: { isRepeated, branch, assigned: new Set() }, openBlocks: [] };
-}
-
 function getCurrentBlock({ openBlocks, outermost }: Scope): Block {
   return openBlocks.at(-1) ?? outermost;
 }
 
-function readScope(script: Traced, scope: Scope, state: ScriptState): void {
+function readScope(
+  script: Traced,
+  kind: Scope["kind"],
+  { isRepeated, branch }: Omit<Block, "assigned">,
+  state: ScriptState,
+): void {
+  const lifetimes = new AssignmentLifetimes((name) => state.variables.delete(name));
+  const scope: Scope = { kind, outermost: { isRepeated, branch, assigned: new Set() }, openBlocks: [], lifetimes };
   const cursor = { script, values: createValues(scope, state), at: 0 };
   // A function inside a function or a substitution is read as a part of it.
   const findsFunctions = scope.kind === "script";
-  let isConditional = false;
+  let previousSeparator = "";
   for (const statement of statementsAt(cursor, findsFunctions)) {
     if (statement.kind === "function") {
       state.functionBodies.push(statement.body);
       continue;
     }
-    readCommand(statement.words, isConditional, scope, state);
-    // Each character of `&&`, `||` and `;;` ends a statement, and the cursor is now just after that character.
-    isConditional = script.text.endsWith("&&", cursor.at) || script.text.endsWith("||", cursor.at);
-    const endsCaseBranch = script.text.startsWith(";;", cursor.at - 1);
-    if (endsCaseBranch) startNextBranch(scope, state);
+    const { words, separator } = statement;
+    readCommand(words, scope, state);
+    // A command can be on a later line than the `&&` before it. After `)`, a line break ends the subshell's command.
+    const awaitsCommand = words.length === 0 && separator === "\n" && previousSeparator !== ")";
+    if (!awaitsCommand) lifetimes.follow(separator);
+    previousSeparator = separator;
+    if (separator === ";;") startNextBranch(scope, state);
   }
   // A function may never be called, and a substitution runs in a subshell.
   if (scope.kind !== "script") forgetAssigned(scope.outermost, state.variables);
@@ -119,15 +126,15 @@ function createValues(scope: Scope, state: ScriptState): Values {
     positional: () => Array.from({ length: 9 }, () => unknown),
     substituteCommand(command) {
       // Lists the command in `ID=$(docker run …)`. Deeper substitutions aren't read, which keeps the time linear.
-      if (scope.kind !== "substitution") readScope(command, createScope("substitution", getCurrentBlock(scope)), state);
+      if (scope.kind !== "substitution") readScope(command, "substitution", getCurrentBlock(scope), state);
       return command.text === "pwd" ? readVariable("PWD") : unknown;
     },
     assign: () => undefined,
   };
 }
 
-/** Updates the variables if the command changes any, and otherwise lists it. `isConditional` is true after `&&` or `||`. */
-function readCommand(allWords: readonly Traced[], isConditional: boolean, scope: Scope, state: ScriptState): void {
+/** Updates the variables if the command changes any, and otherwise lists it. */
+function readCommand(allWords: readonly Traced[], scope: Scope, state: ScriptState): void {
   const keywords = listLeadingKeywords(allWords);
   // Keywords come first, because the command in `else X=1` belongs to the branch that its keyword starts.
   for (const keyword of keywords) followKeyword(keyword, scope, state);
@@ -137,14 +144,13 @@ function readCommand(allWords: readonly Traced[], isConditional: boolean, scope:
   const words = allWords.slice(keywords.length);
   const first = words[0]?.text ?? "";
   const isLoopVariable = keywords.includes("for");
-  const isUncertainAssignment = isConditional && assignment.test(first);
   const onlyAssigns = declaresVariables.test(first) || words.every(({ text }) => assignment.test(text));
 
-  if (isLoopVariable || isUncertainAssignment) forgetVariable(first, variables);
+  if (isLoopVariable) forgetVariable(first, variables);
   else if (runsUnknownCode.test(first)) variables.clear();
   else if (changesDirectory.test(first)) variables.delete("PWD");
   else if (changesNamedVariables.test(first)) for (const { text } of words) forgetVariable(text, variables);
-  else if (onlyAssigns) for (const word of words) assignVariable(word, block, variables);
+  else if (onlyAssigns) for (const word of words) assignVariable(word, scope, variables);
   else state.commands.push({ words, branch: block.branch, isRepeated: block.isRepeated });
 }
 
@@ -163,6 +169,8 @@ function followKeyword(keyword: string, scope: Scope, state: ScriptState): void 
   } else if (closingKeyword.test(keyword)) {
     const closed = scope.openBlocks.pop();
     if (closed !== undefined) forgetAssigned(closed, state.variables);
+  } else if (keyword === "{" || keyword === "}") {
+    scope.lifetimes.follow(keyword);
   }
 }
 
@@ -174,13 +182,14 @@ function startNextBranch({ openBlocks }: Scope, state: ScriptState): void {
 }
 
 /** Ignores a word that isn't an assignment, such as `declare` or `-r`. */
-function assignVariable(word: Traced, block: Block, variables: Variables): void {
+function assignVariable(word: Traced, scope: Scope, variables: Variables): void {
   const [prefix = "", name, plus] = assignment.exec(word.text) ?? [];
   if (name === undefined) return;
   const value = slice(word, prefix.length);
   const previous = variables.get(name) ?? unknown;
   variables.set(name, plus === "+" ? join([expanded(word, previous), value]) : value);
-  block.assigned.add(name);
+  getCurrentBlock(scope).assigned.add(name);
+  scope.lifetimes.add(name);
 }
 
 /** `word` starts with the variable's name, as in `N`, `N=1` or `N++`. */

@@ -14,6 +14,8 @@ export interface SimpleCommand {
   readonly outputs: readonly Traced[];
   /** `NAME` if it is the condition `if [ -z "$NAME" ]`. */
   readonly testsEmpty: string | undefined;
+  /** The operator or line break after it, such as `&&` or `;`. Empty at the end of the script. */
+  readonly separator: string;
 }
 
 export interface FunctionDefinition {
@@ -23,7 +25,7 @@ export interface FunctionDefinition {
 }
 
 const blank = /(?:[ \t\r]|\\\r?\n)+|#[^\n]*/y;
-const separator = /[\n;&|()]/y;
+const anySeparator = /&&|\|\||;;|[\n;&|()]/y;
 const functionHead = /(?:function[ \t]+([\w:.-]+)(?:[ \t]*\([ \t]*\))?|([\w:.-]+)[ \t]*\([ \t]*\))\s*(?=\{)/y;
 const patternWord = String.raw`(?:[^\s()|;"']|"[^"\n]*"|'[^'\n]*')+`;
 /** `start|restart)` */
@@ -59,7 +61,7 @@ function readCommand(cursor: Cursor): SimpleCommand {
   const outputs: Traced[] = [];
   /** The delimiters of the command's here-documents. */
   const documentEnds: string[] = [];
-  while (!isAtEnd(cursor) && take(cursor, separator) === undefined) {
+  while (!isAtEnd(cursor) && peek(cursor, anySeparator) === undefined) {
     if (take(cursor, blank) !== undefined) continue;
     const array = takeTraced(cursor, /[A-Za-z_]\w*\+?=\(/y);
     const redirection = array === undefined ? take(cursor, /\d*(?:<<-|[<>]+&?)[ \t]*/y) : undefined;
@@ -71,8 +73,9 @@ function readCommand(cursor: Cursor): SimpleCommand {
       else if (/>(?!.*&)/.test(redirection)) outputs.push(...targets);
     }
   }
+  const separator = take(cursor, anySeparator) ?? "";
   for (const end of documentEnds) skipDocument(cursor, end);
-  return { kind: "command", words, outputs, testsEmpty: test?.[1] ?? test?.[3] };
+  return { kind: "command", words, outputs, testsEmpty: test?.[1] ?? test?.[3], separator };
 }
 
 /** Reads the items after `name=(` or `name+=(`, and returns them as a single assignment. */

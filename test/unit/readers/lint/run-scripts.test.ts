@@ -45,6 +45,7 @@ test.each<[string, readonly string[]]>([
   ["an unset variable", [server(1, "$ID"), server(2, "$1"), run("zk3", '-e ZOO_MY_ID -e ZOO_SERVERS="$LIST"')]],
   ["a branch", ["if a; then ID=1; else ID=2; fi", server(1, "$ID"), server(2)]],
   ["a condition", ["ID=1", "a && ID=2", server(1, "$ID"), server(2)]],
+  ["an alternative in a chain", [`a || ID=2 && ${server(1, "$ID")}`, server(2)]],
   ["a function", ["start() {", server("$1"), "}", "start 1"]],
   ["a sourced file", ["ID=2", ". ./settings", server(1, "$ID"), server(2)]],
   ["unknown options", [server(1), run("zk2", '$OPTIONS -e ZOO_SERVERS="$LIST"')]],
@@ -54,6 +55,33 @@ test.each<[string, readonly string[]]>([
   ["a printed command", [server(1), `echo ${server(2, 1)}`]],
 ])("%s causes no finding", async (_, lines) => {
   expect(await findProblems(lines)).toEqual([]);
+});
+
+test.each([
+  "a && export ID=2",
+  "a || declare -x ID=2",
+  "a && B=1 ID=2",
+  "a && # comment\n\n  ID=2",
+  "a && { b; ID=2; }",
+  "a || {\n  b && c\n  export ID=2\n}",
+  "a | { b; ID=2; }",
+  "(a; ID=2)",
+  "ID=2; typeset ID=$1",
+])("the variable is unknown after %j", async (line) => {
+  expect(await findProblems(["ID=1", line, server(1, "$ID"), server(2)])).toEqual([]);
+});
+
+test.each([
+  "a && export ID=2 && b && RUN",
+  "a && { ID=2; RUN; }",
+  "ID=2 && a || b; RUN",
+  "{ ID=2; }; RUN",
+  "a && b\nID=2\nRUN",
+  "a && (b)\nID=2\nRUN",
+  "(ID=2; RUN)",
+])("the variable is certain in %j", async (line) => {
+  const problems = await findProblems([line.replace("RUN", server(1, "$ID")), server(2)]);
+  expect(problems).toEqual([expect.stringContaining("error myid-duplicate")]);
 });
 
 test("a finding points at the variable, the file of variables or the mounted file that has the value", async () => {
