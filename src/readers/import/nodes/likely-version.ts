@@ -7,7 +7,7 @@ import type { GivenOption } from "../../hosts/daemon-arguments.ts";
 import { resolveOption } from "../../hosts/given-option.ts";
 import { traceBack } from "../../hosts/syntax/trace-back.ts";
 import { compareVersions, inVersionRange, type Version } from "../../../compiler/catalog/version.ts";
-import { groupBy } from "../../../support/group-by.ts";
+import { firstOfEach, groupBy } from "../../../support/group-by.ts";
 import { productVersions } from "../../../compiler/targets/facts/product-versions.ts";
 import { defaultPlatform } from "../../../compiler/targets/defaults.ts";
 import type { ImportedDaemon } from "./imported-node.ts";
@@ -47,9 +47,12 @@ function preferMatchingInstallation(
   versions: readonly Version[],
   daemons: readonly ImportedDaemon[],
 ): readonly Version[] {
-  const onePerLayout = new Map(daemons.map((daemon) => [daemon.layout, daemon]));
+  // Different images can have the same layout.
+  const installations = [...groupBy(daemons, ({ layout }) => layout).values()].flatMap((ofLayout) =>
+    firstOfEach(ofLayout, ({ container }) => container?.image),
+  );
   let matching = versions;
-  for (const { layout, target, container } of onePerLayout.values()) {
+  for (const { layout, target, container } of installations) {
     matching = matching.filter((version) => inVersionRange(layout, version));
     // A daemon that is part of another product, like the ZooKeeper in Kafka, has a version that this product has bundled.
     const bundled = productVersions(target, layout) ?? bundledVersions(container?.image ?? "", target);
