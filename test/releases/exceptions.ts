@@ -163,9 +163,15 @@ export const exceptions: readonly Exception[] = [
   },
   {
     rule: "types",
-    versions: ["0.7.0", "0.8.0"],
+    versions: ["0.7.0", "0.8.0", "0.9.0"],
     findings: [/^\(it: Written\d+\): (api\.(CompileResult|NodePlan|NodeTree)|browser\.Compiled) => it; \(inexact\)$/],
     reason:
       "These releases reject these lines too: a tree can omit `record` and `bundles`, but they can't be undefined.",
+  },
+  {
+    rule: "types",
+    versions: ["0.9.0"],
+    findings: [/each\(it\.unitLines!\)\.origin satisfies /],
+    reason: "0.9.0 rejects this line too: its record omits the parameter of a function in that type.",
   },
 ];

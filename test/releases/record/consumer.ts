@@ -121,7 +121,9 @@ class Consumer {
 
   #printObject(type: ts.Type, direction: Direction): string {
     const [signature] = type.getCallSignatures();
-    if (signature !== undefined) return `() => ${this.#print(signature.getReturnType(), direction)}`;
+    // A user's function can ignore its arguments, whereas the library's can require any.
+    const parameters = direction === "write" ? "" : "...values: never[]";
+    if (signature !== undefined) return `(${parameters}) => ${this.#print(signature.getReturnType(), direction)}`;
     const items = this.#argumentsOf(type).map((each) => this.#print(each, direction));
     if (items.length > 0) return `${type.symbol.name}<${items.join(", ")}>`;
     const values = type.getStringIndexType();
