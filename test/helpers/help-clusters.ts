@@ -62,6 +62,8 @@ ensemble main on z* { tls = true }
 client clickhouse { tls = false }`),
   "a user of an ensemble that Mesos uses": file(`cluster c\n${mesos}masters on m*
 client app { zk = main/app  user = app }`),
+  "a series that the system doesn't package": ensemble("version = 3.9"),
+  "a series in the cluster block": ensemble("", "", "os = debian12  versions { zookeeper = 3.8 }"),
   "an observer that should vote": file(`cluster c
 node z[1..4] at 10.0.0.[1..4]
 ensemble main on z* { observers = z4  on z4 { peerType = participant } }`),

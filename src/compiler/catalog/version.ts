@@ -14,6 +14,11 @@ export function versionParts(version: Version): readonly string[] {
   return version.split(/[.-]/);
 }
 
+/** `3.8` for 3.8.4. */
+export function seriesOf(version: Version): string {
+  return version.replace(/\.\d+$/, "");
+}
+
 /** Negative if `left` is older than `right`, positive if it is newer. Missing parts count as 0. */
 export function compareVersions(left: Version, right: Version): number {
   return comparedWith(left)(right);

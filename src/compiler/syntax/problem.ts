@@ -1,6 +1,7 @@
 // The messages of syntax errors.
 import type { Words } from "../diagnostics/code.ts";
 import { declarationWords } from "./syntax.ts";
+import { cue } from "../../support/password-patterns.ts";
 import { describeLookAlike } from "../text/look-alikes.ts";
 
 export interface Problem extends Words {
@@ -8,6 +9,8 @@ export interface Problem extends Words {
   readonly isCause?: true;
   /** The key of a setting that is outside any block. */
   readonly looseKey?: string;
+  /** Set if the text is several values without brackets or quotes. The option's type decides which it needs. */
+  readonly isBareValues?: true;
 }
 
 /** `what` is `` `=` `` or `a value`, for example; `after` is the text before it. */
@@ -137,11 +140,11 @@ export const heredoc: Problem = {
   help: 'enclose a multi-line string in `"""`',
 };
 
-export const dashedList: Problem = {
-  message: "a list must be in brackets, without YAML's dashes",
-  label: "expected `[`",
-  help: "write `[a, b]`; a list can span several lines",
-};
+/** `list` is the value in brackets. */
+export function dashedList(key: string, list: string): Problem {
+  const help = `${adviseValue(key, list)}; a list can span several lines`;
+  return { message: "a list must be in brackets, without YAML's dashes", label: "expected `[`", help };
+}
 
 /** `export TZ=UTC`. */
 export function variablePrefix(prefix: string, name: string): Problem {
@@ -228,9 +231,23 @@ export function splitAmount(text: string, instead: string): Problem {
 }
 
 /** `roles = web, batch`. */
-export function listWithoutBrackets(key: string): Problem {
+export function listWithoutBrackets(key: string, list: string): Problem {
   const message = `missing brackets around the list for ${quote(key)}`;
-  return { message, label: "must be in `[` and `]`", help: `write \`${excerpt(key)} = [a, b]\`` };
+  return { message, label: "must be in `[` and `]`", help: adviseValue(key, list), isBareValues: true };
+}
+
+/** The longest list or string that a help repeats. */
+const maxAdvisedLength = 100;
+
+/**
+ * Reads as "write `roles = [web, batch]`". `key` is empty if it is unknown. A value is shown as `[…]` if it is long, has a
+ * comment, or may contain a password.
+ */
+export function adviseValue(key: string, value: string): string {
+  const line = value.replaceAll(/\s+/g, " ");
+  const isShown = line.length <= maxAdvisedLength && !cue.test(`${key} ${line}`) && !line.includes("#");
+  const shown = isShown ? line : `${line.charAt(0)}…${line.at(-1)}`;
+  return key === "" ? `write \`${shown}\`` : `write \`${excerpt(key)} = ${shown}\``;
 }
 
 /** `60,000` or `0,5`. */
@@ -241,9 +258,9 @@ export function commaInNumber(text: string, number: string, mayBeList: boolean):
 
 /** `a.service b.service`, or `1m 30s` with its sum. The message omits the text, which can be a password. */
 export function severalWords(amount: string | undefined): Problem {
-  const help =
-    amount === undefined ? 'put text with spaces in quotes, "a b", or write a list, `[a, b]`' : `write \`${amount}\``;
-  return { message: "an unquoted value can't contain spaces", label: "several words", help };
+  const problem = { message: "an unquoted value can't contain spaces", label: "several words" };
+  if (amount !== undefined) return { ...problem, help: `write \`${amount}\`` };
+  return { ...problem, help: 'put text with spaces in quotes, "a b", or write a list, `[a, b]`', isBareValues: true };
 }
 
 /** The message omits the value, which can be a password. */
@@ -369,11 +386,11 @@ export function otherString(instead: string): Problem {
   return { message: "a string must be in plain double quotes", label: "another language's string", help };
 }
 
-export const tuple: Problem = {
-  message: "a list must be in brackets, not in parentheses",
-  label: "expected `[`",
-  help: "write `[a, b]`",
-};
+/** `list` is the value in brackets. */
+export function tuple(key: string, list: string): Problem {
+  const message = "a list must be in brackets, not in parentheses";
+  return { message, label: "expected `[`", help: adviseValue(key, list) };
+}
 
 export function blockScalar(marker: string): Problem {
   return { ...heredoc, message: `YAML's \`${marker}\` doesn't start a multi-line string` };

@@ -1,5 +1,5 @@
 // Looks up the versions of a cluster in the `lifecycle` tables of their targets.
-import { compareVersions, inVersionRange, type Version } from "../../catalog/version.ts";
+import { compareVersions, inVersionRange, seriesOf, type Version } from "../../catalog/version.ts";
 import { layoutOf } from "../../model/layout-of.ts";
 import type { Cluster, Member } from "../../model/cluster.ts";
 import type { DaemonTarget, EndOfLife, LayoutFacts } from "../../targets/target.ts";
@@ -93,8 +93,4 @@ export function upgradeOfExisting(
   const other = `switch to an image with ${product}`;
   const isBetter = newest.version !== release && isAcceptable(newest.version);
   return isBetter ? `${other}; the closest tag of this image is ${bundle}` : other;
-}
-
-function seriesOf(version: Version): string {
-  return version.replace(/\.\d+$/, "");
 }

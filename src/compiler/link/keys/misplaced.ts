@@ -96,8 +96,10 @@ function explainWrongBlock(
 
   // A misspelling of the role's own option is likelier than another program's setting, so the spelling fix stays.
   const resemblesOwnOption = diagnostic.fix !== undefined && written.owner.role !== undefined;
-  if (resemblesOwnOption && destinations.every((each) => isOtherProgram(written, each)))
-    return reword(diagnostic, { help: `\`${written.key}\` itself belongs in ${blocks}` }, diagnostic.fix);
+  if (resemblesOwnOption && destinations.every((each) => isOtherProgram(written, each))) {
+    const otherMeaning = `if you don't mean this daemon's option, \`${written.key}\` belongs in ${blocks}`;
+    return reword(diagnostic, { help: otherMeaning }, diagnostic.fix);
+  }
 
   const lacksSection = written.section === undefined && destinations.every((each) => isSameDeclaration(written, each));
   const message = `\`${written.key}\` belongs in ${blocks}, not ${lacksSection ? "directly " : ""}in ${nameCurrentBlock(written)}`;

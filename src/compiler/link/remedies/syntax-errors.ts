@@ -1,11 +1,11 @@
 // Improves the syntax errors whose remedy depends on the targets, which the parser doesn't read.
 import { replaceText, reword, type Diagnostic } from "../../diagnostics/code.ts";
 import { didYouMean } from "../../diagnostics/wording.ts";
-import { excerpt, type Problem } from "../../syntax/problem.ts";
+import { adviseValue, excerpt, type Problem } from "../../syntax/problem.ts";
 import type { FileSyntax } from "../../syntax/syntax.ts";
 import type { Targets } from "../../targets/target.ts";
 import { cover, spanText, type Span } from "../../text/source.ts";
-import { pathTo } from "../fix-safety.ts";
+import { pathTo, settingTypes } from "../fix-safety.ts";
 import { whereToWrite } from "../keys/homes.ts";
 import { platformSpelled } from "../nodes/cluster-block.ts";
 
@@ -20,6 +20,7 @@ export function withSyntaxRemedies(
       explainSettingOutsideBlock(diagnostic, targets) ??
       explainPlatformName(diagnostic, files, targets) ??
       explainNameBeforeProduct(diagnostic, files, targets) ??
+      explainBareValues(diagnostic, files, targets) ??
       diagnostic
     );
   });
@@ -81,4 +82,41 @@ function explainNameBeforeProduct(
     help: `write \`${kind} ${excerpt(swapped)}\``,
   };
   return reword(diagnostic, words, replaceText(cover(first.span, second.span), swapped));
+}
+
+const plainWords = /^[\w.:/*@+, -]+$/;
+const commaSeparated = /^[^, ]+(?:, *[^, ]+)+$/;
+
+/** `ruok, stat` and `ruok stat` become `[ruok, stat]` if the option takes a list, and `"ruok, stat"` if it takes a string. */
+function explainBareValues(
+  diagnostic: Diagnostic,
+  files: readonly FileSyntax[],
+  targets: Targets,
+): Diagnostic | undefined {
+  if ((diagnostic.data as Problem).isBareValues !== true) return undefined;
+  const { span } = diagnostic;
+  const text = spanText(span);
+  const path = pathTo(span, files);
+  const index = path.findLastIndex(({ kind }) => kind === "setting");
+  const setting = path[index];
+  if (setting?.kind !== "setting" || setting.value?.span.start !== span.start || !plainWords.test(text))
+    return undefined;
+  const [type, otherType] = new Set(settingTypes(path.slice(0, index + 2), targets));
+  if (otherType !== undefined) return undefined;
+  const key = setting.key.text;
+
+  if (type === "list") {
+    const list = `[${text.split(/[ ,]+/).join(", ")}]`;
+    // After a space, a word could also be the key of a setting that lacks its value.
+    const fix = { title: "Put it in brackets", edits: [{ span, text: list }], safe: commaSeparated.test(text) };
+    return reword(diagnostic, { help: adviseValue(key, list) }, fix);
+  }
+  // Without a comma, the parser's message already fits a string.
+  if (type !== "string" || !text.includes(",")) return undefined;
+  const words = {
+    message: `\`${excerpt(key)}\` takes a string, and an unquoted value can't contain commas`,
+    label: "must be in quotes",
+    help: adviseValue(key, `"${text}"`),
+  };
+  return reword(diagnostic, words, { title: "Put it in quotes", edits: [{ span, text: `"${text}"` }] });
 }

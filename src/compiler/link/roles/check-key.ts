@@ -39,10 +39,28 @@ export function diagnoseUnknown(entry: WrittenKey, version: Version, context: Ro
   if (documented !== undefined && has(documented)) return unknown(documented, undefined, renameFix(entry, documented));
   const builtIn = languageNames(target.role).filter((name) => name !== key);
   const usable = [...optionNamesIn(target, version), ...builtIn];
-  const near = nearest(key, usable) ?? nearest(key, target.optionNames) ?? nearestByWords(key, usable);
+  const near =
+    nearest(key, usable) ??
+    equivalentsOf(key, target).find(has) ??
+    nearest(key, target.optionNames) ??
+    nearestByWords(key, usable);
   const isUsable = near !== undefined && (has(near) || builtIn.includes(near));
   const advice = near === undefined || isUsable ? undefined : availabilityAdvice(near, target);
   return unknown(near, advice, isUsable ? renameFix(entry, near) : undefined);
+}
+
+/** Each row has the names that different daemons use for one setting. */
+const equivalentNames: readonly (readonly string[])[] = [
+  ["port", "http_port", "clientPort"],
+  ["ip", "http_address", "clientPortAddress", "listener"],
+  ["work_dir", "dataDir"],
+];
+
+/** What the daemon may call another daemon's option: Marathon has `http_port` for the masters' `port`. */
+function equivalentsOf(key: string, { ports }: DaemonTarget): readonly string[] {
+  const row = equivalentNames.find((names) => names.includes(key)) ?? [];
+  // A custom framework can have any name for its main port.
+  return row.includes("port") && ports[0] !== undefined ? [...row, ports[0].setting] : row;
 }
 
 function diagnoseAbsent(

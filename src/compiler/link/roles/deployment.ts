@@ -2,10 +2,20 @@
 import { notInEnum, wrongType } from "../../catalog/codes.ts";
 import { rejectValue } from "../../catalog/types/text.ts";
 import { plainText, type Datum } from "../../catalog/datum.ts";
-import { compareVersions, entryForVersion, inVersionRange, type Version } from "../../catalog/version.ts";
-import { advise, assignment, either, newValue, removal, type Advice, type Owner } from "../../diagnostics/advice.ts";
-import { diagnose, reword, type Diagnostic } from "../../diagnostics/code.ts";
+import { compareVersions, entryForVersion, inVersionRange, seriesOf, type Version } from "../../catalog/version.ts";
+import {
+  advise,
+  assignment,
+  clusterOwner,
+  either,
+  newValue,
+  removal,
+  type Advice,
+  type Owner,
+} from "../../diagnostics/advice.ts";
+import { diagnose, replaceText, reword, type Diagnostic } from "../../diagnostics/code.ts";
 import { nearest } from "../../diagnostics/nearest.ts";
+import { didYouMean } from "../../diagnostics/wording.ts";
 import type { Deployment, Origin } from "../../model/cluster.ts";
 import type { LayoutFacts, Platform, DaemonTarget } from "../../targets/target.ts";
 import { isWithin, type Span } from "../../text/source.ts";
@@ -153,10 +163,43 @@ function versionOf(service: Service): Found<Version> {
   const key = entry.area === "versions" ? entry.key : `version of ${target.title}`;
   const data = unknownVersion(key, value, target.releases);
   const error = diagnose(notInEnum, entry.value.span, data);
-  context.report(
-    product === undefined ? error : reword(error, { label: `not a version of ${target.title}`, help: product.help }),
-  );
-  return { value: product?.release ?? data.nearest ?? target.defaultRelease, origin };
+  if (product !== undefined) {
+    context.report(reword(error, { label: `not a version of ${target.title}`, help: product.help }));
+    return { value: product.release, origin };
+  }
+  context.report(withPackagedVersion(error, data.nearest, entry, service));
+  // The user didn't write the replacement, so it gets no warning that it isn't packaged.
+  const how = "the closest known version";
+  return { value: data.nearest ?? target.defaultRelease, origin: { kind: "derived", how, from: [] } };
+}
+
+/**
+ * Corrects the suggestion for an unknown version, if the operating system's package would run instead of it. Debian 12
+ * packages 3.8.0, so `3.8` means that version, and `3.9` requires a tarball.
+ */
+function withPackagedVersion(
+  error: Diagnostic,
+  suggested: Version | undefined,
+  entry: Entry,
+  service: Service,
+): Diagnostic {
+  if (suggested === undefined) return error;
+  const { owner, target, node } = service;
+  const packaging = packagingOf(service, suggested).value;
+  const packaged = versionOfPackage(packaging, service);
+  if (packaged === undefined || packaged === suggested || mayBeInstalled(suggested, service)) return error;
+
+  const setVersion = (version: Version): Advice =>
+    entry.area === "versions"
+      ? assignment(clusterOwner, ["versions", target.program], version)
+      : assignment(owner, "version", version);
+  const usePackage = advise`set ${setVersion(packaged)}, which ${node.node.platform.name} packages`;
+  const install = adviseInstalling(suggested, packaging, service);
+  const useOwn = install && advise`${install} and ${setVersion(suggested)}`;
+  if (seriesOf(packaged) !== seriesOf(suggested))
+    return reword(error, { label: "unknown version", help: either([useOwn, usePackage], "\nor ") });
+  const words = { label: didYouMean(packaged, undefined), help: either([usePackage, useOwn], "\nor ") };
+  return reword(error, words, replaceText(error.span, packaged));
 }
 
 /** Reads a version as that of the product that bundles the daemon, such as Confluent Platform 7.6.1, if it can be one. */
@@ -205,33 +248,47 @@ function packagingOf(service: Service, version: Version): Found<string> {
 
 /** With the operating system's own package, the version is fixed by the platform. */
 function packagedVersion(chosen: Found<Version>, packaging: string, service: Service): Found<Version> {
-  const { target, node, context } = service;
+  const { owner, target, node, context } = service;
   const { platform } = node.node;
-  const version = platform.packages?.[target.program];
-  const isOwn = target.packagings[packaging]?.some(({ ofPlatform }) => ofPlatform === true) === true;
-  if (version === undefined || !isOwn || node.invalidKeys.has("os") || chosen.value === version) return chosen;
+  const version = versionOfPackage(packaging, service);
+  if (version === undefined || chosen.value === version) return chosen;
   // Keep a version from --as, whose purpose is to check the file against a different version.
   if (chosen.origin.kind === "derived") return chosen;
   if (chosen.origin.kind === "written") {
-    // The packages of a system that is newer than the data are only assumed.
-    if (platform.like !== undefined || hasOwnSource(chosen.value, service)) return chosen;
-    const instead = packagingsIn(target, dataVersion(target, chosen.value), platform).find(
-      (name) => name !== packaging,
-    );
-    const lacksIPv6 = target.traits["splits-addresses-at-colons"]?.some((range) => inVersionRange(range, chosen.value));
-    const wouldRun = lacksIPv6 !== true || node.node.address?.kind !== "ipv6";
-    const install =
-      instead !== undefined &&
-      wouldRun &&
-      advise`install ${chosen.value} yourself and set ${assignment(service.owner, "packaging", instead)}`;
+    if (mayBeInstalled(chosen.value, service)) return chosen;
+    const install = adviseInstalling(chosen.value, packaging, service);
+    const usePackage = advise`use ${newValue(owner, "version", version)}`;
+    // An older package may lack what the user chose the version for, or be past its end of life.
+    const isOlder = compareVersions(version, chosen.value) < 0;
     const words = {
       message: `${platform.name} does not package ${target.title} ${chosen.value}, so ${version} will run instead`,
       label: `${platform.name} provides ${version}`,
-      help: either([advise`use ${newValue(service.owner, "version", version)}`, install]),
+      help: either(isOlder ? [install, usePackage] : [usePackage, install]),
     };
     context.report(diagnose(releaseUnpackaged, chosen.origin.span, words));
   }
   return { value: version, origin: { kind: "default", how: `the version that ${platform.title} packages` } };
+}
+
+/** The version that the operating system packages. Undefined if `packaging` isn't that package, or the system is unknown. */
+function versionOfPackage(packaging: string, { target, node }: Service): Version | undefined {
+  const isOwn = target.packagings[packaging]?.some(({ ofPlatform }) => ofPlatform === true) === true;
+  return isOwn && !node.invalidKeys.has("os") ? node.node.platform.packages?.[target.program] : undefined;
+}
+
+/** Whether a written version may be installed, although the data lists a different one for the package. */
+function mayBeInstalled(version: Version, service: Service): boolean {
+  // The packages of a system that is newer than the data are only assumed.
+  return service.node.node.platform.like !== undefined || hasOwnSource(version, service);
+}
+
+/** Reads as "install 3.9.7 yourself and set `packaging = tarball`". Undefined if the version can't run on the node. */
+function adviseInstalling(version: Version, packaging: string, { owner, target, node }: Service): Advice | undefined {
+  const { platform, address } = node.node;
+  const instead = packagingsIn(target, dataVersion(target, version), platform).find((name) => name !== packaging);
+  const lacksIPv6 = target.traits["splits-addresses-at-colons"]?.some((range) => inVersionRange(range, version));
+  if (instead === undefined || (lacksIPv6 === true && address?.kind === "ipv6")) return undefined;
+  return advise`install ${version} yourself and set ${assignment(owner, "packaging", instead)}`;
 }
 
 /** Whether `software` installs this version: a pinned package, one from another suite, or whatever a command installs. */

@@ -43,15 +43,30 @@ export function interpolateNode(
   return text ?? report(missingKey(part.span, key, node));
 }
 
+/** What Ansible, Terraform and Puppet call a host's address and its name: `ip`, `ipv4_address`, `inventory_hostname`. */
+const addressKey = /^(?:(?:private|internal)[-_]?)?(?:ip(?:v?[46])?(?:[-_]?addr(?:ess)?)?|addr)$|^ansible_host$/i;
+const nameKey = /^(?:(?:inventory|ansible)_hostname|host|(?:host|node)[-_]?name)$/i;
+
+/** The built-in key that is meant: `address` for `ip`, and `name` for `hostname`. */
+function builtInKeyFor(key: string): string | undefined {
+  if (key === "address" || addressKey.test(key)) return "address";
+  return nameKey.test(key) ? "name" : undefined;
+}
+
 function missingKey(span: Span, key: string, node: NodeView): Diagnostic {
+  const data = { what: "setting", of: `node ${node.name}`, names: [key] };
+  const addLabel = `add \`{ ${key} = … }\` to the declaration of ${node.name}`;
+  const builtIn = builtInKeyFor(key);
+  if (builtIn !== undefined && node.lookUp(builtIn) !== undefined) {
+    const advice = `write \`\${node.${builtIn}}\`; for a different value, ${addLabel}`;
+    return diagnose(unknownName, span, { ...data, nearest: `node.${builtIn}`, advice });
+  }
+
   const otherKeys = node.keys().filter((known) => known !== key);
   const near = nearest(key, otherKeys);
-  const data = { what: "setting", of: `node ${node.name}`, names: [key] };
   if (near !== undefined) return diagnose(unknownName, span, { ...data, nearest: `node.${near}` });
-  const advice =
-    key === "address"
-      ? "add an address: `node NAME at ADDRESS`"
-      : `add \`{ ${key} = … }\` to the declaration of ${node.name}`;
+  const rename = key === "address" ? "" : ", and write `${node.address}`";
+  const advice = builtIn === "address" ? `add an address: \`node NAME at ADDRESS\`${rename}` : addLabel;
   const related = node.span === undefined ? [] : [{ span: node.span, message: `${node.name} is declared here` }];
   return diagnose(unknownName, span, { ...data, nearest: undefined, advice }, { related });
 }

@@ -102,7 +102,7 @@ function reportCommas(reader: Reader, key: string, span: Span, itemCount: number
   const number = withoutDigitGroups(text) ?? (needsDot ? text.replace(",", ".") : undefined);
   if (number === undefined) {
     const fix = { title: "Put it in brackets", edits: [{ span, text: `[${text}]` }] };
-    reader.report(span, problems.listWithoutBrackets(key), fix);
+    reader.report(span, problems.listWithoutBrackets(key, `[${text}]`), fix);
   } else {
     const mayBeList = !evidentNumber.test(text);
     reader.report(span, problems.commaInNumber(text, number, mayBeList), mayBeList ? undefined : replace(span, number));

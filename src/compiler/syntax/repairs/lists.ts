@@ -47,10 +47,17 @@ export function repairTuple(scan: Scan, token: Token): boolean {
   }
   // `(a)` and `(a + b)` aren't lists.
   if (items.length < 2 || items.some(isOperator)) return false;
+  const key = findKey(scan);
   const span = consumeRange(scan, token, peek(scan, distance));
-  const edits = [{ span, text: `[${items.map(({ image }) => image).join(", ")}]` }];
-  report(scan, partOf(span, 0, 1), problems.tuple, { title: "Use brackets and commas", edits });
+  const list = `[${items.map(({ image }) => image).join(", ")}]`;
+  const fix = { title: "Use brackets and commas", edits: [{ span, text: list }] };
+  report(scan, partOf(span, 0, 1), problems.tuple(key, list), fix);
   return true;
+}
+
+/** The key whose value comes next. Empty in a list or a map. */
+function findKey(scan: Scan): string {
+  return followsSeparator(scan) && !isInside(scan, "values") ? (scan.output.at(-2)?.image ?? "") : "";
 }
 
 type YamlItem = [dash: Token, ...contents: Token[]];
@@ -67,13 +74,18 @@ export function repairYamlList(scan: Scan, dash: Token): boolean {
 
   const edits: Edit[] = [];
   convertColon(scan, edits);
+  let list = "";
   for (const [index, [itemDash, ...contents]] of items.entries()) {
     const before = index === 0 ? "[" : " ";
     const after = index === items.length - 1 ? "]" : ",";
     const text = before + convertYamlItem(scan, contents) + after;
     edits.push({ span: getSpan(scan, itemDash, contents.at(-1)), text });
+    list += text;
   }
-  report(scan, getSpan(scan, dash), problems.dashedList, { title: "Use brackets and commas", edits });
+  report(scan, getSpan(scan, dash), problems.dashedList(findKey(scan), list), {
+    title: "Use brackets and commas",
+    edits,
+  });
   consumeRange(scan, dash, last);
   return true;
 }
