@@ -160,7 +160,7 @@ settings:
   - facts:
       name: os
       type: string
-      summary: The operating system of the nodes.
+      summary: The operating system of the nodes, which determines their init system, paths and packages. Defaults to `debian12`.
     places: [cluster, node]
     narrowing: refused
   - facts:

@@ -25,9 +25,10 @@ export interface Given extends ExampleContext {
   readonly settings?: Settings;
 }
 
-/** Tests select many old versions, and most of them exist only as tarballs. No test deletes log files. */
+/** Tests select many old versions, and most of them exist only as tarballs. No test deletes log files, and few set `os`. */
 export const offByDefault = [
   "logs-unpruned",
+  "os-assumed",
   "runs-as-root",
   "state-path-differs",
   "tasks-unrestricted",

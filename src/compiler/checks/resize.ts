@@ -1,4 +1,5 @@
 // Changes the number of a role's members with an edit of its selector or its observers. No server gets a different ID.
+import { firstOfEach, groupBy } from "../../support/group-by.ts";
 import type { Edit, Fix } from "../diagnostics/code.ts";
 import { formatList } from "../diagnostics/wording.ts";
 import { existingFilesAt } from "../diagnostics/spell.ts";
@@ -15,6 +16,7 @@ import { isWithin, spanText, type Span } from "../text/source.ts";
 import { keptIds } from "./changes/myid-changed.ts";
 import type { Problem } from "./check.ts";
 import { changeSetting } from "./fixes.ts";
+import { findStrays } from "./strays.ts";
 import { writtenQuorums } from "./mesos/written-quorums.ts";
 
 /** An edit, and the help that describes it. It changes the membership, so it is never a safe fix. */
@@ -31,7 +33,9 @@ interface Step {
 
 /** The help and the fixes for the first two alternatives that are possible. Undefined if none is. */
 export function offer(...alternatives: readonly (Resize | undefined)[]): Omit<Problem, "message"> | undefined {
-  const possible = alternatives.filter((each) => each !== undefined).slice(0, 2);
+  const present = alternatives.filter((each) => each !== undefined);
+  // Two rules can arrive at the same edit, as when the last node is also a stray.
+  const possible = firstOfEach(present, ({ help }) => help).slice(0, 2);
   if (possible.length === 0) return undefined;
   const [fix, otherFix] = possible.map(({ help, edits }): Fix => ({
     title: help.charAt(0).toUpperCase() + help.slice(1),
@@ -57,16 +61,29 @@ export function addNodes(role: Role, count: number, cluster: Cluster): Resize | 
 
 /** Leaves out the last voting member that no override names. */
 export function leaveOutLast(role: Role, cluster: Cluster): Resize | undefined {
-  const member = role.members.findLast(({ node, observer }) => !observer && !hasOverride(role, node.name));
-  return member && leaveOut(member, cluster);
+  const overridden = namesInOverrides(role);
+  const member = role.members.findLast(({ node, observer }) => !observer && !overridden.has(node.name));
+  return member && leaveOut(role, [member], cluster);
 }
 
-/** Leaves out a node that a wildcard probably matches by accident, such as monitor1 for `m*`. */
+/** Leaves out the nodes that a wildcard probably matches by accident, such as monitor1 for `m*`, if their number is odd. */
 export function leaveOutStray(role: Role, cluster: Cluster): Resize | undefined {
-  const stems = role.members.map(({ node }) => stemOf(node));
-  const [stray, other] = role.members.filter(({ node }) => stems.filter((each) => each === stemOf(node)).length === 1);
+  const strays = findStrays(role, namedNodes(role));
+  if (strays.length % 2 === 1) return leaveOut(role, strays, cluster);
+
+  // The count is already wrong, so weaker evidence is enough: one name that is unlike all others, whatever the wildcard.
+  const byStem = groupBy(role.members, ({ node }) => stemOf(node));
+  const [stray, other] = [...byStem.values()].filter(({ length }) => length === 1).flat();
   if (stray === undefined || other !== undefined || !isGlob(spanText(stray.span))) return undefined;
-  return stray.observer || hasOverride(role, stray.node.name) ? undefined : leaveOut(stray, cluster);
+  return stray.observer || namesInOverrides(role).has(stray.node.name) ? undefined : leaveOut(role, [stray], cluster);
+}
+
+/** Replaces a wildcard with the names of the nodes that it selects, in their order. */
+export function replaceWildcard(role: Role, wildcard: Span): Resize | undefined {
+  const selector = editableSelector(role);
+  if (selector === undefined || selector.except.length > 0 || !isWithin(wildcard, selector.span)) return undefined;
+  const names = nodeNames(role.members.filter(({ span }) => span === wildcard));
+  return combine("keep all of them", [editSelector(selector, wildcard, collapse(names).join(", "))]);
 }
 
 /** Makes the last voter an observer. It stays in the selector, and so keeps its position. */
@@ -132,21 +149,31 @@ function stemOf({ name }: Node): string {
   return name.replaceAll(/\d+/g, "");
 }
 
-function hasOverride({ syntax }: Role, name: string): boolean {
+/** The nodes that the role's `on` blocks name. */
+function namesInOverrides({ syntax }: Role): ReadonlySet<string> {
   const terms = syntax.block?.items.flatMap((item) => (item.kind === "narrowing" ? (item.selector?.terms ?? []) : []));
-  return terms?.some((term) => expandTerm(term).includes(name)) === true;
+  return new Set(terms?.flatMap(expandTerm));
 }
 
-function leaveOut(member: Member, cluster: Cluster): Resize | undefined {
-  const { role, node } = member;
+/** The nodes that the role's selector or its `on` blocks name, so that the user evidently wants them. */
+export function namedNodes(role: Role): ReadonlySet<string> {
+  return new Set([...(role.syntax.selector?.terms.flatMap(expandTerm) ?? []), ...namesInOverrides(role)]);
+}
+
+/** Removes members from a role, with `except` or with a shorter selector. */
+export function leaveOut(role: Role, members: readonly Member[], cluster: Cluster): Resize | undefined {
   const selector = editableSelector(role);
-  if (selector === undefined) return undefined;
+  const [first, second] = members;
+  if (selector === undefined || first === undefined) return undefined;
   // `except` states that a node has no role on purpose.
-  const shortened = membersOn(cluster, node).length > 1 ? shortenSelector(selector, node.name) : undefined;
-  const excepted = `${selector.except.length === 0 ? " except" : ","} ${node.name}`;
-  return combine(`leave out ${node.name}`, [
+  const canShorten = second === undefined && membersOn(cluster, first.node).length > 1;
+  const shortened = canShorten ? shortenSelector(selector, first.node.name) : undefined;
+  const names = nodeNames(members);
+  const excepted = `${selector.except.length === 0 ? " except" : ","} ${collapse(names).join(", ")}`;
+  const remaining = role.members.length - members.length;
+  return combine(`leave out ${formatList(names)}`, [
     shortened ?? editSelector(selector, endOf(selector.span), excepted),
-    ...(role.kind === "ensemble" ? keepOtherIds(role, member) : adjustQuorum(role, role.members.length - 1)),
+    ...(role.kind === "ensemble" ? keepOtherIds(role, members) : adjustQuorum(role, remaining)),
   ]);
 }
 
@@ -195,10 +222,12 @@ function numberNewServers(ensemble: Ensemble, names: readonly string[]): readonl
 }
 
 /** The servers after a removed one would move up, and `ids` can list only members. */
-function keepOtherIds(ensemble: Ensemble, removed: Member): readonly (Step | undefined)[] {
-  const isLast = removed === ensemble.members.at(-1);
-  if (isLast && ensemble.servers.some(({ member, idKey }) => member === removed && idKey === undefined)) return [];
-  const servers = ensemble.servers.filter(({ member }) => member !== removed);
+function keepOtherIds(ensemble: Ensemble, removed: readonly Member[]): readonly (Step | undefined)[] {
+  const isRemoved = (member: Member | undefined): boolean => member !== undefined && removed.includes(member);
+  const areLast = ensemble.members.slice(-removed.length).every(isRemoved);
+  const areListed = ensemble.servers.some(({ member, idKey }) => isRemoved(member) && idKey !== undefined);
+  if (areLast && !areListed) return [];
+  const servers = ensemble.servers.filter(({ member }) => !isRemoved(member));
   return [setValue(ensemble, "ids", keptIds({ ...ensemble, servers }, new Map()))];
 }
 

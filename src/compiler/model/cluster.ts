@@ -75,6 +75,8 @@ export interface Node {
   /** The value after `at` (`10.0.0.1`, `2001:db8::1`, `m1.example.com`); undefined without `at`. */
   readonly address: Address | undefined;
   readonly platform: NamedPlatform;
+  /** Set if neither the node nor the cluster has `os`, so that `platform` is the default. */
+  readonly lacksOs?: true | undefined;
   /** The cgroups version that the host boots with; undefined if it is unknown. */
   readonly cgroups: Cgroups | undefined;
   /** Undefined for `firewall = none`, the default. The span is the setting's value. */

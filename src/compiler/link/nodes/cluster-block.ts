@@ -81,7 +81,7 @@ export function checkVersions(block: Block, targets: Targets, resolver: Resolver
   }
 }
 
-export interface NodePlatform extends Pick<Node, "platform" | "cgroups"> {
+export interface NodePlatform extends Pick<Node, "platform" | "lacksOs" | "cgroups"> {
   /** True after an error in `os`: the real operating system is unknown. */
   readonly isAssumed: boolean;
 }
@@ -100,7 +100,11 @@ export function platformOf(
   const entry = nodeBlock.settings.get("cgroups") ?? clusterBlock.settings.get("cgroups");
   const written = entry && readSetting(entry, languageOption("cgroups"), view, { resolver, report });
   const fallback = found.isAssumed || entry !== undefined ? undefined : found.platform.cgroups;
-  return { cgroups: (written?.text as Cgroups | undefined) ?? fallback, ...found };
+  return {
+    cgroups: (written?.text as Cgroups | undefined) ?? fallback,
+    lacksOs: os === undefined || undefined,
+    ...found,
+  };
 }
 
 function readOs(

@@ -146,7 +146,7 @@ function makeNode(
     lookUp: (key) => head.lookUp(key) ?? settings.get(key)?.text,
     itemsOf: (key) => settings.get(key)?.items,
   };
-  const { platform, isAssumed, cgroups } = context.platformOf(block, view);
+  const { platform, lacksOs, isAssumed, cgroups } = context.platformOf(block, view);
   const { firewall, sourceAddresses } = context.firewallOf(block, view);
   const others = [...(address === invalid ? ["address"] : []), ...(isAssumed ? ["os"] : [])];
   return {
@@ -155,6 +155,7 @@ function makeNode(
       span: syntax.pattern?.span ?? syntax.span,
       address: address === invalid ? undefined : address,
       platform,
+      lacksOs,
       cgroups,
       firewall,
       sourceAddresses,

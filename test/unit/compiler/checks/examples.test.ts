@@ -61,6 +61,7 @@ const fixable: readonly string[] = [
   "unknown-declaration",
   "unknown-name",
   "unknown-setting",
+  "wildcard-stray",
   "zk-mismatch",
   "zk-path-missing",
   "zk-path-shared",

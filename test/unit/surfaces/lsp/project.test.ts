@@ -12,7 +12,7 @@ import { temporaryFolder } from "../../../helpers/folder.ts";
 
 const nodes = "node m[1..3] at 10.0.0.[1..3]\n";
 const main =
-  'cluster c { versions { mesos = 1.11.0-0.9.0 } }\ninclude "nodes.mesos"\nensemble main on m[1..3]\nmasters on m[1..3] { log_dir = "/var/log/mesos" }\n';
+  'cluster c { os = debian12  versions { mesos = 1.11.0-0.9.0 } }\ninclude "nodes.mesos"\nensemble main on m[1..3]\nmasters on m[1..3] { log_dir = "/var/log/mesos" }\n';
 const files = { "cluster.mesos": main, "nodes.mesos": nodes };
 
 function workspace(texts: Readonly<Record<string, string>>, root = ".") {
@@ -157,7 +157,7 @@ test.each(["teams/a", "teams/a/deep", "elsewhere"])("the main file is found abov
   const { project, path, open, folder } = workspace(
     {
       "c.mesos": main.replace("nodes.mesos", "teams/a/*/f.mesos") + nodes,
-      "beside.mesos": `cluster d\n${nodes}`,
+      "beside.mesos": `cluster d { os = debian12 }\n${nodes}`,
       "teams/a/deep/f.mesos": part,
     },
     root,

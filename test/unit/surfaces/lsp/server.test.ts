@@ -26,7 +26,9 @@ async function codes(editor: Editor, name: string): Promise<unknown[]> {
     .map(({ code }) => code)
     .filter(
       (code) =>
-        !["logs-unpruned", "tasks-unrestricted", "version-end-of-life", "version-unpinned"].includes(String(code)),
+        !["logs-unpruned", "os-assumed", "tasks-unrestricted", "version-end-of-life", "version-unpinned"].includes(
+          String(code),
+        ),
     );
 }
 

@@ -1,0 +1,39 @@
+// os-assumed: nodes whose operating system the cluster file doesn't state.
+import { advise, assignment, clusterOwner } from "../../diagnostics/advice.ts";
+import { formatList } from "../../diagnostics/wording.ts";
+import { membersOn } from "../../model/cluster.ts";
+import { declareCheck } from "../check.ts";
+
+export default declareCheck({
+  code: "os-assumed",
+  severity: "information",
+  rank: "suggestion",
+  // Existing files have no such setting. The summary of `check` names what it assumed for them.
+  existingFiles: false,
+  title: "node without an operating system",
+  why: `The operating system determines the init system, the paths of the generated files, and the version of ZooKeeper that the distribution packages. Without \`os\`, mesosc generates and checks the files for Debian 12. On a different system, a service may not find its files, or may run a version that ignores some of its options.
+
+Set \`os\` in the cluster block, and in the block of each node that differs. \`mesosc explain os\` lists the names.`,
+  bad: `
+cluster c
+        ^ no \`os\`
+node z[1..3] at 10.0.0.[1..3]
+ensemble main on z[1..3]`,
+  good: ["cluster c", "cluster c { os = debian12 }"],
+  complete: true,
+  *run(cluster) {
+    // No files are generated for a node without a role, such as the host of a client.
+    const nodes = cluster.nodes.filter((node) => node.lacksOs === true && membersOn(cluster, node).length > 0);
+    const [first] = nodes;
+    if (first === undefined) return;
+    const { name, title } = first.platform;
+    const isSetElsewhere = cluster.nodes.some(({ lacksOs }) => lacksOs !== true);
+    const scope = isSetElsewhere ? ` for ${formatList(nodes.map((node) => node.name))}` : "";
+    yield {
+      span: isSetElsewhere ? first.span : cluster.span,
+      message: `\`os\` isn't set${scope}, so mesosc assumes ${title}`,
+      label: "no `os`",
+      help: advise`set ${assignment(clusterOwner, "os", name)} in the cluster block, or another name that \`mesosc explain os\` lists`,
+    };
+  },
+});
