@@ -49,7 +49,7 @@ function preferMatchingInstallation(
 ): readonly Version[] {
   // Different images can have the same layout.
   const installations = [...groupBy(daemons, ({ layout }) => layout).values()].flatMap((ofLayout) =>
-    firstOfEach(ofLayout, ({ container }) => container?.image),
+    firstOfEach(ofLayout, ({ container }) => container?.image ?? ""),
   );
   let matching = versions;
   for (const { layout, target, container } of installations) {

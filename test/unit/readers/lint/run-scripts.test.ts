@@ -60,7 +60,7 @@ test.each<[string, readonly string[]]>([
 test.each([
   "a && export ID=2",
   "a || declare -x ID=2",
-  "a && B=1 ID=2",
+  "ID=2; a && B=1 ID=1",
   "a && # comment\n\n  ID=2",
   "a && { b; ID=2; }",
   "a || {\n  b && c\n  export ID=2\n}",
