@@ -26,7 +26,7 @@ import { existingFilesOf } from "./existing-files.ts";
 import { originOf, type Imported } from "./origin.ts";
 import { relocate, type Relocated } from "./relocate.ts";
 import { isKnownOption, unknownNames } from "./unread-options.ts";
-import { withWrongPorts } from "./url-ports.ts";
+import { withEveryMastersUrl, withWrongPorts } from "./restore-urls.ts";
 import { readOptionValue } from "./values.ts";
 import { skipHost } from "./find-skipped.ts";
 import { finding } from "./finding.ts";
@@ -76,7 +76,8 @@ export function ordinaryFindings({ nodes, assumptions, hasAllMasters, sourceOf, 
   const files = createExtractedFiles();
   const inputFor = (text: string): AnalysisInput => clusterFileOf(text, targets, files, undefined);
   const complete = completeSource(cluster, headerFor(newest), files, (text) => linkClusterFile(inputFor(text)));
-  const settings = withOtherOptions(withWrongPorts(complete.settings, cluster), newest);
+  const withUrls = withEveryMastersUrl(withWrongPorts(complete.settings, cluster), cluster);
+  const settings = withOtherOptions(withUrls, newest);
   const imported: Imported = { cluster, settings, subjectOf, assumptions, hasAllMasters };
 
   // 2. Check the cluster file, first with the newest versions. Other versions that lose a role can't be installed together.

@@ -1,4 +1,6 @@
 // Finds the daemons and the setting that a span of the imported cluster file stands for.
+import { splitZkUrl } from "../../compiler/catalog/zk-url.ts";
+import { isSameList } from "../../support/group-by.ts";
 import { isRole, type FileSyntax, type SettingSyntax } from "../../compiler/syntax/syntax.ts";
 import { syntaxAt } from "../../compiler/syntax/walk.ts";
 import type { Key } from "../../compiler/text/existing-files.ts";
@@ -41,8 +43,11 @@ export function originOf(
   const setting = inner.findLast((syntax) => syntax.kind === "setting");
 
   // The roles follow the external ensembles, in the order of their declarations.
-  const role = roles[file.declarations.filter(isRole).findIndex((each) => each === declaration) - external.length];
+  const position = file.declarations.filter(isRole).findIndex((each) => each === declaration);
+  const role = roles[position - external.length];
   if (role === undefined) {
+    const ofUrl = originOfServers(external[position]?.servers ?? [], roles);
+    if (ofUrl !== undefined) return ofUrl;
     const program = declaration?.kind === "cluster" ? setting?.key.text : undefined;
     const versioned = roles.find(({ members }) => members[0]?.daemon.target.program === program);
     return versioned === undefined ? originOfAddress(span, roles, nodes) : wholeRole(versioned);
@@ -83,6 +88,21 @@ function membersWith(
   // The nodes that a finding names can be those that lack the setting.
   const withKey = (members.some(hasKey) ? members : role.members).filter(hasKey);
   return [withKey.filter(hasValue), withKey].find(({ length }) => length > 0) ?? members;
+}
+
+/** Finds the URL that an external ensemble was imported from. Other URLs can have some of the same servers. */
+function originOfServers(servers: readonly string[], roles: readonly ImportedRole[]): Origin | undefined {
+  if (servers.length === 0) return undefined;
+  for (const role of roles) {
+    for (const member of role.members) {
+      const { options } = member.daemon;
+      const key = ["zk", "master"].find((name) =>
+        isSameList(splitZkUrl(options.get(name)?.text)?.servers ?? [], servers),
+      );
+      if (key !== undefined) return { role, key, setting: undefined, members: [member] };
+    }
+  }
+  return undefined;
 }
 
 /** Import moves an address out of its option, to a node or to an external ensemble. This finds the option again. */

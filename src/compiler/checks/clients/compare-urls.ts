@@ -1,12 +1,23 @@
 // Compares the ZooKeeper URLs of a cluster, for the check `zk-mismatch`. A URL that locates the masters must match the
-// masters' own URL. A URL under which a role stores its state must match an ensemble, and the role's other members.
-import { groupBy } from "../../../support/group-by.ts";
+// masters' own URL or, without that, the other URLs that locate them. A URL under which a role stores its state must match
+// an ensemble, and the role's other members.
+import { firstOfEach, groupBy } from "../../../support/group-by.ts";
 import type { HostPort } from "../../catalog/value.ts";
+import { nearest } from "../../diagnostics/nearest.ts";
 import { existingFilesAt } from "../../diagnostics/spell.ts";
-import { resolveAliases, sameHost, zkUses, type SameHost, type ZkUse } from "../../model/clients/zk-uses.ts";
-import type { Cluster, Ensemble, Role, Setting } from "../../model/cluster.ts";
+import {
+  findAliases,
+  resolveAliases,
+  sameHost,
+  zkUses,
+  type SameHost,
+  type ZkUse,
+} from "../../model/clients/zk-uses.ts";
+import type { Cluster, Ensemble, Setting } from "../../model/cluster.ts";
 import { roleTitle } from "../../model/role-title.ts";
 import { isWritten, keyInSource } from "../../model/spans.ts";
+import { isLoopback } from "../../model/network/loopback.ts";
+import { votersOf } from "../../model/voters.ts";
 
 export interface UrlMismatch {
   readonly use: ZkUse;
@@ -17,6 +28,8 @@ export interface UrlMismatch {
   readonly expected?: { readonly servers?: readonly HostPort[] | undefined; readonly path?: string | undefined };
   /** A replacement for the URL, such as `main/mesos`. Undefined if the setting should be removed. */
   readonly ensembleReference?: string | undefined;
+  /** Set if the cluster has no masters, and the URL may belong to a different Mesos cluster on purpose. */
+  readonly mayBeIntended?: boolean;
 }
 
 export interface Difference {
@@ -31,32 +44,47 @@ export interface Difference {
 interface Lookup {
   /** Returns the same string for all names and addresses of one host. */
   readonly identifyHost: SameHost;
+  readonly ensembles: readonly Ensemble[];
   readonly findEnsemble: (servers: readonly HostPort[]) => Ensemble | undefined;
 }
 
 export function* findUrlMismatches(cluster: Cluster): Iterable<UrlMismatch> {
   const lookup = createLookup(cluster);
   const resolve = resolveAliases(cluster);
-  const listUses = (role: Role): readonly ZkUse[] =>
-    zkUses(role).map((use) => ({ ...use, servers: use.servers && resolve(use.servers) }));
+  const uses: ZkUse[] = [];
+  for (const use of cluster.roles.flatMap(zkUses)) {
+    // Resolving an alias replaces its servers with the whole ensemble, which would hide a missing one.
+    const incomplete = isSetByUser(use.setting) ? compareWithAlias(use, lookup) : undefined;
+    if (incomplete !== undefined) yield incomplete;
+    uses.push({ ...use, servers: use.servers && resolve(use.servers) });
+  }
 
-  const masters = cluster.masters && findMostCommon(listUses(cluster.masters));
-  for (const role of cluster.roles) {
-    const uses = listUses(role);
-    const peers = findMostCommon(uses.filter(({ purpose }) => purpose === "state"));
-    for (const use of uses) {
-      if (!isSetByUser(use.setting)) continue;
-      const mismatch =
-        use.purpose === "masters" ? compareWithMasters(use, masters, lookup) : compareStateUrl(use, peers, lookup);
-      if (mismatch !== undefined) yield mismatch;
-    }
+  const stateUses = groupBy(uses, ({ role, purpose }) => (purpose === "state" ? role : undefined));
+  for (const peers of stateUses.values()) yield* compareWithEachOther(peers, lookup);
+
+  const toMasters = uses.filter(({ purpose }) => purpose === "masters");
+  const masters = cluster.masters && findReference(stateUses.get(cluster.masters) ?? [], "path");
+  if (masters === undefined) {
+    yield* compareWithoutMastersUrl(toMasters, cluster, lookup);
+    return;
+  }
+  for (const use of toMasters) {
+    const mismatch = isSetByUser(use.setting) ? compareWithMasters(use, masters, mastersUrl, lookup) : undefined;
+    if (mismatch !== undefined) yield mismatch;
   }
 }
 
-/** If the members of a role disagree, the URL that most of them use counts as the correct one. */
-function findMostCommon(uses: readonly ZkUse[]): ZkUse | undefined {
-  const withPath = uses.filter(({ path }) => path !== undefined);
-  return withPath.sort((left, right) => right.members.length - left.members.length)[0];
+/**
+ * The URL that counts as correct in that part. A URL that mesosc derives comes first, because it has no setting to report.
+ * Otherwise, it is the one that most members use. In a tie, it is the earlier one, because overrides usually come last.
+ */
+function findReference(uses: readonly ZkUse[], part: "servers" | "path"): ZkUse | undefined {
+  const candidates = uses.filter((use) => use[part] !== undefined);
+  const position = ({ setting }: ZkUse): number => setting.keySpan?.start ?? 0;
+  const byFrequency = candidates.toSorted(
+    (left, right) => right.members.length - left.members.length || position(left) - position(right),
+  );
+  return byFrequency.find(({ setting }) => !isWritten(setting)) ?? byFrequency[0];
 }
 
 /** Existing files may rely on the daemon's default, localhost, which works if ZooKeeper runs on the same host. */
@@ -67,9 +95,10 @@ function isSetByUser(setting: Setting): boolean {
 const mastersUrl = "the masters' URL";
 const peersUrl = "the URL on the other nodes";
 
-function compareWithMasters(use: ZkUse, masters: ZkUse | undefined, lookup: Lookup): UrlMismatch | undefined {
-  if (masters?.servers === undefined) return undefined;
-  if (use.servers === undefined) return checkDirectAddress(use, masters.role);
+/** `masters` is the masters' own URL, or a URL that stands in for it. */
+function compareWithMasters(use: ZkUse, masters: ZkUse, against: string, lookup: Lookup): UrlMismatch | undefined {
+  if (masters.servers === undefined) return undefined;
+  if (use.servers === undefined) return checkDirectAddress(use, masters, against);
 
   // If this URL lists the masters' ensemble correctly, any mistake is in the masters' own URL, and is reported there.
   const ensemble = lookup.findEnsemble(use.servers);
@@ -80,47 +109,155 @@ function compareWithMasters(use: ZkUse, masters: ZkUse | undefined, lookup: Look
   const differences = [...serverDifferences, ...comparePaths(use.path, masters.path)];
   if (differences.length === 0) return undefined;
   const expected = { servers: serverDifferences.length === 0 ? undefined : masters.servers, path: masters.path };
-  return { use, against: mastersUrl, differences, expected };
+  return { use, against, differences, expected };
+}
+
+/** Compares each URL with the usual one of its role, and that one with the usual one of all agents. */
+function* compareWithoutMastersUrl(all: readonly ZkUse[], cluster: Cluster, lookup: Lookup): Iterable<UrlMismatch> {
+  const uses = all.filter(({ setting }) => isSetByUser(setting));
+  const ofAgents = uses.filter(({ role }) => role.kind === "agents");
+  const ofCluster = findReference(ofAgents, "path") ?? findReference(uses, "path");
+  if (ofCluster === undefined) return;
+  for (const peers of groupBy(uses, ({ role }) => role).values()) {
+    const ofRole = findReference(peers, "path");
+    for (const use of peers) {
+      const reference = ofRole === undefined || use === ofRole ? ofCluster : ofRole;
+      const mismatch = checkMastersUseZooKeeper(use, cluster) ?? compareWithStandIn(use, reference, lookup);
+      if (mismatch !== undefined) yield mismatch;
+    }
+  }
+}
+
+/** Existing files aren't checked, because they may only lack the file with the master's URL. */
+function checkMastersUseZooKeeper(use: ZkUse, { masters }: Cluster): UrlMismatch | undefined {
+  if (use.servers === undefined || masters === undefined || existingFilesAt(masters) !== undefined) return undefined;
+  if (!masters.members.some(({ unsetOptions }) => unsetOptions.has("zk"))) return undefined;
+  const message = "the master doesn't use ZooKeeper";
+  return { use, against: "the master's settings", differences: [{ message, label: message }] };
+}
+
+/** `reference` is the URL of other agents or frameworks, and stands in for that of the masters. */
+function compareWithStandIn(use: ZkUse, reference: ZkUse, lookup: Lookup): UrlMismatch | undefined {
+  // The masters may use an ensemble that the cluster doesn't declare, so a URL needs a server in common with one.
+  const ensemble = use.servers && lookup.findEnsemble(use.servers);
+  const isDeclared = ensemble !== undefined && haveServerInCommon(use.servers, listServers(ensemble), lookup);
+  const inEnsemble = isDeclared ? compareWithEnsemble(use, ensemble, use.path, lookup) : undefined;
+  if (inEnsemble !== undefined || use === reference) return inEnsemble;
+
+  const against = use.role === reference.role ? peersUrl : `the URL of ${roleTitle(reference.role)}`;
+  const mismatch = compareWithMasters(use, reference, against, lookup);
+  if (mismatch === undefined) return undefined;
+  const hasOnlyWrongPath = isDeclared && mismatch.expected?.servers === undefined;
+  return {
+    ...mismatch,
+    ensembleReference: hasOnlyWrongPath ? `${ensemble.name}${reference.path ?? ""}` : undefined,
+    mayBeIntended: use.servers === undefined || (use.role !== reference.role && !isTypoOf(use, reference, lookup)),
+  };
+}
+
+/** True for `hq/meso` and `hq/mesos`. False for `hq/staging` and `hq/prod`, or `hq/mesos1` and `hq/mesos2`. */
+function isTypoOf(use: ZkUse, reference: ZkUse, lookup: Lookup): boolean {
+  if (!haveServerInCommon(use.servers, reference.servers, lookup)) return false;
+  if (use.path === reference.path) return true;
+  const [own = "", other = ""] = [use, reference].map(({ path }) => path?.replaceAll(/\d+/g, ""));
+  return own !== other && nearest(own, [other]) !== undefined;
 }
 
 const directAddress = /^(?:https?:\/\/)?[^/]+:\d+$/;
 
 /** The address of one master, such as `10.0.0.1:5050`, works only until a different master becomes the leader. */
-function checkDirectAddress(use: ZkUse, masters: Role): UrlMismatch | undefined {
+function checkDirectAddress(use: ZkUse, { role }: ZkUse, against: string): UrlMismatch | undefined {
   const { value, text } = use.setting;
-  if (value.kind !== "text" || !directAddress.test(text) || masters.members.length < 2) return undefined;
-  const label = `only one of ${masters.members.length} masters`;
+  const count = role.kind === "masters" ? role.members.length : undefined;
+  if (value.kind !== "text" || !directAddress.test(text) || count === 1) return undefined;
+  const label = `only one of ${count ?? "the"} masters`;
   const message = `${text} is ${label}, and the leader can change`;
-  return { use, against: mastersUrl, differences: [{ wrongPart: text, message, label }] };
+  return { use, against, differences: [{ wrongPart: text, message, label }] };
 }
 
-/** The servers must be those of an ensemble, and the path must be that of `peers`, the role's most common URL. */
-function compareStateUrl(use: ZkUse, peers: ZkUse | undefined, lookup: Lookup): UrlMismatch | undefined {
-  const path = peers?.path;
-  const pathDifferences = comparePaths(use.path, path);
-  const ensemble = use.servers && lookup.findEnsemble(use.servers);
-  const ensembleReference =
-    ensemble === undefined || use.path === undefined ? undefined : `${ensemble.name}${path ?? use.path}`;
-
-  if (use.servers !== undefined && ensemble !== undefined) {
-    const servers = listServers(ensemble);
-    const serverDifferences = compareServers(use.servers, servers, lookup);
-    if (serverDifferences.length > 0) {
-      const differences = [...serverDifferences, ...pathDifferences];
-      return { use, against: roleTitle(ensemble), differences, ensembleReference, expected: { servers, path } };
-    }
+/** Compares the URLs under which the members of one role store their state. Servers and path can be separate options. */
+function* compareWithEachOther(peers: readonly ZkUse[], lookup: Lookup): Iterable<UrlMismatch> {
+  const usual = { servers: findReference(peers, "servers")?.servers, path: findReference(peers, "path")?.path };
+  for (const use of peers) {
+    const mismatch = isSetByUser(use.setting) ? compareStateUrl(use, usual, lookup) : undefined;
+    if (mismatch !== undefined) yield mismatch;
   }
-  if (pathDifferences.length > 0)
+}
+
+type Location = Pick<ZkUse, "servers" | "path">;
+
+/** The servers must be those of an ensemble, and both that ensemble and the path must be the role's usual ones. */
+function compareStateUrl(use: ZkUse, usual: Location, lookup: Lookup): UrlMismatch | undefined {
+  const { path } = usual;
+  const ensemble = use.servers && lookup.findEnsemble(use.servers);
+  const inEnsemble = ensemble && compareWithEnsemble(use, ensemble, path, lookup);
+  if (inEnsemble !== undefined) return inEnsemble;
+
+  const pathDifferences = comparePaths(use.path, path);
+  if (pathDifferences.length > 0) {
+    const ensembleReference = ensemble && `${ensemble.name}${path ?? ""}`;
     return { use, against: peersUrl, differences: pathDifferences, ensembleReference, expected: { path } };
-  return peers && checkSameEnsemble(use, peers, lookup);
+  }
+  return checkSameEnsemble(use, usual, lookup);
+}
+
+/** Undefined if the URL has the ensemble's servers. Otherwise, the result also lists a difference from `path`. */
+function compareWithEnsemble(
+  use: ZkUse,
+  ensemble: Ensemble,
+  path: string | undefined,
+  lookup: Lookup,
+): UrlMismatch | undefined {
+  const servers = listServers(ensemble);
+  const serverDifferences = compareServers(use.servers ?? [], servers, lookup);
+  if (serverDifferences.length === 0) return undefined;
+  const differences = [...serverDifferences, ...comparePaths(use.path, path)];
+  const ensembleReference = use.path === undefined ? undefined : `${ensemble.name}${path ?? use.path}`;
+  return { use, against: roleTitle(ensemble), differences, ensembleReference, expected: { servers, path } };
 }
 
 /** Each member's URL can be valid on its own, although the members use different ensembles. */
-function checkSameEnsemble(use: ZkUse, peers: ZkUse, lookup: Lookup): UrlMismatch | undefined {
-  if (use.servers === undefined || peers.servers === undefined || peers.key !== use.key) return undefined;
-  const differences = compareServers(use.servers, peers.servers, lookup);
-  const hasUnexpectedHost = differences.some(({ label }) => label === undefined);
-  return hasUnexpectedHost ? { use, against: peersUrl, differences, expected: { servers: peers.servers } } : undefined;
+function checkSameEnsemble(use: ZkUse, { servers }: Location, lookup: Lookup): UrlMismatch | undefined {
+  if (use.servers === undefined || servers === undefined) return undefined;
+  const ensemble = lookup.findEnsemble(use.servers);
+  // Both URLs were compared with that ensemble already.
+  if (ensemble !== undefined && ensemble === lookup.findEnsemble(servers)) return undefined;
+  const differences = compareServers(use.servers, servers, lookup);
+  return differences.length === 0 ? undefined : { use, against: peersUrl, differences, expected: { servers } };
+}
+
+/**
+ * Reports a URL that has only some of an alias's servers. A declared alias may have fewer servers than its ensemble, such as
+ * one load balancer. In existing files, an alias only stands for a URL that names the servers differently from zoo.cfg.
+ */
+function compareWithAlias(use: ZkUse, lookup: Lookup): UrlMismatch | undefined {
+  const servers = distinctServers(use.servers ?? []);
+  const aliases = findAliases(lookup.ensembles, servers);
+  const isExisting = existingFilesAt(use.setting.keySpan) !== undefined;
+  const alias = isExisting ? aliases.at(-1) : aliases[0];
+  const original = alias && lookup.ensembles.find(({ name }) => name === alias.aliasOf);
+  if (alias === undefined || original === undefined || servers.some(({ host }) => isLoopback(host))) return undefined;
+
+  // The alias doesn't show which of its servers are observers, so only the number can be compared.
+  const voters = original.external ? original.servers.length : votersOf(original).length;
+  if (servers.length >= voters) return undefined;
+  const mismatch = compareWithEnsemble(use, alias, use.path, lookup);
+  if (!isExisting) return mismatch;
+  const against = roleTitle(original);
+  if (mismatch !== undefined) return { ...mismatch, against };
+  const message = `it has only ${servers.length} of the ${voters} servers`;
+  const expected = { servers: listServers(original) };
+  return { use, against, differences: [{ message, label: "a server is missing" }], expected };
+}
+
+function haveServerInCommon(left: Location["servers"], right: Location["servers"], { identifyHost }: Lookup): boolean {
+  const identify = ({ host, port }: HostPort): string => `${identifyHost(host)}:${port}`;
+  const known = new Set(left?.map(identify));
+  return right?.some((server) => known.has(identify(server))) === true;
+}
+
+function distinctServers<Server extends HostPort>(servers: readonly Server[]): readonly Server[] {
+  return firstOfEach(servers, formatServer);
 }
 
 interface ExpectedServer extends HostPort {
@@ -138,7 +275,8 @@ function compareServers(
   expected: readonly ExpectedServer[],
   { identifyHost }: Lookup,
 ): readonly Difference[] {
-  const byHost = groupBy(expected.entries(), ([, { host }]) => identifyHost(host));
+  const wanted = distinctServers(expected);
+  const byHost = groupBy(wanted.entries(), ([, { host }]) => identifyHost(host));
   const matchedIndexes = new Set<number>();
   const differences: Difference[] = [];
   for (const server of actual) {
@@ -154,7 +292,7 @@ function compareServers(
     const message = `the port of ${address} should be ${port}`;
     differences.push({ wrongPart: address, message, label: `should be port ${port}` });
   }
-  for (const [index, server] of expected.entries()) {
+  for (const [index, server] of wanted.entries()) {
     if (server.isOptional === true || matchedIndexes.has(index)) continue;
     const message = `${formatServer(server)} is missing`;
     differences.push({ message, label: message });
@@ -183,7 +321,7 @@ function createLookup(cluster: Cluster): Lookup {
     `${identifyHost(host)}:${port}`,
   ];
   const ensembles = cluster.ensembles.filter(({ aliasOf }) => aliasOf === undefined);
-  if (ensembles.length === 1) return { identifyHost, findEnsemble: () => ensembles[0] };
+  if (ensembles.length === 1) return { identifyHost, ensembles: cluster.ensembles, findEnsemble: () => ensembles[0] };
 
   const byKey = new Map<string, Set<Ensemble>>();
   for (const ensemble of ensembles) {
@@ -198,5 +336,5 @@ function createLookup(cluster: Cluster): Lookup {
     const [best] = [...scores].sort(([, left], [, right]) => right - left);
     return best?.[0];
   };
-  return { identifyHost, findEnsemble };
+  return { identifyHost, ensembles: cluster.ensembles, findEnsemble };
 }

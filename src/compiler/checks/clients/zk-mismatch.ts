@@ -1,6 +1,6 @@
 // zk-mismatch: a ZooKeeper URL that differs from the URL that other services use.
 import { replaceText } from "../../diagnostics/code.ts";
-import type { Setting } from "../../model/cluster.ts";
+import type { Cluster, Setting } from "../../model/cluster.ts";
 import { nodeNames, roleTitle } from "../../model/role-title.ts";
 import type { ExistingFiles } from "../../text/existing-files.ts";
 import { type Span, partOf, spanText } from "../../text/source.ts";
@@ -11,6 +11,7 @@ import type { ZkUse } from "../../model/clients/zk-uses.ts";
 import { existingFilesAt } from "../../diagnostics/spell.ts";
 import { formatList } from "../../diagnostics/wording.ts";
 import { comparePaths, findUrlMismatches, formatServer, type Difference, type UrlMismatch } from "./compare-urls.ts";
+import { findRepeatedServers } from "./repeated-servers.ts";
 
 export default declareCheck({
   code: "zk-mismatch",
@@ -20,7 +21,9 @@ export default declareCheck({
   title: "mismatched ZooKeeper URLs",
   why: `Agents and frameworks find the leading master only if they use the same ensemble and the same path as the masters. An agent with a different path logs "Finished recovery" and then waits forever. It reports no error, and it never appears in the cluster. A master with a different path elects itself there, so the cluster has two leaders, and that master exits after a minute without a quorum. A server that is missing from the URL matters only when the listed servers are down. An extra server or a host name that does not resolve makes older Mesos versions abort immediately, even if the other servers are fine.
 
-Instances of Marathon or Chronos also find each other only through their ensemble and path. With different URLs, they elect two leaders.`,
+Instances of Marathon or Chronos also find each other only through their ensemble and path. With different URLs, they elect two leaders.
+
+If the cluster has no masters, the URLs of the agents and frameworks are compared with each other. A role with an entirely different URL may belong to another Mesos cluster, so that is only a warning.`,
   bad: `
 agents on a* { master = zk://10.0.0.1:2181,10.0.0.2:2181,10.0.0.3:2181/meso }
                                                                       ^^^^^ should be /mesos`,
@@ -34,9 +37,11 @@ agents on a* { master = zk://10.0.0.1:2181,10.0.0.2:2181,10.0.0.3:2181/meso }
         span,
         message: `${summarize(mismatch, nameServices(use, files))}: ${listDifferences(differences)}`,
         label: chooseLabel(mismatch),
-        ...(files === undefined ? suggestGeneratedUrl(mismatch) : suggestLiteralUrl(mismatch, files)),
+        severity: mismatch.mayBeIntended === true ? "warning" : undefined,
+        ...(files === undefined ? suggestGeneratedUrl(mismatch, cluster) : suggestLiteralUrl(mismatch, files)),
       };
     }
+    yield* findRepeatedServers(cluster);
   },
 });
 
@@ -50,10 +55,10 @@ function narrowToWrongPart(span: Span, differences: readonly Difference[]): Span
 }
 
 /** A different path always separates the services. A different list of servers may still lead to the same ensemble. */
-function summarize({ use, against, expected }: UrlMismatch, services: string): string {
+function summarize({ use, against, expected, mayBeIntended }: UrlMismatch, services: string): string {
   if (use.purpose === "masters" && use.servers === undefined)
     return `${services} can't follow the leading master without a ZooKeeper URL`;
-  if (use.purpose === "masters" && comparePaths(use.path, expected?.path).length > 0)
+  if (use.purpose === "masters" && mayBeIntended !== true && comparePaths(use.path, expected?.path).length > 0)
     return `${services} can't find the masters, because their ZooKeeper URLs differ`;
   return `the ZooKeeper URL of ${services} doesn't match ${against}`;
 }
@@ -86,7 +91,21 @@ type Suggestion = Pick<Finding, "help" | "fix">;
 const literalUrl = /^"?zk:\/\//;
 
 /** In a cluster file, mesosc generates the URL if the setting is removed or refers to an ensemble. */
-function suggestGeneratedUrl({ use: { setting }, ensembleReference }: UrlMismatch): Suggestion {
+function suggestGeneratedUrl(mismatch: UrlMismatch, { masters }: Cluster): Suggestion {
+  const {
+    use: { setting, purpose, servers },
+    ensembleReference,
+    mayBeIntended,
+  } = mismatch;
+  if (mayBeIntended === true && servers !== undefined)
+    return { help: "use the same URL everywhere, or describe each Mesos cluster in its own cluster file" };
+  if (ensembleReference === undefined && purpose === "masters") {
+    // mesosc generates this URL only from that of the masters.
+    if (masters === undefined)
+      return { help: "use the same URL for all agents and frameworks, for example with a `let`" };
+    if (masters.members.some(({ unsetOptions }) => unsetOptions.has("zk")))
+      return { help: `set \`${writtenKey(setting)}\` to the host and port of the master` };
+  }
   if (ensembleReference === undefined) {
     return {
       help: `remove the \`${writtenKey(setting)}\` setting, and mesosc generates the correct URL for every node`,

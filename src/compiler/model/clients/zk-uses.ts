@@ -66,21 +66,22 @@ export function usualStatePath({ kind, name }: Role): string {
   return kind === "masters" ? "/mesos" : `/${name}`;
 }
 
+/** The aliases that list all of these servers, the shortest first. */
+export function findAliases(ensembles: readonly Ensemble[], servers: readonly HostPort[]): readonly Ensemble[] {
+  if (servers.length === 0) return [];
+  const listsAll = (alias: Ensemble): boolean =>
+    servers.every(({ host, port }) => addressesOf(alias).has(`${host}:${port}`));
+  const aliases = ensembles.filter((each) => each.aliasOf !== undefined && listsAll(each));
+  return aliases.sort((left, right) => addressesOf(left).size - addressesOf(right).size);
+}
+
 /** Returns a function that replaces the servers of an alias with those of the original ensemble. */
 export function resolveAliases({ ensembles }: Cluster): (servers: readonly HostPort[]) => readonly HostPort[] {
-  const addresses = ({ servers }: Ensemble) =>
-    servers.map(({ clientHost: host, clientPort: port }) => ({ host, port }));
-  const aliases = ensembles.flatMap((alias) => {
-    const original = ensembles.find(({ name }) => name === alias.aliasOf);
-    return original === undefined ? [] : [{ alias, original }];
-  });
+  const aliases = ensembles.filter(({ aliasOf }) => aliasOf !== undefined);
   return (servers) => {
-    const found = aliases.find(({ alias }) =>
-      servers.every(({ host, port }) =>
-        alias.servers.some((own) => own.clientHost === host && own.clientPort === port),
-      ),
-    );
-    return found === undefined ? servers : addresses(found.original);
+    const [alias] = findAliases(aliases, servers);
+    const original = alias && ensembles.find(({ name }) => name === alias.aliasOf);
+    return original?.servers.map(({ clientHost: host, clientPort: port }) => ({ host, port })) ?? servers;
   };
 }
 
