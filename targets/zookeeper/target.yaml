@@ -388,6 +388,7 @@ contracts:
       if: [*sasl-required]
       otherwise: ZooKeeper closes their sessions, and they never find the masters
   uniform:
+    - group.N
     - initLimit
     - jute.maxbuffer
     - localSessionsEnabled
@@ -396,6 +397,7 @@ contracts:
     - skipACL
     - syncLimit
     - tickTime
+    - weight.N
 
 # The JVM requires writable and executable memory. With `PrivateTmp`, `jps` and Java 8's `jstack` wouldn't find it.
 hardening:

@@ -4,7 +4,7 @@ import type { Value } from "../catalog/value.ts";
 import { settingOf, type Member, type Role, type Setting } from "./cluster.ts";
 import type { SettingSyntax } from "../syntax/syntax.ts";
 import type { Span } from "../text/source.ts";
-import type { Group } from "../../support/group-by.ts";
+import { firstOfEach, type Group } from "../../support/group-by.ts";
 import { isWritten, settingSpan, spanKey } from "./spans.ts";
 import { optionIn, type Option } from "../catalog/option.ts";
 import { dataVersion } from "../catalog/newer-version.ts";
@@ -14,6 +14,12 @@ export interface SettingGroup {
   readonly setting: Setting;
   readonly members: Group<Member>;
   /** The written value, or the start of the role's declaration. */
+  readonly span: Span;
+}
+
+export interface MemberSetting {
+  readonly setting: Setting;
+  readonly member: Member;
   readonly span: Span;
 }
 
@@ -50,6 +56,33 @@ export function settingGroups(
     groupOf.set(setting, group);
   }
   return [...groups.values()];
+}
+
+/** The members of a group share one setting, but may differ in everything else, so the first can't stand for the others. */
+export function* eachMember(groups: readonly SettingGroup[]): Iterable<MemberSetting> {
+  for (const { setting, members, span } of groups) for (const member of members) yield { setting, member, span };
+}
+
+/**
+ * One member for each combination of a version and the settings of `keys`, which must be all the options that the caller
+ * reads. For a rule that is too slow for every member, such as one that compares pairs. Other rules visit all members.
+ */
+export function distinctMembers(members: readonly Member[], keys: readonly string[]): readonly Member[] {
+  const ids = new Map<Setting | undefined, number>();
+  const identify = ({ settings, invalidOptions }: Member, key: string): number => {
+    if (invalidOptions.has(key)) return -1;
+    const setting = settings.get(key);
+    if (!ids.has(setting)) ids.set(setting, ids.size);
+    return ids.get(setting) ?? -1;
+  };
+  // Fast path: most members are like the previous one.
+  const candidates = members.filter((member, index) => !isAlike(member, members[index - 1], keys));
+  return firstOfEach(candidates, (member) => `${member.version} ${keys.map((key) => identify(member, key)).join()}`);
+}
+
+function isAlike(member: Member, other: Member | undefined, keys: readonly string[]): boolean {
+  if (member.version !== other?.version || member.invalidOptions !== other.invalidOptions) return false;
+  return keys.every((key) => member.settings.get(key) === other.settings.get(key));
 }
 
 /** `key = value` in a role's own block, for mesosc settings that are not in the model (`ids`, `peerPort`). */

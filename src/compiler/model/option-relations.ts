@@ -42,6 +42,11 @@ export function isWrittenIn(role: Role, key: string): boolean {
   return isWritten(optionsSetIn(role).get(key));
 }
 
+/** The options that any member of the role has. */
+export function keysSetIn(role: Role): readonly string[] {
+  return [...optionsSetIn(role).keys()];
+}
+
 /** One setting for each option, preferring an explicit one. */
 const optionsSetIn = memoize((role: Role): ReadonlyMap<string, Setting> => {
   const options = new Map<string, Setting>();

@@ -1,6 +1,6 @@
 // Voters and quorums: majorities, weighted groups, and the number of failures that they tolerate.
 import { pluralize } from "../diagnostics/wording.ts";
-import { settingsOf, type Ensemble, type EnsembleServer } from "./cluster.ts";
+import type { Ensemble, EnsembleServer } from "./cluster.ts";
 import type { Span } from "../text/source.ts";
 import { existingFilesAt } from "../diagnostics/spell.ts";
 
@@ -20,12 +20,14 @@ export function idSpan({ idOrigin, span }: EnsembleServer): Span {
   return idOrigin.kind === "written" ? idOrigin.span : span;
 }
 
-/** Whether votes have weights (`group.1`, `weight.1`), so that the number of servers does not matter. */
-export function hasWeights(ensemble: Ensemble): boolean {
-  const first = ensemble.members[0];
-  if (first === undefined) return false;
-  const names = [...settingsOf(first).map(({ option }) => option.name), ...first.invalidOptions];
-  return names.some((name) => /^(?:group|weight)\./.test(name));
+/** Whether an option is `group.N` or `weight.N`. */
+export function isGroupOption(name: string): boolean {
+  return /^(?:group|weight)\./.test(name);
+}
+
+/** Whether a server is configured with groups or weights, so that a quorum may not be a plain majority. */
+export function hasWeights({ members }: Ensemble): boolean {
+  return members.some(({ settings, invalidOptions }) => [...settings.keys(), ...invalidOptions].some(isGroupOption));
 }
 
 /** `no failures`, `1 failure`, `2 failures`. */

@@ -1,6 +1,6 @@
 // zk-ipv6: a framework that cannot parse the IPv6 addresses of its ZooKeeper servers.
 import { isIPv6 } from "../../catalog/ip-address.ts";
-import { settingsOf } from "../../model/cluster.ts";
+import { distinctSettings } from "../../model/transport.ts";
 import { declareCheck } from "../check.ts";
 
 export default declareCheck({
@@ -18,8 +18,9 @@ framework marathon on m[1..2]
           ^^^^^^^^ no IPv6 support for ZooKeeper`,
   good: ["2001:db8::[1..3]", '"z[1..3].example.com"'],
   *run({ frameworks }) {
-    for (const { syntax, span, target, members } of frameworks) {
-      const urls = members.slice(0, 1).flatMap((member) => settingsOf(member).map(({ value }) => value));
+    for (const role of frameworks) {
+      const { syntax, span, target } = role;
+      const urls = distinctSettings(role).map(({ setting }) => setting.value);
       const servers = urls.flatMap((value) => (value.kind === "zk" ? value.servers : []));
       const address = servers.find(({ host }) => isIPv6(host))?.host;
       if (address === undefined) continue;

@@ -23,7 +23,10 @@ ensemble main on m[1..3] {
 }`,
   good: ["3.9.3", "3.9.4"],
   *checkRole(role) {
-    for (const member of firstOfEach(role.members, ({ prefix = "", release }) => `${prefix} ${release}`)) {
+    for (const member of firstOfEach(
+      role.members,
+      ({ prefix = "", release, packaging }) => `${prefix} ${release} ${packaging}`,
+    )) {
       // A Kafka directory is named after the Kafka version.
       if (member.prefix === undefined || layoutOf(member)?.partOf !== undefined) continue;
       const named = /-(\d+(?:\.\d+)+)(?=[^/\d.]|\/|$)/.exec(member.prefix)?.[1];

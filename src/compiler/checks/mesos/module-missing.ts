@@ -3,7 +3,7 @@ import { describeAvailability } from "../../catalog/shape.ts";
 import type { Value } from "../../catalog/value.ts";
 import { nearest } from "../../diagnostics/nearest.ts";
 import { didYouMean, formatList } from "../../diagnostics/wording.ts";
-import { type Member, settingOf } from "../../model/cluster.ts";
+import { type Member, type Setting, settingOf } from "../../model/cluster.ts";
 import { daemonTitle } from "../../model/role-title.ts";
 import { declareRoleCheck } from "../check.ts";
 import { wordsOf } from "../../model/member-settings.ts";
@@ -25,18 +25,20 @@ agents on a* { isolation = [cgroups/cpu, cgroups/memory] }
   good: ["cgroups/memory", "cgroups/mem"],
   *checkRole(role) {
     for (const { setting, members } of settingsWith(role, "modules")) {
-      const [member] = members;
-      if (isIneffective(setting, member)) continue;
-      const { values: known = [], facts } = setting.option;
       for (const name of wordsOf(setting.value)) {
-        const elsewhere = describeAvailability(facts.words ?? [], name);
-        if (known.includes(name) || (elsewhere === undefined && mayProvide(member, name))) continue;
+        const elsewhere = describeAvailability(setting.option.facts.words ?? [], name);
+        const lacking = members
+          .filter((each) => !builtIn(each, setting).includes(name) && !isIneffective(setting, each))
+          .filter((each) => elsewhere !== undefined || !mayProvide(each, name));
+        const [member] = lacking;
+        if (member === undefined) continue;
+        const known = builtIn(member, setting);
         const near = elsewhere === undefined ? nearest(name, known) : undefined;
         const isUnlike = elsewhere === undefined && near === undefined && known.length > 0;
         yield {
           span: wordSpan(setting, role, name),
           // A version that is newer than the data may have added the name.
-          severity: elsewhere === undefined && members.every(isNewerThanData) ? "warning" : "error",
+          severity: elsewhere === undefined && lacking.every(isNewerThanData) ? "warning" : "error",
           message: `unknown name \`${name}\` in ${spellWritten(setting)}: ${daemonTitle(member)} does not include it, and no module provides it`,
           label: elsewhere ?? didYouMean(near, "not found"),
           help: isUnlike ? `built in: ${formatList(known)}; load others with ${spell(role, "modules")}` : undefined,
@@ -46,6 +48,11 @@ agents on a* { isolation = [cgroups/cpu, cgroups/memory] }
     }
   },
 });
+
+/** The names that the member's own version includes. */
+function builtIn(member: Member, { option }: Setting): readonly string[] {
+  return (settingOf(member, option.name)?.option ?? option).values ?? [];
+}
 
 function isNewerThanData({ release, version }: Member): boolean {
   return release !== version;

@@ -95,7 +95,7 @@ function* checkSpelling(
   if (own === "*") return;
   const reserved = [...new Set(agents.flatMap((agent) => [...rolesFor(agent, "cpus"), ...rolesFor(agent, "mem")]))];
   if (reserved.some((role) => isWithin(own, role))) return;
-  const taken = frameworks.flatMap(({ members: [first] }) => (first && roleOf(first)) ?? []);
+  const taken = membersOf(frameworks).flatMap((member) => roleOf(member) ?? []);
   const free = reserved.filter((role) => role !== "*" && !taken.some((each) => isWithin(each, role)));
   const near = nearest(own, free);
   // `team1` and `team2` are two roles.

@@ -19,8 +19,10 @@ framework chronos on m[1..2] { jvm { version = 8 } }
   good: ["jvm {", "zk = main/chronos  jvm {"],
   *checkRole(role, cluster) {
     for (const name of role.target.statePaths) {
-      const { option, text, keySpan } = role.members[0]?.settings.get(name) ?? {};
-      if (option?.type !== "zk-path" || keySpan !== undefined || text !== `/${role.target.name}`) continue;
+      const text = `/${role.target.name}`;
+      const settings = role.members.map((member) => member.settings.get(name));
+      const option = settings.find((each) => each?.keySpan === undefined && each?.text === text)?.option;
+      if (option?.type !== "zk-path") continue;
       const own = option.default;
       if (typeof own !== "string" || own === text) continue;
       const ensemble = cluster.ensembles.find((each) => usesEnsemble(role, each, cluster))?.name ?? "ENSEMBLE";

@@ -29,10 +29,10 @@ export function versionConflicts(
   other: Role,
   by: "accepts" | "supports" = "accepts",
 ): readonly VersionConflict[] {
-  return membersByVersion(role).flatMap((member) => {
+  return membersByRequirements(role).flatMap((member) => {
     const facts = acceptedBy(member).find((each) => each.of === other.kind && each.library !== "only");
     const rejected =
-      facts && membersByVersion(other).find(({ version }) => !inVersionRange(facts[by] ?? facts.accepts, version));
+      facts && membersByRequirements(other).find(({ version }) => !inVersionRange(facts[by] ?? facts.accepts, version));
     return facts === undefined || rejected === undefined ? [] : [conflictOf(member, rejected, facts)];
   });
 }
@@ -59,9 +59,10 @@ function conflictOf(member: Member, other: Member, facts: AcceptedVersions): Ver
   return { member, other, accepts, needs, otherwise, severity };
 }
 
-/** One member for each version in a role, oldest first. */
-const membersByVersion = memoize(({ members }: Role) =>
-  firstOfEach(members, ({ version }) => version).toSorted((left, right) =>
-    compareVersions(left.version, right.version),
-  ),
-);
+/** One member for each version in a role, oldest first. A requirement that depends on an option distinguishes members too. */
+const membersByRequirements = memoize(({ members, target }: Role) => {
+  const conditional = (target.contracts.releases ?? []).filter(({ when, unless }) => (when ?? unless) !== undefined);
+  const keyOf = (member: Member): string =>
+    `${member.version} ${conditional.map((each) => applies(each, member)).join()}`;
+  return firstOfEach(members, keyOf).toSorted((left, right) => compareVersions(left.version, right.version));
+});

@@ -5,22 +5,14 @@ import { featureOf, type Member, type Role, type Setting } from "../../model/clu
 import { firstOfEach } from "../../../support/group-by.ts";
 import { membersWithJvmOptions } from "../../model/java/jvm-command-line.ts";
 import { optionOfProperty, writtenProperties } from "../../model/java/system-properties.ts";
-import { optionOf, settingGroups } from "../../model/member-settings.ts";
+import { optionOf, settingGroups, type MemberSetting } from "../../model/member-settings.ts";
 import { applies, featureLimit } from "../../model/conditions.ts";
 import { isIneffective, keysWith } from "../../model/option-relations.ts";
 import { isWritten, spanKey } from "../../model/spans.ts";
-import type { Span } from "../../text/source.ts";
 import { existingFilesAt, spellMarked } from "../../diagnostics/spell.ts";
 
 type CautionKind = "fatal" | "ineffective" | "insecure" | "risky";
 type CautionsOf<Kind extends CautionKind> = NonNullable<OptionFacts[Kind]>[number];
-
-/** A setting, and one of the members that have it. */
-export interface MemberSetting {
-  readonly setting: Setting;
-  readonly member: Member;
-  readonly span: Span;
-}
 
 /** A caution, and one of the members that it applies to. */
 interface Cautioned<Kind extends CautionKind> extends MemberSetting {
@@ -52,10 +44,11 @@ function* findCautions<Kind extends CautionKind>(role: Role, kind: Kind): Genera
   const which = kind === "fatal" || kind === "risky" ? "all" : "written";
   for (const key of keysWith(role, kind)) {
     for (const { setting, members, span } of settingGroups(role.members, key, which)) {
-      if (kind === "risky" && !isWritten(setting) && !isFromTls(setting, members[0])) continue;
+      const isDerivedRisk = kind === "risky" && !isWritten(setting);
+      const candidates = isDerivedRisk ? members.filter((each) => isFromTls(setting, each)) : members;
       const cautions: readonly CautionsOf<Kind>[] = setting.option.facts[kind] ?? [];
       for (const caution of cautions) {
-        const member = members.find((each) => applies(caution, each, setting) && isRelevant(kind, setting, each));
+        const member = candidates.find((each) => applies(caution, each, setting) && isRelevant(kind, setting, each));
         if (member !== undefined) yield { setting, member, caution, span };
       }
     }

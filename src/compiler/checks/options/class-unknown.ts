@@ -29,9 +29,10 @@ ensemble main on m[1..3] {
     for (const { setting, members, span } of settingsWith(role, "classes")) {
       const { classes } = setting.option.facts;
       if (classes === undefined || setting.secret !== undefined) continue;
-      for (const member of firstOfEach(members, ({ release }) => release)) {
+      const affected = members.filter((member) => !isIneffective(setting, member));
+      for (const member of firstOfEach(affected, ({ release }) => release)) {
         const missing = missingClass(setting.text, classes, member.version);
-        if (missing === undefined || isIneffective(setting, member)) continue;
+        if (missing === undefined) continue;
         const { meant, availability, builtIn } = missing;
         // A version that is newer than the data may have added the class.
         if (member.release !== member.version && (meant ?? availability) === undefined) continue;

@@ -5,12 +5,12 @@ import { inVersionRange } from "../../catalog/version.ts";
 import type { Value } from "../../catalog/value.ts";
 import { settingOf, type Cluster, type Member, type Role, type Setting } from "../../model/cluster.ts";
 import {
+  distinctMembers,
   effectiveText,
   effectiveValue,
   numericValue,
   optionOf,
   wordsOf,
-  writtenSettings,
 } from "../../model/member-settings.ts";
 import { groupBy } from "../../../support/group-by.ts";
 import { isWrittenIn, optionsWith } from "../../model/option-relations.ts";
@@ -64,23 +64,16 @@ export function* findViolations(
   }
 }
 
-/** Yields at most one violation for each value of `key`. */
+/** Yields at most one violation for each distinct member of the role that has `key`. */
 function* checkConstraint(constraint: Constraint): Iterable<Violation> {
   const { role, key, comparison, otherRole } = constraint;
   if (!isWrittenIn(role, key) && !isWrittenIn(otherRole, comparison.option)) return;
-  const otherMembers = pickRepresentatives(otherRole, comparison.option);
-  for (const member of pickRepresentatives(role, key)) {
-    const isSameDaemon = comparison.of === undefined;
+  const isSameDaemon = comparison.of === undefined;
+  const otherMembers = isSameDaemon ? [] : distinctMembers(otherRole.members, [comparison.option]);
+  for (const member of distinctMembers(role.members, isSameDaemon ? [key, comparison.option] : [key])) {
     const violation = findFirstViolation(constraint, member, isSameDaemon ? [member] : otherMembers);
     if (violation !== undefined) yield violation;
   }
-}
-
-/** Comparing all pairs of members would be quadratic. Picks one for each written value, and one without the setting. */
-function pickRepresentatives({ members }: Role, key: string): readonly Member[] {
-  const withSetting = writtenSettings(members, key).map(({ members: [first] }) => first);
-  const withoutSetting = members.find((member) => findWrittenSetting(member, key) === undefined);
-  return withoutSetting === undefined ? withSetting : [...withSetting, withoutSetting];
 }
 
 function findFirstViolation(

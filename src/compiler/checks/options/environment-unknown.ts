@@ -88,14 +88,27 @@ function* optionAsVariable(
   };
 }
 
-/** Each variable of a role, once for each version of libprocess that reads it, with a member that has it. */
+/** Each variable of a role, with one member for each combination of a value, an installation and a version of libprocess. */
 function variablesOf({ members }: Role, cluster: Cluster) {
   return firstOfEach(
     members.flatMap((member) =>
       member.environment.map((variable) => ({ variable, member, library: libraryOf(cluster, member) })),
     ),
-    ({ variable, library }) => `${spanKey(variable.keySpan)} ${library?.version ?? ""}`,
+    ({ variable, member, library }) =>
+      [
+        spanKey(variable.keySpan),
+        comparedValue(variable, member),
+        member.packaging,
+        member.version,
+        library?.version,
+      ].join(" "),
   );
+}
+
+/** Omits the value of the user's own variables, which isn't checked, and can differ on thousands of nodes. */
+function comparedValue({ name, text }: EnvironmentVariable, { role: { target } }: Member): string {
+  const isChecked = target.java.length > 0 || target.variables.some(({ known }) => known.has(name));
+  return isChecked ? String(text) : "";
 }
 
 function* checkVariable(

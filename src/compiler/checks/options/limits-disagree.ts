@@ -58,10 +58,14 @@ const largestDefault = 4 * 2 ** 20;
 function* smallerBuffers(cluster: Cluster): Iterable<Finding> {
   const onJava = cluster.roles.filter(({ kind, target }) => kind === "framework" && sectionsOf(target).includes("jvm"));
   for (const ensemble of cluster.ensembles) {
-    const [setting] = ensemble.members.flatMap((member) => settingOf(member, property) ?? []);
-    const [fromJvm] = ensemble.members.flatMap((member) => bufferProperty(member) ?? []);
-    const bytes = numericValue(setting?.value) ?? fromJvm;
-    if (bytes === undefined) continue;
+    const limits = ensemble.members.flatMap((member) => {
+      const setting = settingOf(member, property);
+      const bytes = numericValue(setting?.value) ?? bufferProperty(member);
+      return bytes === undefined ? [] : { setting, bytes };
+    });
+    const [largest] = limits.sort((left, right) => right.bytes - left.bytes);
+    if (largest === undefined) continue;
+    const { setting, bytes } = largest;
     for (const role of onJava) {
       if (
         !usesEnsemble(role, ensemble, cluster) ||

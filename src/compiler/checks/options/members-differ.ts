@@ -1,7 +1,9 @@
 // members-differ: members of a role with different values for an option that must be uniform.
 import type { Group } from "../../../support/group-by.ts";
 import { formatList } from "../../diagnostics/wording.ts";
-import { type Member, settingOf } from "../../model/cluster.ts";
+import { familyOf } from "../../catalog/option.ts";
+import { keysSetIn } from "../../model/option-relations.ts";
+import { type Member, type Role, settingOf } from "../../model/cluster.ts";
 import { effectiveText, optionOf } from "../../model/member-settings.ts";
 import { nodeNames, roleTitle } from "../../model/role-title.ts";
 import { ifKnown, isSameText, type Text } from "../../../support/secret.ts";
@@ -25,7 +27,7 @@ framework marathon on m[1..3] {
 }`,
   good: "framework marathon on m[1..3] { mesos_role = web }",
   *checkRole(role) {
-    for (const key of role.target.contracts.uniform ?? []) {
+    for (const key of uniformKeys(role)) {
       if (!role.members.some((member) => isWritten(settingOf(member, key)))) continue;
       const [most, ...rest] = ifKnown(() => groupsOf(role.members, key)) ?? [];
       if (most === undefined) continue;
@@ -49,11 +51,20 @@ framework marathon on m[1..3] {
   },
 });
 
+/** Replaces a family, such as `group.N`, with the options that are set, such as `group.1`. */
+function uniformKeys(role: Role): readonly string[] {
+  const { uniform = [] } = role.target.contracts;
+  return uniform.flatMap((name) =>
+    name.endsWith(".N") ? keysSetIn(role).filter((key) => familyOf(key) === name) : name,
+  );
+}
+
 /** Members by value, the largest group first. */
 function groupsOf(members: readonly Member[], key: string): readonly Group<Member>[] {
   const groups: Group<Member>[] = [];
   for (const member of members) {
-    if (member.invalidOptions.has(key) || optionOf(member, key) === undefined) continue;
+    if (member.invalidOptions.has(key) || (optionOf(member, key) ?? optionOf(member, familyOf(key))) === undefined)
+      continue;
     const group = groups.find(([other]) => isSameText(readComparableText(other, key), readComparableText(member, key)));
     if (group === undefined) groups.push([member]);
     else group.push(member);
@@ -64,7 +75,7 @@ function groupsOf(members: readonly Member[], key: string): readonly Group<Membe
 function readComparableText(member: Member, key: string): Text {
   const setting = settingOf(member, key);
   if (setting?.value.kind === "content") return setting.value.text;
-  return setting?.secret ?? effectiveText(member, key) ?? "";
+  return setting?.secret ?? effectiveText(member, key) ?? effectiveText(member, familyOf(key)) ?? "";
 }
 
 /** Undefined if the option is not set or its value is confidential. */

@@ -4,12 +4,12 @@ import { describeRange, isMeaningful, isNumeric, specialValues } from "../../cat
 import { readText } from "../../catalog/types.ts";
 import type { Member, Role, Setting } from "../../model/cluster.ts";
 import { applies } from "../../model/conditions.ts";
-import { numericValue } from "../../model/member-settings.ts";
+import { eachMember, numericValue, type MemberSetting } from "../../model/member-settings.ts";
 import { settingsWith } from "../../model/option-relations.ts";
 import { daemonTitle } from "../../model/role-title.ts";
 import { spellWritten } from "../../model/spans.ts";
 import { serverTiming } from "../../model/timing.ts";
-import { type MemberSetting, variablesWith } from "./cautions.ts";
+import { variablesWith } from "./cautions.ts";
 import { declareRoleCheck, type Problem } from "../check.ts";
 
 export default declareRoleCheck({
@@ -34,7 +34,7 @@ framework marathon on m[1..2] { task_launch_timeout = 0 }
 
 /** The explicit settings and variables that have a range. */
 function* numbersOf(role: Role): Generator<MemberSetting> {
-  for (const { setting, members, span } of settingsWith(role, "storedAs")) yield { setting, member: members[0], span };
+  yield* eachMember(settingsWith(role, "storedAs"));
   if (role.members.every(({ environment }) => environment.length === 0)) return;
   // Invalid values of variables are already errors.
   yield* variablesWith(role, "storedAs").filter(({ setting }) => readText(setting.text, setting.option) !== undefined);

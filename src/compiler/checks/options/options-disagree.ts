@@ -28,13 +28,14 @@ masters on m[1..3] { role_sorter = random  framework_sorter = drf }
         // Only one of the two may have been written; the other then has its default.
         const groups = [...writtenSettings(role.members, name), ...writtenSettings(role.members, comparison.option)];
         for (const [index, { setting, members, span }] of groups.entries()) {
-          const found = members
-            .filter((member) => !isIneffective(settingOf(member, name) ?? setting, member))
-            .map((member) => compareOptions(name, comparison, member, member))
-            .find((each) => each !== undefined);
-          if (found === undefined) continue;
-          const own = settingOf(members[0], name);
-          const other = settingOf(members[0], comparison.option);
+          const member = members.find(
+            (each) =>
+              !isIneffective(settingOf(each, name) ?? setting, each) && compareOptions(name, comparison, each, each),
+          );
+          const found = member && compareOptions(name, comparison, member, member);
+          if (member === undefined || found === undefined) continue;
+          const own = settingOf(member, name);
+          const other = settingOf(member, comparison.option);
           const key = own === undefined ? spellName(role, name) : writtenKey(own);
           yield {
             span,

@@ -6,7 +6,7 @@ import { type Cluster, type Member, type Role, type Setting } from "../../model/
 import { assignmentsIn, jaasOption, sectionsOf } from "../../model/java/jaas.ts";
 import { isNameSet } from "../../model/option-values.ts";
 import { conditionAdvice, targetAdvice } from "../member-advice.ts";
-import { optionOf, writtenSettings } from "../../model/member-settings.ts";
+import { eachMember, settingGroups, optionOf, writtenSettings } from "../../model/member-settings.ts";
 import { daemonTitle } from "../../model/role-title.ts";
 import { type Finding, declareRoleCheck } from "../check.ts";
 import { applies, meets } from "../../model/conditions.ts";
@@ -73,11 +73,10 @@ function* publicPasswords({ members }: Role): Generator<Finding> {
 function* shownSecrets(role: Role): Generator<Finding> {
   const { shows } = role.target.status;
   if (shows === undefined) return;
-  for (const { setting, member } of distinctSettings(role)) {
-    const { secret, value, option } = setting;
-    const isSecret = secret !== undefined || option.facts.sensitive === true;
-    const isShown = isSecret && value.kind !== "content" && value.kind !== "zk" && !mayBePublic(setting);
-    if (!isShown || meets(member, shows.unless) !== false) continue;
+  const shown = distinctSettings(role).filter(({ setting }) => isShownSecret(setting));
+  const keys = [...new Set(shown.map(({ setting }) => setting.option.name))];
+  for (const { setting, member } of eachMember(keys.flatMap((key) => settingGroups(role.members, key, "all")))) {
+    if (!isShownSecret(setting) || meets(member, shows.unless) !== false) continue;
     const canAuthenticate = optionOf(member, shows.unless.option) !== undefined;
     yield {
       span: settingSpan(setting, role),
@@ -86,6 +85,12 @@ function* shownSecrets(role: Role): Generator<Finding> {
       help: canAuthenticate ? advise`add ${withCredentials(member, shows.unless)}` : undefined,
     };
   }
+}
+
+function isShownSecret(setting: Setting): boolean {
+  const { secret, value, option } = setting;
+  const isSecret = secret !== undefined || option.facts.sensitive === true;
+  return isSecret && value.kind !== "content" && value.kind !== "zk" && !mayBePublic(setting);
 }
 
 /** Enables authentication, and adds the credentials that it requires. */

@@ -78,16 +78,11 @@ function* ignoredLaunchSettings(role: Role): Generator<Finding> {
   }
 }
 
-/** The distinct `jvm { options = … }` settings of a role, each with one member that has it. */
-function jvmOptionsOf({ members }: Role) {
-  const found = new Map(members.map((member) => [member.jvm.get("options"), member]));
-  return [...found].flatMap(([setting, member]) =>
-    setting === undefined ? [] : [{ setting, member, words: wordsOf(setting.value) }],
-  );
-}
-
 function* ignoredProperties(role: Role): Generator<Finding> {
-  for (const { setting, member, words } of jvmOptionsOf(role)) {
+  for (const member of membersWithJvmOptions(role)) {
+    const setting = member.jvm.get("options");
+    if (setting === undefined) continue;
+    const words = wordsOf(setting.value);
     for (const reserved of layoutOf(member)?.reservedVariables ?? []) {
       const { name, instead = "" } = reserved;
       const word = words.find((each) => each.startsWith(`${name}=`));

@@ -50,6 +50,7 @@ function isDeployedLike(member: Member, other: Member | undefined): boolean {
   return (
     member.release === other?.release &&
     member.packaging === other.packaging &&
+    member.prefix === other.prefix &&
     member.versionOrigin.kind === other.versionOrigin.kind
   );
 }

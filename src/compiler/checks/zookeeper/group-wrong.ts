@@ -2,12 +2,13 @@
 import { type Ensemble, type Member, type Setting, settingsOf } from "../../model/cluster.ts";
 import { existingFilesAt } from "../../diagnostics/spell.ts";
 import { hasTrait } from "../../model/abilities.ts";
-import { isIneffective } from "../../model/option-relations.ts";
+import { isIneffective, keysSetIn } from "../../model/option-relations.ts";
 import { passedText } from "../../model/secret-settings.ts";
 import { Secret } from "../../../support/secret.ts";
 import { declareEnsembleCheck, type Finding } from "../check.ts";
 import { selectorSpan, settingSpan } from "../../model/spans.ts";
-import { nameOf, votersOf } from "../../model/voters.ts";
+import { distinctMembers } from "../../model/member-settings.ts";
+import { isGroupOption, nameOf, votersOf } from "../../model/voters.ts";
 
 export default declareEnsembleCheck({
   code: "group-wrong",
@@ -22,14 +23,17 @@ ensemble main on m[1..3] { group.1 = "1:2" }
                  ^^^^^^^ m3 has ID 3`,
   good: ["1:2", "1:2:3"],
   *checkEnsemble(ensemble) {
-    const [member] = ensemble.members;
-    if (member === undefined) return;
-    const groups = findGroups(member);
-    const hasSecretGroup = groups.some((group) => passedText(group) instanceof Secret);
-    if (groups.length === 0 || hasSecretGroup) return;
-    if (countsGroupMembers(ensemble, member) && ensemble.servers.length < 2) return;
-    yield* checkEachVoterHasOneGroup(ensemble, groups);
-    yield* checkGroupsHaveOnlyVoters(ensemble, groups, member);
+    for (const member of distinctMembers(ensemble.members, [
+      ...keysSetIn(ensemble).filter(isGroupOption),
+      "oraclePath",
+    ])) {
+      const groups = findGroups(member);
+      const hasSecretGroup = groups.some((group) => passedText(group) instanceof Secret);
+      if (groups.length === 0 || hasSecretGroup) continue;
+      if (countsGroupMembers(ensemble, member) && ensemble.servers.length < 2) continue;
+      yield* checkEachVoterHasOneGroup(ensemble, groups);
+      yield* checkGroupsHaveOnlyVoters(ensemble, groups, member);
+    }
   },
 });
 

@@ -9,7 +9,7 @@ import { unquoted } from "../../model/java/jaas-syntax.ts";
 import { conditionAdvice } from "../member-advice.ts";
 import { mayHideProperty } from "../../model/option-values.ts";
 import { effectiveAssignments, jvmCommandLine } from "../../model/java/jvm-command-line.ts";
-import { effectiveText } from "../../model/member-settings.ts";
+import { eachMember, effectiveText } from "../../model/member-settings.ts";
 import { daemonTitle } from "../../model/role-title.ts";
 import { passedText } from "../../model/secret-settings.ts";
 import { unlessSetByJvm } from "../unseen-jvm-flags.ts";
@@ -40,9 +40,8 @@ ensemble main on m[1..3] {
     },
   },
   *checkRole(role) {
-    for (const { setting, members, span } of settingsWith(role, "logins")) {
-      if (setting.value.kind === "content")
-        yield* findProblems(setting, members[0]).map((found) => ({ span, ...found }));
+    for (const { setting, member, span } of eachMember(settingsWith(role, "logins"))) {
+      if (setting.value.kind === "content") yield* findProblems(setting, member).map((found) => ({ span, ...found }));
     }
   },
 });

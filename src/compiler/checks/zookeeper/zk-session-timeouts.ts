@@ -3,7 +3,7 @@ import { type Ensemble, settingOf } from "../../model/cluster.ts";
 import { daemonTitle } from "../../model/role-title.ts";
 import { hasTrait } from "../../model/abilities.ts";
 import { declareEnsembleCheck, type Finding } from "../check.ts";
-import { writtenSettings } from "../../model/member-settings.ts";
+import { eachMember, writtenSettings } from "../../model/member-settings.ts";
 import { writtenKey } from "../../model/spans.ts";
 import { formatTime, serverTiming } from "../../model/timing.ts";
 import { spellName } from "../../diagnostics/spell.ts";
@@ -23,8 +23,7 @@ ensemble main on m[1..3] { minSessionTimeout = 60s }
 });
 
 function* checkMinimum(ensemble: Ensemble): Generator<Finding> {
-  for (const { setting, members, span } of writtenSettings(ensemble.members, "minSessionTimeout")) {
-    const [member] = members;
+  for (const { setting, member, span } of eachMember(writtenSettings(ensemble.members, "minSessionTimeout"))) {
     const timing = serverTiming(member);
     if (timing === undefined) continue;
     const longest = formatTime(timing.longest);
@@ -49,10 +48,10 @@ function* checkMinimum(ensemble: Ensemble): Generator<Finding> {
 
 /** Compares the maximum with the default minimum. */
 function* checkMaximum(ensemble: Ensemble): Generator<Finding> {
-  for (const { setting, members, span } of writtenSettings(ensemble.members, "maxSessionTimeout")) {
-    const member = members.find((each) => settingOf(each, "minSessionTimeout") === undefined);
-    const timing = member && serverTiming(member);
-    if (member === undefined || timing === undefined || timing.shortest <= timing.longest) continue;
+  for (const { setting, member, span } of eachMember(writtenSettings(ensemble.members, "maxSessionTimeout"))) {
+    if (settingOf(member, "minSessionTimeout") !== undefined) continue;
+    const timing = serverTiming(member);
+    if (timing === undefined || timing.shortest <= timing.longest) continue;
     const shortest = formatTime(timing.shortest);
     const [minimum, maximum] = [spellName(ensemble, "minSessionTimeout"), writtenKey(setting)];
     yield {

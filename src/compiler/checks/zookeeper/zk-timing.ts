@@ -1,11 +1,11 @@
 // zk-timing: timeouts of an ensemble that contradict each other or those of its clients.
 import { memoize } from "../../../support/memoize.ts";
 import { advise, assignments } from "../../diagnostics/advice.ts";
-import { type Cluster, type Ensemble, type Role, settingOf } from "../../model/cluster.ts";
+import { type Cluster, type Ensemble, type Member, type Role, settingOf } from "../../model/cluster.ts";
 import { roleWithVerb, roleTitle } from "../../model/role-title.ts";
 import type { Span } from "../../text/source.ts";
 import { type Finding, declareEnsembleCheck } from "../check.ts";
-import { writtenSettings } from "../../model/member-settings.ts";
+import { distinctMembers, eachMember, writtenSettings } from "../../model/member-settings.ts";
 import { isWritten, settingSpan } from "../../model/spans.ts";
 import { durationOf, formatTime, serverTiming } from "../../model/timing.ts";
 import { usesEnsemble } from "../../model/clients/zk-uses.ts";
@@ -26,15 +26,15 @@ ensemble main on m[1..3] { initLimit = 5  syncLimit = 10 }
   *checkEnsemble(ensemble, cluster) {
     const problem = limitProblem(ensemble);
     if (problem !== undefined) yield problem;
-    yield* sessionProblems(ensemble, cluster);
+    for (const server of distinctMembers(ensemble.members, sessionLimits))
+      yield* sessionProblems(server, ensemble, cluster);
   },
 });
 
 /** A problem with `syncLimit`, `initLimit` and `tickTime`. There is only one, since these settings belong together. */
 function limitProblem(ensemble: Ensemble): Finding | undefined {
   const written = ["syncLimit", "initLimit", "tickTime"].flatMap((key) => writtenSettings(ensemble.members, key));
-  for (const { span, members } of written) {
-    const [member] = members;
+  for (const { span, member } of eachMember(written)) {
     const timing = serverTiming(member);
     if (timing?.syncLimit === undefined) continue;
     const { tickTime, syncLimit, initLimit } = timing;
@@ -85,11 +85,10 @@ function limitProblem(ensemble: Ensemble): Finding | undefined {
 }
 
 const sessionKey = "zk_session_timeout";
+const sessionLimits = ["minSessionTimeout", "maxSessionTimeout", "tickTime"];
 
 /** Clients that get a different session timeout than they request, if either side was set explicitly. */
-function* sessionProblems(ensemble: Ensemble, cluster: Cluster): Generator<Finding> {
-  const [server] = ensemble.members;
-  if (server === undefined) return;
+function* sessionProblems(server: Member, ensemble: Ensemble, cluster: Cluster): Generator<Finding> {
   const granted = serverTiming(server);
   // Contradictory limits are reported by `zk-session-timeouts`.
   if (granted === undefined || granted.shortest > granted.longest) return;
@@ -107,24 +106,20 @@ function* sessionProblems(ensemble: Ensemble, cluster: Cluster): Generator<Findi
       },
     ];
   };
-  const [cause] = ["minSessionTimeout", "maxSessionTimeout", "tickTime"]
-    .map((key) => settingOf(server, key))
-    .filter((setting) => isWritten(setting));
+  const [cause] = sessionLimits.map((key) => settingOf(server, key)).filter((setting) => isWritten(setting));
   // The ensemble's setting is reported once, no matter how many roles it affects.
   let implied: readonly Finding[] = [];
   for (const role of cluster.roles) {
     if (role.kind === "ensemble" || !usesEnsemble(role, ensemble, cluster)) continue;
-    const { written, usual } = sessionsOf(role);
-    for (const { span, members } of written) yield* problemAt(span, durationOf(members[0], sessionKey), role);
-    // Ignore a framework's default, which is up to half an hour in some versions.
-    if (written.length > 0 || cause === undefined || role.kind === "framework" || implied.length > 0) continue;
-    implied = problemAt(settingSpan(cause, ensemble), usual, role);
-    yield* implied;
+    for (const client of distinctClients(role)) {
+      const [setting, asked] = [settingOf(client, sessionKey), durationOf(client, sessionKey)];
+      if (isWritten(setting)) yield* problemAt(settingSpan(setting, role), asked, role);
+      // Ignore a framework's default, which is up to half an hour in some versions.
+      else if (cause !== undefined && role.kind !== "framework" && implied.length === 0)
+        implied = problemAt(settingSpan(cause, ensemble), asked, role);
+    }
   }
+  yield* implied;
 }
 
-/** The session timeouts that a role's members request: the explicit ones, and the first member's effective one. */
-const sessionsOf = memoize(({ members }: Role) => ({
-  written: writtenSettings(members, sessionKey),
-  usual: members[0] && durationOf(members[0], sessionKey),
-}));
+const distinctClients = memoize(({ members }: Role) => distinctMembers(members, [sessionKey]));

@@ -90,7 +90,11 @@ test.each([
 describe("an invalid value counts as set", () => {
   test.each([
     ["credentials-missing", "masters on m[1..3] { authenticate_agents = true  authenticators = x }", "authenticators"],
-    ["ensemble-even", 'ensemble main on m[1..4] { "group.1" = "1:2" }\nmasters on m[1..3]', '"group.1"'],
+    [
+      "ensemble-even",
+      'ensemble main on m[1..4] { group.1 = "1:2:3:4"  "weight.1" = 2 }\nmasters on m[1..3]',
+      '"weight.1"',
+    ],
     [
       "ensemble-observers",
       "ensemble main on m1 { observers = m2  standaloneEnabled = false }\nmasters on m[1..3]",
