@@ -2,11 +2,12 @@
 import { existsSync, readFileSync } from "node:fs";
 import { assert } from "vitest";
 import type { Node } from "../e2e/boot/node.ts";
-import { assertFailed, assertFinishes, assertNoOutage, assertRefuses } from "./harness/assertions.ts";
+import { assertFailed, assertFinishes, assertNoOutage, assertRefuses, assertUntouched } from "./harness/assertions.ts";
 import { isServing, untilServing } from "./harness/assertions.ts";
 import { addresses, clusterFile, ignorePreflight } from "./harness/cluster-files.ts";
-import { shell, waitFor, within, writeOnHost } from "./harness/hosts.ts";
+import { pids, shell, waitFor, within, writeOnHost } from "./harness/hosts.ts";
 import { scenario, type Setup } from "./harness/scenario.ts";
+import { readTrees } from "./harness/workload.ts";
 
 const removeData = `systemctl stop zookeeper
 cp -a /var/lib/zookeeper /root/disk
@@ -102,4 +103,26 @@ scenario("the power fails while the data directory moves", singleServer, async (
   await run.boot(z1);
   if (await within(10, () => isServing(run, z1))) await run.workload.writes(30);
   await assertFinishes(run, moved);
+});
+
+const secondEnsemble = `ensemble kafka on z* {
+  clientPort = 2182  peerPort = 2889  electionPort = 3889  admin.enableServer = false
+  jvm { heap = 64MB }
+}
+`;
+
+scenario("an ensemble that is declared above a running one doesn't get its data", {}, async (run) => {
+  const before = await pids(run.servers);
+  const refusal = await run.checkout.rollOut(clusterFile().replace("ensemble main", `${secondEnsemble}$&`));
+  assertFailed(refusal);
+  assert.include(refusal.output, "declare ensemble kafka after ensemble main");
+  await assertUntouched(run.servers, before);
+
+  await assertFinishes(run, clusterFile() + secondEnsemble);
+  const acknowledged = run.workload.acknowledged();
+  assert.isNotEmpty(acknowledged);
+  for (const tree of await readTrees(run.lab, run.servers))
+    assert.isEmpty(acknowledged.filter((name) => !tree.has(name)));
+  const count = "/usr/share/zookeeper/bin/zkCli.sh -server localhost:2182 ls / 2>/dev/null | grep '^\\['";
+  assert.equal((await shell(run.hosts.z1, count)).trim(), "[zookeeper]");
 });

@@ -18,6 +18,7 @@ import type { ClusterRecord } from "../record/record.ts";
 import type { Span } from "../text/source.ts";
 import { firstOfEach, groupBy } from "../../support/group-by.ts";
 import { spanKey } from "../model/spans.ts";
+import { withCurrentRoles } from "./changes/renamed-roles.ts";
 import { ifKnown, whileKnown } from "../../support/secret.ts";
 
 /** A problem that a check found. */
@@ -94,7 +95,7 @@ export function declareChangeCheck({
 }: Omit<Rule, "existingFiles"> & { readonly compare: Find<[Cluster, ClusterRecord]> }): Check {
   // Existing files have no earlier state to compare with.
   const check = makeCheck({ ...rule, existingFiles: false }, (cluster, previous) =>
-    previous === undefined ? [] : compare(cluster, previous),
+    previous === undefined ? [] : compare(cluster, withCurrentRoles(cluster, previous)),
   );
   return { ...check, comparesCompiles: true };
 }

@@ -6,6 +6,7 @@ export { default as myidChanged } from "./changes/myid-changed.ts";
 export { default as principalChanged } from "./changes/principal-changed.ts";
 export { default as quorumNew } from "./changes/quorum-new.ts";
 export { default as roleChanged } from "./changes/role-changed.ts";
+export { default as serviceReassigned } from "./changes/service-reassigned.ts";
 export { default as stateInvalidated } from "./changes/state-invalidated.ts";
 export { default as stateMoved } from "./changes/state-moved.ts";
 export { default as upgradeUnsafe } from "./changes/upgrade-unsafe.ts";

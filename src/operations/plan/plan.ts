@@ -3,6 +3,7 @@ import type { Analysis } from "../../compiler/analysis.ts";
 import { applyAllows } from "../../compiler/checks/apply-allows.ts";
 import { checks } from "../../compiler/checks/checks.ts";
 import { knownCodes } from "../../compiler/codes.generated.ts";
+import { helpText } from "../../compiler/diagnostics/advice.ts";
 import { diagnose, type Diagnostic } from "../../compiler/diagnostics/code.ts";
 import type { CheckedCluster, Node } from "../../compiler/model/cluster.ts";
 import { wayUnsafe } from "./codes.ts";
@@ -16,7 +17,7 @@ import type { FileSyntax } from "../../compiler/syntax/syntax.ts";
 import { groupBy } from "../../support/group-by.ts";
 import { memoize } from "../../support/memoize.ts";
 import { backupSteps, riskOf, withAbandonedData, withSavedLogs } from "./steps/backup-steps.ts";
-import { abandonedData, exchangedData, type AbandonedData } from "./changes/abandoned-data.ts";
+import { abandonedData, type AbandonedData } from "./changes/abandoned-data.ts";
 import { compareBundles, type BundleChange } from "./changes/bundle-changes.ts";
 import { withDeployedFiles } from "./certificates/deployed-files.ts";
 import { planCertificates, type CertificatePlan } from "./certificates/rotation.ts";
@@ -34,12 +35,12 @@ import { orderSteps } from "./order/order.ts";
 import type { TimedAction, Risk, Step } from "./steps/step.ts";
 import { manualActions } from "./manual-actions.ts";
 import { nodesOf, type PlannedChange } from "./changes/planned-change.ts";
-import { separateData } from "./changes/separate-data.ts";
+import { separateData, sharedDirectory } from "./changes/separate-data.ts";
 import { stepsFor } from "./steps/steps.ts";
 import { votersByGroup } from "./strategy/membership.ts";
 import { rollingStrategy, strategyFor, type GroupChange, type Strategy } from "./strategy/strategy.ts";
 import { withSoftwareSteps } from "./steps/software-steps.ts";
-import { isMovedByPlaybook } from "./changes/node-findings.ts";
+import { isMovedByPlaybook, listReassignedData } from "./changes/node-findings.ts";
 
 export interface Plan {
   readonly nodes: {
@@ -95,7 +96,7 @@ export function planChange(
   const { daemons } = analysis.targets;
   const certificates = planCertificates(changes, { cluster, deployed, daemons, pem: analysis.host.pem });
   const groups = groupChanges(changes, cluster, certificates).map((group) =>
-    withSeparateData(group, cluster, deployed, hostName),
+    withSeparateData(group, changes, cluster, deployed, hostName),
   );
   // If everything stops, no service should outlive one that it depends on.
   const sequence = cluster.roles.length === 0 ? groups.toReversed() : groups;
@@ -115,6 +116,7 @@ export function planChange(
   );
   const downtime = downtimeLimits(cluster, changes);
   const problems = [
+    ...reassignedData(diagnostics),
     ...blockersIn(groups, cluster),
     ...order.problems,
     ...downtimeProblems(serviceSteps, cluster, downtime),
@@ -168,6 +170,7 @@ function groupChanges(
 /** `strategyFor` receives only the servers that change, but these blockers depend on all servers. */
 function withSeparateData(
   group: GroupChange,
+  all: readonly PlannedChange[],
   { ensembles }: CheckedCluster,
   deployed: readonly NodeRecord[],
   hostName: HostName,
@@ -175,7 +178,7 @@ function withSeparateData(
   const { changes, strategy } = group;
   const ensemble = ensembles.find(({ members }) => members.some((member) => groupOfMember(member) === group.group));
   if (ensemble === undefined) return group;
-  const blockers = [...separateData(ensemble, deployed, changes, hostName), ...exchangedData(changes, deployed)];
+  const blockers = [...separateData(ensemble, deployed, changes, hostName), ...sharedDirectory(changes, all)];
   return { ...group, strategy: { ...strategy, blockers: [...blockers, ...strategy.blockers] } };
 }
 
@@ -193,6 +196,13 @@ function blockersIn(groups: readonly GroupChange[], cluster: CheckedCluster): re
       diagnose(wayUnsafe, span, { problem: `${service.name}: ${problem}`, first }),
     );
   });
+}
+
+/** `allow service-reassigned` is for a cluster that was never deployed. No rollout can exchange the data of running services. */
+function reassignedData(diagnostics: readonly Diagnostic[]): readonly Diagnostic[] {
+  return listReassignedData(diagnostics).map(({ span, message, help }) =>
+    diagnose(wayUnsafe, span, { problem: message, first: helpText(help) ?? "" }),
+  );
 }
 
 /** Attaches the reason to each problem that a comment allows, and moves those problems to the end. */

@@ -1,7 +1,7 @@
 // Looks up a cluster's nodes, services and ensembles in the previous state.
 import { memoize } from "../../../support/memoize.ts";
 import type { Cluster, Ensemble, Member, Node } from "../../model/cluster.ts";
-import { layoutOf } from "../../model/layout-of.ts";
+import { portsOf } from "../../model/network/ports.ts";
 import { normalizePath } from "../../model/state-directories.ts";
 import type { ClusterRecord, NodeRecord, RecordValue, ServiceRecord } from "../../record/record.ts";
 import { impliedValue, isServerList, isUnknownText, optionValue, printRecordValue } from "../../record/value.ts";
@@ -17,18 +17,14 @@ export function previousNode({ name, address }: Node, previous: ClusterRecord): 
   return (address && byAddress.get(address.text)) ?? byName.get(name);
 }
 
-/**
- * The previous record of the service: the one with the same state location or, if the state moved, the same name.
- * Undefined if the service is new on its node.
- */
+/** The previous services of the member's daemon on its node, whichever role they had. */
+export function previousServices({ node, role }: Member, previous: ClusterRecord): readonly ServiceRecord[] {
+  return previousNode(node, previous)?.services.filter(({ program }) => program === role.target.name) ?? [];
+}
+
+/** Undefined if the member's role is new on its node. renamed-roles.ts has given the records the roles' current names. */
 export function previousService(member: Member, previous: ClusterRecord): ServiceRecord | undefined {
-  const { target, instance } = member.role;
-  const all = previousNode(member.node, previous)?.services.filter(({ program }) => program === target.name) ?? [];
-  const hasName = ({ name }: ServiceRecord): boolean => name === layoutOf(member)?.service.name;
-  if (instance === undefined && all.length === 1) return all[0];
-  // Several records match if their state locations are unknown.
-  const withState = all.filter((before) => movedState(member, before) === undefined);
-  return withState.find(hasName) ?? withState[0] ?? all.find(hasName);
+  return previousServices(member, previous).find(({ role }) => role === member.role.name);
 }
 
 /** The previous value of an option, including its default. */
@@ -40,20 +36,62 @@ export function previousValue(
   return before.options[option] ?? impliedValue(role.target, before.release ?? version, option);
 }
 
-/** The first option whose state location changed, with the old location. Undefined if no state moved. */
-export function movedState(member: Member, before: ServiceRecord) {
-  const { stateDirectories, statePaths, rollout } = member.role.target;
-  for (const option of [...stateDirectories, ...statePaths]) {
-    // Some state, such as ZooKeeper's transaction log, has its own directory only if the option is set.
-    const instead = rollout.data?.[option]?.unset ?? option;
-    if (member.invalidOptions.has(option) || member.invalidOptions.has(instead)) continue;
-    const from = previousValue(before, member, option) ?? previousValue(before, member, instead);
-    const to = optionValue(member, option) ?? optionValue(member, instead);
+/** Whether the member's main port differs from that of the service. Undefined if either port is unknown. */
+export function hasOtherPort(member: Member, before: ServiceRecord): boolean | undefined {
+  const [main] = portsOf(member);
+  if (main === undefined) return undefined;
+  const port = previousValue(before, member, main.key) ?? main.facts.fallback?.toString();
+  return typeof port === "string" ? Number(port) !== main.port : undefined;
+}
+
+/** The directory or the path in ZooKeeper in which an option keeps state. */
+export interface StateLocation {
+  readonly option: string;
+  readonly location: string;
+}
+
+interface StateMove {
+  readonly option: string;
+  /** The old location. */
+  readonly from: string;
+}
+
+/** The first option whose state location changed. Undefined if no state moved. */
+export function movedState(member: Member, before: ServiceRecord): StateMove | undefined {
+  return movedStates(member, before)[0];
+}
+
+/** A location that is unknown before or after the change doesn't count as moved. */
+export function movedStates(member: Member, before: ServiceRecord): readonly StateMove[] {
+  const moves: StateMove[] = [];
+  for (const { option, from, to } of compareState(member, before)) {
     if (from === undefined || from === to || isUnknownText(from) || isUnknownText(to)) continue;
-    const location = locationOf(from);
-    if (to === undefined || location !== locationOf(to)) return { option, from: location };
+    if (to === undefined || locationOf(from) !== locationOf(to)) moves.push({ option, from: locationOf(from) });
+  }
+  return moves;
+}
+
+/** The first state location of the member in which the service kept any of its state. */
+export function takenState(member: Member, service: ServiceRecord): StateLocation | undefined {
+  const values = compareState(member, service);
+  const used = values.flatMap(({ from }) => (from === undefined || isUnknownText(from) ? [] : locationOf(from)));
+  for (const { option, to } of values) {
+    if (to !== undefined && !isUnknownText(to) && used.includes(locationOf(to)))
+      return { option, location: locationOf(to) };
   }
   return undefined;
+}
+
+/** The old and the new value of each valid option that locates state. */
+function compareState(member: Member, before: ServiceRecord) {
+  const { stateDirectories, statePaths, rollout } = member.role.target;
+  return [...stateDirectories, ...statePaths].flatMap((option) => {
+    // Some state, such as ZooKeeper's transaction log, has its own directory only if the option is set.
+    const instead = rollout.data?.[option]?.unset ?? option;
+    if (member.invalidOptions.has(option) || member.invalidOptions.has(instead)) return [];
+    const from = previousValue(before, member, option) ?? previousValue(before, member, instead);
+    return { option, from, to: optionValue(member, option) ?? optionValue(member, instead) };
+  });
 }
 
 /** A directory, or a path in ZooKeeper. */

@@ -5,6 +5,7 @@ import { type Role, settingOf } from "../../model/cluster.ts";
 import { roleWithVerb, roleTitle } from "../../model/role-title.ts";
 import { declareChangeCheck, mergeNodes, type Finding } from "../check.ts";
 import { previousService, movedState } from "./previous.ts";
+import { findTakeovers } from "./takeovers.ts";
 import { settingSpan, spanKey } from "../../model/spans.ts";
 
 export interface Loss extends Finding {
@@ -29,17 +30,21 @@ ensemble main on m[1..3] { dataDir = "/data/zookeeper" }
                                      ^^^^^^^^^^^^^^^^^ was /var/lib/zookeeper`,
   },
   good: ["/data/zookeeper", "/var/lib/zookeeper"],
-  *compare({ roles }, previous): Iterable<Loss> {
-    for (const role of roles) {
+  *compare(cluster, previous): Iterable<Loss> {
+    // `service-reassigned` reports the cause for these roles, and a setting wouldn't remove it.
+    const exchanges = findTakeovers(cluster, previous).filter(({ takesService }) => takesService);
+    const exchanging = new Set(exchanges.flatMap(({ member, own, owner }) => [own && member.role, owner?.role]));
+    for (const role of cluster.roles.filter((each) => !exchanging.has(each))) {
       const moves = role.members.flatMap((member) => {
         const before = previousService(member, previous);
         const moved = before && movedState(member, before);
         if (moved === undefined) return [];
-        return [{ member, span: settingSpan(settingOf(member, moved.option), role), ...moved }];
+        // A rollout moves state within one service. An additional instance is renamed along with its role.
+        const movable = isMovable(role, moved.option) && before?.instance === role.instance;
+        return [{ member, span: settingSpan(settingOf(member, moved.option), role), movable, ...moved }];
       });
-      const merged = mergeNodes(moves, (move) => `${spanKey(move.span)} ${move.option} ${move.from}`);
-      for (const { option, from, span, nodes } of merged) {
-        const movable = isMovable(role, option);
+      const merged = mergeNodes(moves, (move) => `${spanKey(move.span)} ${move.option} ${move.from} ${move.movable}`);
+      for (const { option, from, span, nodes, movable } of merged) {
         const words = movable ? movedWording : lostWording;
         yield {
           span,

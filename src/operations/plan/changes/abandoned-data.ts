@@ -7,7 +7,6 @@ import { serverKey } from "../../../compiler/record/server-line.ts";
 import { peersOf, shareEndpoint } from "../../../readers/records/server-lists.ts";
 import { groupBy } from "../../../support/group-by.ts";
 import { groupOf } from "../groups.ts";
-import type { Blocker } from "../strategy/blockers.ts";
 import { hasVoters, previousQuorum } from "../strategy/membership.ts";
 import { isObserverLine, wasObserver } from "./observers.ts";
 import { nodesOf, type PlannedChange } from "./planned-change.ts";
@@ -97,20 +96,6 @@ function shareData(left: DeployedService, right: DeployedService, hostName: Host
   if (left.service.role !== undefined && left.service.role === right.service.role) return true;
   const [one, other] = [left, right].map(({ node, service }) => peersOf(node, service, hostName));
   return one !== undefined && other !== undefined && shareEndpoint(one, other);
-}
-
-/** A service's name and directories follow the order of the ensembles on its node, but its data doesn't. `changes` are of one group. */
-export function exchangedData(changes: readonly PlannedChange[], deployed: readonly NodeRecord[]): readonly Blocker[] {
-  for (const { node, kind, service, previous } of changes) {
-    if (kind === "removed" || previous?.role === undefined || previous.role === service.role) continue;
-    const services = deployed.find(({ name }) => name === node)?.services;
-    const own = services?.find(({ program, role }) => program === service.program && role === service.role);
-    if (own?.role === undefined) continue;
-    const problem = `ensemble ${own.role} would get the service and the data of ensemble ${previous.role} on ${node}`;
-    const first = `keep both ensembles in their order, or remove both, and then declare ${own.role} again with its deployed data directories`;
-    return [{ problem, first }];
-  }
-  return [];
 }
 
 export function abandonedDataText({ name, title, service, nodes, backupNodes, replacedBy }: AbandonedData): string {

@@ -4,6 +4,7 @@ import { memoizeByText } from "../../../support/memoize.ts";
 import type { Check, Finding } from "../../../compiler/checks/check.ts";
 import identityChanged, { type RefusedRestart } from "../../../compiler/checks/changes/identity-changed.ts";
 import principalChanged, { type RefusedRegistration } from "../../../compiler/checks/changes/principal-changed.ts";
+import serviceReassigned, { type Reassignment } from "../../../compiler/checks/changes/service-reassigned.ts";
 import stateInvalidated, {
   type Conflict,
   type InvalidatedState,
@@ -40,7 +41,16 @@ export function losesState(diagnostics: readonly Diagnostic[], node: string, opt
 
 /** Whether the diagnostic is about data that the playbook moves. Other deployment methods require manual action. */
 export function isMovedByPlaybook({ code, data }: Diagnostic): boolean {
-  return code.code === stateMoved.code && (data as Loss).isMovedByPlaybook;
+  const canMove = code.code === stateMoved.code || code.code === serviceReassigned.code;
+  return canMove && (data as Loss | Reassignment).isMovedByPlaybook;
+}
+
+/** The reassignments of services that keep data on their hosts, except those that a rollout handles. */
+export function listReassignedData(diagnostics: readonly Diagnostic[]): readonly Reassignment[] {
+  return diagnostics
+    .filter(({ code }) => code.code === serviceReassigned.code)
+    .map(({ data }) => data as Reassignment)
+    .filter((finding) => finding.role.target.stateDirectories.length > 0 && !finding.isMovedByPlaybook);
 }
 
 /** The check's findings among `diagnostics` that name the node. */

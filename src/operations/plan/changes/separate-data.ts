@@ -4,6 +4,8 @@ import { isSameService } from "../../../readers/records/compare.ts";
 import type { HostName } from "../../../readers/records/compare-values.ts";
 import { driftedFiles, otherFiles, type NodeRecord } from "../../../compiler/record/record.ts";
 import { peersOf, separateEnsembles, shareEndpoint, type ServerPeers } from "../../../readers/records/server-lists.ts";
+import { printRecordValue } from "../../../compiler/record/value.ts";
+import { normalizePath } from "../../../compiler/model/state-directories.ts";
 import type { Ensemble } from "../../../compiler/model/cluster.ts";
 import { allowEvenAdvice, type Blocker } from "../strategy/blockers.ts";
 import { nodesOf, type PlannedChange } from "./planned-change.ts";
@@ -59,4 +61,22 @@ function advice({ members }: Ensemble, [largest = [], ...others]: readonly (read
   const keep = `if the data that you need is on ${formatList(largest)}`;
   const remove = `take ${formatList(strays)} out of the ensemble for one rollout${comment}`;
   return `${keep}, ${remove}. Then add ${strays.length === 1 ? "it" : "them"} again with the ensemble's ports, to join without data`;
+}
+
+/**
+ * A renamed additional instance is a new service, which would start while the old one still runs on the same data directory.
+ * `changes` are those of the ensemble, and `all` are those of the cluster.
+ */
+export function sharedDirectory(changes: readonly PlannedChange[], all: readonly PlannedChange[]): readonly Blocker[] {
+  const directoryOf = ({ service }: PlannedChange): string =>
+    normalizePath(printRecordValue(service.options["dataDir"] ?? ""));
+  for (const added of changes.filter(({ kind }) => kind === "added")) {
+    const removed = all.find(
+      (each) => each.kind === "removed" && each.node === added.node && directoryOf(each) === directoryOf(added),
+    );
+    if (removed === undefined) continue;
+    const problem = `it would start on ${added.node} while ${removed.service.name} still uses ${directoryOf(added)}`;
+    return [{ problem, first: "remove the ensemble in one rollout, and declare it again in the next" }];
+  }
+  return [];
 }

@@ -1,8 +1,10 @@
 // Recovers the record of a cluster from the files in its snapshot, as import does from the files of hosts.
+import { withCurrentRoles } from "../../../compiler/checks/changes/renamed-roles.ts";
 import type { Entry } from "../../../compiler/emit/snapshot.ts";
 import { unescapeText } from "../../../compiler/emit/snapshot-lines.ts";
+import type { Cluster } from "../../../compiler/model/cluster.ts";
 import type { ClusterRecord, NodeRecord, RecordValue, ServiceRecord } from "../../../compiler/record/record.ts";
-import { isSameService } from "../../records/compare.ts";
+import { recordOf } from "../../../compiler/record/record-of.ts";
 import { parseServerId } from "../../../compiler/record/server-line.ts";
 import { isAddress, isServerList, printRecordValue } from "../../../compiler/record/value.ts";
 import type { Targets } from "../../../compiler/targets/target.ts";
@@ -18,20 +20,21 @@ const masked = "masked7f3c9a1e";
 const unknown = Secret.missing("value in the snapshot");
 
 /**
- * `current` supplies only what a snapshot doesn't state: the names of ensembles, and the daemons of services whose files
- * can't be read. The `omitted` nodes are outside the snapshot. The settings of both kinds of services are unknown.
+ * `cluster` supplies only what a snapshot doesn't state: the names of roles, and the daemons of services whose files can't be
+ * read. The nodes that aren't `selected` are outside the snapshot. The settings of both kinds of services are unknown.
  */
 export function recoverRecord(
   entries: readonly Entry[],
-  current: ClusterRecord,
-  omitted: readonly NodeRecord[],
+  cluster: Cluster,
+  selected: ReadonlySet<string> | undefined,
   targets: Targets,
 ): ClusterRecord {
+  const current = recordOf(cluster);
   const known = new Map(current.nodes.flatMap(({ services }) => services.map((each) => [each.name, each])));
   const read = Array.from(groupBy(entries, ({ host }) => host.name).values(), (own) => readNode(own, known, targets));
-  const nodes = nameEnsembles(read, current);
-  const others = omitted
-    .filter(({ name }) => !nodes.some((node) => node.name === name))
+  const nodes = nameEnsembles(withCurrentRoles(cluster, { cluster: cluster.name, nodes: read }).nodes);
+  const others = current.nodes
+    .filter(({ name }) => selected?.has(name) === false && !nodes.some((node) => node.name === name))
     .map((node) => ({
       ...node,
       services: node.services.flatMap((service) => describeOmitted(service, node, nodes, targets)),
@@ -60,7 +63,7 @@ function readNode(
     const daemon = daemons.find((each) => each.service === service && each.options.size > 0);
     if (daemon !== undefined) return forgetMasked(daemonRecord(daemon, release, address));
     const namesake = known.get(service);
-    return namesake === undefined ? [] : { ...forgetSettings(namesake, targets), release };
+    return namesake === undefined ? [] : { ...forgetSettings(namesake, targets), role: undefined, release };
   });
   return { name, address, services };
 }
@@ -107,29 +110,30 @@ function listPeers({ options }: ServiceRecord): readonly { id: number | undefine
   );
 }
 
-/** Servers with the same list of servers are one ensemble. It is named after the current ensemble that has most of them. */
-function nameEnsembles(nodes: readonly NodeRecord[], current: ClusterRecord): readonly NodeRecord[] {
-  const byHost = new Map(current.nodes.map((node) => [node.address ?? node.name, node]));
-  const byName = new Map(current.nodes.map((node) => [node.name, node]));
-  const servers = nodes.flatMap(({ name, address, services }) => {
-    const now = byHost.get(address ?? name) ?? byName.get(name);
-    return services
-      .filter(({ id }) => id !== undefined)
-      .map((service) => ({ service, role: now?.services.find((each) => isSameService(each, service))?.role }));
-  });
+/**
+ * Servers with the same list of servers are one ensemble. It gets the name that most of them have, unless that name is taken. An
+ * ensemble without a name was removed from the cluster file, and is called after its first server: "ensemble at z1:2181".
+ */
+function nameEnsembles(nodes: readonly NodeRecord[]): readonly NodeRecord[] {
+  const servers = nodes.flatMap(({ name: node, services }) =>
+    services.filter(({ id }) => id !== undefined).map((service) => ({ node, service })),
+  );
   // A standalone server has no list.
   const ensembles = groupBy(servers, ({ service }) =>
     listPeers(service).length === 0 ? service : JSON.stringify(listPeers(service)),
   );
   const names = new Map<ServiceRecord, string>();
-  for (const [index, members] of [...ensembles.values()].entries()) {
+  for (const members of ensembles.values()) {
     const taken = new Set(names.values());
-    const roles = members.flatMap(({ role }) => (role === undefined || taken.has(role) ? [] : role));
+    const roles = members.flatMap(({ service: { role } }) => (role === undefined || taken.has(role) ? [] : role));
     const [commonest] = [...groupBy(roles, (role) => role).values()].sort((left, right) => right.length - left.length);
-    for (const { service } of members) names.set(service, service.instance ?? commonest?.[0] ?? `#${index}`);
+    const [{ node, service: first }] = members;
+    const port = first.options["clientPort"] ?? first.options["secureClientPort"];
+    const name = commonest?.[0] ?? `at ${node}${port === undefined ? "" : `:${printRecordValue(port)}`}`;
+    for (const { service } of members) names.set(service, name);
   }
   return nodes.map((node) => ({
     ...node,
-    services: node.services.map((service) => ({ ...service, role: names.get(service) })),
+    services: node.services.map((service) => ({ ...service, role: names.get(service) ?? service.role })),
   }));
 }

@@ -7,7 +7,6 @@ import { joinNames } from "../../../compiler/link/names/collapse-ranges.ts";
 import type { CheckedCluster } from "../../../compiler/model/cluster.ts";
 import { optionsWith } from "../../../compiler/model/option-relations.ts";
 import type { ClusterRecord } from "../../../compiler/record/record.ts";
-import { recordOf } from "../../../compiler/record/record-of.ts";
 import { isUnknownText } from "../../../compiler/record/value.ts";
 import { comparesStates } from "../../../compiler/reporting.ts";
 import type { DaemonTarget, Targets } from "../../../compiler/targets/target.ts";
@@ -39,9 +38,7 @@ export async function checkAgainstSnapshot(request: SnapshotRequest): Promise<Sn
       "the snapshot was edited or has a merge conflict, so server IDs and state locations weren't compared";
     return { diagnostics: [], allowed: [], skipped: [skipped] };
   }
-  const current = recordOf(cluster);
-  const omitted = current.nodes.filter(({ name }) => selected?.has(name) === false);
-  const previous = recoverRecord(entries, current, omitted, targets);
+  const previous = recoverRecord(entries, cluster, selected, targets);
   const { diagnostics, allowed } = await request.analyzeWith(previous);
   const aboutChanges = (all: readonly Diagnostic[]): readonly Diagnostic[] => all.filter(comparesStates);
   const compared = previous.nodes.filter(({ name }) => selected?.has(name) !== false);

@@ -53,6 +53,7 @@ const fixable: readonly string[] = [
   "reconfig-enabled",
   "resource-unusual",
   "server-line-invalid",
+  "service-reassigned",
   "setting-misplaced",
   "setting-overridden",
   "string-blank-line",

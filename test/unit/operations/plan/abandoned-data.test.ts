@@ -41,12 +41,19 @@ test("a cluster stops in the reverse of its start order", () => {
   expect(steps.map(({ service }) => service)).toEqual(["mesos-slave", "mesos-master", "zookeeper"]);
 });
 
-test("an ensemble doesn't take over the data of an earlier one on its nodes", () => {
-  const first = `${main} { packaging = tarball }`;
-  const second =
-    "ensemble b on z[1..3] { packaging = tarball  clientPort = 2182  peerPort = 2889  electionPort = 3889 }";
-  for (const after of [cluster(second), cluster(second, first)])
-    expect(printPlan(planBetween(cluster(first, second), after), "markdown")).toMatch(
-      /### Blocked.*ensemble b would get the service and the data of ensemble main/s,
+const second = "ensemble b on z[1..3] { clientPort = 2182  peerPort = 2889  electionPort = 3889 }";
+
+test("an ensemble doesn't take over the data of an earlier one on its nodes, even if the error is allowed", () => {
+  const allowed = `# mesosc: allow service-reassigned never deployed\n${second}`;
+  for (const after of [cluster(allowed), cluster(allowed, main)])
+    expect(printPlan(planBetween(cluster(main, second), after), "markdown")).toMatch(
+      /### Blocked.*ensemble b would take over the service zookeeper and the data in .* from ensemble main/s,
     );
+});
+
+test("a renamed additional instance doesn't start on the directory that its old service uses", () => {
+  const renamed = second.replace(" b ", " c ").replace("}", 'dataDir = "/var/lib/zookeeper-b" }');
+  expect(printPlan(planBetween(cluster(main, second), cluster(main, renamed)), "markdown")).toMatch(
+    /### Blocked.*it would start on z1 while zookeeper-b still uses `\/var\/lib\/zookeeper-b/s,
+  );
 });

@@ -40,6 +40,7 @@ test("standalone servers can't be merged into one ensemble, because each has its
     `ensemble old-${node} on ${node} # mesosc: allow ensemble-single it is a test\n`;
   const nodes = "cluster c { os = debian12 }\nnode z[1..3] at 10.0.0.[1..3]\n";
   const before = `${nodes}${["z1", "z2", "z3"].map(alone).join("")}`;
-  expect(plan(before, `${nodes}ensemble main on z*`)).toContain("z1, z2 and z3 are deployed as separate ensembles");
+  const merged = `${nodes}ensemble main on z* # mesosc: allow service-reassigned it is a test`;
+  expect(plan(before, merged)).toContain("z1, z2 and z3 are deployed as separate ensembles");
   expect(plan(`${nodes}${alone("z1")}`, `${nodes}ensemble main on z*`)).not.toContain("separate ensembles");
 });

@@ -1,0 +1,150 @@
+// service-reassigned: a service or a data directory that belonged to a different role in the previous compile.
+import { groupBy } from "../../../support/group-by.ts";
+import { advise, assignments, type Advice, type Help } from "../../diagnostics/advice.ts";
+import type { Fix } from "../../diagnostics/code.ts";
+import { formatList } from "../../diagnostics/wording.ts";
+import { settingOf, type Role } from "../../model/cluster.ts";
+import { roleTitle } from "../../model/role-title.ts";
+import { settingSpan } from "../../model/spans.ts";
+import type { ClusterRecord } from "../../record/record.ts";
+import { removeItem } from "../../syntax/edits.ts";
+import { spanText } from "../../text/source.ts";
+import { declareChangeCheck, mergeNodes, type Finding } from "../check.ts";
+import { movedStates, previousService } from "./previous.ts";
+import { findTakeovers, type Takeover } from "./takeovers.ts";
+
+export interface Reassignment extends Finding {
+  /** The role that would get the service or the data. */
+  readonly role: Role;
+  /** A rollout sets the other ensemble's data aside, so only other deployment methods require manual action. */
+  readonly isMovedByPlaybook: boolean;
+}
+
+export default declareChangeCheck({
+  code: "service-reassigned",
+  severity: "error",
+  title: "service or data reassigned to another role",
+  why: `If a node runs several instances of a daemon, the first one gets the package's service and data directory, and the others get services and directories that are named after them. An unnamed role comes first, and the others follow the order of their declarations. Adding, removing or moving a declaration can therefore give one role's data to another role. The daemons report no error: the clients of one ensemble see the other ensemble's data, or none.
+
+mesosc compares each node's services with the deployed state, the last compile or the snapshot. You can rename a role, or move an agent to a different \`agents\` declaration. An ensemble counts as renamed only if it keeps its client port, so change the port in a separate rollout. Moving a minority of the servers to another ensemble is only a warning, because \`mesosc apply\` makes them join without their data.
+
+If the cluster was never deployed, accept this error with an \`allow\` comment, compile, and remove the comment. If you deploy with your own tools, you can also retire the first instance in one step: give the remaining role its earlier data directory, accept the error, and stop both services before you install the new files.`,
+  bad: {
+    before: "ensemble main on m[1..3]",
+    "cluster.mesos": `
+ensemble kafka on m[1..3] { clientPort = 2182  peerPort = 2889  electionPort = 3889 }
+^^^^^^^^^^^^^^ would get the service of ensemble main
+ensemble main on m[1..3]
+masters on m[1..3] { zk = main/mesos }`,
+  },
+  good: `
+ensemble main on m[1..3]
+ensemble kafka on m[1..3] { clientPort = 2182  peerPort = 2889  electionPort = 3889 }
+masters on m[1..3] { zk = main/mesos }`,
+  *compare(cluster, previous): Iterable<Reassignment> {
+    for (const [role, takeovers] of groupBy(findTakeovers(cluster, previous), ({ member }) => member.role)) {
+      for (const takeover of mergeNodes(takeovers, ({ taken }) => taken.role ?? "")) {
+        const { member, owner, takesService, state, nodes } = takeover;
+        const [title, ownerTitle] = [roleTitle(role), titleOfOwner(takeover)];
+        const span = takesService ? role.span : settingSpan(state && settingOf(member, state.option), role);
+        const isMovedByPlaybook = joinsEmpty(takeover, nodes.length, previous);
+        yield {
+          span,
+          role,
+          nodes,
+          isMovedByPlaybook,
+          severity: isMovedByPlaybook ? "warning" : undefined,
+          message: `${title} would take over ${describeTaken(takeover)} from ${ownerTitle} on ${formatList(nodes)}`,
+          label: `would get the ${takesService ? "service" : "data"} of ${ownerTitle}`,
+          help: isMovedByPlaybook ? joiningHelp : suggestRemedy(takeover),
+          fix: takesService && owner !== undefined ? moveAfter(role, owner.role) : undefined,
+        };
+      }
+    }
+  },
+});
+
+/** Whether the hosts only move from one ensemble to another, whose own servers outnumber them and keep its data. */
+function joinsEmpty({ member, own, owner, takesService }: Takeover, hosts: number, previous: ClusterRecord): boolean {
+  if (member.role.kind !== "ensemble" || !takesService || own !== undefined || owner !== undefined) return false;
+  return member.role.members.filter((each) => previousService(each, previous) !== undefined).length > hosts;
+}
+
+const joiningHelp =
+  "`mesosc apply` sets that data aside; if you deploy manually, stop the server and move its `version-2` directories away first";
+
+/** A snapshot doesn't name the first instance on a node, so the name of a removed role can be unknown. */
+function titleOfOwner({ member, taken }: Takeover): string {
+  const { kind } = member.role;
+  return taken.role === undefined ? `the removed ${kind}` : roleTitle({ kind, name: taken.role });
+}
+
+/** `the service zookeeper and the data in /var/lib/zookeeper` */
+function describeTaken({ taken, takesService, state }: Takeover): string {
+  const parts = [];
+  if (takesService) parts.push(`the service ${taken.name}`);
+  if (state !== undefined) parts.push(`the data in ${state.location}`);
+  return parts.join(" and ");
+}
+
+function suggestRemedy(takeover: Takeover): Help {
+  const { member, own, owner, takesService, state } = takeover;
+  const { role } = member;
+  const [title, ownerTitle] = [roleTitle(role), titleOfOwner(takeover)];
+  const ownState = restoreState(takeover);
+
+  // Only a setting points to the other role's data.
+  if (!takesService) {
+    if (ownState !== undefined) return advise`to keep the data of both, set ${ownState} in ${title} again`;
+    return `to keep the data apart, give ${title} a different \`${state?.option ?? ""}\``;
+  }
+
+  // Both roles are on the node, but in the other order.
+  if (owner !== undefined) {
+    const move = role.syntax.kind !== "masters" && role.syntax.name === undefined ? "name and declare" : "declare";
+    const isIncluded = role.span.source !== owner.role.span.source;
+    const order = isIncluded
+      ? "; a file's declarations precede those that it includes, and a glob is sorted by name"
+      : "";
+    return `to keep the data with its role, ${move} ${title} after ${ownerTitle}${order}`;
+  }
+
+  // The first instance has left the node, so the second one becomes the first.
+  if (own !== undefined) {
+    const twoRollouts = `remove both in one rollout, and declare ${title} again in the next`;
+    const withState = ownState === undefined ? "" : ` with ${ownState.text ?? ""}`;
+    return `to keep the data with its role, keep ${ownerTitle} on these nodes; to retire it, ${twoRollouts}${withState}`;
+  }
+
+  // One ensemble replaces another on the node.
+  const replace = `remove ${ownerTitle} from these nodes in one rollout, and add ${title} with a different \`dataDir\` in the next`;
+  return `to keep the data apart, ${replace}; if you are renaming the ensemble, change only its name first`;
+}
+
+/** The settings with which the member would keep its own state. Undefined if it keeps it anyway, or has none. */
+function restoreState({ member, own }: Takeover): Advice | undefined {
+  if (own === undefined) return undefined;
+  const isDirectory = (option: string): boolean => member.role.target.stateDirectories.includes(option);
+  // An unset `dataLogDir` follows `dataDir`.
+  const directories = movedStates(member, own).filter(({ option }) => isDirectory(option) && option in own.options);
+  if (directories.length === 0) return undefined;
+  return assignments(
+    member.role,
+    directories.map(({ option, from }) => [option, JSON.stringify(from)]),
+  );
+}
+
+/** Undefined if the two roles aren't declared in that order in one file. */
+function moveAfter(role: Role, other: Role): Fix | undefined {
+  const [moved, anchor] = [role.syntax.span, other.syntax.span];
+  if (moved.source !== anchor.source || moved.start > anchor.start) return undefined;
+  const { source } = anchor;
+  const lineEnd = /\r?\n|$/g;
+  lineEnd.lastIndex = anchor.end;
+  const end = lineEnd.exec(source.text)?.index ?? anchor.end;
+  const newline = source.text.includes("\r\n") ? "\r\n" : "\n";
+  return {
+    title: `Move \`${spanText(role.span)}\` after \`${spanText(other.span)}\``,
+    edits: [removeItem(role.syntax), { span: { source, start: end, end }, text: newline + spanText(moved) }],
+  };
+}
