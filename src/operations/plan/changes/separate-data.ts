@@ -71,9 +71,8 @@ export function sharedDirectory(changes: readonly PlannedChange[], all: readonly
   const directoryOf = ({ service }: PlannedChange): string =>
     normalizePath(printRecordValue(service.options["dataDir"] ?? ""));
   for (const added of changes.filter(({ kind }) => kind === "added")) {
-    const removed = all.find(
-      (each) => each.kind === "removed" && each.node === added.node && directoryOf(each) === directoryOf(added),
-    );
+    const others = all.filter(({ node, service }) => node === added.node && !isSameService(service, added.service));
+    const removed = others.find((each) => each.kind === "removed" && directoryOf(each) === directoryOf(added));
     if (removed === undefined) continue;
     const problem = `it would start on ${added.node} while ${removed.service.name} still uses ${directoryOf(added)}`;
     return [{ problem, first: "remove the ensemble in one rollout, and declare it again in the next" }];
