@@ -1,0 +1,56 @@
+// Combinations of an operating system, an init system, packagings and versions that work together.
+import type { Settings, Stack } from "./model.ts";
+import type { Random } from "./random.ts";
+
+/** `hasPackage` is set if the system has a ZooKeeper package that Mesos can use. */
+const systems = [
+  { os: "debian12", inits: ["systemd", "sysv"], hasPackage: true },
+  { os: "debian11", inits: ["systemd", "sysv"], hasPackage: true },
+  { os: "debian9", inits: ["systemd", "sysv"], hasPackage: true },
+  { os: "ubuntu22.04", inits: ["systemd"], hasPackage: true },
+  { os: "ubuntu14.04", inits: ["upstart", "sysv"], hasPackage: false },
+  { os: "centos6", inits: ["upstart", "sysv"], hasPackage: false },
+  { os: "centos7", inits: ["systemd"], hasPackage: false },
+  { os: "rhel9", inits: ["systemd"], hasPackage: false },
+];
+
+const releases = [
+  { zookeeper: "3.4.14", mesos: "0.28.3", marathon: "1.1.5", chronos: "2.5.1" },
+  { zookeeper: "3.6.4", mesos: "1.4.3", marathon: "1.4.13", chronos: "3.0.2" },
+  { zookeeper: "3.8.7", mesos: "1.9.0", marathon: "1.9.109", chronos: "3.0.2" },
+  { zookeeper: "3.9.5", mesos: "1.11.0", marathon: "1.11.24", chronos: "3.0.2" },
+];
+
+const java8 = '{ home: "/opt/java-8" }';
+
+/** For nodes that differ from the rest of their cluster. */
+export function generateSystem(random: Random): Settings {
+  const { os, inits } = random.pick(systems);
+  return { os, init: random.pick(inits) };
+}
+
+export function generateStack(random: Random): Stack {
+  const { os, inits, hasPackage } = random.pick(systems);
+  const release = random.pick(releases);
+
+  const zookeepers: Settings[] = [{ packaging: "tarball", version: release.zookeeper, jvm: java8 }];
+  if (hasPackage) zookeepers.push({}, { packaging: "debian" });
+  if (release.zookeeper === "3.8.7")
+    zookeepers.push({ packaging: random.pick(["confluent", "kafka", "bigtop"]), version: "3.8.4", jvm: java8 });
+
+  const mesos = {
+    packaging: random.pick(["mesosphere", "tarball", ...(release.mesos === "1.11.0" ? ["apache"] : [])]),
+  };
+  const framework = { packaging: random.pick(["mesosphere", "tarball"]), jvm: java8 };
+  const versions = `{ mesos: ${release.mesos}, marathon: ${release.marathon}, chronos: ${release.chronos} }`;
+  return {
+    cluster: { os, init: random.pick(inits), versions },
+    roles: {
+      ensemble: random.pick(zookeepers),
+      masters: mesos,
+      agents: mesos,
+      marathon: framework,
+      chronos: framework,
+    },
+  };
+}
