@@ -97,7 +97,12 @@ test.each([
   ['jvm { options += ["-Da=b"] }', /`\+=` is not supported.*\$common/, undefined],
   ["ids { 5 = z1 }", /`z1: 5`/, undefined],
   ["quorum = 2", /always a majority/, undefined],
-  ["service { After = a.service b.service }", /can't contain spaces.*or write a list/, undefined],
+  [
+    "service { After = a.service b.service }",
+    /can't contain spaces.*write `After = \[a.service, b.service\]`/,
+    "service { After = [a.service, b.service] }",
+  ],
+  ["environment { GREETING = hello world }", /can't contain spaces.*or write a list/, undefined],
   ['environment { A = "ops:${secret("env:X")}@host" }', /can't call a function.*let NAME = secret/, undefined],
   ['backup { to = "/b"  every = 1M }', /`1min` for minutes, or `30d` for months/, undefined],
   ["service { CPUAffinity = 0,1 }", /`0.1` for one number, or `\[0, 1\]` for a list/, undefined],
