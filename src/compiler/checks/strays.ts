@@ -17,8 +17,8 @@ const minSchemeSize = 3;
  */
 export function findStrays({ members }: Role, named: ReadonlySet<string>): readonly Member[] {
   const strays: Member[] = [];
-  for (const [term, selected] of groupBy(members, ({ span }) => span)) {
-    const prefix = beforeWildcard.exec(spanText(term))?.[0];
+  for (const [wildcard, selected] of groupBy(members, (member) => member.wildcard)) {
+    const prefix = wildcard && beforeWildcard.exec(spanText(wildcard))?.[0];
     const intended = prefix === undefined ? undefined : findIntended(prefix, selected);
     if (intended === undefined) continue;
     for (const member of selected) {

@@ -190,6 +190,8 @@ export interface Member extends Deployment {
   readonly node: Node;
   /** The selector term that selected the node. */
   readonly span: Span;
+  /** The wildcard that matched the node: that term, or a term of the group that it names. */
+  readonly wildcard?: Span | undefined;
   /** Keyed by option name. */
   readonly settings: ReadonlyMap<string, Setting>;
   /** The enabled features. Their options are in `settings`. */

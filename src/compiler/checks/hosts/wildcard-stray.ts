@@ -25,15 +25,15 @@ ensemble main on m*
   *checkRole(role, cluster) {
     const strays = findStrays(role, namedNodes(role));
     const [first] = strays;
-    if (first === undefined) return;
+    if (first?.wildcard === undefined) return;
     const names = formatList(nodeNames(strays));
     const removal = keepsParity(role, strays.length) ? leaveOut(role, strays, cluster) : undefined;
     yield {
       span: first.span,
-      message: `\`${spanText(first.span)}\` also selects ${names} for ${roleTitle(role)}, perhaps by accident`,
+      message: `\`${spanText(first.wildcard)}\` also selects ${names} for ${roleTitle(role)}, perhaps by accident`,
       label: `also matches ${names}`,
       help: "list the intended nodes instead of using the wildcard",
-      ...offer(removal, replaceWildcard(role, first.span)),
+      ...offer(removal, replaceWildcard(role, first.wildcard)),
     };
   },
 });

@@ -17,6 +17,8 @@ export interface SelectedNode {
   readonly draft: NodeDraft;
   /** The first term that selects the node. */
   readonly span: Span;
+  /** The wildcard that matched the node: that term, or a term of the group that it names. */
+  readonly wildcard?: Span | undefined;
 }
 
 export interface Selection {
@@ -149,13 +151,14 @@ function selectGlobs(term: WordSyntax, patterns: readonly string[], context: Con
   // A node whose declaration was rejected is absent from the result, and already has an error.
   const isComplete = !patterns.some(nodes.matchesRejected);
   if (drafts.length === 0 && isComplete) reportUnmatchedGlob(term, context);
-  return { nodes: drafts.map((draft) => ({ draft, span: term.span })), isValid: isComplete && drafts.length > 0 };
+  const selected = drafts.map((draft) => ({ draft, span: term.span, wildcard: term.span }));
+  return { nodes: selected, isValid: isComplete && drafts.length > 0 };
 }
 
 /** Each name is a node or, failing that, a group. */
 function selectNames(term: WordSyntax, names: readonly string[], stack: GroupStack, context: Context): Selection {
   const { nodes, groups } = context;
-  const drafts: NodeDraft[] = [];
+  const selected: SelectedNode[] = [];
   const namedDirectly: NodeDraft[] = [];
   const unknownNames: string[] = [];
   let isValid = true;
@@ -163,11 +166,11 @@ function selectNames(term: WordSyntax, names: readonly string[], stack: GroupSta
     const draft = nodes.drafts.get(name);
     if (draft !== undefined) {
       namedDirectly.push(draft);
-      drafts.push(draft);
+      selected.push({ draft, span: term.span });
     } else if (groups.has(name)) {
       const group = selectGroup(name, term, stack, context);
       isValid &&= group.isValid;
-      for (const selected of group.nodes) drafts.push(selected.draft);
+      for (const node of group.nodes) selected.push({ ...node, span: term.span });
     } else {
       isValid = false;
       // A node whose declaration was rejected already has an error.
@@ -176,7 +179,7 @@ function selectNames(term: WordSyntax, names: readonly string[], stack: GroupSta
   }
   recordReferences(term, namedDirectly, context);
   if (unknownNames.length > 0) reportUnknownNames(term, unknownNames, context);
-  return { nodes: drafts.map((draft) => ({ draft, span: term.span })), isValid };
+  return { nodes: selected, isValid };
 }
 
 function selectGroup(name: string, term: WordSyntax, stack: GroupStack, context: Context): Selection {

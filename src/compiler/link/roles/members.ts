@@ -19,7 +19,7 @@ export function addMembers(
   membershipOf: (node: NodeDraft) => Pick<Member, "id" | "observer"> = () => ({ id: undefined, observer: false }),
 ): void {
   const readers = new Map<EffectiveSettings, ReturnType<typeof createMemberReader>>();
-  for (const { draft, span } of nodes) {
+  for (const { draft, span, wildcard } of nodes) {
     const effective = cascade.settingsOf(draft);
     const read = readers.get(effective) ?? createMemberReader(role, effective, context);
     readers.set(effective, read);
@@ -29,6 +29,7 @@ export function addMembers(
       role,
       node: draft.node,
       span,
+      wildcard,
       features,
       ...deployment,
       ...settings,

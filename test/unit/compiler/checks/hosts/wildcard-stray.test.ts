@@ -40,6 +40,11 @@ test("the fix keeps the IDs of the other servers", () => {
   expect(afterFix("wildcard-stray", source)).toBe(`${source} except mail[1..2] { ids = { m1: 2, m2: 3, m3: 4 } }`);
 });
 
+test("a wildcard in a group has strays too", () => {
+  const source = cluster("m1 m2 m3 mail1 mail2", "group core = m*\nensemble main on core");
+  expect(afterFix("wildcard-stray", source)).toBe(`${source} except mail[1..2]`);
+});
+
 test("the help doesn't lead to an even number of voters", () => {
   expect(help("wildcard-stray", cluster("m1 m2 m3 m4 mail1", "ensemble main on m*"))).toBe(
     "keep all of them: write `on m[1..4], mail1`",
