@@ -102,7 +102,7 @@ function compareWithMasters(use: ZkUse, masters: ZkUse, against: string, lookup:
 
   // If this URL lists the masters' ensemble correctly, any mistake is in the masters' own URL, and is reported there.
   const ensemble = lookup.findEnsemble(use.servers);
-  const isSameEnsemble = ensemble !== undefined && ensemble === lookup.findEnsemble(masters.servers);
+  const isSameEnsemble = ensemble !== undefined && ensemble === findMastersEnsemble(masters, lookup);
   const hasCorrectServers = isSameEnsemble && compareServers(use.servers, listServers(ensemble), lookup).length === 0;
   const serverDifferences = hasCorrectServers ? [] : compareServers(use.servers, masters.servers, lookup);
 
@@ -110,6 +110,13 @@ function compareWithMasters(use: ZkUse, masters: ZkUse, against: string, lookup:
   if (differences.length === 0) return undefined;
   const expected = { servers: serverDifferences.length === 0 ? undefined : masters.servers, path: masters.path };
   return { use, against, differences, expected };
+}
+
+/** Undeclared masters may use an undeclared ensemble, so a URL that stands in for theirs needs a server in common with one. */
+function findMastersEnsemble({ role, servers }: ZkUse, lookup: Lookup): Ensemble | undefined {
+  const ensemble = servers && lookup.findEnsemble(servers);
+  if (ensemble === undefined || role.kind === "masters") return ensemble;
+  return haveServerInCommon(servers, listServers(ensemble), lookup) ? ensemble : undefined;
 }
 
 /** Compares each URL with the usual one of its role, and that one with the usual one of all agents. */
@@ -138,16 +145,14 @@ function checkMastersUseZooKeeper(use: ZkUse, { masters }: Cluster): UrlMismatch
 
 /** `reference` is the URL of other agents or frameworks, and stands in for that of the masters. */
 function compareWithStandIn(use: ZkUse, reference: ZkUse, lookup: Lookup): UrlMismatch | undefined {
-  // The masters may use an ensemble that the cluster doesn't declare, so a URL needs a server in common with one.
-  const ensemble = use.servers && lookup.findEnsemble(use.servers);
-  const isDeclared = ensemble !== undefined && haveServerInCommon(use.servers, listServers(ensemble), lookup);
-  const inEnsemble = isDeclared ? compareWithEnsemble(use, ensemble, use.path, lookup) : undefined;
+  const ensemble = findMastersEnsemble(use, lookup);
+  const inEnsemble = ensemble && compareWithEnsemble(use, ensemble, use.path, lookup);
   if (inEnsemble !== undefined || use === reference) return inEnsemble;
 
   const against = use.role === reference.role ? peersUrl : `the URL of ${roleTitle(reference.role)}`;
   const mismatch = compareWithMasters(use, reference, against, lookup);
   if (mismatch === undefined) return undefined;
-  const hasOnlyWrongPath = isDeclared && mismatch.expected?.servers === undefined;
+  const hasOnlyWrongPath = ensemble !== undefined && mismatch.expected?.servers === undefined;
   return {
     ...mismatch,
     ensembleReference: hasOnlyWrongPath ? `${ensemble.name}${reference.path ?? ""}` : undefined,

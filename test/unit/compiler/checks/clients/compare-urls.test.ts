@@ -27,6 +27,11 @@ describe("without masters", () => {
     ['agents on a* { master = hq/mesos  on a2 { master = "m1:5050" } }', "warning m1:5050"],
   ])("%s", (roles, expected) => expect(found(external + roles)).toEqual([expected]));
 
+  test("a URL of the only ensemble differs from an unrelated one", () => {
+    const roles = "agents on a* { master = zk://y1:1,y2:1,y3:1/mesos }\nframework chronos on m* { master = hq/mesos }";
+    expect(found(external + roles)).toEqual(["warning hq/mesos"]);
+  });
+
   test("the masters may use an ensemble that isn't declared", () => {
     expect(found("ensemble kafka on m*\nagents on a* { master = zk://y1:1,y2:1,y3:1/mesos }")).toEqual([]);
   });
