@@ -23,7 +23,7 @@ import { parseVolume } from "../hosts/containers/container-facts.ts";
 import { unknownText } from "../hosts/syntax/shell-words.ts";
 import { traceBack } from "../hosts/syntax/trace-back.ts";
 import { matchAll, slice, type Traced } from "../hosts/syntax/traced.ts";
-import { withoutTemplateTags } from "../import/plain/placeholders.ts";
+import { withoutTemplateTags } from "../hosts/syntax/placeholders.ts";
 import type { ComposeDefinition } from "../import/plain/read-host.ts";
 import { finding } from "./finding.ts";
 import { locateDaemon, locateText, type Subject } from "./locate.ts";

@@ -6,7 +6,8 @@ import { fieldsOf, parseYaml } from "../hosts/containers/compose/yaml.ts";
 import { unknownText } from "../hosts/syntax/shell-words.ts";
 import type { PlainCluster, PlainClusters } from "../import/plain/plain-clusters.ts";
 import type { PlainHost } from "../import/plain/read-host.ts";
-import { withoutTemplateSuffix, type RecognizedInput } from "../import/plain/recognize.ts";
+import { type RecognizedInput } from "../import/plain/recognize.ts";
+import { withoutTemplateSuffix } from "../hosts/syntax/placeholders.ts";
 import { folderOf } from "../import/plain/paths.ts";
 import { classifyUnused, type SkippedInput } from "../import/plain/skipped-input.ts";
 

@@ -4,7 +4,7 @@ import { partOf, spanText, type Source, type Span } from "../../compiler/text/so
 import { memoizeByText } from "../../support/memoize.ts";
 import { traceBack, type Position } from "../hosts/syntax/trace-back.ts";
 import { decoded, fromFile, join, matchAll, type Traced } from "../hosts/syntax/traced.ts";
-import { traceWithoutTags } from "../import/plain/placeholders.ts";
+import { traceWithoutTags } from "../hosts/syntax/placeholders.ts";
 
 /** The span has no surrounding whitespace. */
 export function toSpan({ content, start, end }: Position, source: Source): Span {

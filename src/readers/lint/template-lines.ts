@@ -21,7 +21,7 @@ import {
   tagFiller,
   withoutPlaceholders,
   type TemplateLine,
-} from "../import/plain/placeholders.ts";
+} from "../hosts/syntax/placeholders.ts";
 import { faultFacts } from "./ensemble/server-faults.ts";
 import { finding } from "./finding.ts";
 import type { Place, Subject } from "./locate.ts";

@@ -13,7 +13,7 @@ import { nameOf } from "../hosts/files/node-files.ts";
 import { parseYaml, parseYamlDocuments } from "../hosts/containers/compose/yaml.ts";
 import { unknownText } from "../hosts/syntax/shell-words.ts";
 import type { PlainClusters } from "../import/plain/plain-clusters.ts";
-import { withoutTemplateTags } from "../import/plain/placeholders.ts";
+import { withoutTemplateTags } from "../hosts/syntax/placeholders.ts";
 import type { PlainHost } from "../import/plain/read-host.ts";
 import { isRenderedManifest } from "../import/plain/recognize.ts";
 import type { PlainFiles } from "../import/plain/plain-files.ts";

@@ -4,7 +4,8 @@ import { parseProperties } from "../../hosts/syntax/properties.ts";
 import { unknownText } from "../../hosts/syntax/shell-words.ts";
 import { mount, type FileMounts } from "./mounts.ts";
 import { readHost, type HostReader } from "./read-host.ts";
-import { myidMountPath, zooCfgMountPath, withoutTemplateSuffix } from "./recognize.ts";
+import { myidMountPath, zooCfgMountPath } from "./recognize.ts";
+import { withoutTemplateSuffix } from "../../hosts/syntax/placeholders.ts";
 import { joinPath, folderOf } from "./paths.ts";
 import type { PlainFiles } from "./plain-files.ts";
 

@@ -14,9 +14,9 @@ import {
   isOptionSubdirectory,
   zooCfgMountPath,
   urlMountPath,
-  withoutTemplateSuffix,
   type RecognizedInput,
 } from "./recognize.ts";
+import { withoutTemplateSuffix } from "../../hosts/syntax/placeholders.ts";
 
 /**
  * Reads the inputs of one directory. They normally form one host, which comes first in the result. `idFiles` are the

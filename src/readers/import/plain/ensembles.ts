@@ -3,7 +3,7 @@ import { isWildcard } from "../../../compiler/model/network/loopback.ts";
 import { groupBy, groupsOfSeveral, without, type Group } from "../../../support/group-by.ts";
 import { isReachable } from "../nodes/host-names.ts";
 import { fitsOneEnsemble, groupLinkedServers } from "./linked-servers.ts";
-import { isPlaceholderHost } from "./placeholders.ts";
+import { isPlaceholderHost } from "../../hosts/syntax/placeholders.ts";
 import type { PlainHost } from "./read-host.ts";
 import { folderOf } from "./paths.ts";
 import { idsOnSharedHosts, namesHost, ownLine, serverOf, type Server, type ServerLine } from "./server-lines.ts";

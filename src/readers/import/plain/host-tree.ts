@@ -4,7 +4,8 @@ import { isDisabled } from "../../hosts/init/services.ts";
 import { mount, type Mounts } from "./mounts.ts";
 import { folderOf } from "./paths.ts";
 import { readHost, type HostReader, type PlainHost } from "./read-host.ts";
-import { withoutTemplateSuffix, type RecognizedInput } from "./recognize.ts";
+import { type RecognizedInput } from "./recognize.ts";
+import { withoutTemplateSuffix } from "../../hosts/syntax/placeholders.ts";
 
 interface HostTree {
   readonly host: PlainHost;

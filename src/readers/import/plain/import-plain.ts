@@ -10,7 +10,7 @@ import type { ImportedDaemon, ImportedNode } from "../nodes/imported-node.ts";
 import type { Question } from "../report/question.ts";
 import { sharesHost, type PlainEnsemble } from "./ensembles.ts";
 import { withoutPackage } from "./packaging.ts";
-import { isPlaceholderHost, withoutPlaceholderHost } from "./placeholders.ts";
+import { isPlaceholderHost, withoutPlaceholderHost } from "../../hosts/syntax/placeholders.ts";
 import type { PlainCluster } from "./plain-clusters.ts";
 import { nodesOf } from "./cluster-nodes.ts";
 import type { PlainHost } from "./read-host.ts";

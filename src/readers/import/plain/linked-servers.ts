@@ -3,7 +3,7 @@ import { isWildcard } from "../../../compiler/model/network/loopback.ts";
 import { groupBy, type Group } from "../../../support/group-by.ts";
 import { isAddress, isReachable, shortName } from "../nodes/host-names.ts";
 import { createPartition } from "./partition.ts";
-import { isPlaceholderHost } from "./placeholders.ts";
+import { isPlaceholderHost } from "../../hosts/syntax/placeholders.ts";
 import { isValidLine, namesOf, type Server, type ServerLine } from "./server-lines.ts";
 
 interface Link {

@@ -15,7 +15,7 @@ import { mentionsServerLine } from "../../../compiler/record/server-line.ts";
 import { readServiceHosts } from "./container-hosts.ts";
 import { seemsToRunDaemon } from "./known-service.ts";
 import { mount, withEmbeddedFiles, type MountedStore } from "./mounts.ts";
-import { unknownServers } from "./placeholders.ts";
+import { unknownServers } from "../../hosts/syntax/placeholders.ts";
 import { nodeNameOf, readHost, readMounted, type HostReader, type PlainHost } from "./read-host.ts";
 import { myidMountPath, isRenderedManifest, zooCfgMountPath, recognizeFile } from "./recognize.ts";
 import { joinPath } from "./paths.ts";

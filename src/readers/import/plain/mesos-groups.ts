@@ -6,7 +6,7 @@ import type { ImportedDaemon } from "../nodes/imported-node.ts";
 import { namePatternOf, parentOf, type PlainEnsemble } from "./ensembles.ts";
 import { createPartition } from "./partition.ts";
 import type { PlainHost } from "./read-host.ts";
-import { withoutTemplateSuffix } from "./recognize.ts";
+import { withoutTemplateSuffix } from "../../hosts/syntax/placeholders.ts";
 import { findCommonFolder } from "./paths.ts";
 
 /** Whether a decision may rest on a guess. */

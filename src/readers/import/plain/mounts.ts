@@ -6,7 +6,11 @@ import { parentName } from "../../hosts/containers/compose/project.ts";
 import { normalize, storeOf, type FileKind, type FileStore } from "../../hosts/files/node-files.ts";
 import { traceBack } from "../../hosts/syntax/trace-back.ts";
 import { decoded, join, matchAll, type Traced } from "../../hosts/syntax/traced.ts";
-import { propertiesWithoutPlaceholders, withoutPlaceholders, withoutTemplateTags } from "./placeholders.ts";
+import {
+  propertiesWithoutPlaceholders,
+  withoutPlaceholders,
+  withoutTemplateTags,
+} from "../../hosts/syntax/placeholders.ts";
 import type { RecognizedInput } from "./recognize.ts";
 import { folderOf } from "./paths.ts";
 

@@ -6,7 +6,7 @@ import { memoize } from "../../../support/memoize.ts";
 import { nameOf } from "../../hosts/files/node-files.ts";
 import { layoutsOf } from "../../hosts/layouts/layouts.ts";
 import { unknownText } from "../../hosts/syntax/shell-words.ts";
-import { withoutPlaceholders } from "./placeholders.ts";
+import { withoutPlaceholders, withoutTemplateSuffix } from "../../hosts/syntax/placeholders.ts";
 import { stripArtifacts } from "../../hosts/files/encoding.ts";
 
 /** A file or a directory that configures a daemon. */
@@ -26,11 +26,6 @@ export type RoleGuess = "likely" | "ambiguous";
 export const zooCfgMountPath = "/etc/zookeeper/conf/zoo.cfg";
 export const myidMountPath = "/etc/zookeeper/conf/myid";
 export const urlMountPath = "/etc/mesos/zk";
-
-/** `myid` for `myid.j2`. */
-export function withoutTemplateSuffix(name: string): string {
-  return name.replace(/\.(?:j2|jinja2?|erb|tmpl|tpl|template)$/, "");
-}
 
 export function recognizeFile(path: string, content: string, targets: Targets): RecognizedInput | undefined {
   if (isRenderedManifest(path, content) && daemonInManifest.test(content))

@@ -2,7 +2,8 @@
 import type { Skipped, SkipReason } from "../../../compiler/diagnostics/format.ts";
 import { mentionsServerLine } from "../../../compiler/record/server-line.ts";
 import { nameOf } from "../../hosts/files/node-files.ts";
-import { isManifest, isRenderedManifest, withoutTemplateSuffix } from "./recognize.ts";
+import { isManifest, isRenderedManifest } from "./recognize.ts";
+import { withoutTemplateSuffix } from "../../hosts/syntax/placeholders.ts";
 
 export interface SkippedInput {
   /** Absolute. */

@@ -5,7 +5,8 @@ import { parseProperties } from "../../hosts/syntax/properties.ts";
 import { unknownValue } from "../../hosts/unknown-values.ts";
 import type { ImportedDaemon } from "../nodes/imported-node.ts";
 import type { PlainHost } from "./read-host.ts";
-import { withoutTemplateSuffix, type RecognizedInput } from "./recognize.ts";
+import { type RecognizedInput } from "./recognize.ts";
+import { withoutTemplateSuffix } from "../../hosts/syntax/placeholders.ts";
 import { folderOf } from "./paths.ts";
 import type { PlainFiles } from "./plain-files.ts";
 

@@ -7,7 +7,7 @@ import { connectionStringWrong } from "../codes.ts";
 import type { ContainerFacts } from "../../hosts/containers/container-facts.ts";
 import type { Traced } from "../../hosts/syntax/traced.ts";
 import { isAddress, isReachable } from "../../import/nodes/host-names.ts";
-import { isPlaceholderHost } from "../../import/plain/placeholders.ts";
+import { isPlaceholderHost } from "../../hosts/syntax/placeholders.ts";
 import { finding } from "../finding.ts";
 import type { ConnectionString, ServerAddress } from "./connection-strings.ts";
 import { locateOrDaemon, replaceWritten, type ContainedServer } from "./context.ts";

@@ -9,7 +9,7 @@ import type { ContainerNetwork } from "../../hosts/containers/container-facts.ts
 import { unknownText } from "../../hosts/syntax/shell-words.ts";
 import { isAddress, isReachable } from "../../import/nodes/host-names.ts";
 import type { PlainEnsemble } from "../../import/plain/ensembles.ts";
-import { isPlaceholderHost } from "../../import/plain/placeholders.ts";
+import { isPlaceholderHost } from "../../hosts/syntax/placeholders.ts";
 import { isValidLine, ownLine, type Server, type ServerLine } from "../../import/plain/server-lines.ts";
 import type { Assumptions } from "../assumptions.ts";
 import { possibleVersionsOf } from "../failing-versions.ts";

@@ -5,7 +5,7 @@ import { didYouMean } from "../../../compiler/diagnostics/wording.ts";
 import { isLoopback } from "../../../compiler/model/network/loopback.ts";
 import { serverListMismatch } from "../codes.ts";
 import { isReachable } from "../../import/nodes/host-names.ts";
-import { isPlaceholderHost } from "../../import/plain/placeholders.ts";
+import { isPlaceholderHost } from "../../hosts/syntax/placeholders.ts";
 import { isValidLine, namesHost, type Server, type ServerLine } from "../../import/plain/server-lines.ts";
 import { finding } from "../finding.ts";
 import { locateNames } from "../locate.ts";

@@ -3,7 +3,7 @@ import addressLoopback from "../../../compiler/checks/network/address-loopback.t
 import type { Diagnostic } from "../../../compiler/diagnostics/code.ts";
 import { isWildcard } from "../../../compiler/model/network/loopback.ts";
 import { isReachable } from "../../import/nodes/host-names.ts";
-import { isPlaceholderHost } from "../../import/plain/placeholders.ts";
+import { isPlaceholderHost } from "../../hosts/syntax/placeholders.ts";
 import { isValidLine, type Server, type ServerLine } from "../../import/plain/server-lines.ts";
 import { finding } from "../finding.ts";
 import { spanOfLine, type EnsembleContext } from "./context.ts";

@@ -9,7 +9,7 @@ import { groupsOfSeveral } from "../../../support/group-by.ts";
 import { isValidNumber, splitList } from "../../hosts/containers/image-lists.ts";
 import { unknownText } from "../../hosts/syntax/shell-words.ts";
 import { traceBack } from "../../hosts/syntax/trace-back.ts";
-import { withoutPlaceholders } from "../../import/plain/placeholders.ts";
+import { withoutPlaceholders } from "../../hosts/syntax/placeholders.ts";
 import { ownLine, type Server } from "../../import/plain/server-lines.ts";
 import { finding } from "../finding.ts";
 import { locateDaemon, locateId, locateNames } from "../locate.ts";

@@ -6,7 +6,7 @@ import { spanText } from "../../../compiler/text/source.ts";
 import { isAddress, isReachable, shortName } from "../../import/nodes/host-names.ts";
 import type { PlainEnsemble } from "../../import/plain/ensembles.ts";
 import { linesDiffer } from "../../import/plain/linked-servers.ts";
-import { isPlaceholderHost } from "../../import/plain/placeholders.ts";
+import { isPlaceholderHost } from "../../hosts/syntax/placeholders.ts";
 import {
   idsOnSharedHosts,
   isValidLine,

@@ -5,7 +5,7 @@ import { groupBy } from "../../../support/group-by.ts";
 import { isReachable } from "../../import/nodes/host-names.ts";
 import { parentOf, type PlainEnsemble } from "../../import/plain/ensembles.ts";
 import { listsAgree } from "../../import/plain/linked-servers.ts";
-import { isPlaceholderHost } from "../../import/plain/placeholders.ts";
+import { isPlaceholderHost } from "../../hosts/syntax/placeholders.ts";
 import type { Server, ServerLine } from "../../import/plain/server-lines.ts";
 import { finding } from "../finding.ts";
 import type { Subject } from "../locate.ts";

@@ -9,7 +9,7 @@ import { findLostBackslashes, readPropertyEntries, type Property } from "../../h
 import { unknownText } from "../../hosts/syntax/shell-words.ts";
 import { traceBack } from "../../hosts/syntax/trace-back.ts";
 import { fromFile, join } from "../../hosts/syntax/traced.ts";
-import { traceWithoutTags, withoutPlaceholders } from "../../import/plain/placeholders.ts";
+import { traceWithoutTags, withoutPlaceholders } from "../../hosts/syntax/placeholders.ts";
 import { finding } from "../finding.ts";
 import { optionNamed } from "../options.ts";
 import { isKnownOption } from "../unread-options.ts";

@@ -4,7 +4,7 @@ import { myidWrong } from "../codes.ts";
 import { partOf, spanText, type Span } from "../../../compiler/text/source.ts";
 import { isJavaLong } from "../../hosts/cleaned-text.ts";
 import { unknownText } from "../../hosts/syntax/shell-words.ts";
-import { withoutPlaceholders } from "../../import/plain/placeholders.ts";
+import { withoutPlaceholders } from "../../hosts/syntax/placeholders.ts";
 import { finding } from "../finding.ts";
 import type { Configuration } from "./configuration.ts";
 import { describeStray, howToSave, strayCharacter, type RawFile } from "./raw-file.ts";

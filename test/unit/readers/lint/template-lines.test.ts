@@ -1,6 +1,6 @@
 // The literal keys and values in a template's loops and conditions are checked.
 import { describe, expect, test } from "vitest";
-import { propertiesWithoutPlaceholders } from "../../../../src/readers/import/plain/placeholders.ts";
+import { propertiesWithoutPlaceholders } from "../../../../src/readers/hosts/syntax/placeholders.ts";
 import { basicSettings, problemsIn } from "../../../helpers/plain-files.ts";
 
 const languages = [

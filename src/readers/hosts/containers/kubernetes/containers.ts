@@ -12,11 +12,11 @@ import {
   textAt,
   traceKey,
   valueAt,
-  withoutSubstitutions,
   type ConfigMap,
   type ConfigMaps,
   type Resource,
 } from "./resources.ts";
+import { withoutSubstitutions } from "../../syntax/placeholders.ts";
 import { expandReferences, readVariables } from "./variables.ts";
 import { readVolumes } from "./volumes.ts";
 import type { Pod, Workload } from "./workloads.ts";

@@ -2,8 +2,7 @@
 import { groupBy } from "../../../../support/group-by.ts";
 import { maxExpansionSize } from "../../../../support/limits.ts";
 import type { NodeFiles } from "../../files/node-files.ts";
-import { unknownText } from "../../syntax/shell-words.ts";
-import { replaceAll, type Traced } from "../../syntax/traced.ts";
+import type { Traced } from "../../syntax/traced.ts";
 import { validateAliases } from "../compose/yaml-aliases.ts";
 import { entryOf, fieldsOf, listOf, parseYamlDocuments, textOf, traceText } from "../compose/yaml.ts";
 
@@ -49,11 +48,6 @@ export function textAt(parent: unknown, path: string): string {
 
 export function traceKey(parent: unknown, key: string | number): Traced | undefined {
   return traceText(entryOf(parent, key));
-}
-
-/** Kubernetes doesn't expand `${NAME}`, so a tool such as `envsubst` is expected to replace it first. */
-export function withoutSubstitutions(value: Traced): Traced {
-  return replaceAll(value, /\$\{[^${}]*\}|\$[A-Za-z_]\w*/g, () => unknownText);
 }
 
 export function sharesNamespace(left: Resource, right: Resource): boolean {

@@ -1,16 +1,8 @@
 // Determines the variables of a container in a pod. Those from a Secret or from the pod's own fields are unknown.
 import { unknownText } from "../../syntax/shell-words.ts";
 import { join, replaceAll, setting, type Setting, type Traced } from "../../syntax/traced.ts";
-import {
-  listAt,
-  textAt,
-  traceKey,
-  valueAt,
-  withoutSubstitutions,
-  type ConfigMap,
-  type ConfigMaps,
-  type Resource,
-} from "./resources.ts";
+import { listAt, textAt, traceKey, valueAt, type ConfigMap, type ConfigMaps, type Resource } from "./resources.ts";
+import { withoutSubstitutions } from "../../syntax/placeholders.ts";
 
 export interface PodVariables {
   readonly values: ReadonlyMap<string, Setting>;

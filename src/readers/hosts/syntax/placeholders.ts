@@ -1,7 +1,7 @@
 // Replaces the placeholders of templates with unknown values, so that a template can be read like the file that it produces.
 import { isServerKey, literalEnding, parseServerId, serverKey } from "../../../compiler/record/server-line.ts";
-import { unknownText } from "../../hosts/syntax/shell-words.ts";
-import { replaceAll, type Traced } from "../../hosts/syntax/traced.ts";
+import { unknownText } from "./shell-words.ts";
+import { replaceAll, type Traced } from "./traced.ts";
 
 /** Jinja, Go and ERB. */
 const expression = /\{\{.{0,500}?\}\}|<%=.{0,500}?%>/g;
@@ -31,6 +31,16 @@ export function traceWithoutTags(template: Traced): Traced {
 /** For files that hold a single value. */
 export function withoutPlaceholders(text: string): string {
   return withoutTemplateTags(text).replaceAll(substitution, unknownText);
+}
+
+/** Kubernetes doesn't expand `${NAME}`, so a tool such as `envsubst` is expected to replace it first. */
+export function withoutSubstitutions(value: Traced): Traced {
+  return replaceAll(value, /\$\{[^${}]*\}|\$[A-Za-z_]\w*/g, () => unknownText);
+}
+
+/** `myid` for `myid.j2`. */
+export function withoutTemplateSuffix(name: string): string {
+  return name.replace(/\.(?:j2|jinja2?|erb|tmpl|tpl|template)$/, "");
 }
 
 /** The line that stands for servers that a template generates. */
