@@ -71,15 +71,14 @@ export function movedStates(member: Member, before: ServiceRecord): readonly Sta
   return moves;
 }
 
-/** The first state location of the member in which the service kept any of its state. */
-export function takenState(member: Member, service: ServiceRecord): StateLocation | undefined {
+/** The state locations of the member in which the service, which runs the same daemon, kept any of its state. */
+export function takenStates(member: Member, service: ServiceRecord): readonly StateLocation[] {
   const values = compareState(member, service);
   const used = values.flatMap(({ from }) => (from === undefined || isUnknownText(from) ? [] : locationOf(from)));
-  for (const { option, to } of values) {
-    if (to !== undefined && !isUnknownText(to) && used.includes(locationOf(to)))
-      return { option, location: locationOf(to) };
-  }
-  return undefined;
+  return values.flatMap(({ option, to }) => {
+    const location = to === undefined || isUnknownText(to) ? undefined : locationOf(to);
+    return location !== undefined && used.includes(location) ? { option, location } : [];
+  });
 }
 
 /** The old and the new value of each valid option that locates state. */

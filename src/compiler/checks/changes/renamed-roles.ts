@@ -12,7 +12,7 @@ import { memoize } from "../../../support/memoize.ts";
 import { membersOn, type Cluster, type Member, type Node } from "../../model/cluster.ts";
 import type { ClusterRecord, NodeRecord, ServiceRecord } from "../../record/record.ts";
 import { isAddress } from "../../record/value.ts";
-import { hasOtherPort, previousNode, takenState } from "./previous.ts";
+import { hasOtherPort, previousNode, takenStates } from "./previous.ts";
 
 /** A service whose role is no longer on its node, and the member that is most likely to continue it. */
 interface Succession {
@@ -66,8 +66,10 @@ function findSuccessions(cluster: Cluster, current: Node, previous: ClusterRecor
   const node = previousNode(current, previous);
   if (node === undefined) return [];
   const members = membersOn(cluster, current);
-  const isOwn = (service: ServiceRecord, { role }: Member): boolean =>
-    service.program === role.target.name && recordedRole(service) === role.name;
+  const isOwn = (service: ServiceRecord, member: Member): boolean =>
+    service.program === member.role.target.name &&
+    recordedRole(service) === member.role.name &&
+    !hasGainedName(service, member, members);
   const orphans = new Set(node.services.filter((service) => !members.some((member) => isOwn(service, member))));
   const newcomers = new Set(members.filter((member) => !node.services.some((service) => isOwn(service, member))));
 
@@ -87,12 +89,20 @@ function findSuccessions(cluster: Cluster, current: Node, previous: ClusterRecor
   return successions;
 }
 
+/** Whether the unnamed role's service continues under a name, and a new unnamed role with another port is declared beside it. */
+function hasGainedName(service: ServiceRecord, namesake: Member, members: readonly Member[]): boolean {
+  const { syntax, target } = namesake.role;
+  if (syntax.kind === "masters" || syntax.name !== undefined || members.length === 1) return false;
+  const others = members.filter((each) => each !== namesake && each.role.target === target);
+  return others.some((each) => keepsPort(each, service));
+}
+
 function keepsPort(member: Member, service: ServiceRecord): boolean {
   return hasOtherPort(member, service) === false;
 }
 
 function keepsServiceOrState(member: Member, service: ServiceRecord): boolean {
-  return member.role.instance === service.instance || takenState(member, service) !== undefined;
+  return member.role.instance === service.instance || takenStates(member, service).length > 0;
 }
 
 /** The new name of each renamed ensemble, by `keyOf`. */

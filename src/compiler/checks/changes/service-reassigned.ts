@@ -45,7 +45,7 @@ masters on m[1..3] { zk = main/mesos }`,
     for (const [role, takeovers] of groupBy(findTakeovers(cluster, previous), ({ member }) => member.role)) {
       for (const takeover of mergeNodes(takeovers, ({ taken }) => taken.role ?? "")) {
         const { member, owner, takesService, state, nodes } = takeover;
-        const [title, ownerTitle] = [roleTitle(role), titleOfOwner(takeover)];
+        const [title, ownerTitle] = [titleOf(role), titleOfOwner(takeover)];
         const span = takesService ? role.span : settingSpan(state && settingOf(member, state.option), role);
         const isMovedByPlaybook = joinsEmpty(takeover, nodes.length, previous);
         yield {
@@ -56,8 +56,11 @@ masters on m[1..3] { zk = main/mesos }`,
           severity: isMovedByPlaybook ? "warning" : undefined,
           message: `${title} would take over ${describeTaken(takeover)} from ${ownerTitle} on ${formatList(nodes)}`,
           label: `would get the ${takesService ? "service" : "data"} of ${ownerTitle}`,
-          help: isMovedByPlaybook ? joiningHelp : suggestRemedy(takeover),
-          fix: takesService && owner !== undefined ? moveAfter(role, owner.role) : undefined,
+          help: isMovedByPlaybook ? joiningHelp : suggestRemedy(takeover, nodes, previous),
+          fix:
+            takesService && owner !== undefined && !isFirstElsewhere(role, previous)
+              ? moveAfter(role, owner.role)
+              : undefined,
         };
       }
     }
@@ -74,46 +77,67 @@ const joiningHelp =
   "`mesosc apply` sets that data aside; if you deploy manually, stop the server and move its `version-2` directories away first";
 
 /** A snapshot doesn't name the first instance on a node, so the name of a removed role can be unknown. */
-function titleOfOwner({ member, taken }: Takeover): string {
+function titleOfOwner({ member, taken, owner }: Takeover): string {
+  if (owner !== undefined) return titleOf(owner.role);
   const { kind } = member.role;
-  return taken.role === undefined ? `the removed ${kind}` : roleTitle({ kind, name: taken.role });
+  return taken.role === undefined ? `the removed ${kind}` : titleOf({ kind, name: taken.role });
+}
+
+/** Beside named agents, `agents` alone would read as all of them. */
+function titleOf(role: Pick<Role, "kind" | "name">): string {
+  return role.name === "agents" ? "the unnamed agents" : roleTitle(role);
 }
 
 /** `the service zookeeper and the data in /var/lib/zookeeper` */
 function describeTaken({ taken, takesService, state }: Takeover): string {
-  const parts = [];
+  const parts: string[] = [];
   if (takesService) parts.push(`the service ${taken.name}`);
   if (state !== undefined) parts.push(`the data in ${state.location}`);
   return parts.join(" and ");
 }
 
-function suggestRemedy(takeover: Takeover): Help {
+/** Whether the role has the package's service on other nodes, which it would lose by becoming an additional instance. */
+function isFirstElsewhere({ members }: Role, previous: ClusterRecord): boolean {
+  return members.some((member) => {
+    const own = previousService(member, previous);
+    return own !== undefined && own.instance === undefined;
+  });
+}
+
+function suggestRemedy(takeover: Takeover, nodes: readonly string[], previous: ClusterRecord): Help {
   const { member, own, owner, takesService, state } = takeover;
   const { role } = member;
-  const [title, ownerTitle] = [roleTitle(role), titleOfOwner(takeover)];
+  const [title, ownerTitle] = [titleOf(role), titleOfOwner(takeover)];
   const ownState = restoreState(takeover);
 
   // Only a setting points to the other role's data.
   if (!takesService) {
     if (ownState !== undefined) return advise`to keep the data of both, set ${ownState} in ${title} again`;
+    if (own !== undefined && state !== undefined)
+      return `to keep the data of both, restore the earlier \`${state.option}\` of ${title}`;
     return `to keep the data apart, give ${title} a different \`${state?.option ?? ""}\``;
   }
 
+  // In either order, one of the two roles would become an additional instance on all of its nodes.
+  if (owner !== undefined && isFirstElsewhere(role, previous))
+    return `to keep the data with its role, keep ${title} off ${formatList(nodes)}; both roles are deployed as the first instance, so they can't share a node`;
+
   // Both roles are on the node, but in the other order.
   if (owner !== undefined) {
-    const move = role.syntax.kind !== "masters" && role.syntax.name === undefined ? "name and declare" : "declare";
+    const isUnnamed = role.syntax.kind !== "masters" && role.syntax.name === undefined;
+    const move = isUnnamed ? `give ${title} a name, and move that declaration` : `declare ${title}`;
     const isIncluded = role.span.source !== owner.role.span.source;
     const order = isIncluded
       ? "; a file's declarations precede those that it includes, and a glob is sorted by name"
       : "";
-    return `to keep the data with its role, ${move} ${title} after ${ownerTitle}${order}`;
+    return `to keep the data with its role, ${move} after ${ownerTitle}${order}`;
   }
 
   // The first instance has left the node, so the second one becomes the first.
   if (own !== undefined) {
-    const twoRollouts = `remove both in one rollout, and declare ${title} again in the next`;
     const withState = ownState === undefined ? "" : ` with ${ownState.text ?? ""}`;
-    return `to keep the data with its role, keep ${ownerTitle} on these nodes; to retire it, ${twoRollouts}${withState}`;
+    const retire = `or accept downtime: remove both roles in one rollout, and declare ${title} again in the next${withState}`;
+    return `to keep the data with its role, keep ${ownerTitle} on these nodes\n${retire}`;
   }
 
   // One ensemble replaces another on the node.

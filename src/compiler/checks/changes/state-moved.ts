@@ -1,6 +1,7 @@
 // state-moved: a service whose state location differs from the previous compile.
 import { advise, assignment } from "../../diagnostics/advice.ts";
 import { formatList } from "../../diagnostics/wording.ts";
+import { joinNames } from "../../link/names/collapse-ranges.ts";
 import { type Role, settingOf } from "../../model/cluster.ts";
 import { roleWithVerb, roleTitle } from "../../model/role-title.ts";
 import { declareChangeCheck, mergeNodes, type Finding } from "../check.ts";
@@ -45,14 +46,24 @@ ensemble main on m[1..3] { dataDir = "/data/zookeeper" }
       });
       const merged = mergeNodes(moves, (move) => `${spanKey(move.span)} ${move.option} ${move.from} ${move.movable}`);
       for (const { option, from, span, nodes, movable } of merged) {
-        const words = movable ? movedWording : lostWording;
+        // If the role has become an additional instance, the old directory can be another role's on its new nodes.
+        const isPartial = nodes.length < role.members.length && role.instance !== undefined;
+        const words = movable
+          ? movedWording(role, formatList(nodes), option, from)
+          : lostWording(
+              role,
+              formatList(nodes),
+              option,
+              from,
+              isPartial ? ` in the block \`on ${joinNames(nodes)}\`` : "",
+            );
         yield {
           span,
           nodes,
           option,
           isMovedByPlaybook: movable,
           label: `was ${from}`,
-          ...words(role, formatList(nodes), option, from),
+          ...words,
         };
       }
     }
@@ -79,7 +90,7 @@ function movedWording(role: Role, nodes: string, option: string, from: string): 
   };
 }
 
-function lostWording(role: Role, nodes: string, option: string, from: string): Wording {
+function lostWording(role: Role, nodes: string, option: string, from: string, block: string): Wording {
   // Running tasks use the state.
   const advice =
     role.target.rollout.drained === true
@@ -89,7 +100,7 @@ function lostWording(role: Role, nodes: string, option: string, from: string): W
     message: `${roleWithVerb(roleTitle(role), "start")} without state on ${nodes}: the state is still in ${from}`,
     help:
       from.startsWith("/") && role.target.stateDirectories.includes(option)
-        ? advise`${advice}, or set ${assignment(role, option, JSON.stringify(from))} again`
-        : `${advice}, or set \`${option}\` to ${from} again`,
+        ? advise`${advice}, or set ${assignment(role, option, JSON.stringify(from))} again${block}`
+        : `${advice}, or use the path ${from} in \`${option}\` again`,
   };
 }

@@ -1,7 +1,8 @@
-// Finds the members that would get the service or the state of a different role on their node.
-import { membersOn, type Cluster, type Member } from "../../model/cluster.ts";
+// Finds the members that would get the service or the state of a different role.
+import { membersOf, membersOn, type Cluster, type Member, type Role } from "../../model/cluster.ts";
+import { stateDirectoriesOf } from "../../model/state-directories.ts";
 import type { ClusterRecord, ServiceRecord } from "../../record/record.ts";
-import { previousService, previousServices, takenState, type StateLocation } from "./previous.ts";
+import { movedStates, previousService, previousServices, takenStates, type StateLocation } from "./previous.ts";
 
 export interface Takeover {
   /** The member that would get the service, the state, or both. */
@@ -18,20 +19,69 @@ export interface Takeover {
 
 /** `previous` must have the current names of the roles, so that a rename is no takeover. */
 export function findTakeovers(cluster: Cluster, previous: ClusterRecord): readonly Takeover[] {
-  return cluster.roles.flatMap(({ members }) => members.flatMap((member) => takeoversBy(member, cluster, previous)));
+  const takeovers: Takeover[] = [];
+  for (const member of membersOf(cluster.roles)) {
+    const neighbors = membersOn(cluster, member.node);
+    takeovers.push(...fromSameDaemon(member, neighbors, previous), ...fromOtherDaemons(member, neighbors, previous));
+  }
+  return [...takeovers, ...fromOtherNodes(cluster, previous, new Set(takeovers.map(({ member }) => member.role)))];
 }
 
-function takeoversBy(member: Member, cluster: Cluster, previous: ClusterRecord): readonly Takeover[] {
+function fromSameDaemon(member: Member, neighbors: readonly Member[], previous: ClusterRecord): readonly Takeover[] {
   const own = previousService(member, previous);
   const takeovers: Takeover[] = [];
   for (const taken of previousServices(member, previous)) {
     if (taken === own) continue;
-    const owner = membersOn(cluster, member.node).find((each) => previousService(each, previous) === taken);
+    const owner = neighbors.find((each) => previousService(each, previous) === taken);
     const takesService = taken.instance === member.role.instance;
-    // Two frameworks can have the same path in different ensembles.
-    const isShared = owner !== undefined && takenState(owner, taken) !== undefined;
-    const state = isShared && !takesService ? undefined : takenState(member, taken);
+    // If the owner keeps a location, the two roles clash, or they have the same path in different ensembles.
+    const kept = owner === undefined ? [] : takenStates(owner, taken).map(({ location }) => location);
+    const state = takenStates(member, taken).find(({ location }) => !kept.includes(location));
     if (takesService || state !== undefined) takeovers.push({ member, own, taken, owner, takesService, state });
+  }
+  return takeovers;
+}
+
+/**
+ * Different daemons store different files, and a master and an agent even share /var/lib/mesos by default. So only a directory
+ * counts that the member didn't have, and whose data its owner still has to move out.
+ */
+function fromOtherDaemons(member: Member, neighbors: readonly Member[], previous: ClusterRecord): readonly Takeover[] {
+  const takeovers: Takeover[] = [];
+  for (const owner of neighbors.filter(({ role }) => role.target !== member.role.target)) {
+    const [own, taken] = [previousService(member, previous), previousService(owner, previous)];
+    if (taken === undefined) continue;
+    const vacated = movedStates(owner, taken).map(({ from }) => from);
+    const kept = own === undefined ? [] : takenStates(member, own).map(({ location }) => location);
+    const directory = stateDirectoriesOf(member).find(({ base }) => vacated.includes(base) && !kept.includes(base));
+    if (directory === undefined) continue;
+    const state = { option: directory.option, location: directory.base };
+    takeovers.push({ member, own, taken, owner, takesService: false, state });
+  }
+  return takeovers;
+}
+
+/** A framework's state is a path in ZooKeeper, so a framework on any node can take it when its owner moves to another path. */
+function fromOtherNodes(
+  { frameworks }: Cluster,
+  previous: ClusterRecord,
+  reported: ReadonlySet<Role>,
+): readonly Takeover[] {
+  // All members of a framework have the same path, or `zk-mismatch` reports them.
+  const members = frameworks.flatMap(
+    (role) => role.members.find((each) => previousService(each, previous)) ?? role.members[0] ?? [],
+  );
+  const takeovers: Takeover[] = [];
+  for (const owner of members) {
+    const taken = previousService(owner, previous);
+    if (taken === undefined || movedStates(owner, taken).length === 0) continue;
+    for (const member of members.filter(({ role }) => role.target === owner.role.target && !reported.has(role))) {
+      const own = previousService(member, previous);
+      const hasMoved = own === undefined || movedStates(member, own).length > 0;
+      const state = takenStates(member, taken).find(({ option }) => member.role.target.statePaths.includes(option));
+      if (member !== owner && hasMoved && state !== undefined)
+        takeovers.push({ member, own, taken, owner, takesService: false, state });
+    }
   }
   return takeovers;
 }

@@ -24,6 +24,8 @@ const batch = "framework marathon as batch on z[1..2] { http_port = 8081 }";
 const withData = (role: string, directory: string): string =>
   role.replace(/(?: \{(.*)\})?$/, ` { dataDir = "${directory}" $1}`);
 
+const withLog = (role: string, directory: string): string => withData(role, directory).replace("dataDir", "dataLogDir");
+
 type Edit = readonly [title: string, before: readonly string[], after: readonly string[]];
 
 /** Each has the role that would take over, and the role that would lose its service or data. */
@@ -61,8 +63,42 @@ const takeovers: readonly (readonly [...Edit, taker: string, owner: string])[] =
     "ensemble kafka",
     "ensemble main",
   ],
+  [
+    "swapped log directories",
+    [withLog(main, "/a"), withLog(kafka, "/b")],
+    [withLog(main, "/b"), withLog(kafka, "/c")],
+    "ensemble main",
+    "ensemble kafka",
+  ],
+  [
+    "the directory that the masters give up",
+    [mesos],
+    [`${mesos} { work_dir = "/m" }`, qa.replace("z4", "z1")],
+    "agents qa",
+    "masters",
+  ],
+  [
+    "the path that a framework on other nodes gives up",
+    [mesos, qa, web],
+    [mesos, qa, `${web} { zk = main/new }`, "framework marathon as batch on z[3..4] { zk = main/web }"],
+    "framework batch",
+    "framework web",
+  ],
+  [
+    "new unnamed agents beside the earlier ones",
+    [mesos, qa.replace(" qa", "")],
+    [mesos, qa, prod.replace(" prod", "")],
+    "the unnamed agents",
+    "agents qa",
+  ],
   ["agents above others", [mesos, qa], [mesos, prod, qa], "agents prod", "agents qa"],
-  ["unnamed agents below others", [mesos, qa], [mesos, qa, prod.replace(" prod", "")], "agents", "agents qa"],
+  [
+    "unnamed agents below others",
+    [mesos, qa],
+    [mesos, qa, prod.replace(" prod", "")],
+    "the unnamed agents",
+    "agents qa",
+  ],
   ["the removal of the first agents", [mesos, qa, prod], [mesos, prod], "agents prod", "agents qa"],
   ["a framework above another", [mesos, qa, web], [mesos, qa, batch, web], "framework batch", "framework web"],
   [
@@ -144,9 +180,18 @@ test("the fix moves the declaration, and the error replaces the warnings about i
     expect(messages(effect, cluster(mesos, prod, qa), given)).toEqual([]);
 });
 
+test("a role that is first on its own nodes isn't moved behind the other, which would cost it its data", () => {
+  const other = kafka.replace("1..3", "4..6");
+  const [after, given] = [cluster(main.replace("1..3", "1..5"), other), { previous: cluster(main, other) }];
+  expect(help(code, after, given)).toContain("keep ensemble main off z4 and z5");
+  expect(help("state-moved", cluster(other, main.replace("1..3", "1..5")), given)).toMatch(
+    /in the block `on z\[1..3\]`$/,
+  );
+});
+
 test("the help for a removal has the directories of the remaining role", () => {
   expect(help(code, cluster(kafka), { previous: cluster(main, kafka) })).toMatch(
-    /keep ensemble main .* declare ensemble kafka again in the next with `dataDir = "\/var\/lib\/zookeeper-kafka"`$/,
+    /keep ensemble main .*\nor accept downtime: .* declare ensemble kafka again in the next with `dataDir = "\/var\/lib\/zookeeper-kafka"`$/,
   );
 });
 
