@@ -221,8 +221,20 @@ function describeServerId(key: string, owner: Owner, { roles }: Declared): (Word
       each.kind === "ensemble" && (isCertain ? nodesIn(each, owner).length > 0 : contradictsId(key, owner, each)),
   );
   if (role === undefined) return undefined;
-  const help = `write \`ids = { NODE: ID }\` in the block of ${roleTitle(role)}`;
+  const help = `write \`ids = { ${listLabeledIds(key, role)} }\` in the block of ${roleTitle(role)}`;
   return { message: `\`${key}\` has no effect in a node block`, label: "not the server's ID", help, isCertain };
+}
+
+/** `z1: 3, z2: 1`, from the labels of all servers. A placeholder if the labels aren't distinct numbers. */
+function listLabeledIds(key: string, { members }: Pick<Ensemble, "members">): string {
+  const labeled = members.flatMap(({ node }) => {
+    const id = node.settings.get(key)?.text;
+    return id === undefined ? [] : { name: node.name, id };
+  });
+  const ids = new Set(labeled.map(({ id }) => id).filter((id) => /^\d+$/.test(id)));
+  return ids.size > 0 && ids.size === labeled.length
+    ? labeled.map(({ name, id }) => `${name}: ${id}`).join(", ")
+    : "NODE: ID";
 }
 
 /** True for `id = 3` on the first server of a selector. False for `id = "i-0abc"`, `id = 4711` and servers in `ids`. */
