@@ -5,8 +5,29 @@ import type { Diagnostic } from "../../compiler/diagnostics/code.ts";
 import { isError } from "../../compiler/reporting.ts";
 import type { FileSyntax } from "../../compiler/syntax/syntax.ts";
 import type { Source } from "../../compiler/text/source.ts";
+import { identifyMistake } from "./merge-repeated.ts";
 
-export function withAllows(found: readonly Diagnostic[]): ReturnType<typeof applyAllows> {
+interface Partitioned {
+  readonly diagnostics: readonly Diagnostic[];
+  readonly allowed: readonly Diagnostic[];
+}
+
+/** `found` belongs to one cluster. A mistake that several of its hosts share needs a comment in only one of their files. */
+export function withAllows(found: readonly Diagnostic[]): Partitioned {
+  const { diagnostics, allowed } = applyComments(found);
+  if (allowed.length === 0) return { diagnostics, allowed };
+  const reasons = new Map(allowed.map((each) => [identifyMistake(each), each.allowed]));
+  const active: Diagnostic[] = [];
+  const repetitions: Diagnostic[] = [];
+  for (const diagnostic of diagnostics) {
+    const reason = reasons.get(identifyMistake(diagnostic));
+    if (reason === undefined) active.push(diagnostic);
+    else repetitions.push({ ...diagnostic, allowed: reason });
+  }
+  return { diagnostics: active, allowed: [...allowed, ...repetitions] };
+}
+
+function applyComments(found: readonly Diagnostic[]): Partitioned {
   const sources = [...new Set(found.map(({ span }) => span.source))];
   // Some errors of cluster files are only warnings here, such as an option that ZooKeeper ignores.
   const errors = new Set(found.filter(isError).map(({ code }) => code.code));

@@ -5,14 +5,16 @@ import { sortDiagnostics } from "../../compiler/diagnostics/sort.ts";
 import type { Span } from "../../compiler/text/source.ts";
 import { firstOfEach, groupBy, type Group } from "../../support/group-by.ts";
 
-/** `allow` comments and severities must be applied first, because they belong to one place. */
+/** `allow` comments and severities must be applied first, because they can differ between clusters. */
 export function mergeRepeated(diagnostics: readonly Diagnostic[]): readonly Diagnostic[] {
+  const identify = (each: Diagnostic): string => JSON.stringify([identifyMistake(each), each.allowed]);
   return Array.from(groupBy(sortDiagnostics(diagnostics), identify).values(), merge);
 }
 
-function identify(diagnostic: Diagnostic): string {
+/** Equal for diagnostics that differ only in their place. */
+export function identifyMistake(diagnostic: Diagnostic): string {
   const { code, severity, label, help } = describe(diagnostic);
-  return JSON.stringify([code, severity, messageOf(diagnostic), label, help, diagnostic.allowed]);
+  return JSON.stringify([code, severity, messageOf(diagnostic), label, help]);
 }
 
 function merge(group: Group<Diagnostic>): Diagnostic {

@@ -40,8 +40,11 @@ test.each(["text", "github"])("the format %s names the other places", async (for
 test.each([
   ["option-unknown", misspelled, "maxClientCnxn=", 10],
   ["setting-risky", zooCfg().replace("/var/lib", "/tmp"), "dataDir=", 4],
-])("an allow comment for %s applies only to its own file", async (code, text, lineStart, line) => {
+])("an allow comment for %s covers its own cluster", async (code, text, lineStart, line) => {
   const allowed = text.replace(lineStart, `# mesosc: allow ${code} a test\n${lineStart}`);
-  const files = { ...onThreeHosts(text), "z1/zoo.cfg": allowed };
-  expect(await problemsIn(files)).toEqual([`warning ${code} z2/zoo.cfg:${line}`]);
+  for (const path of ["z1/zoo.cfg", "z3/zoo.cfg"])
+    expect(await problemsIn({ ...onThreeHosts(text), [path]: allowed })).toEqual([]);
+  const other = { "other/y1/zoo.cfg": text.replaceAll("=z", "=y") };
+  const files = { ...onThreeHosts(text), "z1/zoo.cfg": allowed, ...other };
+  expect(await problemsIn(files)).toEqual([`warning ${code} other/y1/zoo.cfg:${line}`]);
 });
