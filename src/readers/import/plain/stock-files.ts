@@ -1,4 +1,4 @@
-// Recognizes the ZooKeeper configurations that ZooKeeper, Kafka, Confluent and Solr ship, while nobody has edited or used them.
+// Recognizes the ZooKeeper configurations that ZooKeeper, Kafka, Confluent, Solr and NiFi ship, while nobody has edited or used them.
 import { tryTo } from "../../../support/try-to.ts";
 import { nameOf } from "../../hosts/files/node-files.ts";
 import { parseProperties } from "../../hosts/syntax/properties.ts";
@@ -7,7 +7,7 @@ import type { ImportedDaemon } from "../nodes/imported-node.ts";
 import type { PlainHost } from "./read-host.ts";
 import { type RecognizedInput } from "./recognize.ts";
 import { withoutTemplateSuffix } from "../../hosts/syntax/placeholders.ts";
-import { folderOf } from "./paths.ts";
+import { folderOf, joinPath } from "./paths.ts";
 import type { PlainFiles } from "./plain-files.ts";
 
 interface Sample {
@@ -33,6 +33,11 @@ const solrSample: Sample = {
   always: limits,
   sometimes: ["admin.enableServer=false", "clientPortAddress=127.0.0.1"],
 };
+const nifiSample: Sample = {
+  name: "zookeeper.properties",
+  always: [...limits, "dataDir=./state/zookeeper", "server.1="],
+  sometimes: ["clientPort=2181", "autopurge.purgeInterval=24", "autopurge.snapRetainCount=30"],
+};
 
 /** `serviceFiles` are the paths of units, Dockerfiles and Compose files, which can put a sample to use. */
 export function findStockFiles(
@@ -45,6 +50,7 @@ export function findStockFiles(
   const isStock = (path: string): boolean => {
     // Solr uses its file as it is.
     if (isUntouched(path, solrSample, files)) return belongsToSolr(path, files);
+    if (isUnusedByNifi(path, files)) return true;
     return [zookeeperSample, kafkaSample].some((sample) => isUntouched(path, sample, files)) && !isUsed(path);
   };
   return new Set(inputs.flatMap(({ kind, path }) => (kind === "properties" && isStock(path) ? path : [])));
@@ -57,13 +63,31 @@ function isUntouched(path: string, { name, always, sometimes }: Sample, { peek }
   return settings.every(isShipped) && always.every((setting) => settings.includes(setting));
 }
 
+/** NiFi reads its file, edited or not, only if `nifi.properties` starts the embedded server. By default, it doesn't. */
+function isUnusedByNifi(path: string, files: PlainFiles): boolean {
+  if (withoutTemplateSuffix(nameOf(path)) !== nifiSample.name) return false;
+  const settings = findNeighbor(path, "nifi.properties", files);
+  const text = settings && files.peek(settings);
+  const starts = text && (parseProperties(text).get("nifi.state.management.embedded.zookeeper.start") ?? "false");
+  const value = starts?.trim().toLowerCase();
+  if (value === "true" || value === "false") return value === "false";
+  // The setting is a placeholder, or its file is elsewhere.
+  return isUntouched(path, nifiSample, files);
+}
+
+/** The path of the file with that name in the same directory, or of its template. */
+function findNeighbor(path: string, name: string, { store }: PlainFiles): string | undefined {
+  const names = [...(tryTo(() => store.entries(folderOf(path)))?.keys() ?? [])];
+  const found = names.sort().find((each) => withoutTemplateSuffix(each) === name);
+  return found && joinPath(folderOf(path), found);
+}
+
 /** The file is in Solr's home directory, or still has Solr's note about the data directory. */
-function belongsToSolr(path: string, { store, peek }: PlainFiles): boolean {
-  const neighbors = [...(tryTo(() => store.entries(folderOf(path)))?.keys() ?? [])].map(withoutTemplateSuffix);
+function belongsToSolr(path: string, files: PlainFiles): boolean {
   return (
-    neighbors.includes("solr.xml") ||
+    findNeighbor(path, "solr.xml", files) !== undefined ||
     path.endsWith("/server/solr/zoo.cfg") ||
-    peek(path)?.includes("<solrHome>") === true
+    files.peek(path)?.includes("<solrHome>") === true
   );
 }
 

@@ -1,4 +1,4 @@
-// The samples that ZooKeeper, Kafka and Solr ship get no warning until somebody edits or uses them.
+// The samples that ZooKeeper, Kafka, Solr and NiFi ship get no warning until somebody edits or uses them.
 import { expect, test } from "vitest";
 import { checkFiles, problemsIn, zooCfg, type Files } from "../../../helpers/plain-files.ts";
 
@@ -7,6 +7,11 @@ const temporary = "dataDir=/tmp/zookeeper\nclientPort=2181\n";
 const kafkaPath = "kafka/config/zookeeper.properties";
 const kafka = { [kafkaPath]: `${temporary}maxClientCnxns=0\n` };
 const solr = { "home/zoo.cfg": limits, "home/solr.xml": "<solr/>\n" };
+const nifiPath = "nifi/zookeeper.properties";
+const nifi = (dataDir: string, starts: string): Files => ({
+  [nifiPath]: `${limits}dataDir=./state/${dataDir}\nserver.1=\n`,
+  "nifi/nifi.properties": `nifi.state.management.embedded.zookeeper.start=${starts}\n`,
+});
 const ensemble = { "ensemble/zoo.cfg": zooCfg() };
 
 test.each<[string, Files]>([
@@ -14,6 +19,8 @@ test.each<[string, Files]>([
   ["confluent/etc/kafka/zookeeper.properties", { "confluent/etc/kafka/zookeeper.properties": temporary }],
   ["zk/conf/zoo_sample.cfg", { "zk/conf/zoo_sample.cfg": limits + temporary }],
   ["home/zoo.cfg", solr],
+  [nifiPath, nifi("edited", "false")],
+  [nifiPath, nifi("zookeeper", "{{ embedded }}")],
 ])("%s has no problems, and is skipped beside a configuration", async (path, files) => {
   expect(await problemsIn(files)).toEqual([]);
   expect(await problemsIn(files, [path])).toEqual([]);
@@ -33,6 +40,7 @@ test.each<[string, Files, readonly string[]]>([
   ["a sample that a unit uses", { ...kafka, "units/zookeeper.service": unit }, risky(kafkaPath)],
   ["a sample with its product's unit", { ...kafka, "product/lib/systemd/system/zookeeper.service": unit }, []],
   ["a sample that an image uses", { ...kafka, Dockerfile: `FROM kafka\nCOPY ${kafkaPath} /etc/\n` }, risky(kafkaPath)],
+  ["a sample that NiFi uses", nifi("zookeeper", "true"), [`error server-line-invalid ${nifiPath}:5`]],
   [
     "Solr's edited file",
     { ...solr, "home/zoo.cfg": `${limits}maxClientCnxns=many\n` },
