@@ -37,6 +37,8 @@ export interface Skipped {
   /** The service of a Compose file, if the rest of the file isn't affected. */
   readonly service?: string;
   readonly reason: SkipReason;
+  /** A short phrase that is more precise than `reason`. Its wording can change. */
+  readonly detail?: string;
 }
 
 /** A problem that `--fix` has corrected. It has no column, because the other fixes in its line have shifted it. */

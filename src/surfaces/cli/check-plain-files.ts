@@ -15,7 +15,7 @@ import { targetsOf } from "../../compiler/workspace/workspace.ts";
 import { ignoredByGit } from "../../readers/hosts/stores/ignored-folders.ts";
 import { findCommonFolder } from "../../readers/import/plain/paths.ts";
 import { showSkipped } from "../../readers/import/plain/skipped-input.ts";
-import { lint, type CheckedFiles } from "../../readers/lint/lint.ts";
+import { lint, type CheckedFiles, type LintInput, type LintResult } from "../../readers/lint/lint.ts";
 import { verifyLintFix } from "../../readers/lint/verify-fixes.ts";
 import { memoizeText } from "../../support/memoize.ts";
 import { analysisRequest, validateVersion } from "./analyze-files.ts";
@@ -46,33 +46,30 @@ export async function checkPlainFiles(
     return settings;
   };
   const excluded: string[] = [];
-  const isIgnored = ignoredByGit(folders);
   const isExcluded = (path: string): boolean => {
-    const isFolder = path.endsWith("/");
-    const { exclude, folder: base } = settingsAt(isFolder ? resolve(path) : dirname(path));
-    const matches =
-      (exclude.length > 0 && matchesExclude(exclude, relative(base, path), resolve(path))) ||
-      (isFolder && isIgnored(resolve(path)));
+    const { exclude, folder: base } = settingsAt(path.endsWith("/") ? resolve(path) : dirname(path));
+    const matches = exclude.length > 0 && matchesExclude(exclude, relative(base, path), resolve(path));
     if (matches) excluded.push(path);
     return matches;
   };
-  const input = { files, folders, disk: { ...disk, isExcluded }, targets, stated, settingsFor };
-  const found = lint(input);
+  const isHook = shell.environment["PRE_COMMIT"] !== undefined;
+  const { input, found } = lintWithoutIgnored(
+    { files, folders, disk: { ...disk, isExcluded }, targets, stated, settingsFor },
+    isHook,
+  );
+  for (const { path } of found.skipped) if (input.disk.isIgnored?.(path)) excluded.push(`${path}/`);
   const { clusters } = found;
   const diagnostics = printsFixes
     ? filterFixes(found.diagnostics, (diagnostic, fix) => verifyLintFix(input, found, diagnostic, fix))
     : found.diagnostics;
   if (found.stoppedAt !== undefined) throw searchLimit(operands);
   const skipped = found.skipped.map((each) => showSkipped(each, disk.shown));
-  if (clusters.length + diagnostics.length === 0 && shell.environment["PRE_COMMIT"] === undefined) {
+  if (clusters.length + diagnostics.length === 0 && !isHook) {
     const place = placeOf(operands);
     if (skipped.length > 0)
       throw new UsageError(`nothing could be checked in ${place}; skipped ${describeSkipped(skipped)}`);
-    const ignored = excluded.find((path) => isIgnored(resolve(path)));
-    const help =
-      ignored && `Git ignores ${visible(disk.shown(resolve(ignored)))}; to search an ignored directory, name it`;
-    if (flags["daemonFiles"] === true) throw new UsageError(`no configuration of ZooKeeper or Mesos in ${place}`, help);
-    throw new UsageError(`no *.mesos files in ${place}, and no configuration of ZooKeeper or Mesos`, help);
+    if (flags["daemonFiles"] === true) throw new UsageError(`no configuration of ZooKeeper or Mesos in ${place}`);
+    throw new UsageError(`no *.mesos files in ${place}, and no configuration of ZooKeeper or Mesos`);
   }
   const used = new Set(clusters.flatMap(({ hosts }) => hosts.flatMap(({ paths }) => paths)));
   for (const path of used) settingsFor(path);
@@ -94,6 +91,25 @@ export async function checkPlainFiles(
     summary: summarize(clusters, skipped),
     hints: suggestNextSteps(clusters, importable, disk),
   };
+}
+
+/**
+ * Skips the directories that Git ignores, except in an operand that has no other daemon. A commit hook always skips them, because
+ * they can't be committed.
+ */
+function lintWithoutIgnored(all: LintInput, isHook: boolean): { input: LintInput; found: LintResult } {
+  const lintWithout = (isIgnored: (folder: string) => boolean): { input: LintInput; found: LintResult } => {
+    const input = { ...all, disk: { ...all.disk, isIgnored } };
+    return { input, found: lint(input) };
+  };
+  const isIgnored = ignoredByGit(all.folders);
+  const first = lintWithout(isIgnored);
+  const used = first.found.clusters.flatMap(({ hosts }) => hosts.flatMap(({ paths }) => paths));
+  const emptyFolders = all.folders.filter((folder) => !used.some((path) => path.startsWith(`${folder}/`)));
+  const isNeeded = (path: string): boolean => emptyFolders.some((folder) => path.startsWith(`${folder}/`));
+  if (isHook || !first.found.skipped.some(({ path }) => isNeeded(path) && isIgnored(path))) return first;
+  const second = lintWithout((folder) => isIgnored(folder) && !isNeeded(folder));
+  return second.found.stoppedAt === undefined ? second : first;
 }
 
 /** Import reads everything that it is given, so its operands must not contain an excluded path. */

@@ -66,7 +66,7 @@ const maxReasons = 3;
 export function describeSkipped(skipped: readonly Skipped[], containers: ReadonlySet<string> = new Set()): string {
   const order = Object.keys(reasons);
   const sorted = skipped.toSorted((left, right) => order.indexOf(left.reason) - order.indexOf(right.reason));
-  const groups = [...groupBy(sorted, ({ reason }) => reason).values()];
+  const groups = [...groupBy(sorted, ({ reason, detail }) => detail ?? reason).values()];
   const others = groups.slice(maxReasons).flat().length;
   const parts = [
     ...groups.slice(0, maxReasons).map((group) => describeGroup(group, containers)),
@@ -76,13 +76,13 @@ export function describeSkipped(skipped: readonly Skipped[], containers: Readonl
 }
 
 function describeGroup(
-  [{ file, service, reason }, ...others]: Group<Skipped>,
+  [{ file, service, reason, detail }, ...others]: Group<Skipped>,
   containers: ReadonlySet<string>,
 ): string {
   const { part = "", why } = reasons[reason];
   const name =
     service === undefined ? file : `the ${containers.has(service) ? "container" : "service"} ${service} in ${file}`;
-  return `${part}${name}${others.length > 0 ? ` and ${others.length} more` : ""} (${why})`;
+  return `${part}${name}${others.length > 0 ? ` and ${others.length} more` : ""} (${detail ?? why})`;
 }
 
 /** Whole lines for a person at a terminal. `operands` are those with which `import` reads the same files. */

@@ -7,23 +7,37 @@ import { queryWorkTree } from "./work-tree.ts";
 
 /**
  * Returns a test for the directories below the `named` ones. A directory counts as ignored if all of its files are. Nothing is
- * ignored in a named directory that Git ignores itself, outside a repository, or if Git fails.
+ * ignored outside a repository, if Git fails, or in a named directory that has a rule such as `hosts/` or `hosts/*`.
  */
 export function ignoredByGit(named: readonly string[]): (folder: string) => boolean {
   const roots = new Set(named);
   // A nested repository has its own rules.
   const rootOf: (folder: string) => string = memoizeText((folder) => {
-    const isRoot = roots.has(folder) || dirname(folder) === folder || tryTo(() => pathExists(join(folder, ".git")));
-    return isRoot === true ? folder : rootOf(dirname(folder));
+    const isRoot = roots.has(folder) || dirname(folder) === folder || isRepository(folder);
+    return isRoot ? folder : rootOf(dirname(folder));
   });
   const ignoredIn = memoizeText(listIgnored);
-  return (folder) => ignoredIn(rootOf(dirname(folder))).has(`${folder}/`);
+  const isBelowNamed = (folder: string): boolean => named.some((root) => folder.startsWith(join(root, "/")));
+  return (folder) => isBelowNamed(folder) && ignoredIn(rootOf(dirname(folder))).has(`${folder}/`);
+}
+
+function isRepository(folder: string): boolean {
+  return tryTo(() => pathExists(join(folder, ".git"))) === true;
 }
 
 function listIgnored(root: string): ReadonlySet<string> {
+  const names = askGit(root, "ls-files -z --others --ignored --exclude-standard --directory").split("\0");
+  // At the top of a repository, `/*` starts a list of exceptions.
+  const ignoresAll = (): boolean => !isRepository(root) && askGit(root, "check-ignore any-directory/") !== "";
+  const folders = names.filter((name) => name.endsWith("/"));
+  return new Set(
+    folders.length === 0 || folders.includes("./") || ignoresAll() ? [] : folders.map((name) => join(root, name)),
+  );
+}
+
+/** Empty if Git fails. */
+function askGit(folder: string, command: string): string {
   // `core.fsmonitor` would let the configuration of a downloaded repository run a program.
-  const command = "-c core.fsmonitor=false ls-files -z --others --ignored --exclude-standard --directory";
-  const listed = queryWorkTree(root, command.split(" "));
-  const names = typeof listed === "string" ? listed.split("\0") : [];
-  return new Set(names.includes("./") ? [] : names.map((name) => join(root, name)));
+  const output = queryWorkTree(folder, ["-c", "core.fsmonitor=false", ...command.split(" ")]);
+  return typeof output === "string" ? output : "";
 }

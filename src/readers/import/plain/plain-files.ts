@@ -16,6 +16,8 @@ export interface PlainFiles {
   readonly isUnreadable?: (path: string) => boolean;
   /** Applies to directories too, whose paths end with a slash. */
   readonly isExcluded?: (path: string) => boolean;
+  /** Whether Git ignores a directory. Unlike an excluded one, it is listed as skipped if it has a daemon's files. */
+  readonly isIgnored?: (folder: string) => boolean;
   /** Limits a search to some files. Unlike the excluded files, the others aren't even read. */
   readonly isExamined?: (path: string) => boolean;
 }

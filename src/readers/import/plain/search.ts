@@ -56,23 +56,14 @@ interface Directory extends PendingDirectory {
   readonly entries: readonly (readonly [name: string, kind: FileKind])[];
 }
 
-/** Searches the directories depth-first, without following links. */
 export function searchDirectories(folders: readonly string[], files: PlainFiles, targets: Targets): SearchResult {
-  const search: Search = { files, targets, inputs: [], skipped: [], serviceFiles: [], composeFiles: [] };
-  // Directories are pushed in reverse, so that they are popped in order.
-  const stack = folders.toReversed().map((path): PendingDirectory => ({ path }));
+  const search = startSearch(files, targets);
   let entryCount = 0;
-  for (let next = stack.pop(); next !== undefined; next = stack.pop()) {
-    const directory = readDirectory(next, search);
+  for (const directory of walk(folders, search)) {
     entryCount += directory.entries.length;
     if (entryCount > maxSearchedFiles)
       return { inputs: [], unreadable: [], skipped: [], serviceFiles: [], composeFiles: [], stoppedAt: directory.path };
-    // Unless the user names it, an output directory is checked through its cluster file, which has the `allow` comments.
-    if (isOutputDirectory(directory, files) && !folders.includes(directory.path)) continue;
-
     examineDirectory(directory, search);
-    for (const path of listSubdirectories(directory).toReversed())
-      if (!files.isExcluded?.(`${path}/`)) stack.push({ path, helmChart: directory.helmChart });
   }
 
   // Copies are removed last, because their originals can be in any directory.
@@ -81,6 +72,50 @@ export function searchDirectories(folders: readonly string[], files: PlainFiles,
   for (const input of inputs) if (!originals.has(input)) skipped.push({ path: input.path, reason: "sample" });
   const unreadable = skipped.filter(({ reason }) => reason === "unreadable").map(({ path }) => path);
   return { inputs: [...originals], unreadable, skipped, serviceFiles, composeFiles, stoppedAt: undefined };
+}
+
+function startSearch(files: PlainFiles, targets: Targets): Search {
+  return { files, targets, inputs: [], skipped: [], serviceFiles: [], composeFiles: [] };
+}
+
+/** Lists the directories to examine, depth-first and without following links. */
+function* walk(folders: readonly string[], search: Search): Iterable<Directory> {
+  const { files } = search;
+  // Directories are pushed in reverse, so that they are popped in order.
+  const stack = folders.toReversed().map((path): PendingDirectory => ({ path }));
+  for (let next = stack.pop(); next !== undefined; next = stack.pop()) {
+    const { path } = next;
+    const isNamed = folders.includes(path);
+    if (!isNamed && files.isIgnored?.(path)) {
+      if (mayHaveInputs(path, search))
+        search.skipped.push({ path, reason: "unused", detail: "ignored by Git; name it to check it" });
+      continue;
+    }
+    const directory = readDirectory(next, search);
+    // Unless the user names it, an output directory is checked through its cluster file, which has the `allow` comments.
+    if (!isNamed && isOutputDirectory(directory, files)) continue;
+
+    yield directory;
+    for (const subdirectory of listSubdirectories(directory).toReversed())
+      if (!files.isExcluded?.(`${subdirectory}/`)) stack.push({ path: subdirectory, helmChart: directory.helmChart });
+  }
+}
+
+/** A build directory can be larger than the rest of the repository. */
+const maxIgnoredEntries = 5000;
+
+/** For a directory that Git ignores. If it is too large to find out, it may. */
+function mayHaveInputs(folder: string, { files, targets }: Search): boolean {
+  const trial = startSearch({ ...files, isIgnored: () => false }, targets);
+  let entryCount = 0;
+  for (const directory of walk([folder], trial)) {
+    if (isOutputDirectory(directory, files)) return false;
+    entryCount += directory.entries.length;
+    if (entryCount > maxIgnoredEntries) return true;
+    examineDirectory(directory, trial);
+    if (trial.inputs.length > 0) return true;
+  }
+  return false;
 }
 
 /** An unreadable directory is recorded as skipped, and treated as empty. */

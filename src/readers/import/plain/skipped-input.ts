@@ -9,6 +9,7 @@ export interface SkippedInput {
   /** Absolute. */
   readonly path: string;
   readonly reason: SkipReason;
+  readonly detail?: string;
   /** The service of a Compose file, if the rest of the file isn't affected. */
   readonly service?: string;
 }

@@ -116,8 +116,24 @@ describe.skipIf(lacks("git"))("directories that Git ignores", () => {
     expect(await runCheck(temporaryFolder(files))).toBe(1);
   });
 
-  test("are named if nothing else was found", async () => {
+  test.each(["hosts/*\n!hosts/z1", "hosts/*/\n!hosts/z1"])(
+    "are searched below an operand with the rule %j",
+    async (rule) => {
+      const hosts = { ".gitignore": rule, "hosts/z1/zoo.cfg": zooCfg(), "hosts/a/zoo.cfg": wrong };
+      expect(await runCheck(createRepository(hosts), "hosts")).toBe(1);
+    },
+  );
+
+  test("are searched if nothing else was found, except by a commit hook", async () => {
     const folder = createRepository({ ".gitignore": "hosts\n", "hosts/zoo.cfg": wrong });
-    expect((await mesosc(["check", "."], { folder })).messages).toContain("Git ignores hosts;");
+    expect(await runCheck(folder)).toBe(1);
+    const inHook = await mesosc(["check", "--daemon-files"], { folder, environment: { PRE_COMMIT: "1" } });
+    expect(inHook.exitCode).toBe(0);
+  });
+
+  test("are listed as skipped if they have a daemon's files", async () => {
+    const folder = createRepository({ ...files, ".gitignore": "build/\ncache/\n", "cache/notes.txt": "" });
+    const { results } = await mesosc(["check", "--format", "json", "."], { folder });
+    expect(JSON.parse(results).skipped).toMatchObject([{ file: "build", detail: expect.stringContaining("Git") }]);
   });
 });
