@@ -70,7 +70,7 @@ function readAlternatives(
   const addProfiles = (read: ProjectHosts, overlay?: ProjectOverlay): void => {
     const seen = new Set<string>();
     const sizeOfService = measure(read.paths) / read.project.services.size;
-    const isStandalone = read.isDefault && overlays.length === 0;
+    const isStandalone = read.isDefault && overlays.length === 0 && !hasOtherComposeFile(read, reader);
     for (const { profiles, services } of selectProfiles(read.project, read.hosts)) {
       if (budget < 0) return void unchecked.push(read.path);
       budget -= services.size * sizeOfService;
@@ -89,6 +89,12 @@ function readAlternatives(
   }
   const [first, ...others] = hosts;
   return first === undefined ? [] : [{ ...first, uncheckedAlternatives: unchecked }, ...others];
+}
+
+/** Such as `compose.prod.yaml`, which can complete the project even if the user didn't name it. */
+function hasOtherComposeFile({ folder, paths }: ResolvedProject, { files }: HostReader): boolean {
+  const names = [...(tryTo(() => files.store.entries(folder))?.keys() ?? [])];
+  return names.some((name) => /compose.*\.ya?ml$/.test(name) && !paths.has(joinPath(folder, name)));
 }
 
 /** The hosts of the named services, which see only each other. */

@@ -145,11 +145,11 @@ function findOverlays(
 /** More projects than this in one directory are a collection of examples, and comparing all pairs would be slow. */
 const maxBases = 20;
 
-/** Whether Compose would reject it alone, or its tags would have no effect. */
+/** Whether Compose would reject it alone or start nothing, or its tags would have no effect. */
 function isFragment(resolved: ResolvedProject): boolean {
   const hasTag = ({ fields }: Layer): boolean => Object.values(fields).some((value) => value instanceof Replacement);
   const replaces = [...resolved.project.services.values()].some(([first]) => first !== undefined && hasTag(first));
-  return replaces || listUndefined(resolved).length > 0;
+  return replaces || resolved.project.services.size === 0 || listUndefined(resolved).length > 0;
 }
 
 /** The services that it changes or depends on, but for which it has no image. */

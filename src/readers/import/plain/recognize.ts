@@ -86,10 +86,12 @@ function isCompose(text: string): boolean {
   );
 }
 
-/** A file that mentions no daemon can still include or override one, or take its image from `.env`. */
+/** A file that mentions no daemon can still include or override one, declare its networks, or take its image from `.env`. */
 export function mayBeCompose(path: string, text: string): boolean {
   return (
-    /\.ya?ml$/.test(path) && /^\uFEFF?(?:services|include):/m.test(text) && !/^(?:apiVersion|jobs|stages):/m.test(text)
+    /\.ya?ml$/.test(path) &&
+    /^\uFEFF?(?:services|include|networks|volumes):/m.test(text) &&
+    !/^(?:apiVersion|jobs|stages):/m.test(text)
   );
 }
 

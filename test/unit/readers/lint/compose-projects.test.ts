@@ -147,3 +147,12 @@ test("masks a password in a rejected item", async () => {
   const report = await checkFiles({ "compose.yaml": serviceWithKeys("environment:\n  - ZOO_PASSWORD=hunter2: x") });
   expect(JSON.stringify(report)).not.toContain("hunter2");
 });
+
+test.each([
+  ["networks: [back], ", "networks:\n  back:\n"],
+  ["volumes: ['data:/data'], ", "volumes:\n  data:\n"],
+])("an overlay without services can declare what %j refers to", async (keys, overlay) => {
+  const files = { "compose.yaml": ensemble([1, 2, 3], keys), "compose.prod.yaml": overlay };
+  for (const operand of [".", "compose.yaml"])
+    expect((await findProblems(files, [operand])).filter((problem) => problem.startsWith("error"))).toEqual([]);
+});
