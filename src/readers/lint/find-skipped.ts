@@ -10,6 +10,7 @@ import { type RecognizedInput } from "../import/plain/recognize.ts";
 import { withoutTemplateSuffix } from "../hosts/syntax/placeholders.ts";
 import { folderOf } from "../import/plain/paths.ts";
 import { classifyUnused, type SkippedInput } from "../import/plain/skipped-input.ts";
+import { findMainDoubt } from "./certainty.ts";
 
 /** `partlyChecked` has the daemons on which the checks themselves stopped. Each file or service is listed once. */
 export function findSkipped(
@@ -71,7 +72,7 @@ function skippedParts({ hosts, ensembles }: PlainCluster): readonly SkippedInput
     unreadServices.map(({ name: service }): SkippedInput => ({ path, service, reason: "unknown-image" })),
   );
   const incomplete = hosts
-    .filter(({ container }) => container?.isComplete === false)
+    .filter((host) => host.container !== undefined && findMainDoubt(host) !== undefined)
     .map((host) => skipHost(host, "partly-checked"));
   const lists = ensembles
     .flatMap(({ servers }) => servers.filter(({ isListKnown }) => !isListKnown))

@@ -13,6 +13,7 @@ import { locateDaemon, type Subject } from "./locate.ts";
 import { howToSet, spellName } from "./spelling.ts";
 import { unknownNames } from "./unread-options.ts";
 import { imageOf, variablesFor } from "./variables.ts";
+import { certaintyOfImage, certaintyOfVariable } from "./certainty.ts";
 
 export function* missingRequiredOptions(subject: Subject, assumptions: Assumptions): Iterable<Diagnostic> {
   const { daemon } = subject;
@@ -32,10 +33,11 @@ export function* missingRequiredOptions(subject: Subject, assumptions: Assumptio
 
 /** A host can have more files than a repository, and somebody's own image can have more variables than its container. */
 function showsAllOptions({ host, daemon }: Subject): boolean {
-  const { isComplete, facts } = host.container ?? {};
+  const { facts } = host.container ?? {};
   const { name } = parseImage(facts?.image ?? "");
   const isOriginal = name.includes("/") && imageOf(daemon)?.names.includes(name) === true;
-  if (isComplete !== true || !isOriginal || facts?.mounts === undefined || daemon.missing.length > 0) return false;
+  if (certaintyOfImage(host) !== "known" || !isOriginal || facts?.mounts === undefined || daemon.missing.length > 0)
+    return false;
   // The start scripts of the packages read options from files.
   const mountsOptions = facts.mounts.some(({ target }) =>
     /^\/etc(?:\/?$|\/(?:default|mesos|marathon|chronos))/.test(target.text),
@@ -47,7 +49,9 @@ function showsAllOptions({ host, daemon }: Subject): boolean {
 }
 
 function mayBeSet({ host, daemon }: Subject, option: string): boolean {
-  const isPassedOn = variablesFor(daemon, option).some((name) => host.compose?.unsetVariables.has(name) === true);
+  const isPassedOn = variablesFor(daemon, option).some(
+    (name) => host.compose?.unsetVariables.has(name) === true || certaintyOfVariable(host, name) === "unknown",
+  );
   return isPassedOn || daemon.options.has(option) || unknownNames(daemon).includes(option);
 }
 

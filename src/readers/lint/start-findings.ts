@@ -11,6 +11,7 @@ import { checkStartRules } from "./image/start-rules.ts";
 import { locateDaemon, locateImage, locateNames, type Subject } from "./locate.ts";
 import { missingRequiredOptions } from "./required-options.ts";
 import { imageOf } from "./variables.ts";
+import { certaintyOfImage } from "./certainty.ts";
 
 export function* startFindings(subject: Subject, assumptions: Assumptions): Iterable<Diagnostic> {
   yield* unitMistakes(subject);
@@ -18,7 +19,7 @@ export function* startFindings(subject: Subject, assumptions: Assumptions): Iter
   yield* movedImage(subject);
   yield* missingRequiredOptions(subject, assumptions);
   const { container } = subject.host;
-  const image = container?.isComplete === true ? imageOf(subject.daemon) : undefined;
+  const image = certaintyOfImage(subject.host) === "known" ? imageOf(subject.daemon) : undefined;
   if (container === undefined || image?.writes === undefined) return;
   yield* ignoredVariables(subject, image, container);
   yield* checkStartRules(subject, image, container, assumptions);

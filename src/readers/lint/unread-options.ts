@@ -72,7 +72,7 @@ export function reportUnknownOption(subject: Subject, name: string, span: Span, 
       : "";
   const consequence = isFatal ? exits : ", and ignores it";
   // The script of somebody's own image can consume the variable.
-  const isOwnImage = subject.daemon.container?.isKnown === false || subject.host.container?.isComplete === false;
+  const isOwnImage = subject.daemon.container?.isKnown === false;
   const mayBeForScript = form === "variable" && isOwnImage;
   return finding(optionUnknown, span, {
     message: `${target.title} has no option \`${name}\`${consequence}`,

@@ -7,6 +7,7 @@ import { resolvePath } from "./compose/project.ts";
 import { parsePublishedPort, parseVolume, type ContainerFacts, type Mount } from "./container-facts.ts";
 import { copiedDirectory, splitOptions, wordsAfterRun } from "./docker-run.ts";
 import { toService } from "./written-container.ts";
+import type { Doubt } from "./doubt.ts";
 
 interface Option {
   readonly name: string;
@@ -106,13 +107,14 @@ function convertRun(run: Run, name: string, file: string): ServiceDefinition {
     ...network.map((value) => setting("key", "network_mode", value)),
   ];
   const hasUnknownName = listValues(run, "env").some(({ text }) => !isKnown(text.replace(/=[^]*/, "")));
-  const doubt = [
-    (run.hasUnknownOptions || hasUnknownName) && "a variable of the script has some of its options",
-    listValues(run, "volumes-from").length > 0 && "it uses `--volumes-from`",
-  ].find((each) => each !== false);
+  const doubts: Doubt[] = [];
+  if (run.hasUnknownOptions || hasUnknownName)
+    doubts.push({ cause: "unread-options", reason: "a variable of the script has some of its options" });
+  if (listValues(run, "volumes-from").length > 0)
+    doubts.push({ cause: "unread-options", reason: "it uses `--volumes-from`" });
   const facts = describeRun(run, name);
   const hosts = [...(facts.network?.names ?? []), ...(facts.network?.addresses ?? [])];
-  return toService({ name, file, options, image, words, keys, doubt, hosts, facts });
+  return toService({ name, file, options, image, words, keys, doubts, hosts, facts });
 }
 
 /** Makes paths independent of the working directory, and a variable that the caller passes on unknown. */

@@ -2,6 +2,7 @@
 import { serviceWith, type ServiceDefinition } from "../init/service-definition.ts";
 import { toText, toTraced, type Setting, type Traceable } from "../syntax/traced.ts";
 import type { ContainerFacts } from "./container-facts.ts";
+import type { Doubt } from "./doubt.ts";
 
 export interface WrittenContainer {
   readonly name: string;
@@ -14,14 +15,14 @@ export interface WrittenContainer {
   /** The places of `image`, `memory` and the other keys at which a finding about a Compose service can point. */
   readonly keys: readonly Setting[];
   /** Why the container can have settings that the files don't show. */
-  readonly doubt: string | undefined;
+  readonly doubts: readonly Doubt[];
   /** The names and addresses by which a server list can refer to it. */
   readonly hosts: readonly string[];
   readonly facts: ContainerFacts;
 }
 
 export function toService(container: WrittenContainer): ServiceDefinition {
-  const { name, file, options, image, words, keys, doubt, hosts, facts } = container;
+  const { name, file, options, image, words, keys, doubts, hosts, facts } = container;
   const command = ["docker", "run", ...options, image, ...words].map(toTraced);
   return serviceWith({
     name,
@@ -29,7 +30,7 @@ export function toService(container: WrittenContainer): ServiceDefinition {
     file,
     commands: [command.map(toText)],
     written: { commands: [command], variables: [], keys },
-    doubt,
+    doubts,
     compose: {
       name,
       hosts,

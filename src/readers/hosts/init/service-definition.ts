@@ -4,6 +4,7 @@ import type { Unused } from "../daemon-arguments.ts";
 import type { ContainerFacts } from "../containers/container-facts.ts";
 import type { InspectedContainer } from "../containers/inspected-containers.ts";
 import type { Written } from "../syntax/written.ts";
+import type { Doubt } from "../containers/doubt.ts";
 
 export interface ServiceDefinition {
   /** Empty for a process that no service on the host starts. */
@@ -30,7 +31,7 @@ export interface ServiceDefinition {
   /** The project files and keys of a Compose service, whose command is the equivalent `docker run`. */
   readonly compose?: ComposeService;
   /** Why a container can have settings that the files don't show. */
-  readonly doubt?: string | undefined;
+  readonly doubts?: readonly Doubt[];
   /** Unreadable parts of a Compose project. A service without commands is only a placeholder for such a file. */
   readonly unused?: readonly Unused[];
   /** Mistakes in the way that the service starts its command. */

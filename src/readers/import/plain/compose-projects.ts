@@ -149,7 +149,9 @@ const maxBases = 20;
 function isFragment(resolved: ResolvedProject): boolean {
   const hasTag = ({ fields }: Layer): boolean => Object.values(fields).some((value) => value instanceof Replacement);
   const replaces = [...resolved.project.services.values()].some(([first]) => first !== undefined && hasTag(first));
-  return replaces || resolved.project.services.size === 0 || listUndefined(resolved).length > 0;
+  const { services, problems } = resolved.project;
+  const onlyDeclares = services.size === 0 && problems.length === 0;
+  return replaces || onlyDeclares || listUndefined(resolved).length > 0;
 }
 
 /** The services that it changes or depends on, but for which it has no image. */

@@ -1,12 +1,14 @@
 // Reads each daemon's service in a Compose file as a host of its own.
 import { createNodeFiles, nameOf } from "../../hosts/files/node-files.ts";
 import type { ServiceDefinition } from "../../hosts/init/service-definition.ts";
-import { unknownValue } from "../../hosts/unknown-values.ts";
+import { unknownDirectory, unknownValue } from "../../hosts/unknown-values.ts";
 import type { ImportedDaemon } from "../nodes/imported-node.ts";
 import { knownService, seemsToRunDaemon } from "./known-service.ts";
 import { type MountedStore } from "./mounts.ts";
 import { nodeNameOf, readHost, type HostReader, type PlainHost, type UnreadService } from "./read-host.ts";
 import { indexByName } from "../../hosts/syntax/traced.ts";
+import { hidesDefaults, type Doubt } from "../../hosts/containers/doubt.ts";
+import { isServerKey } from "../../../compiler/record/server-line.ts";
 
 interface ProjectFiles {
   /** Creates a store that has read no file yet. */
@@ -34,7 +36,7 @@ export function readServiceHosts(
       if (seemsToRunDaemon(written)) unreadServices.push({ name, keys: indexByName(written.written?.keys ?? []) });
       continue;
     }
-    const daemons = known?.container.isComplete === false ? node.daemons.map(withUnknownPort) : node.daemons;
+    const daemons = node.daemons.map((daemon) => withUnknownOptions(daemon, known?.doubts ?? []));
     const own = { ...node, daemons, name: nodeNameOf(name), addresses: [...addresses, ...node.addresses] };
     const all = [...new Set([...paths, ...used])];
     const compose = written.compose && { ...written.compose, words: written.commands[0] ?? [] };
@@ -44,7 +46,10 @@ export function readServiceHosts(
       paths: all,
       service: name,
       ...(compose && { compose }),
-      ...(known && { container: { ...known.container, facts: compose?.facts, project: containers } }),
+      ...(known && {
+        container: { ...known.container, facts: compose?.facts, project: containers },
+        doubts: known.doubts,
+      }),
     });
   }
   const [first, ...others] = hosts;
@@ -56,10 +61,23 @@ export function readServiceHosts(
   return [{ ...first, node: { ...first.node, unread: [...first.node.unread, ...unread] }, unreadServices }, ...others];
 }
 
-/** Another script or version can give the server its client port. */
-function withUnknownPort(daemon: ImportedDaemon): ImportedDaemon {
-  const { target, options, unused, definedIn = "" } = daemon;
-  if (target.role !== "ensemble" || options.has("clientPort")) return daemon;
-  const port = unknownValue(target, "clientPort", nameOf(definedIn), "may come from a script or a missing file");
-  return { ...daemon, unused: [...unused, port] };
+/** Removes the options that a script mentions, so that no check judges a value that the script replaces. */
+function withUnknownOptions(daemon: ImportedDaemon, doubts: readonly Doubt[]): ImportedDaemon {
+  const { target, definedIn = "" } = daemon;
+  if (target.role !== "ensemble" || doubts.length === 0) return daemon;
+  const mentioned = doubts.flatMap(({ names = [] }) => [...names]);
+  const unknown = new Set(mentioned.filter((name) => target.options.has(name) || isServerKey(name)));
+  // Another script or version can give the server its client port.
+  if (doubts.some(hidesDefaults) && !daemon.options.has("clientPort")) unknown.add("clientPort");
+
+  const options = new Map(daemon.options);
+  const unused = [...daemon.unused];
+  for (const name of unknown) {
+    const given = options.get(name);
+    if (given !== undefined && target.stateDirectories.includes(name))
+      options.set(name, { ...given, text: unknownDirectory });
+    else options.delete(name);
+    unused.push(unknownValue(target, name, nameOf(definedIn), "may come from a script or a missing file"));
+  }
+  return { ...daemon, options, unused };
 }

@@ -1,7 +1,7 @@
 // Rewrites a Compose service as one of an image that mesosc has data on, with unknown values for what its files don't show.
 import type { Version } from "../../../compiler/catalog/version.ts";
 import type { DaemonTarget, ImageFacts, Targets } from "../../../compiler/targets/target.ts";
-import { effectiveVariables, hostPathOf } from "../../hosts/containers/contained-service.ts";
+import { effectiveVariables, hostPathOf, variablesOfImage } from "../../hosts/containers/contained-service.ts";
 import { findImage, parseImage, withVersion } from "../../hosts/containers/container-images.ts";
 import { containerIn, copiedDirectory, type Container } from "../../hosts/containers/docker-run.ts";
 import type { Unused } from "../../hosts/daemon-arguments.ts";
@@ -10,10 +10,14 @@ import type { ServiceDefinition } from "../../hosts/init/service-definition.ts";
 import { unknownText } from "../../hosts/syntax/shell-words.ts";
 import { expandText } from "../../hosts/syntax/shell.ts";
 import type { HostReader, PlainContainer } from "./read-host.ts";
+import { findScriptDoubts, findServiceDoubts } from "./find-doubts.ts";
+import { hidesDefaults, type Doubt } from "../../hosts/containers/doubt.ts";
+import { isServerKey } from "../../../compiler/record/server-line.ts";
 
 export interface KnownService {
   readonly service: ServiceDefinition;
   readonly container: PlainContainer;
+  readonly doubts: readonly Doubt[];
 }
 
 /** Undefined if the service resembles no known image. */
@@ -29,38 +33,45 @@ export function knownService(
   const isKnown = findImage(container.image, targets) !== undefined;
   const named = isKnown ? container.image : similarImage(written, container, targets);
   const image = named === undefined ? undefined : withStatedVersion(named, stated, targets);
-  const facts = image === undefined ? undefined : findImage(image, targets)?.facts;
-  if (image === undefined || facts === undefined) return undefined;
+  const known = image === undefined ? undefined : findImage(image, targets);
+  if (image === undefined || known === undefined) return undefined;
+  const { facts } = known;
 
   // A script that replaces the command of a ZooKeeper image usually ends with that command.
   const command = commandOf(container);
   const replacesScript = facts.writes !== undefined && command !== "";
   if (replacesScript && isClient(command)) return withoutDaemon(written);
-  const doubt = isKnown
-    ? (doubtAbout(written, container, replacesScript, files) ?? unseenConfiguration(facts, container, files))
-    : `the image is only assumed to work like ${image}`;
+  const keptFiles = findKeptFiles(facts, container, files);
+  const mountsConfiguration = keptFiles.mountsConfiguration === true;
+  const guess: Doubt = { cause: "guessed-image", reason: `the image is only assumed to work like ${image}` };
+  const doubts = [
+    ...(isKnown ? [] : [guess]),
+    ...(replacesScript ? findScriptDoubts(container, facts, files, mountsConfiguration) : []),
+    ...findServiceDoubts(written, container, files),
+    ...findUnreadConfiguration(facts, container, files),
+  ].map((doubt) => withOnlySettings(doubt, facts, container, known.target));
   const given = words.slice(2, words.length - container.words.length - 1);
   const options = given.filter((word) => !replacesScript || !word.startsWith("--entrypoint="));
   const mountsIdFile = pathOnHost(idFileOf(facts)?.path ?? "", facts, container, files) !== undefined;
-  const fromFiles = variablesFromFiles(facts, container);
-  const unknown = [...unknownVariables(facts, container, doubt !== undefined, mountsIdFile), ...fromFiles].map(
+  const computed = [...variablesFromFiles(facts, container), ...variablesFromScript(doubts)];
+  const unknown = [...unknownDefaults(facts, container, doubts, mountsIdFile), ...computed].map(
     (name) => `--env=${name}=${unknownText}`,
   );
   const service = {
     ...written,
     commands: [["docker", "run", ...options, ...unknown, image, ...(replacesScript ? [] : container.words)]],
-    unused: [...(written.unused ?? []), ...(doubt === undefined ? [] : [unseenSettings(written, doubt)])],
+    unused: [...(written.unused ?? []), ...doubts.slice(0, 1).map((doubt) => unseenSettings(written, doubt))],
   };
   const memory = given.findLast((word) => word.startsWith("--memory="))?.slice("--memory=".length);
   return {
     service,
     container: {
-      variables: new Map([...container.environment, ...fromFiles.map((name) => [name, unknownText] as const)]),
+      variables: new Map([...container.environment, ...computed.map((name) => [name, unknownText] as const)]),
       memory,
       mountsIdFile,
-      isComplete: doubt === undefined,
-      ...findKeptFiles(facts, container, files),
+      ...keptFiles,
     },
+    doubts,
   };
 }
 
@@ -108,7 +119,8 @@ function findKeptFiles(
 function withoutDaemon(written: ServiceDefinition): KnownService {
   return {
     service: { ...written, commands: [] },
-    container: { variables: new Map(), memory: undefined, mountsIdFile: false, isComplete: false },
+    container: { variables: new Map(), memory: undefined, mountsIdFile: false },
+    doubts: [],
   };
 }
 
@@ -117,37 +129,46 @@ function commandOf({ entryPoint = "", words }: Container): string {
 }
 
 const startsServer = /zkServer\.sh|zookeeper-server-start|\/run(?:\.sh)?\b/;
-const usualCommand = /^(?:\S*entrypoint\.sh )?\S*(?:zkServer\.sh start-foreground|docker\/run|zookeeper\/run\.sh)$/;
 
 function isClient(command: string): boolean {
   return /zkCli|zookeeper-shell|\bcub /.test(command) && !startsServer.test(command);
 }
 
-/** Why the daemon can have settings that the files don't show. */
-function doubtAbout(
-  { compose, doubt }: ServiceDefinition,
-  container: Container,
-  replacesScript: boolean,
-  files: NodeFiles,
-): string | undefined {
-  if (replacesScript && !usualCommand.test(commandOf(container))) return "it has its own command";
-  if (container.environmentFiles.some((path) => files.resolve(path) === undefined)) return "an `env_file` is missing";
-  const key = compose?.keys.find(({ name }) => /^(?:build|configs|volumes_from)$/.test(name));
-  return key === undefined ? doubt : `it uses \`${key.name}\``;
+/** Reduces the words of a script to those that name a setting. */
+function withOnlySettings(doubt: Doubt, facts: ImageFacts, container: Container, target: DaemonTarget): Doubt {
+  if (doubt.names === undefined) return doubt;
+  const ofImage = variablesOfImage(facts);
+  const isVariable = (name: string): boolean =>
+    ofImage.has(name) || container.environment.has(name) || /^ZOO_CFG_|JVMFLAGS$|^KAFKA_\w*OPTS$/.test(name);
+  // Options such as `log_dir` exist only in a cluster file.
+  const isOption = (name: string): boolean => target.options.has(name) && !name.includes("_");
+  const isSetting = (name: string): boolean =>
+    name === "myid" || isServerKey(name) || isOption(name) || isVariable(name);
+  const names = new Set([...doubt.names].filter(isSetting));
+  if (names.has("myid")) names.add(idFileOf(facts)?.variable ?? "myid");
+  return { ...doubt, names };
 }
 
-function unseenSettings({ compose, file = "" }: ServiceDefinition, doubt: string): Unused {
-  const reason = `the service may have more settings, because ${doubt}`;
+/** The directory of the configuration file keeps its default, so that the daemon is still recognized. */
+function variablesFromScript(doubts: readonly Doubt[]): readonly string[] {
+  const names = doubts.flatMap((doubt) => [...(doubt.names ?? [])]);
+  return names.filter((name) => /^[A-Z]/.test(name) && name !== "ZOO_CONF_DIR" && name !== "ZOOCFGDIR");
+}
+
+function unseenSettings({ compose, file = "" }: ServiceDefinition, doubt: Doubt): Unused {
+  const reason = `the service may have more settings, because ${doubt.reason}`;
   return { names: [compose?.name ?? ""], file, reason };
 }
 
 /** The image writes its configuration only if the host's directory doesn't have one. */
-function unseenConfiguration(facts: ImageFacts, container: Container, files: NodeFiles): string | undefined {
-  if (hostPathOf(facts.template ?? "", container) !== undefined) return "the template of its configuration is mounted";
+function* findUnreadConfiguration(facts: ImageFacts, container: Container, files: NodeFiles): Iterable<Doubt> {
+  const cause = "unread-configuration";
+  if (hostPathOf(facts.template ?? "", container) !== undefined)
+    yield { cause, reason: "the template of its configuration is mounted" };
   const [configuration = ""] = Object.keys(facts.writes ?? {});
   const path = pathOnHost(configuration, facts, container, files);
   const isMissing = path !== undefined && files.resolve(path.replace(copiedDirectory, "")) === undefined;
-  return isMissing ? "its configuration is mounted from the host" : undefined;
+  if (isMissing) yield { cause, reason: "its configuration is mounted from the host" };
 }
 
 /** Undefined if the file isn't mounted, or is in a named volume, which starts empty. */
@@ -161,19 +182,16 @@ function expandPath(path: string, facts: ImageFacts, { environment }: Container,
 }
 
 /** The variables whose defaults may not apply: those for the server's ID and for the list of servers. */
-function unknownVariables(
+function unknownDefaults(
   facts: ImageFacts,
   container: Container,
-  hasDoubt: boolean,
+  doubts: readonly Doubt[],
   mountsIdFile: boolean,
 ): readonly string[] {
-  const id = idFileOf(facts)?.variable;
-  const command = commandOf(container);
-  const names = [...(hasDoubt || mountsIdFile ? [id] : []), ...(hasDoubt ? [listVariableOf(facts)] : [])];
-  const isComputed = (name: string): boolean => command.includes(name) || (name === id && command.includes("myid"));
-  return names
-    .filter((name) => name !== undefined)
-    .filter((name) => !container.environment.has(name) || isComputed(name));
+  const hasDoubt = doubts.some(hidesDefaults);
+  const id = hasDoubt || mountsIdFile ? idFileOf(facts)?.variable : undefined;
+  const list = hasDoubt ? listVariableOf(facts) : undefined;
+  return [id, list].filter((name) => name !== undefined).filter((name) => !container.environment.has(name));
 }
 
 /** Where the image writes `myid`, and from which variable. */

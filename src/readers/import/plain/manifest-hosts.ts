@@ -19,6 +19,7 @@ import { unknownServers } from "../../hosts/syntax/placeholders.ts";
 import { nodeNameOf, readHost, readMounted, type HostReader, type PlainHost } from "./read-host.ts";
 import { myidMountPath, isRenderedManifest, zooCfgMountPath, recognizeFile } from "./recognize.ts";
 import { joinPath } from "./paths.ts";
+import { findKustomizeFiles } from "./kustomize.ts";
 
 interface Directory {
   readonly reader: HostReader;
@@ -67,14 +68,14 @@ function readTogether(
     read,
     mounted: (embedded) => withEmbeddedFiles(store, embedded, read),
   };
-  const patches = listPatches(folder, reader);
+  const { bases, patches } = findKustomizeFiles(folder, reader.files);
   const { configMaps, containers } = readMounted(paths[0] ?? folder, store, reader.files, () => {
     const files = createNodeFiles(store);
     const resources = paths.flatMap((path) => parseResources(`/${nameOf(path)}`, files));
     const all = resources.filter(({ kind }) => kind === "ConfigMap").map(readConfigMap);
     const index = indexConfigMaps(all);
     const found = findWorkloads(resources).flatMap((each) =>
-      readContainers(each, index, patches.has(nameOf(each.resource.file))),
+      readContainers(each, index, patches.has(pathOf(each.resource))),
     );
     return { configMaps: all, containers: found };
   });
@@ -87,22 +88,18 @@ function readTogether(
   const replicas = groupIntoProjects(containers).flatMap((project) => listReplicas(project, daemons, directory));
 
   // Only now is it known which files of the ConfigMaps no daemon has read.
-  const opaque = containers.filter((each) => daemons.get(each)?.container?.isComplete !== true);
+  const opaque = containers.filter((each) => daemons.get(each)?.doubts?.length !== 0);
   const users = new Map(opaque.flatMap((user) => user.sources.map((configMap) => [configMap, user] as const)));
   const loose = configMaps.filter(isChecked).flatMap((each) => readUnusedFiles(each, users.get(each), directory));
   const unread = selected.filter((each) => !daemons.has(each) && seemsToRunDaemon(each.service));
-  return withUnreadServices([...replicas, ...loose], unread, directory);
+  const hosts = [...replicas, ...loose].map((host) => (bases.has(host.path) ? markAsBase(host) : host));
+  return withUnreadServices(hosts, unread, directory);
 }
 
 type Daemons = ReadonlyMap<PodContainer, PlainHost>;
 
-/** The names of the files that Kustomize merges into other manifests. */
-function listPatches(folder: string, { files }: HostReader): ReadonlySet<string> {
-  const text = ["yaml", "yml"]
-    .map((ending) => files.peek(joinPath(folder, `kustomization.${ending}`)) ?? "")
-    .join("\n");
-  const sections = text.split(/^(?=\w)/m).filter((section) => section.startsWith("patches"));
-  return new Set(sections.flatMap((section) => section.split(/[\s/"',[\]]+/)));
+function markAsBase(host: PlainHost): PlainHost {
+  return { ...host, doubts: [...(host.doubts ?? []), { cause: "base", reason: "Kustomize can change its manifest" }] };
 }
 
 /** If two files declare the same workload, the directory has alternatives, and each file stands alone. */

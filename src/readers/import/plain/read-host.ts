@@ -12,6 +12,7 @@ import type { MountedStore } from "./mounts.ts";
 import type { RecognizedInput, RoleGuess } from "./recognize.ts";
 import type { PlainFiles } from "./plain-files.ts";
 import type { Setting } from "../../hosts/syntax/traced.ts";
+import type { Doubt } from "../../hosts/containers/doubt.ts";
 
 /** A host or a container. The `file` of each option is an absolute path, or empty for the default of a package. */
 export interface PlainHost {
@@ -31,6 +32,8 @@ export interface PlainHost {
   /** The hosts of one workload share this object. */
   readonly replicas?: Replicas;
   readonly container?: PlainContainer;
+  /** Why its settings can differ from what the files show. Checks ask `lint/certainty.ts` instead. */
+  readonly doubts?: readonly Doubt[];
   /** Set if a daemon was inferred from the names of the files in a directory. */
   readonly guessedRole?: RoleGuess | undefined;
   readonly compose?: ComposeFacts;
@@ -90,8 +93,6 @@ export interface PlainContainer {
   /** The paths in the container of the files that the image writes only once, if they outlive the container. */
   readonly keptIdFile?: string | undefined;
   readonly keptConfiguration?: string | undefined;
-  /** Whether the files show everything that configures the daemon. */
-  readonly isComplete: boolean;
   /** Its mounts, ports, health checks and names. */
   readonly facts?: ContainerFacts | undefined;
   /** All containers that start together, including this one. The hosts of a project share one array. */

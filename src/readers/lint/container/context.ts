@@ -8,12 +8,12 @@ import { isAddress, shortName } from "../../import/nodes/host-names.ts";
 import type { PlainEnsemble } from "../../import/plain/ensembles.ts";
 import type { Server } from "../../import/plain/server-lines.ts";
 import { locateDaemon, locateText, type Subject } from "../locate.ts";
+import { certaintyOf, certaintyOfVariable } from "../certainty.ts";
+import { imageOf } from "../variables.ts";
 
 export interface ContainedServer extends Server, Subject {
   readonly facts: ContainerFacts;
   readonly ensemble: PlainEnsemble;
-  /** Whether the files show everything that configures the server. */
-  readonly isComplete: boolean;
 }
 
 export function listContainedServers(
@@ -22,23 +22,25 @@ export function listContainedServers(
 ): readonly ContainedServer[] {
   return ensembles.flatMap((ensemble) =>
     ensemble.servers.flatMap((server) => {
-      const { facts, isComplete = false } = server.host.container ?? {};
-      return facts === undefined ? [] : [{ ...server, sourceOf, facts, ensemble, isComplete }];
+      const { facts } = server.host.container ?? {};
+      return facts === undefined ? [] : [{ ...server, sourceOf, facts, ensemble }];
     }),
   );
 }
 
 /** Undefined if the option isn't set, and `unknownText` if the files don't show its value. */
-export function readSetting({ daemon }: Server, option: string): string | undefined {
-  const isUnknown = daemon.unused.some(({ names, because }) => because === "unknown" && names.includes(option));
-  const text = daemon.options.get(option)?.text ?? daemon.environment.get(option);
-  return isUnknown || text?.includes(unknownText) === true ? unknownText : text;
+export function readSetting(server: Server, option: string): string | undefined {
+  const text = server.daemon.options.get(option)?.text ?? server.daemon.environment.get(option);
+  return certaintyOf(server, option) === "unknown" || text?.includes(unknownText) === true ? unknownText : text;
 }
 
 /** The values of the variables that can pass options to the JVM, such as those of an agent or of JMX. */
-export function listJvmVariables({ facts }: ContainedServer): readonly string[] {
-  const passed = facts.variables.filter(({ origin }) => /JMX|JOLOKIA|OPTS|OPTIONS|FLAGS|ARGS/.test(origin.name.text));
-  return passed.map(({ text }) => text);
+export function listJvmVariables({ host, daemon }: ContainedServer): readonly string[] {
+  const variables = host.container?.variables ?? new Map<string, string>();
+  const names = [...variables.keys(), imageOf(daemon)?.jvmVariable ?? "JVMFLAGS"];
+  return names
+    .filter((name) => /JMX|JOLOKIA|OPTS|OPTIONS|FLAGS|ARGS/.test(name))
+    .map((name) => (certaintyOfVariable(host, name) === "unknown" ? unknownText : (variables.get(name) ?? "")));
 }
 
 /** The names under which a container can be declared, from the most to the least specific. */

@@ -24,7 +24,6 @@ interface Request {
 }
 
 export function* checkHealthChecks(server: ContainedServer, assumptions: Assumptions): Iterable<Diagnostic> {
-  if (!server.isComplete) return;
   for (const check of server.facts.healthChecks ?? []) {
     for (const request of listRequests(check, server)) yield* checkRequest(request, server);
     if (check.kind === "command") yield* checkCommands(join(check.words, " "), server, assumptions);

@@ -19,7 +19,7 @@ export interface Listeners {
 }
 
 export const findListeners = memoize((server: ContainedServer): Listeners => {
-  const { daemon, lines, isComplete } = server;
+  const { daemon, lines } = server;
   const ownLines = lines.filter(({ id }) => daemon.id === undefined || id === daemon.id || lines.length === 1);
   const enabled = daemon.target.ports.filter((port) => mayBeEnabled(port, server));
   const readPorts = (ports: readonly PortFacts[]): readonly string[] =>
@@ -32,13 +32,13 @@ export const findListeners = memoize((server: ContainedServer): Listeners => {
   const inJvm = listJvmVariables(server).flatMap((text) =>
     text.includes(unknownText) ? unknownText : (text.match(/\b\d{2,5}\b/g)?.filter(parsePort) ?? []),
   );
-  const clientPorts = (isComplete ? parsePorts(forClients) : undefined) ?? [];
+  const clientPorts = parsePorts(forClients) ?? [];
   const ports = parsePorts([...forClients, ...readPorts(enabled), ...forPeers, ...inJvm]);
   const address = readSetting(server, "clientPortAddress") ?? (ownLines.length === 1 ? ownLines[0]?.client?.host : "");
   const isSpecific = address !== undefined && address !== "" && address !== unknownText && !isWildcard(address);
   return {
     clientPorts,
-    clientAddress: isSpecific && isComplete ? address.toLowerCase() : undefined,
+    clientAddress: isSpecific ? address.toLowerCase() : undefined,
     ports: clientPorts.length === 0 || !server.isListKnown ? undefined : ports && new Set(ports),
   };
 });

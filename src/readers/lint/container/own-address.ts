@@ -19,10 +19,12 @@ import { locateOptionOrDaemon, locateOptionPart, type Subject } from "../locate.
 import { howToSet } from "../spelling.ts";
 import { isOwnHost, readSetting, type ContainedServer } from "./context.ts";
 import { findListeners } from "./listeners.ts";
+import { certaintyOf } from "../certainty.ts";
+import { serverKey } from "../../../compiler/record/server-line.ts";
 
 export function* checkBoundAddresses(server: ContainedServer): Iterable<Diagnostic> {
   const { name, network } = server.facts;
-  if (!server.isComplete || network?.mode !== "own") return;
+  if (network?.mode !== "own" || certaintyOf(server, serverKey("N")) === "unknown") return;
   const line = findOwnLine(server);
   const bindsLine = (readSetting(server, "quorumListenOnAllIPs") ?? "false").toLowerCase() === "false";
   if (line !== undefined && bindsLine && isForeign(line.host, network, server))

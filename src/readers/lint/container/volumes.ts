@@ -10,6 +10,7 @@ import { finding } from "../finding.ts";
 import { locateDaemon } from "../locate.ts";
 import { imageOf } from "../variables.ts";
 import { locateOrDaemon, type ContainedServer } from "./context.ts";
+import { certaintyOf } from "../certainty.ts";
 
 interface DataDirectory {
   readonly path: string;
@@ -22,7 +23,8 @@ interface DataDirectory {
 
 export function* checkVolumes(server: ContainedServer): Iterable<Diagnostic> {
   const { name, mounts } = server.facts;
-  if (!server.isComplete || mounts === undefined || mounts.some(({ target }) => !isKnownPath(target.text))) return;
+  if (["dataDir", "dataLogDir"].some((option) => certaintyOf(server, option) === "unknown")) return;
+  if (mounts === undefined || mounts.some(({ target }) => !isKnownPath(target.text))) return;
   const directories = findDataDirectories(server, mounts);
   const kept = directories.find(isKept);
   const lost = directories.filter((each) => !isKept(each));

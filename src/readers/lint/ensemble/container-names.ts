@@ -10,11 +10,15 @@ import { isValidLine, namesHost, type Server, type ServerLine } from "../../impo
 import { finding } from "../finding.ts";
 import { locateNames } from "../locate.ts";
 import { nameOf, spanOfLine, type EnsembleContext } from "./context.ts";
+import { certaintyOf } from "../certainty.ts";
+import { serverKey } from "../../../compiler/record/server-line.ts";
 
 export function* checkContainerNames(context: EnsembleContext): Iterable<Diagnostic> {
   const { servers, subjectOf } = context;
-  const isInProject = ({ host }: Server): boolean =>
-    host.container?.isComplete === true && host.path === servers[0].host.path;
+  const isInProject = (server: Server): boolean =>
+    server.host.container !== undefined &&
+    certaintyOf(server, serverKey("N")) !== "unknown" &&
+    server.host.path === servers[0].host.path;
   if (servers.length < 2 || !servers.every(isInProject)) return;
   if (servers.some((server) => locateNames(subjectOf(server), ["network_mode", "net"]) !== undefined)) return;
   yield* loopbackPeers(context);

@@ -19,6 +19,8 @@ import { locateOption, locateOptionOrDaemon, type Place, type Subject } from "..
 import { isKnownOption } from "../unread-options.ts";
 import { findListFault, reportListFault } from "./list-separators.ts";
 import { faultFacts, newerSyntaxWords, type FaultWords } from "./server-faults.ts";
+import { certaintyOfVariable } from "../certainty.ts";
+import { imageOf } from "../variables.ts";
 
 interface LineContext {
   readonly server: Server;
@@ -166,7 +168,10 @@ function* checkSeveralAddresses({ server, subject, assumptions }: LineContext): 
   // `checkValue` reports the versions that have no such flag.
   if (judgeVersions(daemon, assumptions, (has) => !has("has-one-address-per-server")) === undefined) return;
   const hasUnknownFlags = daemon.unused.some(({ because }) => because === "unknown");
-  const areFlagsKnown = host.container?.isComplete === true && !hasUnknownFlags;
+  const areFlagsKnown =
+    host.container !== undefined &&
+    certaintyOfVariable(host, imageOf(daemon)?.jvmVariable ?? "") === "known" &&
+    !hasUnknownFlags;
   const isInFile = daemon.written.properties.has(enabling);
   yield finding(serverLineInvalid, locateOptionOrDaemon(subject, line.key).value, {
     message: `\`${line.key}\` has several addresses, so ZooKeeper doesn't start without the JVM flag \`${flag}\``,

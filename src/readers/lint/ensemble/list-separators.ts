@@ -12,6 +12,7 @@ import { finding } from "../finding.ts";
 import { locateDaemon, locateNames, type Subject } from "../locate.ts";
 import { remindOfKeptConfiguration } from "../spelling.ts";
 import { imageOf } from "../variables.ts";
+import { certaintyOfImage } from "../certainty.ts";
 
 export interface ServerList {
   readonly variable: string;
@@ -27,8 +28,10 @@ export interface ListFault {
 }
 
 /** Undefined unless the image writes the server's lines from a variable. */
-export function findServerList({ host: { container }, daemon }: Server): ServerList | undefined {
-  const image = container?.isComplete === true && container.mountsConfiguration !== true ? imageOf(daemon) : undefined;
+export function findServerList({ host, daemon }: Server): ServerList | undefined {
+  const { container } = host;
+  const image =
+    certaintyOfImage(host) === "known" && container?.mountsConfiguration !== true ? imageOf(daemon) : undefined;
   const variable = (image && listVariableOf(image)) ?? "";
   const [text, syntax] = [container?.variables.get(variable), image?.lists?.[variable]];
   return text === undefined || text === "" || syntax === undefined ? undefined : { variable, text, syntax };

@@ -17,6 +17,7 @@ import { locateDaemon, locateId, locateText, type Subject } from "../locate.ts";
 import { variablesFor } from "../variables.ts";
 import { spanOfLine, type EnsembleContext } from "./context.ts";
 import { hasUsableList } from "./list-separators.ts";
+import { certaintyOf } from "../certainty.ts";
 
 interface Workload extends Replicas {
   readonly count: number;
@@ -71,7 +72,7 @@ function* listRunningWorkloads(context: EnsembleContext): Iterable<Workload> {
     if (count === undefined || count === 0) continue;
     const subject = context.subjectOf(server);
     const span = (written && locateText(subject, written)) ?? locateDaemon(subject);
-    const isCertain = server.host.container?.isComplete === true;
+    const isCertain = server.host.container !== undefined && certaintyOf(server, serverKey("N")) !== "unknown";
     yield { ...replicas, count, server, subject, span, isCertain, isOnlyWorkload: serversByWorkload.size === 1 };
   }
 }
@@ -141,13 +142,12 @@ function reportMissingPods(workload: Workload, { outOfRange }: PodLines, context
 
 /** Reports replicas that all have the same ID, or that have none. */
 function* checkSharedId(workload: Workload): Iterable<Diagnostic> {
-  const { name, count, server, subject, span, isCertain } = workload;
+  const { name, count, server, subject, span } = workload;
   const { id } = server.daemon;
-  const { variables, mountsIdFile } = server.host.container ?? {};
+  const { variables } = server.host.container ?? {};
   const [idVariable] = variablesFor(server.daemon, "myid");
   const lacksIdVariable = idVariable !== undefined && variables?.has(idVariable) !== true;
-  // An image keeps the `myid` that an init container has written.
-  const isIdCertain = isCertain && mountsIdFile !== true;
+  const isIdCertain = server.host.container !== undefined && certaintyOf(server, "myid") === "known";
   const help = suggestDistinctIds(workload, idVariable);
   const related = [{ span, message: "each replica is a server" }];
   if (id !== undefined) {

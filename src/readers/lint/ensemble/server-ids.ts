@@ -12,12 +12,13 @@ import { traceBack } from "../../hosts/syntax/trace-back.ts";
 import { withoutPlaceholders } from "../../hosts/syntax/placeholders.ts";
 import { ownLine, type Server } from "../../import/plain/server-lines.ts";
 import { finding } from "../finding.ts";
-import { locateDaemon, locateId, locateNames } from "../locate.ts";
+import { locateDaemon, locateId } from "../locate.ts";
 import { remindOfKeptConfiguration, spellVariable } from "../spelling.ts";
 import { variablesFor } from "../variables.ts";
 import { nameOf, spanOfLine, type EnsembleContext } from "./context.ts";
 import { findServerList, hasUsableList, type ServerList } from "./list-separators.ts";
 import { isReplica } from "./replicas.ts";
+import { certaintyOfVariable } from "../certainty.ts";
 
 interface WrittenId {
   readonly server: Server;
@@ -138,19 +139,15 @@ function* missingFile(server: Server, { servers, ids, subjectOf }: EnsembleConte
   });
 }
 
-/** The keys of a service that can provide the ID in another way. */
-const otherSources = ["env_file", "entrypoint", "command", "build", "configs"];
-
 function* missingVariable(server: Server, { servers, ids, subjectOf }: EnsembleContext): Iterable<Diagnostic> {
   const { id } = server.daemon;
   const [variable] = variablesFor(server.daemon, "myid");
   const { compose, container } = server.host;
-  if (variable === undefined || compose === undefined) return;
-  const mentionsFile = compose.words.some((word) => word.includes("myid"));
-  if (mentionsFile || locateNames(subjectOf(server), otherSources) !== undefined) return;
+  if (variable === undefined || compose === undefined || container === undefined) return;
+  if (compose.words.some((word) => word.includes("myid"))) return;
   // The variable can come from the environment in which Compose runs.
-  if ((container?.variables.get(variable) ?? "") !== "" || compose.unsetVariables.has(variable)) return;
-  if (server.host.container?.isComplete === false || (id !== undefined && id === ids.get(server))) return;
+  if ((container.variables.get(variable) ?? "") !== "" || compose.unsetVariables.has(variable)) return;
+  if (certaintyOfVariable(server.host, variable) === "unknown" || (id !== undefined && id === ids.get(server))) return;
   // A directory of the host can have the file already, so this is only suspicious if another server has an ID.
   const mayHaveFile = server.host.container?.mountsIdFile === true;
   if (mayHaveFile && servers.every(({ daemon }) => daemon.id === undefined)) return;

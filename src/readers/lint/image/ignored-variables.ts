@@ -37,6 +37,10 @@ export function* ignoredVariables(
   const shown = subject.daemon.container?.image.replaceAll(unknownText, "…") ?? "";
   const own = variablesOfImage(image);
   for (const name of container.variables.keys()) {
+    const isForScript = subject.host.doubts?.some(
+      ({ names, reads }) => names?.has(name) === true || reads?.has(name) === true,
+    );
+    if (isForScript === true) continue;
     const ignored = ignoresVariable(image, name)
       ? explainOtherTag(subject, name, image)
       : own.has(name)

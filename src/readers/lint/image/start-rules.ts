@@ -9,7 +9,6 @@ import { firstOfEach } from "../../../support/group-by.ts";
 import { effectiveVariables, isSwitchOn } from "../../hosts/containers/contained-service.ts";
 import { ignoresVariable } from "../../hosts/containers/container-images.ts";
 import { hasForm, splitList } from "../../hosts/containers/image-lists.ts";
-import { unknownText } from "../../hosts/syntax/shell-words.ts";
 import { listVariableOf } from "../../import/plain/known-service.ts";
 import type { PlainContainer } from "../../import/plain/read-host.ts";
 import type { Assumptions } from "../assumptions.ts";
@@ -18,6 +17,7 @@ import { finding } from "../finding.ts";
 import { locateDaemon, locateNames, type Subject } from "../locate.ts";
 import { isParsedKey, optionNamed } from "../options.ts";
 import { spellVariable } from "../spelling.ts";
+import { certaintyOfVariable } from "../certainty.ts";
 
 interface Fault {
   readonly code: Code;
@@ -181,7 +181,7 @@ function isSet(name: string, environment: Environment): boolean {
 function isUnknown(name: string, environment: Environment): boolean {
   // The shell that runs Compose can supply a value that the files lack.
   const mayBeInherited = environment.subject.host.compose?.unsetVariables.has(name) === true;
-  return mayBeInherited || readVariable(name, environment).includes(unknownText);
+  return mayBeInherited || certaintyOfVariable(environment.subject.host, name) === "unknown";
 }
 
 function quote(text: string): string {

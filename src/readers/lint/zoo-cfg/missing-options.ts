@@ -8,6 +8,7 @@ import { locateDaemon, locateOption, locateText } from "../locate.ts";
 import { howToSet, needsMount, spellName } from "../spelling.ts";
 import { imageVariables, requiresVariableFor } from "../variables.ts";
 import type { Configuration, Release } from "./configuration.ts";
+import { certaintyOfImage } from "../certainty.ts";
 
 /** The values are those of ZooKeeper's sample file, except for the directory. */
 const suggestions = new Map([
@@ -63,7 +64,7 @@ function isSwallowed({ daemon }: Configuration, option: string): boolean {
 function* missingClientPort(configuration: Configuration, mayBeEmbedded: boolean): Iterable<Diagnostic> {
   const { lacks, judge, daemon, host, lines } = configuration;
   // The image exits before ZooKeeper reads the file, which `start-rules.ts` reports.
-  if (host.container?.isComplete === true && requiresVariableFor(daemon, "clientPort")) return;
+  if (certaintyOfImage(host) === "known" && requiresVariableFor(daemon, "clientPort")) return;
   const own = lines.filter(({ id }) => id === daemon.id);
   // The checks of the server list report an invalid line, and a client port that the version doesn't support there.
   if ((own.length > 0 ? own : lines).some(({ client, faults }) => client !== undefined || faults.length > 0)) return;

@@ -20,6 +20,7 @@ import { withoutSubstitutions } from "../../syntax/placeholders.ts";
 import { expandReferences, readVariables } from "./variables.ts";
 import { readVolumes } from "./volumes.ts";
 import type { Pod, Workload } from "./workloads.ts";
+import type { Doubt } from "../doubt.ts";
 
 export interface PodContainer {
   readonly workload: Workload;
@@ -68,10 +69,10 @@ function readContainer(
     ...(memory === undefined ? [] : [memory]),
     ...(usesHostNetwork ? [setting("key", "network_mode", traceKey(pod, "hostNetwork") ?? "")] : []),
   ];
-  const doubt = [
-    isPatch && "it is a patch for Kustomize",
-    variables.hasUnknownSource && "it has variables from a Secret or from another manifest",
-  ].find((each) => each !== false);
+  const doubts: Doubt[] = [];
+  if (isPatch) doubts.push({ cause: "unread-options", reason: "it is a patch for Kustomize" });
+  if (variables.hasUnknownSource)
+    doubts.push({ cause: "unread-variables", reason: "it has variables from a Secret or from another manifest" });
   const { name, file } = resource;
   const common = {
     name,
@@ -89,7 +90,7 @@ function readContainer(
     network: describeNetwork(each, usesHostNetwork),
   }));
   const rest = [...command.slice(1), ...words];
-  const service = toService({ name, file, options, image, words: rest, keys, doubt, hosts: [], facts: common });
+  const service = toService({ name, file, options, image, words: rest, keys, doubts, hosts: [], facts: common });
   return { workload, service, files: volumes.files, sources: [...variables.sources, ...volumes.sources], facts };
 }
 

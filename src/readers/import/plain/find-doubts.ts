@@ -1,0 +1,62 @@
+// Finds the reasons for which the settings of a container with a known image can differ from what its files show.
+import type { ImageFacts } from "../../../compiler/targets/target.ts";
+import { collectedPathOf } from "../../hosts/containers/contained-service.ts";
+import type { Container } from "../../hosts/containers/docker-run.ts";
+import type { Doubt } from "../../hosts/containers/doubt.ts";
+import {
+  findConfigurationChange,
+  imageScript,
+  listMentions,
+  readStartScript,
+  serverScript,
+} from "../../hosts/containers/start-script.ts";
+import type { NodeFiles } from "../../hosts/files/node-files.ts";
+import type { ServiceDefinition } from "../../hosts/init/service-definition.ts";
+
+export function* findServiceDoubts(
+  { compose, doubts = [] }: ServiceDefinition,
+  container: Container,
+  files: NodeFiles,
+): Iterable<Doubt> {
+  if (container.environmentFiles.some((path) => files.resolve(path) === undefined))
+    yield { cause: "unread-variables", reason: "an `env_file` is missing" };
+  for (const { name } of compose?.keys ?? []) {
+    const reason = `it uses \`${name}\``;
+    if (name === "build") yield { cause: "guessed-image", reason };
+    if (name === "configs" || name === "volumes_from") yield { cause: "unread-options", reason };
+  }
+  yield* doubts;
+}
+
+const usualCommand = /^(?:\S*entrypoint\.sh )?\S*(?:zkServer\.sh start-foreground|docker\/run|zookeeper\/run\.sh)$/;
+
+/** For a container whose command replaces that of the image. `mountsConfiguration` is set if the image needn't write that file. */
+export function* findScriptDoubts(
+  container: Container,
+  image: ImageFacts,
+  files: NodeFiles,
+  mountsConfiguration: boolean,
+): Iterable<Doubt> {
+  const { entryPoint = "", words, environment } = container;
+  const script = readStartScript([entryPoint, ...words], environment, (inside) => {
+    const path = collectedPathOf(inside, container);
+    return path === undefined ? undefined : files.read(path);
+  });
+  if (usualCommand.test(script.text.trim())) return;
+  yield { cause: "script", reason: "it has its own command", names: listMentions(script), reads: script.reads };
+
+  const runsImageScript = imageScript.test(script.text);
+  if (!script.isWhole || !(runsImageScript || serverScript.test(script.text))) {
+    yield { cause: "unread-script", reason: "the text of its start script isn't available" };
+    return;
+  }
+  // The images with start rules configure the server in their command, and the others in their entry point.
+  const isConfiguredBefore = image.rules === undefined && (entryPoint === "" || mountsConfiguration);
+  const change = findConfigurationChange(script);
+  // A file that exists when the image's script starts keeps that script from writing its own.
+  const hasOwnFile = change === "replaces" || (change === "appends" && !isConfiguredBefore && !mountsConfiguration);
+  if (hasOwnFile || !(runsImageScript || isConfiguredBefore))
+    yield { cause: "unread-configuration", reason: "its start script provides the configuration" };
+  else if (change === "edits")
+    yield { cause: "edited-configuration", reason: "its start script edits the configuration" };
+}

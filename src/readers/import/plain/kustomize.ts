@@ -1,0 +1,38 @@
+// Finds the manifests that Kustomize uses, because those aren't applied as they are written.
+import { listAt, parseResources, textAt } from "../../hosts/containers/kubernetes/resources.ts";
+import { textOf } from "../../hosts/containers/compose/yaml.ts";
+import { createNodeFiles, normalize, storeOf } from "../../hosts/files/node-files.ts";
+import { tryTo } from "../../../support/try-to.ts";
+import { folderOf, joinPath } from "./paths.ts";
+import type { PlainFiles } from "./plain-files.ts";
+
+/** Absolute paths. */
+export interface KustomizeFiles {
+  /** An overlay in any directory, or even in another repository, can change these. */
+  readonly bases: ReadonlySet<string>;
+  /** Kustomize merges these into other manifests. */
+  readonly patches: ReadonlySet<string>;
+}
+
+/** Reads the kustomization of a directory and that of its parent, which can list `zookeeper/statefulset.yaml`. */
+export function findKustomizeFiles(folder: string, files: PlainFiles): KustomizeFiles {
+  const [bases, patches] = [new Set<string>(), new Set<string>()];
+  for (const own of new Set([folder, folderOf(folder)])) {
+    const kustomization = readKustomization(own, files);
+    const listPaths = (...keys: readonly string[]): readonly string[] =>
+      keys
+        .flatMap((key) => listAt(kustomization, key))
+        .map((entry) => normalize(joinPath(own, textOf(entry) ?? textAt(entry, "path"))));
+    for (const path of listPaths("resources")) bases.add(path);
+    for (const path of listPaths("patches", "patchesStrategicMerge")) patches.add(path);
+  }
+  return { bases, patches };
+}
+
+function readKustomization(folder: string, files: PlainFiles): unknown {
+  const names = ["kustomization.yaml", "kustomization.yml", "Kustomization"];
+  const content = names.map((name) => files.peek(joinPath(folder, name))).find((text) => text !== undefined);
+  if (content === undefined) return undefined;
+  const path = "/kustomization.yaml";
+  return tryTo(() => parseResources(path, createNodeFiles(storeOf([{ kind: "file", path, content }])))[0]?.value);
+}
