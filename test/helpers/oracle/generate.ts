@@ -35,8 +35,12 @@ export function generateCluster(random: Random): Cluster {
       if (random.chance(25)) addRole(cluster, random, kind);
   }
   if (random.chance(20)) cluster.clients.push(`client billing at 10.32.0.0/24 { zk = ${mainName(cluster)}/billing }`);
-  if (random.chance(10))
-    cluster.clients.push(`client solr as search at 10.33.0.[1..2] { zk = ${mainName(cluster)}/search }`);
+  if (random.chance(10)) {
+    cluster.clients.push(
+      `client solr as search at 10.33.0.[1..2] { zk = ${mainName(cluster)}/search }`,
+      `client operators at 10.34.0.0/24 { uses = [${mainName(cluster)}] }`,
+    );
+  }
   if (random.chance(50)) cluster.roles = random.shuffle(cluster.roles);
   return cluster;
 }

@@ -132,6 +132,7 @@ function printRole(cluster: Cluster, role: Role): string {
   if (ids.length > 0)
     settings["ids"] = `{ ${ids.map(({ host, id }) => `${nameOf(cluster, host)}: ${id}`).join(", ")} }`;
   const overrides = role.overrides.map((each) => `on ${nameOf(cluster, each.host)} ${printBlock(each.settings)}`);
+  if (role.place === "amended") overrides.push("on * { environment { IN_OVERRIDE = yes } }");
   const environment = `environment { ROLE_TAG = ${tag}${role.place === "amended" ? "  IN_BASE = yes" : ""} }`;
   const block = printBlock(settings, environment, ...overrides);
 
@@ -144,7 +145,7 @@ function printRole(cluster: Cluster, role: Role): string {
 function printAmendment(cluster: Cluster, role: Role): string {
   if (role.place === "dropped") return `drop ${printHead(role)}`;
   const selector = printSelector(cluster, role.hosts, role.selectorStyle);
-  const block = "{ environment { drop IN_BASE } }";
+  const block = "{ environment { drop IN_BASE }  drop on * }";
   if (role.selectorStyle === "group")
     return `amend group ${role.tag}-nodes = ${selector}\namend ${printHead(role)} ${block}`;
   return `amend ${printHead(role)} on ${selector} ${block}`;

@@ -31,7 +31,7 @@ ensemble main on m[1..3] { group.1 = "1:2:3"  weight.1 = 2 }
   },
 });
 
-function* checkRule(ensemble: Ensemble, { settings, groups, needed }: QuorumRule): Iterable<Finding> {
+function* checkRule(ensemble: Ensemble, { settings, groups, needed, weightOf }: QuorumRule): Iterable<Finding> {
   const isWeight = ({ option }: Setting): boolean => needed.some((id) => option.name === `weight.${id}`);
   const span = settingSpan(settings.find(isWeight) ?? settings[0], ensemble);
   const title = roleTitle(ensemble);
@@ -56,5 +56,16 @@ function* checkRule(ensemble: Ensemble, { settings, groups, needed }: QuorumRule
   } else if (groups.length > 0 && groups.length % 2 === 0) {
     const label = describeEvenCount(groups.length, "groups");
     yield { span, message: `${title} has an even number of groups`, label, help: "use an odd number of groups" };
+  } else {
+    // With `1:4`, `2` and `3`, neither the servers 1 and 2 nor the servers 3 and 4 have a quorum.
+    const count = groups.flat().filter((id) => weightOf([id]) > 0).length;
+    const even = groups.find((ids) => weightOf(ids) % 2 === 0);
+    if (count % 2 === 1 || even === undefined) return;
+    yield {
+      span,
+      message: `${title} has an even number of voters, and the group ${even.join(":")} has an even number of votes`,
+      label: "a network partition can leave both sides without a quorum",
+      help: "give each group an odd number of votes",
+    };
   }
 }

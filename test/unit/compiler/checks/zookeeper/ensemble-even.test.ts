@@ -24,7 +24,7 @@ test.each([
 test.each([
   [4, 'group.1 = "1:2:3:4"  weight.4 = 0'],
   [4, 'group.1 = "1:2:3:4"  weight.1 = 2'],
-  [6, 'group.1 = "1:2"  group.2 = "3:4"  group.3 = "5:6"'],
+  [9, 'group.1 = "1:2:3"  group.2 = "4:5:6"  group.3 = "7:8:9"'],
   [2, 'oraclePath = "/o"'],
   [3, 'oraclePath = "/o"  observers = z3'],
 ])("%i servers with %s are accepted", (count, settings) => {
@@ -33,6 +33,8 @@ test.each([
 
 test.each([
   [2, 'group.1 = "1:2"  weight.1 = 2'],
+  [6, 'group.1 = "1:2"  group.2 = "3:4"  group.3 = "5:6"'],
+  [4, 'group.1 = "1:4"  group.2 = "2"  group.3 = "3"'],
   [8, 'group.1 = "1:2"  group.2 = "3:4"  group.3 = "5:6"  group.4 = "7:8"'],
   [4, 'group.1 = "1:2:3"  group.2 = "4"  weight.1 = 0  weight.2 = 0  weight.3 = 2  weight.4 = 0'],
 ])("%i servers with %s get a warning about the groups", (count, settings) => {
