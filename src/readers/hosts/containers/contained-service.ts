@@ -201,7 +201,7 @@ function scriptVariables(given: Variables, facts: ImageFacts | undefined): Varia
 }
 
 /** Maps a path in the container to the host. Returns undefined if the path isn't mounted. */
-export function hostPathOf(path: string, { mounts }: Container): string | undefined {
+export function hostPathOf(path: string, { mounts }: Pick<Container, "mounts">): string | undefined {
   const innermostFirst = [...mounts].sort(([left], [right]) => right.length - left.length);
   for (const [inside, outside] of innermostFirst) {
     if (path === inside || path.startsWith(`${inside}/`)) return outside + path.slice(inside.length);

@@ -1,5 +1,5 @@
 // Collects the text of a container's start script, and lists what it mentions. Nothing is evaluated.
-import { serverKey } from "../../../compiler/record/server-line.ts";
+import { isServerKey, serverKey } from "../../../compiler/record/server-line.ts";
 import { unknownText } from "../syntax/shell-words.ts";
 
 export interface StartScript {
@@ -7,7 +7,7 @@ export interface StartScript {
   readonly text: string;
   /** The variables that it reads. */
   readonly reads: ReadonlySet<string>;
-  /** False if it runs a file that can't be read. */
+  /** False if it runs a file that can't be read, or text that it computes. */
   readonly isWhole: boolean;
 }
 
@@ -16,6 +16,9 @@ export const imageScript =
   /(?<![\w./-])(?:\/?(?:docker-)?entrypoint\.sh|\/run\.sh|\/opt\/bitnami\/scripts\/[\w/.-]+|\/etc\/confluent\/docker\/\S+)/;
 
 export const serverScript = /zkServer\.sh|zookeeper-server-start/;
+
+/** `eval "$(…)"`, `source $FILE` and `export $(cat file)` set variables whose names aren't in the text. */
+const computesNames = /\beval\b|(?:\b(?:export|env|source)|(?:^|[;&]) *\.) +["']?[$`\uFDD0]/m;
 
 /** Each container reads its scripts again, so a longer text counts as unavailable. */
 const maxLength = 50_000;
@@ -45,7 +48,7 @@ export function readStartScript(
   const text = parts.join("\n");
   const reads = new Set(text.match(/(?<=\$\{?|\$\(\( ?)\w+/g));
   const values = [...reads].flatMap((name) => variables.get(name) ?? []);
-  return { text: [text, ...values].join("\n"), reads, isWhole };
+  return { text: [text, ...values].join("\n"), reads, isWhole: isWhole && !computesNames.test(text) };
 }
 
 function withoutComments(script: string): string {
@@ -74,7 +77,8 @@ function isScriptFile(program: string): boolean {
  */
 export function listMentions({ text }: StartScript): ReadonlySet<string> {
   const words = text.replaceAll(/\$\w+|\$\{\w+\b(?!:?=)|-D(?:zookeeper\.)?/g, " ").match(/\w[\w.]*/g) ?? [];
-  return new Set(words.map((word) => (/^server\.\d*$/.test(word) ? serverKey("N") : word)));
+  // `server.1` and `server.$i` count, but `server.jks` doesn't.
+  return new Set(words.map((word) => (isServerKey(word) && !/[a-z]$/i.test(word) ? serverKey("N") : word)));
 }
 
 const configurationFile = /\.cfg\b|(?:zookeeper|zk|zoo)[\w-]*\.properties|\$\{?\w*(?:CFG|CONF|CONFIG)(?:_?FILE)?\b/;

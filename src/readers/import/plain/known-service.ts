@@ -12,7 +12,7 @@ import { expandText } from "../../hosts/syntax/shell.ts";
 import type { HostReader, PlainContainer } from "./read-host.ts";
 import { findScriptDoubts, findServiceDoubts } from "./find-doubts.ts";
 import { hidesDefaults, type Doubt } from "../../hosts/containers/doubt.ts";
-import { isServerKey } from "../../../compiler/record/server-line.ts";
+import { serverKey } from "../../../compiler/record/server-line.ts";
 
 export interface KnownService {
   readonly service: ServiceDefinition;
@@ -143,7 +143,7 @@ function withOnlySettings(doubt: Doubt, facts: ImageFacts, container: Container,
   // Options such as `log_dir` exist only in a cluster file.
   const isOption = (name: string): boolean => target.options.has(name) && !name.includes("_");
   const isSetting = (name: string): boolean =>
-    name === "myid" || isServerKey(name) || isOption(name) || isVariable(name);
+    name === "myid" || name === serverKey("N") || isOption(name) || isVariable(name);
   const names = new Set([...doubt.names].filter(isSetting));
   if (names.has("myid")) names.add(idFileOf(facts)?.variable ?? "myid");
   return { ...doubt, names };

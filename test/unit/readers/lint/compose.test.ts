@@ -18,16 +18,16 @@ async function codesIn(files: Files): Promise<readonly string[]> {
 }
 
 test.each([
-  ["a mirror", "registry.example.com/proxy/library/zookeeper:3.9", ""],
-  ["another owner's copy", "acme/zookeeper:3.9", ""],
-  ["an unset variable", "${IMAGE}", ""],
-  ["no tag", "zookeeper", ""],
-  ["a missing Dockerfile", "local", "    build: ./missing\n"],
-  ["a custom entry point", "zookeeper:3.9", "    entrypoint: /custom.sh\n"],
-])("checks the servers of an image with %s", async (_, image, keys) => {
+  ["a mirror", "registry.example.com/proxy/library/zookeeper:3.9", "", "error"],
+  ["another owner's copy", "acme/zookeeper:3.9", "", "warning"],
+  ["an unset variable", "${IMAGE}", "", "warning"],
+  ["no tag", "zookeeper", "", "error"],
+  ["a missing Dockerfile", "local", "    build: ./missing\n", "warning"],
+  ["a custom entry point", "zookeeper:3.9", "    entrypoint: /custom.sh\n", "warning"],
+])("checks the servers of an image with %s", async (_, image, keys, severity) => {
   const withId = (id: string): Files => ({ "c.yml": ensemble(image, { ZOO_MY_ID: id, ZOO_SERVERS: servers }, keys) });
   expect(await codesIn(withId("@"))).toEqual([]);
-  expect(await codesIn(withId("1"))).toEqual(["error myid-duplicate"]);
+  expect(await codesIn(withId("1"))).toEqual([`${severity} myid-duplicate`]);
 });
 
 test.each(["env_file: missing.env", "command: sh -c 'echo 1 >/data/myid; zkServer.sh start-foreground'", "build: ."])(

@@ -21,6 +21,7 @@ import { expandReferences, readVariables } from "./variables.ts";
 import { readVolumes } from "./volumes.ts";
 import type { Pod, Workload } from "./workloads.ts";
 import type { Doubt } from "../doubt.ts";
+import { readInitContainers, type Preparation } from "./init-containers.ts";
 
 export interface PodContainer {
   readonly workload: Workload;
@@ -34,7 +35,10 @@ export interface PodContainer {
 
 /** `isPatch` is set if Kustomize merges the workload with another one. */
 export function readContainers(workload: Workload, configMaps: ConfigMaps, isPatch: boolean): readonly PodContainer[] {
-  return listAt(workload.pod, "containers").flatMap((each) => readContainer(each, workload, configMaps, isPatch) ?? []);
+  const prepared = readInitContainers(workload, configMaps);
+  return listAt(workload.pod, "containers").flatMap(
+    (each) => readContainer(each, workload, configMaps, isPatch, prepared) ?? [],
+  );
 }
 
 function readContainer(
@@ -42,13 +46,14 @@ function readContainer(
   workload: Workload,
   configMaps: ConfigMaps,
   isPatch: boolean,
+  prepared: Preparation,
 ): PodContainer | undefined {
   const writtenImage = traceKey(container, "image");
   if (writtenImage === undefined) return undefined;
   const { resource, pod } = workload;
   const image = withoutSubstitutions(writtenImage);
   const variables = readVariables(container, resource, configMaps);
-  const volumes = readVolumes(container, workload, configMaps);
+  const volumes = readVolumes(container, workload, configMaps, prepared.volumes);
   const readWords = (key: string): readonly Traced[] =>
     traceList(container, key).map((word) => expandReferences(word, variables.values));
   const [command, words] = [readWords("command"), readWords("args")];
@@ -71,6 +76,8 @@ function readContainer(
   ];
   const doubts: Doubt[] = [];
   if (isPatch) doubts.push({ cause: "unread-options", reason: "it is a patch for Kustomize" });
+  if (prepared.writesId)
+    doubts.push({ cause: "script", reason: "an init container writes its ID", names: new Set(["myid"]) });
   if (variables.hasUnknownSource)
     doubts.push({ cause: "unread-variables", reason: "it has variables from a Secret or from another manifest" });
   const { name, file } = resource;

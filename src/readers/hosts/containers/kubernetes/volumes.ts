@@ -7,6 +7,7 @@ import { fieldsOf } from "../compose/yaml.ts";
 import type { Mount } from "../container-facts.ts";
 import { listAt, textAt, traceKey, valueAt, type ConfigMap, type ConfigMaps } from "./resources.ts";
 import type { Workload } from "./workloads.ts";
+import { hostPathOf } from "../contained-service.ts";
 
 export interface PodVolumes {
   readonly mounts: readonly Mount[];
@@ -15,12 +16,20 @@ export interface PodVolumes {
   /** The files of ConfigMaps, by the paths that those options mount. */
   readonly files: ReadonlyMap<string, Traced>;
   readonly sources: readonly ConfigMap[];
+  /** Reads one of those files by its path in the container. */
+  readonly readFile: (path: string) => string | undefined;
 }
 
-export function readVolumes(container: unknown, workload: Workload, configMaps: ConfigMaps): PodVolumes {
-  const { volumes, prepared } = indexVolumes(workload);
+/** `prepared` has the volumes into which an init container can put files. */
+export function readVolumes(
+  container: unknown,
+  workload: Workload,
+  configMaps: ConfigMaps,
+  prepared: ReadonlySet<string>,
+): PodVolumes {
+  const volumes = indexVolumes(workload);
+  const sourcesByTarget = new Map<string, string>();
   const mounts: Mount[] = [];
-  const options: string[] = [];
   const files = new Map<string, Traced>();
   const sources: ConfigMap[] = [];
   for (const [index, entry] of listAt(container, "volumeMounts").entries()) {
@@ -33,7 +42,7 @@ export function readVolumes(container: unknown, workload: Workload, configMaps: 
     const folder = `/.volumes/${index}`;
     const startsEmpty = (kind === "volume" || kind === "temporary") && !prepared.has(name);
     const source = startsEmpty ? "volume" : normalize(`${folder}/${textAt(entry, "subPath")}`);
-    options.push(`--volume=${source}:${normalize(`/${target.text}`)}`);
+    sourcesByTarget.set(normalize(`/${target.text}`), source);
     for (const reference of listConfigMapReferences(volume)) {
       const configMap = configMaps.take(textAt(reference, "name"), workload.resource);
       if (configMap === undefined) continue;
@@ -42,22 +51,15 @@ export function readVolumes(container: unknown, workload: Workload, configMaps: 
         files.set(normalize(`${folder}/${path}`), content);
     }
   }
-  return { mounts, options, files, sources };
+  const options = Array.from(sourcesByTarget, ([target, source]) => `--volume=${source}:${target}`);
+  const readFile = (path: string): string | undefined =>
+    files.get(hostPathOf(path, { mounts: sourcesByTarget }) ?? "")?.text;
+  return { mounts, options, files, sources, readFile };
 }
 
-/** `prepared` has the volumes into which an init container can put files. */
-const indexVolumes = memoize(({ pod }: Workload) => {
-  const writers = listAt(pod, "initContainers").filter((each) => !onlyChangesOwner(each));
-  return {
-    volumes: groupBy(listAt(pod, "volumes"), (volume) => textAt(volume, "name")),
-    prepared: new Set(writers.flatMap((each) => listAt(each, "volumeMounts")).map((mount) => textAt(mount, "name"))),
-  };
-});
-
-function onlyChangesOwner(container: unknown): boolean {
-  const command = [...listAt(container, "command"), ...listAt(container, "args")].join(" ");
-  return /^(?:\S*sh -\w*c )?(?:chown|chmod) [^;&|\n]*\n?$/.test(command);
-}
+const indexVolumes = memoize(({ pod }: Workload) =>
+  groupBy(listAt(pod, "volumes"), (volume) => textAt(volume, "name")),
+);
 
 /** A volume that the pod doesn't declare comes from a StatefulSet's `volumeClaimTemplates`. */
 function classifyVolume(volume: unknown): Mount["kind"] {
