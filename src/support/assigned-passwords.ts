@@ -77,7 +77,7 @@ function isHarmless(value: string): boolean {
 
 /** Tests whether the following lines are part of the value that starts at `start`. */
 function continuationOf(first: string, start: number): (line: string) => boolean {
-  const isEmpty = /^(?:[|>][-+]?)?\s*$/.test(first.slice(start));
+  const isEmpty = /^(?:[|>][-+]?)?\s*(?:#.*)?$/.test(first.slice(start));
   // In a list of words, the next item is the value of a flag. `name:` is followed by `value:`.
   let takesNext = first.endsWith("\\") || (isEmpty && /^\s*- /.test(first));
   return (line) => {

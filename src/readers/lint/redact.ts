@@ -3,7 +3,7 @@ import { reword, type Diagnostic, type Fix } from "../../compiler/diagnostics/co
 import { describe, messageOf } from "../../compiler/diagnostics/describe.ts";
 import { mistyped } from "../../compiler/diagnostics/nearest.ts";
 import type { DaemonTarget } from "../../compiler/targets/target.ts";
-import { position } from "../../compiler/text/line-column.ts";
+import { lineAt, lineStart, position } from "../../compiler/text/line-column.ts";
 import { spanText, type Source, type Span } from "../../compiler/text/source.ts";
 import { findAssignedPasswords } from "../../support/assigned-passwords.ts";
 import { groupBy } from "../../support/group-by.ts";
@@ -11,6 +11,7 @@ import { memoize, memoizeByText } from "../../support/memoize.ts";
 import { isRelatedToPasswords } from "../../support/plain-passwords.ts";
 import { locateOption, type Subject } from "./locate.ts";
 import { nearestOption, newestOption } from "./options.ts";
+import { findPossiblePasswords, type PossiblePassword, type QuotedLine } from "./possible-passwords.ts";
 
 /** Applies to every diagnostic, also to one about a file from which no daemon was read. */
 export function withRedactions(
@@ -21,15 +22,19 @@ export function withRedactions(
   const inOptions = groupBy(subjects.flatMap(secretsOf), ({ source }) => source);
   // An option is located only on the line that counts, and can also be on others.
   const names = new Set(subjects.flatMap(sensitiveNames));
-  const secretsIn = memoize((source: Source): readonly Span[] => [
-    ...(inOptions.get(source) ?? []),
-    ...findAssignedPasswords(source.text, new Set([...names, ...misspelledNames(source)])).map((range) => ({
-      source,
+  const marks = groupBy(diagnostics.flatMap(marksOf), ({ source }) => source);
+  const secretsIn = memoize((source: Source): readonly Secret[] => {
+    const assigned = findAssignedPasswords(source.text, new Set([...names, ...misspelledNames(source)]));
+    const named = [...(inOptions.get(source) ?? []), ...assigned].map((range) => ({
       ...range,
-    })),
-  ]);
+      source,
+      isLikely: true,
+    }));
+    return [...named, ...findInQuotedLines(source, marks.get(source) ?? [])];
+  });
   const formsByLine = memoize((source: Source) => {
-    const lines = [...groupBy(secretsIn(source), lineOf)];
+    const likely = secretsIn(source).filter(({ isLikely }) => isLikely);
+    const lines = [...groupBy(likely, lineOf)];
     return new Map(lines.map(([line, own]) => [line, own.flatMap((span) => quotedForms(spanText(span)))]));
   });
   return diagnostics.map((diagnostic) => {
@@ -39,6 +44,33 @@ export function withRedactions(
     const redact = sources.length === 1 ? secretsIn(diagnostic.span.source) : sources.flatMap(secretsIn);
     const quotable = spans.flatMap((span) => linesOf(span).flatMap((line) => formsByLine(span.source).get(line) ?? []));
     return { ...(quotable.length === 0 ? diagnostic : withoutSecrets(diagnostic, quotable)), redact };
+  });
+}
+
+/** Snippets mask every secret. Messages mask only the likely ones. */
+type Secret = Span & Pick<PossiblePassword, "isLikely">;
+
+/** A span that a snippet underlines. */
+type Mark = Span & Pick<QuotedLine, "isInvalid">;
+
+function marksOf({ code, span, related }: Diagnostic): readonly Mark[] {
+  const isInvalid = code.code === "syntax-error";
+  return [span, ...related.map((each) => each.span)].map((each) => ({ ...each, isInvalid }));
+}
+
+function findInQuotedLines(source: Source, marks: readonly Mark[]): readonly Secret[] {
+  const byLine = groupBy(marks, lineOf);
+  // A snippet also shows a single line between two underlined ones.
+  const between = [...byLine.keys()].filter((line) => byLine.has(line + 2)).map((line) => line + 1);
+  return [...new Set([...byLine.keys(), ...between])].flatMap((line) => {
+    const offset = lineStart(source, line);
+    const own: readonly Mark[] = byLine.get(line) ?? [];
+    const found = findPossiblePasswords({
+      text: lineAt(source, line),
+      marks: own.map(({ start, end }) => ({ start: Math.max(start - offset, 0), end: end - offset })),
+      isInvalid: own.some(({ isInvalid }) => isInvalid),
+    });
+    return found.map(({ start, end, isLikely }) => ({ source, start: offset + start, end: offset + end, isLikely }));
   });
 }
 

@@ -85,6 +85,38 @@ test.each([
   expect(leaksIn(await printReports({ "zoo.cfg": `${basicSettings}${lines}\n` }))).toEqual([]);
 });
 
+const run = "docker run -d -e ZOO_TICK_TIME=2s zookeeper:3.9.3";
+const healthCheck = "services:\n  zk:\n    image: zookeeper:3.9.3\n    healthcheck:\n      test: ";
+const pod = "apiVersion: v1\nkind: Pod\nspec:\n  containers:\n    - image: zookeeper:3.9.3\n      env:\n";
+
+test.each([
+  ["run.sh", `echo aQz7 | docker login -u me --password-stdin && ${run}`],
+  ["run.sh", `echo aQz7 | sudo -S ${run}`],
+  ["run.sh", `${run} && htpasswd -b users bob aQz7`],
+  ["run.sh", `${run} # the password is aQz7`],
+  ["run.sh", `${run} && unlock Hx9aQz7Lm`],
+  ["compose.yaml", `${healthCheck}["CMD","curl","-u","admin:aQz7","localhost:8081/commands/ruok"]`],
+  ["compose.yaml", `${healthCheck}[CMD, curl, --user, admin:aQz7, localhost:8081/commands/ruok]`],
+  ["compose.yaml", `${healthCheck}curl admin:aQz7@localhost:8081/commands/ruok`],
+  ["compose.yaml", `${compose}      DB_PASSWORD: # for Kafka\n        @aQz7`],
+  ["pod.yaml", `${pod}        - name: DB_PASSWORD # for Kafka\n          value: @aQz7`],
+  ["pod.yaml", `${pod}        - name: OTHER\n          value: *aQz7`],
+  ["pod.yaml", `${pod}        - name: OTHER\n          value: !aQz7`],
+  ["pod.yaml", `${pod}        - name: OTHER\n          value: x\n          value: aQz7`],
+  ["zoo.cfg", `${basicSettings}maxClientCnxns=60 # login with bob and aQz7`],
+  ["zoo.cfg", `tickTime=1\n# the password is aQz7\n${basicSettings}`],
+])("a password without a name of its own is masked in %s: %j", async (name, text) => {
+  expect(leaksIn(await printReports({ [name]: `${text}\n` }))).toEqual([]);
+});
+
+test("a line keeps the words that can't be a password", async () => {
+  const plain =
+    "docker run --name zk -e ALLOW_ANONYMOUS_LOGIN=yes -e JVMFLAGS=-Xmx1024m -e ZOO_TICK_TIME=2s zookeeper:3.9.3";
+  expect(await printReports({ "run.sh": `${plain}\n` })).toContain(plain);
+  const command = `${healthCheck}["CMD","curl","-u","admin:aQz7","localhost:8081/commands/ruok"]\n`;
+  expect(await printReports({ "compose.yaml": command })).toContain(`"curl","-u","**********","localhost:8081/`);
+});
+
 test("no format of `check` shows a password", async () => {
   const property = fc.asyncProperty(planted, async (files) => {
     expect(leaksIn(await printReports(files))).toEqual([]);

@@ -1,0 +1,91 @@
+// Finds the words of a quoted line that may be passwords although no name says so, as in `echo hunter2 | docker login`.
+import type { Range } from "../../compiler/text/source.ts";
+import { harmless } from "../../support/password-patterns.ts";
+import { isRelatedToPasswords } from "../../support/plain-passwords.ts";
+
+export interface QuotedLine {
+  readonly text: string;
+  /** The parts that diagnostics underline. */
+  readonly marks: readonly Range[];
+  /** The line has a syntax error, so its values can belong to any setting. */
+  readonly isInvalid: boolean;
+}
+
+export interface PossiblePassword extends Range {
+  /** Otherwise, it is more likely an ordinary word, which a message can have for other reasons. */
+  readonly isLikely: boolean;
+}
+
+/** A word of a command, an item of a list, or a value, without its quotes. */
+const wordPattern = /[^\s"',;&|[\]{}]+/g;
+
+/**
+ * Commands take passwords in too many ways to list them. So if a line hints at credentials, all its arguments count, except the one
+ * that a diagnostic is about: `["curl", "-u", "*********", "localhost:8081"]`. Otherwise, only random text does.
+ */
+export function findPossiblePasswords({ text, marks, isInvalid }: QuotedLine): readonly PossiblePassword[] {
+  const words = Array.from(text.matchAll(wordPattern), (match) => readWord(match[0], match.index, text));
+  const isSuspect = isInvalid || words.some(hintsAtCredentials);
+  const [subject, underlined] = [new Uint8Array(text.length), new Uint8Array(text.length)];
+  for (const { start, end } of isInvalid ? [] : marks) {
+    underlined.fill(1, start, end);
+    if (text.slice(start, end).match(wordPattern)?.length === 1) subject.fill(1, start, end);
+  }
+
+  const found: PossiblePassword[] = [];
+  for (const [index, { start, end, name, value }] of words.entries()) {
+    const range = { start: start + name.length, end };
+    const credentials = /^[\w.-]+:[^@/]+(?=@(?!sha\d+:))/.exec(value)?.[0];
+    if (credentials !== undefined) found.push({ ...range, end: range.start + credentials.length, isLikely: true });
+    if (value === "" || subject.subarray(start, end).includes(1)) continue;
+
+    const isUnnamed = !name.endsWith("=") || isInvalid;
+    const before = words[index - 1]?.name ?? "";
+    const key = before.endsWith(":") ? before + name : name;
+    const isDoubtful = (isSuspect && isUnnamed) || isRelatedToPasswords(key);
+    if (looksRandom(value)) found.push({ ...range, isLikely: true });
+    else if (isDoubtful && !isOrdinary(value))
+      found.push({ ...range, isLikely: underlined[start] === 1 && /[a-z]\d|\d[a-z]/i.test(value) });
+  }
+  return found;
+}
+
+/** `--user=bob` has the name `--user=` and the value `bob`. The key of a map has only a name, and an argument only a value. */
+interface Word extends Range {
+  readonly name: string;
+  readonly value: string;
+}
+
+/** An assignment, a long flag, or the letter of a short flag, which its value can follow directly. */
+const namePattern = /^(?:[\w.-]+=(?=[^=]|$)|--[a-z-]+$|-[a-zA-Z])/;
+
+function readWord(word: string, start: number, line: string): Word {
+  const end = start + word.length;
+  const isKey = /^[\w./-]+:$/.test(word) || /^["']:/.test(line.slice(end, end + 2));
+  const name = isKey ? word : (namePattern.exec(word)?.[0] ?? "");
+  // Base64 can end with an equals sign.
+  return looksRandom(name)
+    ? { start, end, name: "", value: word }
+    : { start, end, name, value: word.slice(name.length) };
+}
+
+const credentialsWord =
+  /pass|pwd|\bpw\b|secret|token|cred|login|auth|digest|^-[a-z]{0,5}u$|^--user$|^-S$|^(?:mysql|redis-cli)$/i;
+
+/** An assignment isn't a hint, because its name shows which value is the password. */
+function hintsAtCredentials({ name, value }: Word): boolean {
+  return !/[=:]$/.test(name) && credentialsWord.test(name + value) && !value.startsWith("/");
+}
+
+const commonWord = /^(?:docker|podman|run|login|echo|sudo|curl|export|(?:ba)?sh|CMD(?:-SHELL)?)$/;
+
+/** Punctuation, ports, addresses, paths and references. */
+function isOrdinary(value: string): boolean {
+  return /^(?:[-#:\\>]|\d+(?:[.:]\d+)+)$/.test(value) || commonWord.test(value) || harmless.test(value);
+}
+
+/** `Hx7Qz9Lm`, but not `Xmx1024m` or `X509AuthenticationProvider`. */
+function looksRandom(text: string): boolean {
+  const parts = text.match(/[a-z\d]{8,}/gi) ?? [];
+  return parts.some((part) => /[a-z]/.test(part) && /[A-Z]/.test(part) && /\d[a-z]+\d/i.test(part));
+}
