@@ -7,7 +7,8 @@ import { existingFilesAt } from "../../diagnostics/spell.ts";
 export default declareEnsembleCheck({
   code: "myid-zero",
   severity: "warning",
-  existingFiles: {},
+  // The servers probably run already, and then their IDs must stay.
+  existingFiles: { severity: "information" },
   title: "ensemble server ID 0",
   why: `ZooKeeper's documentation specifies server IDs between 1 and 255. Ensembles with a server 0 run, but other tools may not expect it.
 

@@ -44,6 +44,8 @@ function limitProblem(ensemble: Ensemble): Finding | undefined {
     if (initLimit !== undefined && syncLimit > initLimit) {
       return {
         span,
+        // The ensemble works, and products such as BookKeeper ship these values on purpose.
+        severity: existingFilesAt(span) ? "information" : undefined,
         message: `${name("syncLimit")} (${syncLimit} ticks) is greater than ${name("initLimit")} (${initLimit} ticks)`,
         label: `greater than ${name("initLimit")} (${initLimit})`,
         help: `common values are ${common("initLimit", "10")} and ${common("syncLimit", "5")}`,

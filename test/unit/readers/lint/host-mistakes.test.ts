@@ -4,6 +4,7 @@ import { mesosc } from "../../../helpers/cli.ts";
 import { temporaryFolder } from "../../../helpers/folder.ts";
 import {
   basicSettings,
+  checkFiles,
   mastersUrl,
   problemsIn,
   walkthroughByHand,
@@ -130,4 +131,11 @@ describe("import", () => {
 test("the help for session timeouts names a remedy", async () => {
   const files = { "zoo.cfg": zooCfg(undefined, `${basicSettings}minSessionTimeout=60000\n`) };
   expect(await outputOf(files)).toContain("help: lower minSessionTimeout, or raise maxSessionTimeout");
+});
+
+test.each([
+  ["myid-zero", zooCfg().replace("server.1", "server.0")],
+  ["zk-timing", zooCfg().replace("syncLimit=5", "syncLimit=30")],
+])("%s is only a notice for an ensemble that works", async (code, text) => {
+  expect((await checkFiles({ "zoo.cfg": text })).diagnostics).toMatchObject([{ code, severity: "information" }]);
 });
