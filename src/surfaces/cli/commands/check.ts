@@ -1,6 +1,6 @@
 // `mesosc check`: reports problems in cluster files, and in plain files, which are a daemon's own files such as zoo.cfg.
 import { existsSync } from "node:fs";
-import { dirname, join, relative, resolve } from "node:path";
+import { dirname, isAbsolute, join, relative, resolve } from "node:path";
 import type { Diagnostic } from "../../../compiler/diagnostics/code.ts";
 import { compareClusters } from "../../../compiler/checks/inherited/compare-clusters.ts";
 import { countDiagnostics } from "../../../compiler/diagnostics/count.ts";
@@ -160,7 +160,9 @@ async function printResults(shell: Shell, results: CheckResults, format: string,
   const stream = isFixingStandardInput(call) ? messages : shell.results;
   const print = await formats.get(format)?.();
   const missingSecrets = [...new Set(analyses.flatMap((each) => each.missingSecrets.map(({ name }) => name)))];
-  const shown = formatsWithRepositoryPaths.includes(format) ? withRepositoryPaths(diagnostics, shell) : diagnostics;
+  const shown = formatsWithRepositoryPaths.includes(format)
+    ? withRepositoryPaths(diagnostics, format, shell)
+    : diagnostics;
   const report = print?.(shown, stream.palette, missingSecrets, fixed, plain?.skipped) ?? "";
   if (report !== "") stream.write(report);
 
@@ -180,8 +182,14 @@ function summarize({ analyses, plain }: CheckResults, report: string): string {
 }
 
 /** Makes paths relative to the repository root, as GitHub and other code hosts expect. */
-function withRepositoryPaths(diagnostics: readonly Diagnostic[], shell: Shell): Diagnostic[] {
-  const rename = memoize((source: Source): Source => ({ ...source, uri: toRepositoryPath(source.uri, shell) }));
+function withRepositoryPaths(diagnostics: readonly Diagnostic[], format: string, shell: Shell): Diagnostic[] {
+  // GitLab accepts no absolute path, even for a file outside the repository.
+  const elsewhere = (file: string): string =>
+    format === "gitlab" && isAbsolute(file) ? relative(shell.folder, file).replaceAll("\\", "/") : file;
+  const rename = memoize((source: Source): Source => ({
+    ...source,
+    uri: toRepositoryPath(source.uri, shell) ?? elsewhere(source.uri),
+  }));
   const relocate = <Part extends { readonly span: Span }>(part: Part): Part => ({
     ...part,
     span: { ...part.span, source: rename(part.span.source) },
@@ -193,13 +201,13 @@ function withRepositoryPaths(diagnostics: readonly Diagnostic[], shell: Shell): 
   }));
 }
 
-/** Files outside of a repository, and standard input, keep their names. */
-function toRepositoryPath(file: string, { folder, environment }: Shell): string {
+/** Undefined for a file outside of a repository, and for standard input. */
+function toRepositoryPath(file: string, { folder, environment }: Shell): string | undefined {
   const path = resolve(folder, file);
   const root = findRepositoryRoot(dirname(path)) ?? environment["GITHUB_WORKSPACE"] ?? environment["CI_PROJECT_DIR"];
-  if (root === undefined || !existsSync(path)) return file;
+  if (root === undefined || !existsSync(path)) return undefined;
   const fromRoot = relative(root, path);
-  return fromRoot.startsWith("..") ? file : fromRoot.replaceAll("\\", "/");
+  return fromRoot.startsWith("..") ? undefined : fromRoot.replaceAll("\\", "/");
 }
 
 function findRepositoryRoot(folder: string): string | undefined {

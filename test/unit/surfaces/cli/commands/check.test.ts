@@ -164,3 +164,9 @@ test.each([
   }
   expect((await mesosc(["check", "--format", "json", "c.mesos"], given)).results).toContain('"file": "c.mesos"');
 });
+
+test("GitLab's report has relative paths outside a repository too", async () => {
+  const folder = temporaryFolder({ "ops/c.mesos": invalidCluster, "hosts/zoo.cfg": "tickTime=2s\n" });
+  const { results } = await mesosc(["check", "--format", "gitlab", `${folder}/ops`, `${folder}/hosts`], { folder });
+  expect(new Set(results.match(/(?<="path": ")[^"]+/g))).toEqual(new Set(["hosts/zoo.cfg", "ops/c.mesos"]));
+});
