@@ -11,20 +11,16 @@ import { lastBefore, spanText, type Span } from "../text/source.ts";
 /** Each verification is a whole analysis, so a limit keeps the time linear. Fixes beyond it are not offered. */
 export const maxVerifications = 50;
 
-/** The diagnostics of an analysis, including the allowed ones, with only the fixes that were verified. */
+/**
+ * The diagnostics of an analysis, including the allowed ones, with only the fixes that were verified, and without the alternatives,
+ * which only editors offer.
+ */
 export function keepVerifiedFixes(analysis: Analysis): readonly Diagnostic[] {
-  return filterFixes(listDiagnostics(analysis), (diagnostic, fix) => verifyFix(analysis, diagnostic, fix));
-}
-
-/** Removes the fixes that fail `verify` or exceed the limit, and the alternatives, which only editors offer. */
-export function filterFixes(
-  diagnostics: readonly Diagnostic[],
-  verify: (diagnostic: Diagnostic, fix: Fix) => boolean,
-): readonly Diagnostic[] {
+  const diagnostics = listDiagnostics(analysis);
   const candidates = new Set(diagnostics.filter(({ fix }) => fix !== undefined).slice(0, maxVerifications));
   return diagnostics.map((diagnostic) => {
     const { fix } = diagnostic;
-    const isVerified = fix !== undefined && candidates.has(diagnostic) && verify(diagnostic, fix);
+    const isVerified = fix !== undefined && candidates.has(diagnostic) && verifyFix(analysis, diagnostic, fix);
     return { ...diagnostic, fix: isVerified ? fix : undefined, otherFix: undefined };
   });
 }

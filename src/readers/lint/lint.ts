@@ -40,6 +40,8 @@ export interface LintResult {
   readonly clusters: readonly CheckedFiles[];
   /** What seems to concern a daemon, but was not checked. */
   readonly skipped: readonly SkippedInput[];
+  /** The files that the search recognized, and those that may be part of a Compose project. */
+  readonly relevantFiles: ReadonlySet<string>;
   /** The directory at which the search reached its limit. Nothing was checked then. */
   readonly stoppedAt: string | undefined;
 }
@@ -56,7 +58,14 @@ export function lint(input: LintInput): LintResult {
     if (!(error instanceof ExpansionError)) throw error;
     const diagnostics = withRedactions([reportExpansion(error, input.disk)], []);
     const skipped: SkippedInput[] = [{ path: error.position.path, reason: "too-large" }];
-    return { diagnostics, unmerged: diagnostics, clusters: [], skipped, stoppedAt: undefined };
+    return {
+      diagnostics,
+      unmerged: diagnostics,
+      clusters: [],
+      skipped,
+      relevantFiles: new Set(),
+      stoppedAt: undefined,
+    };
   }
 }
 
@@ -110,6 +119,7 @@ function checkFiles(input: LintInput): LintResult {
     unmerged,
     clusters: checked.map(({ cluster, assumptions }) => ({ ...cluster, assumptions })),
     skipped: findSkipped(input.files, found, partlyChecked, sourceOf),
+    relevantFiles: new Set([...found.inputs.map(({ path }) => path), ...found.composeFiles]),
     stoppedAt: found.stoppedAt,
   };
 }

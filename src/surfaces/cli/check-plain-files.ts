@@ -10,13 +10,12 @@ import { platformNamed } from "../../compiler/targets/newer-platform.ts";
 import type { Targets } from "../../compiler/targets/target.ts";
 import { settingsIn } from "../../compiler/workspace/cluster-files.ts";
 import { realDisk } from "../../compiler/workspace/real-disk.ts";
-import { filterFixes } from "../../compiler/workspace/verify-fixes.ts";
 import { targetsOf } from "../../compiler/workspace/workspace.ts";
 import { ignoredByGit } from "../../readers/hosts/stores/ignored-folders.ts";
 import { findCommonFolder } from "../../readers/import/plain/paths.ts";
 import { showSkipped } from "../../readers/import/plain/skipped-input.ts";
 import { lint, type CheckedFiles, type LintInput, type LintResult } from "../../readers/lint/lint.ts";
-import { verifyLintFix } from "../../readers/lint/verify-fixes.ts";
+import { keepVerifiedLintFixes } from "../../readers/lint/verify-fixes.ts";
 import { memoizeText } from "../../support/memoize.ts";
 import { analysisRequest, validateVersion } from "./analyze-files.ts";
 import type { Flags } from "./flags.ts";
@@ -59,9 +58,7 @@ export async function checkPlainFiles(
   );
   for (const { path } of found.skipped) if (input.disk.isIgnored?.(path)) excluded.push(`${path}/`);
   const { clusters } = found;
-  const diagnostics = printsFixes
-    ? filterFixes(found.diagnostics, (diagnostic, fix) => verifyLintFix(input, found, diagnostic, fix))
-    : found.diagnostics;
+  const diagnostics = printsFixes ? keepVerifiedLintFixes(input, found) : found.diagnostics;
   if (found.stoppedAt !== undefined) throw searchLimit(operands);
   const skipped = found.skipped.map((each) => showSkipped(each, disk.shown));
   if (clusters.length + diagnostics.length === 0 && !isHook) {

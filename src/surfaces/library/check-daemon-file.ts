@@ -1,13 +1,12 @@
 // The part of the library's `check` for a daemon's own file. It is loaded only if the input isn't a cluster file.
 import { dirname, relative, resolve } from "node:path";
 import { diagnosticsJson } from "../../compiler/diagnostics/formats/json.ts";
-import { filterFixes } from "../../compiler/workspace/verify-fixes.ts";
 import { settingsOf, targetsOf, type AnalysisRequest } from "../../compiler/workspace/workspace.ts";
 import { plainFilesOn } from "../../readers/import/plain/disk-files.ts";
 import { withTexts } from "../../readers/import/plain/plain-files.ts";
 import { showSkipped } from "../../readers/import/plain/skipped-input.ts";
 import { lint, type LintInput } from "../../readers/lint/lint.ts";
-import { verifyLintFix } from "../../readers/lint/verify-fixes.ts";
+import { keepVerifiedLintFixes } from "../../readers/lint/verify-fixes.ts";
 import type { CheckResult } from "./library.ts";
 
 export async function checkDaemonFile(request: AnalysisRequest, text: string): Promise<CheckResult> {
@@ -28,7 +27,7 @@ export async function checkDaemonFile(request: AnalysisRequest, text: string): P
   const { diagnostics, suppressed, counts } = diagnosticsJson([
     ...inTargets,
     ...settings.diagnostics,
-    ...filterFixes(found.diagnostics, (diagnostic, fix) => verifyLintFix(input, found, diagnostic, fix)),
+    ...keepVerifiedLintFixes(input, found),
   ]);
   const skipped = found.skipped.map((each) => showSkipped(each, shown));
   return { diagnostics, suppressed, ...(skipped.length > 0 && { skipped }), ok: counts.errors === 0 };
