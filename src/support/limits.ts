@@ -29,6 +29,8 @@ export const maxReferences = 200;
 export const maxSearchedFiles = 200_000;
 /** In bytes: the largest file that is recognized as the configuration of a daemon. */
 export const maxPlainFileSize = 1e6;
+/** In characters: the largest Kubernetes manifest that is checked if the user names it. */
+export const maxManifestSize = 10e6;
 /** The characters that variables add to one value, or YAML aliases to one file. Linux limits a variable to 131,072 bytes. */
 export const maxExpansionSize = 1_000_000;
 /** The characters that the profiles and overlays of a Compose project can repeat, beyond ten times the size of its files. */

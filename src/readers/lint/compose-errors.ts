@@ -3,6 +3,8 @@ import type { Problem } from "../../compiler/checks/check.ts";
 import { replaceText, type Diagnostic } from "../../compiler/diagnostics/code.ts";
 import { mistyped, nearest } from "../../compiler/diagnostics/nearest.ts";
 import { didYouMean } from "../../compiler/diagnostics/wording.ts";
+import { spanText, type Source } from "../../compiler/text/source.ts";
+import { isYamlTemplate } from "../hosts/containers/compose/yaml-stream.ts";
 import { composeInvalid } from "./codes.ts";
 import { groupBy } from "../../support/group-by.ts";
 import { isObject } from "../../support/json.ts";
@@ -23,7 +25,7 @@ import { parseVolume } from "../hosts/containers/container-facts.ts";
 import { unknownText } from "../hosts/syntax/shell-words.ts";
 import { traceBack } from "../hosts/syntax/trace-back.ts";
 import { matchAll, slice, type Traced } from "../hosts/syntax/traced.ts";
-import { withoutTemplateTags } from "../hosts/syntax/placeholders.ts";
+import { hasTags } from "../hosts/syntax/placeholders.ts";
 import type { ComposeDefinition } from "../import/plain/read-host.ts";
 import { finding } from "./finding.ts";
 import { locateDaemon, locateText, type Subject } from "./locate.ts";
@@ -53,16 +55,16 @@ export function withComposeErrors(subjects: readonly Subject[], others: readonly
   return mistakes.some(({ hidesVariables }) => hidesVariables) ? diagnostics : [...diagnostics, ...others];
 }
 
-const classifySource = memoize((source: { readonly text: string }): "plain" | "template" =>
-  withoutTemplateTags(source.text) === source.text ? "plain" : "template",
+const classifySource = memoize(({ text }: Source): "plain" | "template" =>
+  isYamlTemplate(text) ? "template" : "plain",
 );
 
-/** Undefined for a mistake in a template, which becomes valid only when it is rendered. */
+/** Undefined for a mistake in a template or in a value with tags, which becomes valid only when it is rendered. */
 function locateMistake(mistake: Mistake, subject: Subject): LocatedMistake | undefined {
   const { at, replacement, hidesVariables = false, ...problem } = mistake;
   const exactSpan = at && locateText(subject, at);
   const span = exactSpan ?? locateDaemon(subject);
-  if (classifySource(span.source) === "template") return undefined;
+  if (classifySource(span.source) === "template" || (exactSpan && hasTags(spanText(exactSpan)))) return undefined;
   const fix = exactSpan === undefined || replacement === undefined ? undefined : replaceText(exactSpan, replacement);
   const label = "Compose rejects this, and starts no service";
   return { diagnostic: finding(composeInvalid, span, { label, fix, ...problem }), hidesVariables };
@@ -136,7 +138,8 @@ const expectedShapes = new Map<string, Shape>([
 
 function checkShape({ key, yaml: { key: at, value } }: Entry): Mistake | undefined {
   const shape = expectedShapes.get(key);
-  if (shape === undefined || hasShape(value, shape)) return undefined;
+  // A template can render `"{{ ports }}"` as a value of any shape.
+  if (shape === undefined || value === unknownText || hasShape(value, shape)) return undefined;
   const message = `\`${at?.text ?? key}\` must be ${shape}`;
   return { at, message, help: explainShape(key, shape), hidesVariables: key === "environment" };
 }
@@ -230,7 +233,7 @@ function* checkArgument({ value, written }: YamlEntry, key: string): Iterable<Mi
 function* checkHealthTest(list: YamlEntry): Iterable<Mistake> {
   const firstItem = textOf(entryOf(list.value, 0).value) ?? "";
   // A variable may expand to one of the keywords.
-  if (/^(?:CMD|CMD-SHELL|NONE)$/.test(firstItem) || firstItem.includes("$")) return;
+  if (/^(?:CMD|CMD-SHELL|NONE)$/.test(firstItem) || firstItem.includes("$") || firstItem.includes(unknownText)) return;
   const message = "the list in `test` must start with `CMD`, `CMD-SHELL` or `NONE`";
   yield { at: list.key, message, help: "add `CMD` as the first item" };
 }

@@ -104,7 +104,7 @@ function reportServerPrefix(span: Span): Diagnostic {
 function checkValue({ key, value, place }: TemplateSetting, { daemon }: Subject): Diagnostic | undefined {
   const text = value.trim();
   const option = optionNamed(daemon, key);
-  if (option === undefined || text === "" || text.includes(unknownText) || isVariableName(text)) return undefined;
+  if (option === undefined || text === "" || text.includes(unknownText) || isVariableName(text, key)) return undefined;
   const reading = readOptionValue(
     { ...daemon, options: new Map([[key, { text, content: undefined, file: "" }]]) },
     key,

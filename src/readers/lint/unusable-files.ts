@@ -1,4 +1,4 @@
-// Reports the files that can't be read, and those that the user named, but in which no daemon was found.
+// Reports the files that can't be read, and those that the user named, but whose format mesosc doesn't check.
 import type { Diagnostic } from "../../compiler/diagnostics/code.ts";
 import { formatList } from "../../compiler/diagnostics/wording.ts";
 import { limitExceeded } from "../../compiler/link/codes.ts";
@@ -10,14 +10,14 @@ import type { Source } from "../../compiler/text/source.ts";
 import { maxPlainFileSize } from "../../support/limits.ts";
 import type { ExpansionError } from "../hosts/expansion-limit.ts";
 import { nameOf } from "../hosts/files/node-files.ts";
-import { parseYaml, parseYamlDocuments } from "../hosts/containers/compose/yaml.ts";
+import { isYamlTemplate, readStream } from "../hosts/containers/compose/yaml-stream.ts";
+import { parseYaml, type YamlError } from "../hosts/containers/compose/yaml.ts";
 import { unknownText } from "../hosts/syntax/shell-words.ts";
 import type { PlainClusters } from "../import/plain/plain-clusters.ts";
-import { withoutTemplateTags } from "../hosts/syntax/placeholders.ts";
 import type { PlainHost } from "../import/plain/read-host.ts";
-import { isRenderedManifest } from "../import/plain/recognize.ts";
 import type { PlainFiles } from "../import/plain/plain-files.ts";
-import { classifyUnused } from "../import/plain/skipped-input.ts";
+import { findUnrelatedFormat } from "../import/plain/recognize.ts";
+import { classifyUnused, configuresDaemon } from "../import/plain/skipped-input.ts";
 import { finding } from "./finding.ts";
 import { toSpan } from "./source-span.ts";
 
@@ -31,24 +31,19 @@ export function* unusableFiles(
   const kinds = new Map(inputs.map(({ path, kind }) => [path, kind]));
   const composeFiles = inputs.filter(({ kind, path }) => kind === "compose" && isComposeName(nameOf(path)));
   for (const path of new Set([...named, ...composeFiles.map((input) => input.path)])) {
-    if (used.has(path)) continue;
     const source = sourceOf(path);
-    const invalid =
-      kinds.get(path) === "compose"
-        ? invalidYaml(source)
-        : kinds.get(path) === "manifest"
-          ? invalidYaml(source, parseYamlDocuments)
-          : undefined;
-    if (invalid !== undefined) yield invalid;
-    else if (named.has(path)) {
-      const message = `${source.uri} ${whyUnused(path, source, kinds.get(path))}`;
+    const kind = kinds.get(path) ?? findUnrelatedFormat(source.text);
+    // A manifest or a Compose file without a server that mesosc recognizes has no mistake, and is only listed as skipped.
+    if (kind === "manifest") yield* invalidServers(source);
+    else if (used.has(path)) continue;
+    else if (kind === "compose") yield* invalidCompose(source);
+    else if (kind !== "script") {
+      const message = `${source.uri} ${whyUnused(path, source, kind)}`;
       yield finding(fileUnrecognized, { source, start: 0, end: 0 }, { message });
     }
   }
-  for (const path of new Set(clusters.flatMap(({ hosts }) => hosts.flatMap(listEmptyParts)))) {
-    const invalid = invalidYaml(sourceOf(path));
-    if (invalid !== undefined) yield invalid;
-  }
+  for (const path of new Set(clusters.flatMap(({ hosts }) => hosts.flatMap(listEmptyParts))))
+    yield* invalidCompose(sourceOf(path));
 }
 
 /** The overrides and included files of a host's Compose project from which nothing was read. */
@@ -84,29 +79,29 @@ export function reportExpansion({ position, reference }: ExpansionError, { shown
 }
 
 function whyUnused(path: string, { text }: Source, kind: string | undefined): string {
-  if (kind === "compose") return "has no service with an image of ZooKeeper, Mesos or a framework that mesosc knows";
-  if (kind === "manifest" || kind === "script" || isRenderedManifest(path, text))
-    return "has no container with an image of ZooKeeper, Mesos or a framework that mesosc knows";
   if (kind !== undefined) return "can't be checked alone; pass the directory with the other files of its host";
   if (text === unknownText)
     return `is not a cluster file, and exceeds the ${maxPlainFileSize / 1e6} MB of a configuration file`;
   if (text.includes("\0")) return "is a binary file";
-  const reason = classifyUnused(path, text);
-  if (reason === "kubernetes")
-    return "is the template of a manifest; render it first, as in `helm template CHART | mesosc check -`";
-  if (reason === "container-script")
+  if (classifyUnused(path, text) === "container-script")
     return "is a Dockerfile, or starts a container in a format that mesosc can't check";
-  return "is not a cluster file, a configuration of ZooKeeper or Mesos, or a Compose file for them";
+  return "is not a cluster file, a configuration of ZooKeeper or Mesos, a Compose file or a manifest";
 }
 
-function invalidYaml(
-  source: Source,
-  parse: typeof parseYaml | typeof parseYamlDocuments = parseYaml,
-): Diagnostic | undefined {
+function invalidCompose(source: Source): readonly Diagnostic[] {
+  const parsed = parseYaml(source.text);
   // A template becomes valid only when it is rendered.
-  const parsed = withoutTemplateTags(source.text) === source.text ? parse(source.text) : undefined;
-  if (parsed === undefined || !("problem" in parsed)) return undefined;
-  const { line = 1, problem, cause } = parsed;
+  return "problem" in parsed && !isYamlTemplate(source.text) ? [reportSyntax(source, parsed)] : [];
+}
+
+/** Any other invalid document of a manifest is not ours to report. */
+function invalidServers(source: Source): readonly Diagnostic[] {
+  return [...readStream({ text: source.text })].flatMap((document) =>
+    document.form === "invalid" && configuresDaemon(document.text) ? reportSyntax(source, document.error) : [],
+  );
+}
+
+function reportSyntax(source: Source, { line = 1, problem, cause }: YamlError): Diagnostic {
   const start = Math.min(lineStart(source, line), source.text.length);
   return finding(
     syntaxError,

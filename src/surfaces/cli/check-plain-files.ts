@@ -61,10 +61,9 @@ export async function checkPlainFiles(
   const diagnostics = printsFixes ? keepVerifiedLintFixes(input, found) : found.diagnostics;
   if (found.stoppedAt !== undefined) throw searchLimit(operands);
   const skipped = found.skipped.map((each) => showSkipped(each, disk.shown));
-  if (clusters.length + diagnostics.length === 0 && !isHook) {
-    const place = placeOf(operands);
-    if (skipped.length > 0)
-      throw new UsageError(`nothing could be checked in ${place}; skipped ${describeSkipped(skipped)}`);
+  const place = placeOf(operands.map((operand) => (operand === "-" ? "standard input" : operand)));
+  const isEmpty = clusters.length + diagnostics.length === 0 && !isHook;
+  if (isEmpty && skipped.length === 0) {
     if (flags["daemonFiles"] === true) throw new UsageError(`no configuration of ZooKeeper or Mesos in ${place}`);
     throw new UsageError(`no *.mesos files in ${place}, and no configuration of ZooKeeper or Mesos`);
   }
@@ -85,7 +84,10 @@ export async function checkPlainFiles(
     diagnostics: [...inTargets, ...[...applied].flatMap((each) => each.diagnostics), ...diagnostics],
     skipped,
     isAllSkipped: clusters.length === 0 && skipped.length > 0,
-    summary: summarize(clusters, skipped),
+    summary: isEmpty ? "" : summarize(clusters, skipped),
+    refusal: isEmpty
+      ? new UsageError(`nothing could be checked in ${place}; skipped ${describeSkipped(skipped)}`)
+      : undefined,
     hints: suggestNextSteps(clusters, importable, disk),
   };
 }

@@ -2,6 +2,7 @@
 import type { Diagnostic } from "../../compiler/diagnostics/code.ts";
 import type { Skipped } from "../../compiler/diagnostics/format.ts";
 import type { Analysis } from "../../compiler/analysis.ts";
+import type { UsageError } from "../../compiler/shell.ts";
 import type { FixedFiles } from "./fix-files.ts";
 
 export interface ClusterResults {
@@ -23,6 +24,8 @@ export interface PlainResult {
   readonly isAllSkipped: boolean;
   /** What was checked and what was skipped, in one line. Empty if no file concerns a daemon. */
   readonly summary: string;
+  /** Set if everything was skipped. It is thrown after the report, which has the details. */
+  readonly refusal: UsageError | undefined;
   /** How to state what was assumed, and how to import the files. */
   readonly hints: string;
 }

@@ -60,19 +60,23 @@ const reasons: Readonly<Record<SkipReason, { readonly part?: string; readonly wh
   sample: { why: "sample or copy" },
 };
 
-const maxReasons = 3;
+/** The characters after which no further reason is named. */
+const maxSkippedLength = 140;
+const maxNameLength = 48;
 
-/** Names the first input for each of the first reasons, and counts the others. */
+/** Names the first input for each of the first reasons, and counts the others. The JSON report lists all of them. */
 export function describeSkipped(skipped: readonly Skipped[], containers: ReadonlySet<string> = new Set()): string {
   const order = Object.keys(reasons);
   const sorted = skipped.toSorted((left, right) => order.indexOf(left.reason) - order.indexOf(right.reason));
-  const groups = [...groupBy(sorted, ({ reason, detail }) => detail ?? reason).values()];
-  const others = groups.slice(maxReasons).flat().length;
-  const parts = [
-    ...groups.slice(0, maxReasons).map((group) => describeGroup(group, containers)),
-    ...(others > 0 ? [`and ${others} more`] : []),
-  ];
-  return visible(parts.join(", "));
+  let text = "";
+  let remaining = skipped.length;
+  for (const group of groupBy(sorted, ({ reason, detail = "" }) => `${reason} ${detail}`).values()) {
+    const longer = `${text === "" ? "" : `${text}, `}${describeGroup(group, containers)}`;
+    if (text !== "" && longer.length > maxSkippedLength) break;
+    text = longer;
+    remaining -= group.length;
+  }
+  return visible(remaining === 0 ? text : `${text}, and ${remaining} more that --format json lists`);
 }
 
 function describeGroup(
@@ -80,9 +84,14 @@ function describeGroup(
   containers: ReadonlySet<string>,
 ): string {
   const { part = "", why } = reasons[reason];
-  const name =
-    service === undefined ? file : `the ${containers.has(service) ? "container" : "service"} ${service} in ${file}`;
+  const noun = containers.has(service ?? "") ? "container" : "service";
+  const name = service === undefined ? shorten(file) : `the ${noun} ${shorten(service)} in ${shorten(file)}`;
   return `${part}${name}${others.length > 0 ? ` and ${others.length} more` : ""} (${detail ?? why})`;
+}
+
+/** Keeps the end, which distinguishes a path from its neighbors: `…/prod/zookeeper/compose.yaml`. */
+function shorten(name: string): string {
+  return name.length <= maxNameLength ? name : `…${name.slice(-maxNameLength).replace(/^[^/]*(?=\/)/, "")}`;
 }
 
 /** Whole lines for a person at a terminal. `operands` are those with which `import` reads the same files. */

@@ -3,7 +3,7 @@ import { dirname, relative, resolve } from "node:path";
 import { diagnosticsJson } from "../../compiler/diagnostics/formats/json.ts";
 import { settingsOf, targetsOf, type AnalysisRequest } from "../../compiler/workspace/workspace.ts";
 import { plainFilesOn } from "../../readers/import/plain/disk-files.ts";
-import { withTexts } from "../../readers/import/plain/plain-files.ts";
+import { withOperands } from "../../readers/import/plain/plain-files.ts";
 import { showSkipped } from "../../readers/import/plain/skipped-input.ts";
 import { lint, type LintInput } from "../../readers/lint/lint.ts";
 import { keepVerifiedLintFixes } from "../../readers/lint/verify-fixes.ts";
@@ -18,7 +18,7 @@ export async function checkDaemonFile(request: AnalysisRequest, text: string): P
   const input: LintInput = {
     files: [path],
     folders: [],
-    disk: withTexts({ ...plainFilesOn(disk), shown }, new Map([[path, text]])),
+    disk: withOperands({ ...plainFilesOn(disk), shown }, new Map([[path, text]])),
     targets,
     stated: new Map(),
     settingsFor: () => settings,
@@ -30,5 +30,6 @@ export async function checkDaemonFile(request: AnalysisRequest, text: string): P
     ...keepVerifiedLintFixes(input, found),
   ]);
   const skipped = found.skipped.map((each) => showSkipped(each, shown));
-  return { diagnostics, suppressed, ...(skipped.length > 0 && { skipped }), ok: counts.errors === 0 };
+  const ok = counts.errors === 0 && found.clusters.length > 0;
+  return { diagnostics, suppressed, ...(skipped.length > 0 && { skipped }), ok };
 }

@@ -42,7 +42,10 @@ export interface CheckResult {
   readonly missingSecrets?: readonly string[];
   /** Only for a daemon's own file: the relevant input that was not checked. Omitted if there is none. */
   readonly skipped?: readonly Skipped[];
-  /** True if there are no errors. A missing secret is an error in `compile`, and in `check` if mesosc.json makes it one. */
+  /**
+   * True if there are no errors, unless a daemon's own file was skipped entirely. A missing secret is an error in `compile`, and in
+   * `check` if mesosc.json makes it one.
+   */
   readonly ok: boolean;
 }
 

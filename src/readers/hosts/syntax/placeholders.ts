@@ -1,16 +1,33 @@
-// Replaces the placeholders of templates with unknown values, so that a template can be read like the file that it produces.
+// Decides what a template and a placeholder are, and replaces placeholders with unknown values. No other file has such patterns.
 import { isServerKey, literalEnding, parseServerId, serverKey } from "../../../compiler/record/server-line.ts";
 import { unknownText } from "./shell-words.ts";
-import { replaceAll, type Traced } from "./traced.ts";
+import { expanded, replaceAll, type Traced } from "./traced.ts";
 
 /** Jinja, Go and ERB. */
 const expression = /\{\{.{0,500}?\}\}|<%=.{0,500}?%>/g;
 const statement = /\{%.{0,500}?%\}|<%[^=].{0,500}?%>|\{\{-?\s*(?:[#/]|(?:if|else|range|with|end)\b).{0,500}?\}\}/g;
-const comment = /\{#(?:(?!\{#)[^]){0,5000}?#\}/g;
+/** Unlike `${#LIST[@]}` in a script. */
+const comment = /(?<!\$)\{#(?:(?!\{#)[^]){0,5000}?#\}/g;
 
 /** What scripts substitute: `${HOST}`, `$HOST`, `%{host}`, `%HOST%`, `@host@`, `__HOST__`, `<host>` and `{host}`. */
 const substitution =
   /\$\{[^}]{0,200}\}|\$\([^)]{0,200}\)|\$[A-Za-z_]\w*|%[{(][\w:.]+[})]s?|%[\w.]+%|%[sd]\b|@[\w.]+@|\b__\w+__\b|<[\w .-]+>|\{[\w.]*\}/g;
+
+const tagStart = /\{[{%#]|<%/;
+
+export function hasTags(text: string): boolean {
+  return withoutTemplateTags(text) !== text;
+}
+
+/** Whether a tag starts a line or an unquoted value, as in `port: {{ port }}`. Only for YAML that can't be parsed. */
+export function hasTagAsNode(text: string): boolean {
+  return /(?:^[ \t]*|[:-] +)(?:\{[{%#]|<%)/m.test(text);
+}
+
+/** For a parsed value. Only `a{{ b }}` keeps its literal part, because `{% if a %}1{% else %}2{% endif %}` is neither 1 nor 12. */
+export function valueWithoutTags(value: Traced): Traced {
+  return value.text.search(statement) < 0 ? traceWithoutTags(value) : expanded(value, unknownText);
+}
 
 /** For files in which `$` has its own meaning, such as scripts and Compose files. Keeps the lines of all branches. */
 export function withoutTemplateTags(text: string): string {
@@ -19,7 +36,7 @@ export function withoutTemplateTags(text: string): string {
 
 /** Keeps the number of each line, and records the position of everything else. */
 export function traceWithoutTags(template: Traced): Traced {
-  if (!/\{[{%#]|<%/.test(template.text)) return template;
+  if (!tagStart.test(template.text)) return template;
   const withoutComments = replaceAll(template, comment, ([text]) => text.replaceAll(/[^\r\n]/g, ""));
   return replaceAll(
     replaceAll(withoutComments, statement, () => ""),
@@ -35,7 +52,7 @@ export function withoutPlaceholders(text: string): string {
 
 /** Kubernetes doesn't expand `${NAME}`, so a tool such as `envsubst` is expected to replace it first. */
 export function withoutSubstitutions(value: Traced): Traced {
-  return replaceAll(value, /\$\{[^${}]*\}|\$[A-Za-z_]\w*/g, () => unknownText);
+  return replaceAll(valueWithoutTags(value), /\$\{[^${}]*\}|\$[A-Za-z_]\w*/g, () => unknownText);
 }
 
 /** `myid` for `myid.j2`. */
@@ -104,16 +121,34 @@ function propertyOf(line: string, isConditional: boolean): string {
   if (key === "") return line;
   // Any setting can be behind such a key.
   if (key.includes(unknownText)) return isServerKey(key) ? unknownServers : unknownText;
-  if (!isServerKey(key)) return isConditional || isVariableName(value) ? `${key}=${unknownText}` : line;
+  if (!isServerKey(key)) return isConditional || isVariableName(value, key) ? `${key}=${unknownText}` : line;
   if (isConditional || value === unknownText) return unknownServers;
   // The number of servers is known, even if their hosts and ports aren't.
   if (!value.includes(unknownText)) return line;
   return `${key}=${placeholderPrefix}${String(parseServerId(key))}${literalEnding(value)}`;
 }
 
-/** `CLIENT_PORT` or `CLIENTPORT`, for `sed` to replace. */
-export function isVariableName(value: string): boolean {
-  return /^(?!TLS_|SSL_)(?:[A-Z][A-Z\d]*(?:_[A-Z\d]+)+|[A-Z]{6,})$/.test(value.trim());
+/** What a word for `sed` ends with, if it doesn't repeat its setting. */
+const variableEnding =
+  /(?:PORT|DIR|DIRECTORY|PATH|FILE|HOST|NAME|ADDR|ADDRESS|IP|VALUE|CHANGEME|REPLACEME|PLACEHOLDER)$/;
+
+/**
+ * Whether the value of a setting is a word for `sed` to replace. Such a word names a thing, like `CLIENT_PORT`, `ZKPORT` or
+ * `tickTime=TICKTIME`. `DISABLED` and `UNLIMITED` are attempts at a value.
+ */
+export function isVariableName(value: string, key: string): boolean {
+  const word = value.trim();
+  if (/^(?!TLS_|SSL_)[A-Z][A-Z\d]*(?:_[A-Z\d]+)+$/.test(word)) return true;
+  if (!/^[A-Z]{6,}$/.test(word)) return false;
+  const setting = key.toUpperCase().replaceAll(".", "");
+  return (
+    variableEnding.test(word) || setting.includes(word.replace(/^(?:ZOOKEEPER|ZOO|ZK)/, "")) || word.includes(setting)
+  );
+}
+
+/** No word in capitals is an attempt at a number, so a script is expected to replace `MYID` or `*ID*` too. */
+export function isIdPlaceholder(text: string): boolean {
+  return /^[A-Z_]+\s*$|^\*/.test(text) || withoutPlaceholders(text).includes(unknownText);
 }
 
 const placeholderPrefix = "unknown-host-";

@@ -17,7 +17,8 @@ import { seemsToRunDaemon } from "./known-service.ts";
 import { mount, withEmbeddedFiles, type MountedStore } from "./mounts.ts";
 import { unknownServers } from "../../hosts/syntax/placeholders.ts";
 import { nodeNameOf, readHost, readMounted, type HostReader, type PlainHost } from "./read-host.ts";
-import { myidMountPath, isRenderedManifest, zooCfgMountPath, recognizeFile } from "./recognize.ts";
+import { myidMountPath, mayRunDaemon, zooCfgMountPath, recognizeFile } from "./recognize.ts";
+import { findYamlFormat } from "./yaml-format.ts";
 import { joinPath } from "./paths.ts";
 import { findKustomizeFiles } from "./kustomize.ts";
 
@@ -34,14 +35,15 @@ interface Directory {
 /** `paths` are the manifests to check. The others in the directory supply ConfigMaps, Services and clients. */
 export function readManifestHosts(folder: string, paths: readonly string[], reader: HostReader): readonly PlainHost[] {
   // Standard input has nothing to do with the files in the working directory.
-  const [inFolder, piped] = [paths.filter(isYamlName), paths.filter((path) => !isYamlName(path))];
+  const isInFolder = (path: string): boolean => isYamlName(path) || path.endsWith(".json");
+  const [inFolder, piped] = [paths.filter(isInFolder), paths.filter((path) => !isInFolder(path))];
   const names = inFolder.length === 0 ? [] : [...(reader.files.store.entries(folder)?.keys() ?? [])];
   const isSibling = (path: string): boolean =>
     isYamlName(path) &&
     reader.files.isExcluded?.(path) !== true &&
-    isRenderedManifest(path, reader.files.peek(path) ?? "");
+    findYamlFormat(reader.files.peek(path) ?? "") === "manifest";
   const siblings = names.map((name) => joinPath(folder, name)).filter(isSibling);
-  const groups = [siblings.sort(), ...piped.map((path) => [path])];
+  const groups = [[...new Set([...siblings, ...inFolder])].sort(), ...piped.map((path) => [path])];
   return groups.flatMap((group) => readTogether(folder, group, new Set(paths), reader));
 }
 
@@ -58,7 +60,7 @@ function readTogether(
   const store = mount(
     reader.files.store,
     { files: new Map(paths.map((path) => [`/${nameOf(path)}`, path])) },
-    reader.inputs,
+    new Map(paths.map((path) => [path, { kind: "manifest", path, mountPath: "" }])),
   );
   const read = new Set<Traced>();
   const pathOf = ({ file }: Resource): string => joinPath(folder, nameOf(file));
@@ -71,7 +73,7 @@ function readTogether(
   const { bases, patches } = findKustomizeFiles(folder, reader.files);
   const { configMaps, containers } = readMounted(paths[0] ?? folder, store, reader.files, () => {
     const files = createNodeFiles(store);
-    const resources = paths.flatMap((path) => parseResources(`/${nameOf(path)}`, files));
+    const resources = paths.flatMap((path) => parseResources(`/${nameOf(path)}`, files, mayRunDaemon));
     const all = resources.filter(({ kind }) => kind === "ConfigMap").map(readConfigMap);
     const index = indexConfigMaps(all);
     const found = findWorkloads(resources).flatMap((each) =>

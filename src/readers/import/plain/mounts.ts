@@ -107,7 +107,7 @@ export function withEmbeddedFiles(
 }
 
 /** `convert` keeps the number of each line. */
-function convertLines(written: Traced, convert = (text: string): string => text): Traced {
+function convertLines(written: Traced, convert = withoutTemplateTags): Traced {
   const lines = convert(written.text).split("\n");
   const own = Array.from(
     matchAll(written, /(?<=^|\n)([^\n]*)(\n?)/dg),
@@ -117,6 +117,8 @@ function convertLines(written: Traced, convert = (text: string): string => text)
 }
 
 function readerFor(kind: RecognizedInput["kind"] | undefined): (text: string) => string {
+  // A manifest is parsed first, and its tags are replaced in each value.
+  if (kind === "manifest") return (text) => text;
   if (kind === "properties") return propertiesWithoutPlaceholders;
   return kind === "id" || kind === "url" ? withoutPlaceholders : lastWithoutTags;
 }

@@ -6,13 +6,7 @@ import { countMasters, ensembleUsedBy, hasAllMasters, mesosGroups, type Evidence
 import { createPartition } from "./partition.ts";
 import { readPlainHosts } from "./plain-hosts.ts";
 import type { HostReader, PlainHost } from "./read-host.ts";
-import {
-  mayBeCompose,
-  recognizeFile,
-  recognizeImportable,
-  startsContainers,
-  type RecognizedInput,
-} from "./recognize.ts";
+import { mayBeCompose, recognizeFile, recognizeOwnFile, startsContainers, type RecognizedInput } from "./recognize.ts";
 import { findCommonFolder, folderOf } from "./paths.ts";
 import { searchDirectories, type SearchResult } from "./search.ts";
 import type { PlainFiles } from "./plain-files.ts";
@@ -52,11 +46,11 @@ export function findPlainClusters(
   const named = operands.files.flatMap((path) => recognizeFile(path, files.peek(path) ?? "", targets) ?? []);
   const found = [...new Map([...named, ...below].map((input) => [input.path, input])).values()];
   const toImportable = (input: RecognizedInput): readonly RecognizedInput[] | RecognizedInput =>
-    startsContainers(input) ? (recognizeImportable(input.path, files.peek(input.path) ?? "", targets) ?? []) : input;
+    startsContainers(input) ? (recognizeOwnFile(input.path, files.peek(input.path) ?? "", targets) ?? []) : input;
   const all = purpose === "check" ? found : found.flatMap(toImportable);
   const root = findCommonFolder([...operands.folders, ...operands.files.map(folderOf)]);
   const composeFiles = [
-    ...operands.files.filter((path) => mayBeCompose(path, files.peek(path) ?? "")),
+    ...operands.files.filter((path) => mayBeCompose(files.peek(path) ?? "")),
     ...search.composeFiles,
   ];
   const read = (inputs: readonly RecognizedInput[]): readonly PlainHost[] =>

@@ -1,8 +1,9 @@
 // The interface through which `check` and `import` read a user's own configuration files, such as a `zoo.cfg`.
-import { maxPlainFileSize } from "../../../support/limits.ts";
+import { maxManifestSize, maxPlainFileSize } from "../../../support/limits.ts";
 import { tryTo } from "../../../support/try-to.ts";
 import { memoizeText } from "../../../support/memoize.ts";
 import { storeOf, type FileStore } from "../../hosts/files/node-files.ts";
+import { findYamlFormat } from "./yaml-format.ts";
 
 /** The files that a user keeps, such as a repository. All paths are absolute. */
 export interface PlainFiles {
@@ -20,6 +21,15 @@ export interface PlainFiles {
   readonly isIgnored?: (folder: string) => boolean;
   /** Limits a search to some files. Unlike the excluded files, the others aren't even read. */
   readonly isExamined?: (path: string) => boolean;
+}
+
+/** For the files that the user names. The output of `helm template` can have megabytes of other resources beside a server. */
+export function withOperands(files: PlainFiles, texts: ReadonlyMap<string, string>): PlainFiles {
+  const added = withTexts(files, texts);
+  const isLargeManifest = (text: string): boolean =>
+    text.length > maxPlainFileSize && text.length <= maxManifestSize && findYamlFormat(text) === "manifest";
+  const manifests = new Map([...texts].filter(([, text]) => isLargeManifest(text)));
+  return { ...added, peek: (path) => manifests.get(path) ?? added.peek(path) };
 }
 
 /** Adds or replaces files with texts that aren't on disk, such as standard input or the documents of an editor. */

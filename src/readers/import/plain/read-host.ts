@@ -7,6 +7,7 @@ import type { Replicas } from "../../hosts/containers/kubernetes/workloads.ts";
 import { locateExpansionErrors } from "../../hosts/expansion-limit.ts";
 import { nameOf } from "../../hosts/files/node-files.ts";
 import type { ComposeService, ServiceDefinition } from "../../hosts/init/service-definition.ts";
+import { withoutTemplateSuffix } from "../../hosts/syntax/placeholders.ts";
 import { readNode, type ImportedDaemon, type ImportedNode } from "../nodes/imported-node.ts";
 import type { MountedStore } from "./mounts.ts";
 import type { RecognizedInput, RoleGuess } from "./recognize.ts";
@@ -152,7 +153,7 @@ export function readMounted<Result>(
 
 /** `zoo1` for `zoo1.cfg`. */
 export function nodeNameOf(name: string): string {
-  const stem = name.replace(/(?:\.(?:cfg|conf|properties|ya?ml|j2|erb|tmpl|template))+$/, "");
+  const stem = withoutTemplateSuffix(name).replace(/(?:\.(?:cfg|conf|properties|ya?ml))+$/, "");
   const valid = stem.replaceAll(/[^A-Za-z\d.-]+/g, "-").replaceAll(/^[.-]+|[.-]+$/g, "");
   return /^[A-Za-z]/.test(valid) ? valid : `host${valid.replaceAll(".", "-")}`;
 }

@@ -7,6 +7,7 @@ import { nameOf } from "../../hosts/files/node-files.ts";
 import { layoutsOf } from "../../hosts/layouts/layouts.ts";
 import { unknownText } from "../../hosts/syntax/shell-words.ts";
 import { withoutPlaceholders, withoutTemplateSuffix } from "../../hosts/syntax/placeholders.ts";
+import { findYamlFormat, type YamlFormat } from "./yaml-format.ts";
 import { stripArtifacts } from "../../hosts/files/encoding.ts";
 
 /** A file or a directory that configures a daemon. */
@@ -28,22 +29,20 @@ export const myidMountPath = "/etc/zookeeper/conf/myid";
 export const urlMountPath = "/etc/mesos/zk";
 
 export function recognizeFile(path: string, content: string, targets: Targets): RecognizedInput | undefined {
-  if (isRenderedManifest(path, content) && daemonInManifest.test(content))
-    return { kind: "manifest", path, mountPath: "" };
-  return (
-    recognizeImportable(path, content, targets) ??
-    (isRunScript(path, content) ? { kind: "script", path, mountPath: "" } : undefined)
-  );
+  if (content.includes("\0")) return undefined;
+  const format = mayRunDaemon(content) ? findYamlFormat(content) : undefined;
+  if (format === "manifest" || (format === "compose" && daemonWord.test(content)))
+    return { kind: format, path, mountPath: "" };
+  const script: RecognizedInput = { kind: "script", path, mountPath: "" };
+  return recognizeOwnFile(path, content, targets) ?? (isRunScript(path, content) ? script : undefined);
 }
 
-/** Recognizes the kinds of files that `import` reads too. */
-export function recognizeImportable(path: string, content: string, targets: Targets): RecognizedInput | undefined {
-  if (content.includes("\0")) return undefined;
+/** Recognizes the files that a daemon or its start script reads. */
+export function recognizeOwnFile(path: string, content: string, targets: Targets): RecognizedInput | undefined {
   const text = stripArtifacts(content);
   const name = withoutTemplateSuffix(nameOf(path));
   if (name === "myid") return { kind: "id", path, mountPath: myidMountPath };
   if (isUrl(text)) return { kind: "url", path, mountPath: urlMountPath };
-  if (isCompose(text)) return { kind: "compose", path, mountPath: "" };
   if (isProperties(text, name, targets)) return { kind: "properties", path, mountPath: zooCfgMountPath };
   const mountPath = `/etc/default/${daemonOfVariables(text) ?? name}`;
   const hasVariables = /^(?:export +)?[A-Z]\w*=/m.test(text) && !text.startsWith("#!");
@@ -54,45 +53,37 @@ export function startsContainers({ kind }: RecognizedInput): boolean {
   return kind === "manifest" || kind === "script";
 }
 
-export function isManifest(text: string): boolean {
-  return /^\uFEFF?apiVersion:/m.test(text) && /^\uFEFF?kind:/m.test(text);
-}
+const daemonWord = /zookeeper|zoo_|mesos|marathon|chronos/i;
+/** An image with any name can be a server, if it has the port for followers, a server list or the settings of one. */
+const serverSign = new RegExp(String.raw`\b2888\b|${serverKeyPattern}=|(?:tickTime|dataDir|initLimit)[ \t]*=`);
 
-/** The output of `helm template` names its sources, and can contain the templates of other programs. */
-export function isRenderedManifest(path: string, text: string): boolean {
-  const hasTags = /^[ \t]*\{[{%]|[:-] \{\{|\{\{-? *(?:\.Values|\.Release|include|template)\b|<%/m.test(text);
-  return isManifest(text) && path === withoutTemplateSuffix(path) && (!hasTags || /^# Source: /m.test(text));
+/** False only for a text in which the readers would find no daemon, and which therefore needs no parsing. */
+export function mayRunDaemon(text: string): boolean {
+  return daemonWord.test(text) || serverSign.test(text);
 }
-
-/** An image, a variable of one, or a setting in a ConfigMap. */
-const daemonInManifest =
-  /\bimage:[^#\n]{0,200}?(?:zookeeper|mesos|marathon|chronos)|\bZOO_[A-Z]|\bZOOKEEPER_(?:SERVER_ID|SERVERS|CLIENT_PORT)\b|(?:\b|\\n)(?:tickTime|dataDir|initLimit)=/;
 
 function isRunScript(path: string, text: string): boolean {
   const isShell = /\.(?:ba|z)?sh$|\/stdin$/.test(path) || /^#!.*\b(?:ba|da|z)?sh\b/.test(text);
   const runsContainer = /\b(?:docker|podman) +(?:container +)?run\b/.test(text);
-  return isShell && runsContainer && /zookeeper|\bzoo_|mesos|marathon|chronos/i.test(text) && !text.includes("\0");
+  return isShell && runsContainer && daemonWord.test(text);
 }
 
 function isUrl(text: string): boolean {
   return text.trimStart().startsWith("zk://") && !/\s/.test(withoutPlaceholders(text).trim());
 }
 
-/** Whether it really has a daemon's service is known only after it was parsed. */
-function isCompose(text: string): boolean {
-  const hasServices = /^[ \t]+["']?(?:image|build|extends)["']?:|^services:/m.test(text);
-  return (
-    hasServices && !/^(?:apiVersion|jobs|stages):/m.test(text) && /zookeeper|zoo_|mesos|marathon|chronos/i.test(text)
-  );
-}
+/** At the start of a line or of the text, or in flow style. Nearly every manifest has `volumes` further inside. */
+const projectKey = /(?:^|[{,]\s*|(?<![^])\s+)["']?(?:services|include|networks|volumes)["']?:/m;
 
 /** A file that mentions no daemon can still include or override one, declare its networks, or take its image from `.env`. */
-export function mayBeCompose(path: string, text: string): boolean {
-  return (
-    /\.ya?ml$/.test(path) &&
-    /^\uFEFF?(?:services|include|networks|volumes):/m.test(text) &&
-    !/^(?:apiVersion|jobs|stages):/m.test(text)
-  );
+export function mayBeCompose(text: string): boolean {
+  return projectKey.test(text) && findYamlFormat(text) === "compose";
+}
+
+/** For a file that the user named, but that `recognizeFile` rejects because it mentions no daemon. */
+export function findUnrelatedFormat(text: string): YamlFormat | undefined {
+  if (mayBeCompose(text)) return "compose";
+  return findYamlFormat(text) === "manifest" ? "manifest" : undefined;
 }
 
 /** The settings that nearly every server has, and that few other programs have. */

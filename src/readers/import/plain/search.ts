@@ -194,7 +194,7 @@ function examineFile(file: FoundFile, search: Search): void {
 
 function isComposeCandidate({ path, kind, helmChart }: FoundFile, files: PlainFiles): boolean {
   if (kind === "link" || helmChart !== undefined) return false;
-  return yamlFile.test(path) && mayBeCompose(path, files.peek(path) ?? "");
+  return yamlFile.test(path) && mayBeCompose(files.peek(path) ?? "");
 }
 
 /** Undefined for a file that concerns no daemon, and for an option, which is read with its directory. */

@@ -2,16 +2,11 @@
 import type { Skipped, SkipReason } from "../../../compiler/diagnostics/format.ts";
 import { mentionsServerLine } from "../../../compiler/record/server-line.ts";
 import { nameOf } from "../../hosts/files/node-files.ts";
-import { isManifest, isRenderedManifest } from "./recognize.ts";
 import { withoutTemplateSuffix } from "../../hosts/syntax/placeholders.ts";
 
-export interface SkippedInput {
+export interface SkippedInput extends Omit<Skipped, "file"> {
   /** Absolute. */
   readonly path: string;
-  readonly reason: SkipReason;
-  readonly detail?: string;
-  /** The service of a Compose file, if the rest of the file isn't affected. */
-  readonly service?: string;
 }
 
 export function showSkipped({ path, ...others }: SkippedInput, shown: (path: string) => string): Skipped {
@@ -30,13 +25,13 @@ export function classifyUnused(path: string, text: string): SkipReason | undefin
   if (isDaemonFileName(name)) return "unrecognized";
   if (text.includes("\0")) return undefined;
   const isRelated = mentionsDaemon(text);
-  if (isRelated && isRenderedManifest(path, text))
-    return daemonService.test(text) || /\bimage:.{0,200}zk\b/.test(text) ? "unknown-image" : "unused";
-  if (isRelated && isManifest(text)) return "kubernetes";
   if (isRelated && (/dockerfile|containerfile/i.test(name) || runsContainer(text))) return "container-script";
-  const isConfiguration =
-    daemonSetting.test(text) || mentionsServerLine(text) || (isRelated && daemonService.test(text));
-  return isConfiguration && !isProse(name) ? "unrecognized" : undefined;
+  return configuresDaemon(text) && !isProse(name) ? "unrecognized" : undefined;
+}
+
+/** For a text that can't be parsed: whether it has the image or the settings of a daemon, rather than only its name. */
+export function configuresDaemon(text: string): boolean {
+  return daemonSetting.test(text) || mentionsServerLine(text) || (mentionsDaemon(text) && daemonService.test(text));
 }
 
 /** For a file whose content isn't read. Lock files are the only ones of these formats that are often large. */

@@ -9,7 +9,7 @@ import { groupsOfSeveral } from "../../../support/group-by.ts";
 import { isValidNumber, splitList } from "../../hosts/containers/image-lists.ts";
 import { unknownText } from "../../hosts/syntax/shell-words.ts";
 import { traceBack } from "../../hosts/syntax/trace-back.ts";
-import { withoutPlaceholders } from "../../hosts/syntax/placeholders.ts";
+import { isIdPlaceholder } from "../../hosts/syntax/placeholders.ts";
 import { ownLine, type Server } from "../../import/plain/server-lines.ts";
 import { finding } from "../finding.ts";
 import { locateDaemon, locateId } from "../locate.ts";
@@ -64,10 +64,9 @@ function* wrongId({ server, span }: WrittenId, context: EnsembleContext): Iterab
   const free = context.ids.get(server);
   const advice = free === undefined ? {} : adviseOnId({ server, span }, free, context);
   if (id === undefined) {
-    const isPlaceholder =
-      withoutPlaceholders(spanText(span)).includes(unknownText) || /^[A-Z_]+$|^\*/.test(spanText(span));
     const message = `the server ID of ${name} is not a number`;
-    if (!isPlaceholder) yield finding(myidWrong, span, { message, label: "expected a number", ...advice });
+    if (!isIdPlaceholder(spanText(span)))
+      yield finding(myidWrong, span, { message, label: "expected a number", ...advice });
     return;
   }
   if (!hasUsableList(server) || server.lines.length < 2) return;

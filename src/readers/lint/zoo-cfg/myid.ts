@@ -4,7 +4,7 @@ import { myidWrong } from "../codes.ts";
 import { partOf, spanText, type Span } from "../../../compiler/text/source.ts";
 import { isJavaLong } from "../../hosts/cleaned-text.ts";
 import { unknownText } from "../../hosts/syntax/shell-words.ts";
-import { withoutPlaceholders } from "../../hosts/syntax/placeholders.ts";
+import { isIdPlaceholder, withoutPlaceholders } from "../../hosts/syntax/placeholders.ts";
 import { finding } from "../finding.ts";
 import type { Configuration } from "./configuration.ts";
 import { describeStray, howToSave, strayCharacter, type RawFile } from "./raw-file.ts";
@@ -14,8 +14,8 @@ export function* misreadId(
   { source, encoding }: RawFile,
 ): Iterable<Diagnostic> {
   const { text } = source;
-  // A script can replace a word such as `MYID`, or any text if it also fills in the servers.
-  const mayBeReplaced = daemon.id === undefined && (!isListKnown || /^[A-Z_]+\s*$/.test(text));
+  // A script that fills in the servers can also replace any text here.
+  const mayBeReplaced = daemon.id === undefined && (!isListKnown || isIdPlaceholder(text));
   if (mayBeReplaced || withoutPlaceholders(text) !== text || text.includes(unknownText)) return;
   const [first = "", ...others] = text.split(/\r\n?|\n/);
   const whole: Span = { source, start: 0, end: text.length };

@@ -76,6 +76,7 @@ async function run(shell: Shell, call: Call): Promise<ExitCode> {
   const format = single(flags, "format") ?? "text";
   const results = await checkFiles(shell, inputs, flags, formatsWithFixes.includes(format));
   await printResults(shell, results, format, call);
+  if (results.plain?.refusal !== undefined) throw results.plain.refusal;
 
   const { errors, warnings } = countDiagnostics(results.diagnostics);
   const failures = flags["strict"] === true ? errors + warnings : errors;

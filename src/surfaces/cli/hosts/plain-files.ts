@@ -6,7 +6,7 @@ import { UsageError } from "../../../compiler/shell.ts";
 import { openText, realDisk } from "../../../compiler/workspace/real-disk.ts";
 import { directoryStore } from "../../../readers/hosts/stores/directory-store.ts";
 import type { PlainOperands } from "../../../readers/import/plain/plain-clusters.ts";
-import { withTexts, type PlainFiles } from "../../../readers/import/plain/plain-files.ts";
+import { withOperands, type PlainFiles } from "../../../readers/import/plain/plain-files.ts";
 import { maxPlainFileSize, maxSearchedFiles } from "../../../support/limits.ts";
 import { tryTo } from "../../../support/try-to.ts";
 
@@ -28,7 +28,7 @@ export function plainFiles(
   const paths = [...names.keys()];
   const folders = new Set(paths.filter((path) => realDisk.kind(path) === "folder"));
   const known = new Map([...texts].map(([operand, text]) => [pathOf(operand), text]));
-  return { files: paths.filter((path) => !folders.has(path)), folders: [...folders], disk: withTexts(disk, known) };
+  return { files: paths.filter((path) => !folders.has(path)), folders: [...folders], disk: withOperands(disk, known) };
 }
 
 function isReadable(path: string): boolean {

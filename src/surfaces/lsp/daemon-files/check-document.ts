@@ -89,7 +89,9 @@ export function createChecker(context: DaemonFilesContext): (document: OpenDocum
     const target = isProperties ? [...daemons.values()].find(({ role }) => role === "ensemble") : undefined;
     const source = { uri, name: uri, text };
     const unchecked = { source, diagnostics: [], paths: [], session, target, version: undefined, verify: () => false };
-    const isChecked = isContainerFile ? mayConcernDaemon(text) : kind === "properties" || kind === "compose";
+    const isChecked = isContainerFile
+      ? mayConcernDaemon(text)
+      : kind === "properties" || kind === "compose" || kind === "manifest";
     if (!isChecked) return unchecked;
 
     const { diagnostics: inSettings } = context.files.settings(identity).settings;

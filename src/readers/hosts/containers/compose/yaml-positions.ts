@@ -1,5 +1,5 @@
 // Records where the keys and items of a YAML file are written, while js-yaml parses it.
-import type { LoadOptions } from "js-yaml";
+import type { EventType, State } from "js-yaml";
 import { slice, trim, type Traced } from "../../syntax/traced.ts";
 
 export interface WrittenEntry {
@@ -46,7 +46,7 @@ function isCollection(value: unknown): value is object {
 export function createRecorder(
   file: Traced,
   unwrap: (value: unknown) => unknown,
-): NonNullable<LoadOptions["listener"]> {
+): (event: EventType, state: State) => void {
   const open: { readonly start: number; readonly children: Node[] }[] = [];
   const anchors = new Map<string, Traced>();
   const colon = /\s*:/y;

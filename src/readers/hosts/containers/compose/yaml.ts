@@ -1,5 +1,5 @@
-// Parses the YAML of a Compose file, and provides accessors for values of any shape.
-import { CORE_SCHEMA, loadAll, Type, YAMLException } from "js-yaml";
+// Parses the YAML of a Compose file or a manifest, and provides accessors for values of any shape.
+import { CORE_SCHEMA, loadAll, Type, YAMLException, type EventType, type State } from "js-yaml";
 import { isObject } from "../../../../support/json.ts";
 import { createRecorder, findEntry } from "./yaml-positions.ts";
 import { decoded, join, toText, toTraced, type Traceable, type Traced } from "../../syntax/traced.ts";
@@ -39,11 +39,25 @@ export function parseYaml(
   return { fields: documents[0] ?? {}, documents };
 }
 
+interface ParsedDocuments {
+  readonly documents: readonly unknown[];
+  /** YAML reads the tag in `port: {{ port }}` as a map whose key is a map. */
+  readonly hasMapAsKey: boolean;
+}
+
 /** Omits empty documents. `entryOf` has the positions of their values. Call `validateAliases` before traversing one. */
-export function parseYamlDocuments(file: Traceable): { readonly documents: readonly unknown[] } | YamlError {
+export function parseYamlDocuments(file: Traceable, { allowsRepeatedKeys = false } = {}): ParsedDocuments | YamlError {
+  const traced = toTraced(file);
+  const record = traced.origin && createRecorder(traced, withoutTag);
+  let hasMapAsKey = false;
+  const listener = (event: EventType, state: State): void => {
+    record?.(event, state);
+    // js-yaml converts every key to a string.
+    hasMapAsKey ||= event === "close" && "[object Object]" in fieldsOf(state.result);
+  };
   try {
-    const listener = createRecorder(toTraced(file), withoutTag);
-    return { documents: loadAll(toText(file), null, { schema, listener }).filter((document) => document !== null) };
+    const documents = loadAll(traced.text, null, { schema, listener, json: allowsRepeatedKeys });
+    return { documents: documents.filter((document) => document !== null), hasMapAsKey };
   } catch (error) {
     if (!(error instanceof YAMLException)) return { problem: "invalid YAML", cause: "it is nested too deeply" };
     // js-yaml has no error codes, and its reason can end with the name of an alias or a tag, which can be an unquoted password.

@@ -1,10 +1,13 @@
 // Parses Kubernetes manifests, and finds the resources that a workload refers to.
 import { groupBy } from "../../../../support/group-by.ts";
 import { maxExpansionSize } from "../../../../support/limits.ts";
+import { tryTo } from "../../../../support/try-to.ts";
 import type { NodeFiles } from "../../files/node-files.ts";
 import type { Traced } from "../../syntax/traced.ts";
+import { valueWithoutTags } from "../../syntax/placeholders.ts";
+import { readStream } from "../compose/yaml-stream.ts";
 import { validateAliases } from "../compose/yaml-aliases.ts";
-import { entryOf, fieldsOf, listOf, parseYamlDocuments, textOf, traceText } from "../compose/yaml.ts";
+import { entryOf, fieldsOf, listOf, textOf, traceText } from "../compose/yaml.ts";
 
 export interface Resource {
   readonly kind: string;
@@ -16,21 +19,39 @@ export interface Resource {
   readonly value: unknown;
 }
 
-/** Empty if the file isn't valid YAML. */
-export function parseResources(file: string, files: NodeFiles): readonly Resource[] {
+/** Omits the documents that are invalid or templates. */
+export function parseResources(
+  file: string,
+  files: NodeFiles,
+  mayRunDaemon: (text: string) => boolean = () => true,
+): readonly Resource[] {
   const content = files.trace(file) ?? { text: "" };
-  const parsed = parseYamlDocuments(content);
-  const documents = "documents" in parsed ? parsed.documents : [];
+  const documents = [...readStream(content)].flatMap((document) => {
+    if (document.form !== "parsed") return [];
+    // A document that exceeds a limit stops the check only if it concerns a daemon.
+    return mayRunDaemon(document.text) || hasModestAliases(document.value, document.text) ? [document.value] : [];
+  });
   validateAliases({ documents }, content);
-  return documents
-    .flatMap((document) => (textAt(document, "kind").endsWith("List") ? listAt(document, "items") : [document]))
-    .map((value) => ({
-      kind: textAt(value, "kind"),
-      name: textAt(value, "metadata.name"),
-      namespace: textAt(value, "metadata.namespace"),
-      file,
-      value,
-    }));
+  return documents.flatMap(listItems).map((value) => ({
+    kind: textAt(value, "kind"),
+    name: textAt(value, "metadata.name"),
+    namespace: textAt(value, "metadata.namespace"),
+    file,
+    value,
+  }));
+}
+
+function hasModestAliases(value: unknown, text: string): boolean {
+  const validate = (): boolean => {
+    validateAliases({ value }, { text });
+    return true;
+  };
+  return tryTo(validate) === true;
+}
+
+/** The items of a `List`, or else the document itself. */
+export function listItems(document: unknown): readonly unknown[] {
+  return textAt(document, "kind").endsWith("List") ? listAt(document, "items") : [document];
 }
 
 /** `path` has keys that are separated by dots. */
@@ -42,12 +63,15 @@ export function listAt(parent: unknown, path: string): readonly unknown[] {
   return listOf(valueAt(parent, path));
 }
 
+/** A tag such as `{{ name }}` becomes `unknownText`. */
 export function textAt(parent: unknown, path: string): string {
-  return textOf(valueAt(parent, path)) ?? "";
+  return valueWithoutTags({ text: textOf(valueAt(parent, path)) ?? "" }).text;
 }
 
+/** Like `textAt`, with the position. */
 export function traceKey(parent: unknown, key: string | number): Traced | undefined {
-  return traceText(entryOf(parent, key));
+  const value = traceText(entryOf(parent, key));
+  return value && valueWithoutTags(value);
 }
 
 export function sharesNamespace(left: Resource, right: Resource): boolean {

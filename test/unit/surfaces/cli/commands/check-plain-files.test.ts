@@ -41,11 +41,6 @@ test("doesn't check other files without arguments, in the hook for cluster files
 test.each([
   ["a.out", "\x7fELF\0\0\0", "a.out is a binary file"],
   ["README.md", `# Setup\n\n${"These are the steps.\n".repeat(9)}${even}`, "README.md is not a cluster file"],
-  [
-    "compose.yaml",
-    "services:\n  kafka:\n    image: apache/kafka # no zookeeper\n",
-    "compose.yaml has no service with an image of ZooKeeper",
-  ],
 ])("%s gets one line", async (name, text, start) => {
   const { exitCode, results } = await mesosc(["check", name], { folder: temporaryFolder({ [name]: text }) });
   expect(exitCode).toBe(1);

@@ -29,7 +29,6 @@ test.each<[string, string, Files]>([
   ["unknown-servers", "role/zoo.cfg.j2", { "role/zoo.cfg.j2": basicSettings + loop }],
   ["sample", "z1/zoo.cfg.bak", { "z1/zoo.cfg.bak": zooCfg() }],
   ["unrecognized", "setup.sh", { "setup.sh": "#!/bin/sh\necho server.1=a:2888:3888 >> zoo.cfg\n" }],
-  ["unrecognized", "stack.yml", { "stack.yml": "services:\n  a:\n    image: zookeeper\n   b: [\n" }],
   ["unused", "a/b/myid", { "a/b/myid": "1\n" }],
 ])("reports as %s: %s", async (reason, file, files) => {
   expect((await checkFiles({ ...server, ...files })).skipped).toEqual([{ file, reason }]);
@@ -67,7 +66,29 @@ test("the line stays short if much was skipped", async () => {
   const folder = temporaryFolder(Object.fromEntries([server, ...many].flatMap((each) => Object.entries(each))));
   expect((await mesosc(["check", "."], { folder })).messages).toBe(
     `no problems found: checked 1 ZooKeeper server; skipped 0/set.yaml and 39 more ${advice}, ` +
-      "0/Dockerfile and 39 more (Dockerfile or script), 0/setup.sh and 39 more (format not recognized), and 40 more\n",
+      "and 120 more that --format json lists\n",
+  );
+});
+
+test("long names don't make the line long", async () => {
+  const folder = "directory/".repeat(20);
+  const files = { ...server, [`${folder}set.yaml`]: template, [`${folder}Dockerfile`]: "FROM zookeeper\n" };
+  expect((await mesosc(["check", "."], { folder: temporaryFolder(files) })).messages).toBe(
+    `no problems found: checked 1 ZooKeeper server; skipped …/directory/directory/directory/set.yaml ${advice}, ` +
+      "and 1 more that --format json lists\n",
+  );
+});
+
+test.each([
+  ["unrecognized", "invalid YAML on line 4", "services:\n  a:\n    image: zookeeper\n   b: [\n"],
+  ["unrecognized", "invalid YAML on line 8", `kind: Secret\n---\n${manifest}   b: [\n`],
+  ["unrecognized", "resource of an operator", "apiVersion: example.com/v1\nkind: ZookeeperCluster\n"],
+  ["unused", "no server that mesosc recognizes", "apiVersion: v1\nkind: Service\nmetadata: { name: zookeeper }\n"],
+])("reports as %s, and says why: %s", async (reason, detail, text) => {
+  const files = { ...server, "stack.yml": text };
+  expect((await checkFiles(files)).skipped).toEqual([{ file: "stack.yml", reason, detail }]);
+  expect((await mesosc(["check", "."], { folder: temporaryFolder(files) })).messages).toContain(
+    `stack.yml (${detail})`,
   );
 });
 

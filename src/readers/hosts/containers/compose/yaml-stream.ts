@@ -1,0 +1,50 @@
+// Reads each document of a YAML file on its own, so that one that is invalid, or a template, says nothing about the others.
+import { hasTags, hasTagAsNode } from "../../syntax/placeholders.ts";
+import { slice, type Traced } from "../../syntax/traced.ts";
+import { parseYamlDocuments, type YamlError } from "./yaml.ts";
+
+export type StreamDocument = { readonly text: string } & (
+  | { readonly form: "parsed"; readonly value: unknown }
+  /** It becomes YAML only when it is rendered. Tags inside strings, as in `tag: "{{.Name}}"`, don't make a template. */
+  | { readonly form: "template" }
+  | { readonly form: "invalid"; readonly error: YamlError }
+);
+
+/** These markers end a document wherever they are, even inside a string or a block. */
+const boundary = /^(?=\uFEFF?---(?:\s|$))|(?<=^\.\.\.[ \t]*\r?\n)|$(?![^])/gm;
+
+/**
+ * Omits empty documents. The last of two equal keys counts, as it does for Helm and `kubectl`.
+ * `a: 1⏎---⏎b: {{ b }}⏎---⏎c: [` has a parsed document, a template and an invalid document.
+ */
+export function* readStream(file: Traced): Iterable<StreamDocument> {
+  let start = 0;
+  let linesBefore = 0;
+  for (const { index: end } of file.text.matchAll(boundary)) {
+    const written = slice(file, start, end);
+    yield* readDocument(written, linesBefore);
+    linesBefore += splitLines(written.text).length - 1;
+    start = end;
+  }
+}
+
+function readDocument(written: Traced, linesBefore: number): readonly StreamDocument[] {
+  const { text } = written;
+  const parsed = parseYamlDocuments(written, { allowsRepeatedKeys: true });
+  if ("documents" in parsed) {
+    if (parsed.hasMapAsKey && hasTags(text)) return [{ text, form: "template" }];
+    return parsed.documents.map((value) => ({ text, form: "parsed", value }));
+  }
+  const { line = 1 } = parsed;
+  const failsAtTag = hasTags(splitLines(text)[line - 1] ?? "");
+  if (failsAtTag || hasTagAsNode(text)) return [{ text, form: "template" }];
+  return [{ text, form: "invalid", error: { ...parsed, line: linesBefore + line } }];
+}
+
+function splitLines(text: string): readonly string[] {
+  return text.split(/\r\n?|\n/);
+}
+
+export function isYamlTemplate(text: string): boolean {
+  return hasTags(text) && [...readStream({ text })].some(({ form }) => form === "template");
+}

@@ -1,0 +1,50 @@
+// Tells Kubernetes manifests from Compose files by their parsed keys, so that block style, flow style and JSON are all alike.
+import { readStream, type StreamDocument } from "../../hosts/containers/compose/yaml-stream.ts";
+import { fieldsOf } from "../../hosts/containers/compose/yaml.ts";
+
+export type YamlFormat = "manifest" | "compose";
+
+/** One resource makes a manifest, whatever the other documents are. Undefined for a text that has neither format. */
+export function findYamlFormat(text: string): YamlFormat | undefined {
+  // Every document with a format has one of these keys, so other texts need no parsing.
+  if (!/apiVersion|(?:services|include|networks|volumes|image|build|extends)["']?[ \t]*:/.test(text)) return undefined;
+  let found: YamlFormat | undefined;
+  for (const document of readStream({ text })) {
+    found = formatOf(document) ?? found;
+    if (found === "manifest") break;
+  }
+  return found;
+}
+
+function formatOf(document: StreamDocument): YamlFormat | undefined {
+  const { top, nested } = listKeys(document);
+  if (top.has("apiVersion")) return top.has("kind") ? "manifest" : undefined;
+  // The pipelines of GitHub and GitLab have services and images too.
+  if (top.has("jobs") || top.has("stages")) return undefined;
+  // Version 1 of the Compose format has its services at the top level.
+  const hasService = ["image", "build", "extends"].some((key) => nested.has(key));
+  return hasService || ["services", "include", "networks", "volumes"].some((key) => top.has(key))
+    ? "compose"
+    : undefined;
+}
+
+interface Keys {
+  readonly top: ReadonlySet<string>;
+  readonly nested: ReadonlySet<string>;
+}
+
+/** A template or an invalid document has no values, so the first word of each line stands in for its keys. */
+function listKeys(document: StreamDocument): Keys {
+  if (document.form !== "parsed") {
+    const findWords = (pattern: RegExp): ReadonlySet<string> =>
+      new Set(Array.from(document.text.matchAll(pattern), ([, key = ""]) => key));
+    return { top: findWords(/^\uFEFF?["']?(\w+)["']?:/gm), nested: findWords(/^[ \t]+["']?(\w+)["']?:/gm) };
+  }
+  const fields = fieldsOf(document.value);
+  // Aliases can repeat one large map.
+  const children = [...new Set(Object.values(fields))];
+  return {
+    top: new Set(Object.keys(fields)),
+    nested: new Set(children.flatMap((each) => Object.keys(fieldsOf(each)))),
+  };
+}
