@@ -21,6 +21,22 @@ reader: properties
 connection:
   variables: ["*ZOOKEEPER_CONNECT", "*KAFKASTORE_CONNECTION_URL"]
   flags: [--zookeeper]
+imagesWithoutZooKeeper:
+  - names: [confluentinc/cp-kafka, confluentinc/cp-server]
+    since: 8.0.0
+    last: "7.9"
+    requires: KAFKA_PROCESS_ROLES
+    sources: ["confluentinc/kafka-images@v7.9.0, v8.0.0: kafka and server, include/etc/confluent/docker/configure"]
+  - names: [apache/kafka, apache/kafka-native]
+    since: 4.0.0
+    last: "3.9"
+    requires: KAFKA_PROCESS_ROLES
+    sources: ["apache/kafka: docker/resources/common-scripts/configure, docs/upgrade.html (4.0.0)"]
+  - names: [bitnami/kafka, bitnamilegacy/kafka]
+    since: 4.0.0
+    last: "3.9"
+    requires: KAFKA_CFG_PROCESS_ROLES
+    sources: ["newrelic/newrelic-ruby-agent, issue 3092 (the message of libkafka.sh)"]
 messages:
   - text: Error while creating ephemeral at /brokers/ids/…, node already exists and owner
     cause: the session of this broker's previous process hasn't expired yet, or another broker has the same `broker.id`

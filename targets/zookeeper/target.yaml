@@ -12,7 +12,8 @@ definitions:
     ignoresSingleValue: true
     values: &host-and-ports { pattern: "[^:]+:[^:]+:[^:]+", means: "`host:port:port`" }
   - &bitnami-move { to: bitnamilegacy/zookeeper, last: 3.9.3 }
-  - &bitnami-java-env ["JVMFLAGS='-Xmx${ZOO_HEAP_SIZE}m -Xms${ZOO_HEAP_SIZE}m $JVMFLAGS'"]
+  # `zookeeper_configure_heap_size` in libzookeeper.sh, unchanged since bitnami/bitnami-docker-zookeeper@41cd501.
+  - &bitnami-java-env ["JVMFLAGS='$JVMFLAGS ${ZOO_HEAP_SIZE:+-Xmx${ZOO_HEAP_SIZE}m -Xms${ZOO_HEAP_SIZE}m}'"]
   - &zoo-cfg-view
     tickTime: setting:tickTime
     initLimit: setting:initLimit
@@ -1005,6 +1006,7 @@ images:
       - "31z4/zookeeper-docker: 3.9.4/docker-entrypoint.sh, 3.9.4/Dockerfile"
     names: [zookeeper]
     since: 3.5.0
+    followsReleases: true
     command: [/zookeeper/bin/zkServer.sh, start-foreground]
     environment:
       ZOOCFGDIR: /conf
@@ -1092,6 +1094,7 @@ images:
       - "confluentinc/cp-docker-images: debian/zookeeper/include/etc/confluent/docker/launch"
       - "confluentinc/kafka: gradle/dependencies.gradle (ZooKeeper versions)"
     names: [confluentinc/cp-zookeeper]
+    followsReleases: true
     partOf:
       - { since: 3.0.0, release: 3.4.6 }
       - { since: 3.1.0, release: 3.4.8 }
@@ -1263,6 +1266,7 @@ images:
     volumes: [/var/lib/zookeeper/data, /var/lib/zookeeper/log, /etc/zookeeper/secrets]
     user: { id: 1000 }
     packaging: container
+    libraries: confluent
   - sources:
       - "bitnami/bitnami-docker-zookeeper@3.4.14-debian-9-r33: 3/debian-9/Dockerfile, rootfs/zookeeper-inputs.json"
     names: [bitnami/zookeeper, bitnamilegacy/zookeeper]
@@ -1283,6 +1287,7 @@ images:
       ZOO_SERVERS: { separators: ";, ", line: "server.{number}={value}" }
     emptyVariables: default
     jvmVariable: JVMFLAGS
+    heapVariable: ZOO_HEAP_SIZE
     moved: *bitnami-move
     changes:
       - sources: ["bitnami/bitnami-docker-zookeeper@3.4.10-r35: 3/rootfs/zookeeper-inputs.json"]
@@ -1308,6 +1313,7 @@ images:
       - "bitnami/containers, issues 83267 and 85844 (the move to bitnamilegacy)"
     names: [bitnami/zookeeper, bitnamilegacy/zookeeper]
     since: 3.5.0
+    followsReleases: true
     command: *bitnami-command
     environment:
       ALLOW_ANONYMOUS_LOGIN: "no"
@@ -1387,6 +1393,7 @@ images:
     emptyVariables: default
     fileSuffix: _FILE
     jvmVariable: JVMFLAGS
+    heapVariable: ZOO_HEAP_SIZE
     moved: *bitnami-move
     # The last builds of 3.5.9, 3.6.3 and 3.7.0 were made in 2022, with the scripts of 3.8.0.
     changes:

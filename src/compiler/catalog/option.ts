@@ -279,9 +279,18 @@ export interface CertificateFacts {
 export interface JaasFacts {
   /** The options that name the sections that the daemon reads. */
   readonly sections: readonly (Conditional & { readonly option: OptionName })[];
-  readonly modules: readonly (Conditional & { readonly name: NonEmptyString })[];
+  readonly modules: readonly LoginModuleFacts[];
   /** If the option named by `if` is true, servers authenticate to each other, using the sections that the other two options name. */
   readonly peers?: { readonly if: OptionName; readonly learner: OptionName; readonly server: OptionName };
+}
+
+/** A login module that the daemon accepts. */
+export interface LoginModuleFacts extends Conditional {
+  readonly name: NonEmptyString;
+  /** The options that name the sections in which the module works. Defaults to all. */
+  readonly sections?: NonEmpty<OptionName>;
+  /** For a module of another product: the packagings that have its library. Others need it in `CLASSPATH`. */
+  readonly bundledWith?: NonEmpty<NonEmptyString>;
 }
 
 /** The Java classes that an option can name. Classes outside the daemon's own package are custom, and always allowed. */
@@ -396,6 +405,11 @@ export interface OptionFacts extends VersionRange, TypeFacts {
   readonly environment?: string;
   /** The Java system property that sets the option, if it can only be set that way. */
   readonly systemProperty?: NonEmptyString;
+  /**
+   * For a system property: the invalid values with which the daemon fails. It replaces the others with the default.
+   * `malformed-in-ensemble`: a standalone server doesn't read the property.
+   */
+  readonly exitsIf?: "malformed" | "malformed-in-ensemble" | "below-minimum";
   /** A value for which mesosc omits the option from the generated configuration. */
   readonly omittedIf?: NonEmptyString;
   /** How a boolean is passed: `value`: `--x=false`; `flag`: `--x`, cannot be disabled; `toggle`: `--x` or `--<off>`. */

@@ -443,8 +443,22 @@ export interface ClientFacts {
   readonly reader: Exclude<Reader, "systemd" | "upstart">;
   /** Where a container gets the client's connection string, which `mesosc check` compares with the servers beside it. */
   readonly connection?: ClientConnection;
+  readonly imagesWithoutZooKeeper?: NonEmpty<ImagesWithoutZooKeeper>;
   /** The client's error messages about ZooKeeper, for `mesosc explain`. */
   readonly messages?: readonly MessageFacts[];
+  readonly sources: Sources;
+}
+
+/** Images of a client that no longer supports ZooKeeper. `latest` is one of their tags. */
+export interface ImagesWithoutZooKeeper {
+  /** Without registry and tag: `confluentinc/cp-kafka`. */
+  readonly names: NonEmpty<NonEmptyString>;
+  /** The first tag without support. */
+  readonly since: Version;
+  /** The newest series of tags with support, which the help suggests. */
+  readonly last: NonEmptyString;
+  /** The variable that configures the replacement for ZooKeeper. The container exits without it. */
+  readonly requires: NonEmptyString;
   readonly sources: Sources;
 }
 

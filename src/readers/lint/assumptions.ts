@@ -3,6 +3,7 @@ import type { Version } from "../../compiler/catalog/version.ts";
 import { findOption } from "../../compiler/link/roles/option-lookup.ts";
 import type { Targets } from "../../compiler/targets/target.ts";
 import { groupBy } from "../../support/group-by.ts";
+import { versionOfLatest } from "../hosts/containers/container-images.ts";
 import type { ImportedDaemon, ImportedNode } from "../import/nodes/imported-node.ts";
 import { canRun, plausibleVersions } from "../import/nodes/likely-version.ts";
 
@@ -19,6 +20,8 @@ export interface Assumptions {
   readonly unknownVersions: ReadonlyMap<string, Version>;
   /** By program, every version that fits the daemons' options and layouts, from the oldest to the newest. */
   readonly plausible: ReadonlyMap<string, readonly Version[]>;
+  /** The programs whose daemons have different versions. An assumption applies only to those that have none. */
+  readonly mixed: ReadonlySet<string>;
   readonly isPlatformUnknown: boolean;
   /** What the user gave on the command line, which overrides the files. */
   readonly stated: ReadonlyMap<string, string>;
@@ -34,9 +37,11 @@ export function assumptionsFor(
   const choices = new Map<string, readonly Version[]>();
   const unknownVersions = new Map<string, Version>();
   const plausible = new Map<string, readonly Version[]>();
+  const mixed = new Set<string>();
   for (const [program, own] of groupBy(daemons, ({ target }) => target.program)) {
     plausible.set(program, fittingVersions(own));
     const given = stated.get(program);
+    if (given === undefined && own.some(({ version }) => version !== own[0].version)) mixed.add(program);
     const possible = given === undefined ? possibleVersions(own) : [given];
     choices.set(program, representatives(possible));
     const newest = possible.at(-1);
@@ -57,7 +62,7 @@ export function assumptionsFor(
     versions: new Map([...choices].map(([program, own]) => [program, own[index] ?? own[0] ?? ""])),
   }));
   const onHosts = daemons.some(({ container }) => container === undefined);
-  return { all, stated, unknownVersions, plausible, isPlatformUnknown: known === undefined && onHosts };
+  return { all, stated, unknownVersions, plausible, mixed, isPlatformUnknown: known === undefined && onHosts };
 }
 
 function possibleVersions(daemons: readonly ImportedDaemon[]): readonly Version[] {
@@ -76,7 +81,9 @@ function fittingVersions(daemons: readonly ImportedDaemon[]): readonly Version[]
 }
 
 /** The versions that a daemon's own files suggest, if any. A tag such as `3.9` stands for whichever version was pulled. */
-export function namedVersions({ target, version, unknownVersion }: ImportedDaemon): readonly Version[] | undefined {
+export function namedVersions(daemon: ImportedDaemon): readonly Version[] | undefined {
+  const { target, container, unknownVersion } = daemon;
+  const version = daemon.version ?? (container && versionOfLatest(container.image, target));
   if (version === undefined) return undefined;
   const series = target.releases.filter((each) => each.startsWith(`${unknownVersion ?? ""}.`));
   return series.length > 0 ? series : [version];

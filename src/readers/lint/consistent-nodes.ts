@@ -1,5 +1,6 @@
 // Prepares the nodes of a cluster for the ordinary checks, without the contradictions that were reported already.
 import { parsePort, printServerValue } from "../../compiler/record/server-line.ts";
+import { versionOfLatest } from "../hosts/containers/container-images.ts";
 import { isReachable } from "../import/nodes/host-names.ts";
 import type { ImportedDaemon, ImportedNode } from "../import/nodes/imported-node.ts";
 import { nodesOf } from "../import/plain/cluster-nodes.ts";
@@ -19,7 +20,7 @@ export function consistentNodes(cluster: PlainCluster): ReadonlyMap<PlainHost, I
   return new Map(
     [...nodes].map(([host, node]) => [
       host,
-      { ...node, daemons: node.daemons.map((each) => withMemoryLimit(each, host)) },
+      { ...node, daemons: node.daemons.map((each) => withMemoryLimit(withLatestVersion(each), host)) },
     ]),
   );
 }
@@ -68,6 +69,12 @@ function withLines(
   for (const key of [...own.map((line) => line.key), ...findInvalidKeys(daemon)]) options.delete(key);
   for (const { key, text } of lines) options.set(key, { text, content: undefined, file: "" });
   return { ...daemon, options, id };
+}
+
+function withLatestVersion(daemon: ImportedDaemon): ImportedDaemon {
+  const { version, container, target } = daemon;
+  if (version !== undefined || container === undefined) return daemon;
+  return { ...daemon, version: versionOfLatest(container.image, target) };
 }
 
 /** Presents a container's memory limit as that of a unit, because the checks know no other. */

@@ -4,7 +4,7 @@ import { findOption } from "../../compiler/link/roles/option-lookup.ts";
 import type { ExistingFiles, Fact, Image, Key } from "../../compiler/text/existing-files.ts";
 import { spanText } from "../../compiler/text/source.ts";
 import { memoizeText } from "../../support/memoize.ts";
-import { bundledVersions, imageName } from "../hosts/containers/container-images.ts";
+import { bundledVersions, factsOfTag, imageName } from "../hosts/containers/container-images.ts";
 import type { ImportedDaemon } from "../import/nodes/imported-node.ts";
 import { linesIn } from "../import/plain/server-lines.ts";
 import { locateNames, type Subject } from "./locate.ts";
@@ -79,6 +79,7 @@ function imageOf(subject: Subject): Image | undefined {
     ...(host.spelling === "manifest"
       ? { memoryLimit: limit && spanText(limit), megabyteSuffix: "Mi" }
       : { memoryLimit: host.container?.memory, megabyteSuffix: "m" }),
+    libraries: factsOfTag(target, container.image)?.libraries,
     newestBundle: newest && { image: `${imageName(container.image)}:${newest.since}`, version: newest.release },
   };
 }
@@ -133,7 +134,7 @@ function spellInSection(subject: Subject, path: SectionKey, written: string): st
 }
 
 function toleratesInvalid({ target, options }: ImportedDaemon, option: string, version: Version): boolean {
-  if (target.propertyPrefix === undefined) return false;
+  if (target.propertyPrefix === undefined || target.options.get(option)?.exitsIf === "below-minimum") return false;
   // A standalone server doesn't use these limits.
   const flag = findOption(target, version, "standaloneEnabled") && options.get("standaloneEnabled")?.text;
   if (option === "initLimit" || option === "syncLimit") return linesIn(options).length < 2 && flag !== "false";

@@ -1,7 +1,13 @@
 // Decides how severe a mistake is if only some versions of a daemon fail on it, and names those versions.
 import { compareVersions, inVersionRange, type Version } from "../../compiler/catalog/version.ts";
 import type { ImageFacts, Traits } from "../../compiler/targets/target.ts";
-import { factsOfTag, limitToPublished, parseImage, withVersion } from "../hosts/containers/container-images.ts";
+import {
+  factsOfTag,
+  limitToPublished,
+  numberOfTag,
+  versionOfLatest,
+  withVersion,
+} from "../hosts/containers/container-images.ts";
 import type { ImportedDaemon } from "../import/nodes/imported-node.ts";
 import { namedVersions, type Assumptions } from "./assumptions.ts";
 
@@ -60,10 +66,10 @@ export function possibleVersionsOf(daemon: ImportedDaemon, assumptions: Assumpti
   return { likely, possible: isGuess ? [...new Set([...plausible, ...likely])].sort(compareVersions) : likely };
 }
 
-/** The tag `latest`, a missing tag and a platform's default package only suggest a version. */
-function isVersionGuessed({ container, layout, hasPlatformVersion }: ImportedDaemon): boolean {
+/** A digest, a tag such as `dev` and a platform's default package only suggest a version. */
+function isVersionGuessed({ target, container, layout, hasPlatformVersion }: ImportedDaemon): boolean {
   if (container === undefined) return layout.ofPlatform === true && hasPlatformVersion;
-  return !/^v?\d/.test(parseImage(container.image).tag ?? "");
+  return numberOfTag(container.image) === undefined && versionOfLatest(container.image, target) === undefined;
 }
 
 /** `3.4.14 or earlier`, or `3.5.0 to 3.5.4, or 3.7.0 or later`. */

@@ -136,16 +136,23 @@ export function rejectsInvalid(daemon: ImportedDaemon, name: string, version: Ve
   const { target, options } = daemon;
   if (!usesJavaProperties(target)) return true;
   const option = findOption(target, version, name);
-  if (option === undefined || !isParsedKey(target, name)) return false;
+  if (option === undefined) return false;
 
   const isInEnsemble = (): boolean => listServers(options).length > 1;
+  const { exitsIf } = option.facts;
+  if (!isParsedKey(target, name))
+    return exitsIf === "malformed" || (exitsIf === "malformed-in-ensemble" && isInEnsemble());
   // The wrong directory has no `myid`, which only a server of an ensemble needs.
   if (name === "dataDir") return isInEnsemble();
   // A version with several algorithms checks the number only when it starts an election.
   if (name === "electionAlg" && option.values?.length !== 1 && isJavaLong(options.get(name)?.text ?? ""))
     return isInEnsemble();
-  // Only the provider that is in use parses its options.
-  if (name.startsWith("metricsProvider.")) return name === providerClassOption;
+  // Only the provider that is in use parses its options, and Prometheus' provider is strict only about numbers.
+  if (name.startsWith("metricsProvider.") && name !== providerClassOption) {
+    const usesPrometheus =
+      options.get(providerClassOption)?.text?.trim().endsWith(".PrometheusMetricsProvider") === true;
+    return usesPrometheus && ["port", "integer", "duration"].includes(option.type);
+  }
   switch (option.type) {
     case "path":
       return name === "dynamicConfigFile";

@@ -83,7 +83,8 @@ export function ordinaryFindings({ nodes, assumptions, hasAllMasters, sourceOf, 
   // 2. Check the cluster file, first with the newest versions. Other versions that lose a role can't be installed together.
   const check = (assumption: Assumption): Checked => {
     const text = writeSource(cluster, headerFor(assumption), settings, maxBlocksTimesHosts / nodes.size);
-    return checkImported(inputFor(text), assumption, imported);
+    const versions = new Map([...assumption.versions].filter(([program]) => !assumptions.mixed.has(program)));
+    return checkImported(inputFor(text), versions, imported);
   };
   const first = check(newest);
   const findings = acrossVersions(first.findings, assumptions, (assumption) => {
@@ -102,7 +103,7 @@ export function ordinaryFindings({ nodes, assumptions, hasAllMasters, sourceOf, 
 }
 
 /** Links the source to the user's files, so that the checks spell settings as those files do. */
-function checkImported(input: AnalysisInput, { versions }: Assumption, imported: Imported): Checked {
+function checkImported(input: AnalysisInput, versions: Assumption["versions"], imported: Imported): Checked {
   const filesAt = new Map<number, ExistingFiles | undefined>();
   const importedFrom = (span: Span): ExistingFiles | undefined => {
     if (!filesAt.has(span.start)) {

@@ -4,6 +4,7 @@ import { optionIn, type OptionFacts } from "../../compiler/catalog/option.ts";
 import { inVersionRange, type Version } from "../../compiler/catalog/version.ts";
 import optionRequired from "../../compiler/checks/options/option-required.ts";
 import type { Diagnostic } from "../../compiler/diagnostics/code.ts";
+import { variablesOfImage } from "../hosts/containers/contained-service.ts";
 import { parseImage } from "../hosts/containers/container-images.ts";
 import { unknownText } from "../hosts/syntax/shell-words.ts";
 import type { Assumptions } from "./assumptions.ts";
@@ -49,10 +50,13 @@ function showsAllOptions({ host, daemon }: Subject): boolean {
 }
 
 function mayBeSet({ host, daemon }: Subject, option: string): boolean {
-  const isPassedOn = variablesFor(daemon, option).some(
+  const variables = variablesFor(daemon, option);
+  const isPassedOn = variables.some(
     (name) => host.compose?.unsetVariables.has(name) === true || certaintyOfVariable(host, name) === "unknown",
   );
-  return isPassedOn || daemon.options.has(option) || unknownNames(daemon).includes(option);
+  // The options lack an image's default directory, such as `MESOS_WORK_DIR=/tmp/mesos`, unless it is mounted.
+  const isSetByImage = variables.some((name) => variablesOfImage(imageOf(daemon)).has(name));
+  return isPassedOn || isSetByImage || daemon.options.has(option) || unknownNames(daemon).includes(option);
 }
 
 function isRequired(facts: OptionFacts, version: Version, subject: Subject): boolean {

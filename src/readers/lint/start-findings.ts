@@ -7,6 +7,7 @@ import { parseImage } from "../hosts/containers/container-images.ts";
 import type { Assumptions } from "./assumptions.ts";
 import { finding } from "./finding.ts";
 import { ignoredVariables } from "./image/ignored-variables.ts";
+import { overriddenHeap } from "./image/overridden-heap.ts";
 import { checkStartRules } from "./image/start-rules.ts";
 import { locateDaemon, locateImage, locateNames, type Subject } from "./locate.ts";
 import { missingRequiredOptions } from "./required-options.ts";
@@ -22,6 +23,7 @@ export function* startFindings(subject: Subject, assumptions: Assumptions): Iter
   const image = certaintyOfImage(subject.host) === "known" ? imageOf(subject.daemon) : undefined;
   if (container === undefined || image?.writes === undefined) return;
   yield* ignoredVariables(subject, image, container);
+  yield* overriddenHeap(subject, image, container);
   yield* checkStartRules(subject, image, container, assumptions);
 }
 

@@ -45,6 +45,8 @@ export function readByType(text: string, option: Option, target: DaemonTarget): 
     case "integer":
     case "port":
       return readInteger(text, option, target);
+    case "number":
+      return isProperty ? readJavaDouble(text) : undefined;
     case "resources":
       return text.search(sizeWithUnit) < 0 ? undefined : reject("megabytes without a unit");
     case "host":
@@ -70,6 +72,14 @@ function reject(expected: string): Reading {
 function readJavaBoolean(text: string): Reading | undefined {
   const lowercase = text.toLowerCase();
   return lowercase === "true" || lowercase === "false" ? respell(text, lowercase) : reject("`true` or `false`");
+}
+
+const javaDouble = /^[+-]?(?:(?:\d+(?:\.\d*)?|\.\d+)(?:[eE][+-]?\d+)?[fFdD]?|NaN|Infinity)$/;
+
+/** Unlike cluster files, Java accepts `.5`, `5e-1` and `0.5f`. */
+function readJavaDouble(text: string): Reading | undefined {
+  if (/^-?\d+(?:\.\d+)?$/.test(text)) return undefined;
+  return javaDouble.test(text) ? { kind: "foreign" } : reject("a number such as `0.5`");
 }
 
 /** Unlike cluster files, daemons accept relative paths and Windows paths. */
@@ -106,22 +116,29 @@ const unitNames: Readonly<Record<string, string>> = {
 function readInteger(text: string, option: Option, target: DaemonTarget): Reading | undefined {
   if (decimal.test(text)) return readDecimal(text, option, target);
   // Java's `Integer.getInteger` also reads hexadecimal numbers, such as `jute.maxbuffer=0xfffff`.
-  if (hexadecimal.test(text) && isSystemProperty(target, option.name)) return respell(text, String(Number(text)));
+  if (hexadecimal.test(text) && isSystemProperty(target, option.name) && !isParsedStrictly(option))
+    return respell(text, String(Number(text)));
   if (option.type === "port") return reject("a port number");
   const unit = unitNames[option.unit ?? ""];
   return reject(unit === undefined ? "a whole number" : `a number of ${unit}`);
 }
 
+/** Whether ZooKeeper passes a system property to `Integer.parseInt`, like the keys that it parses itself. */
+function isParsedStrictly({ facts: { exitsIf } }: Option): boolean {
+  return exitsIf === "malformed" || exitsIf === "malformed-in-ensemble";
+}
+
 function readDecimal(text: string, option: Option, target: DaemonTarget): Reading | undefined {
   // A port has a narrower range, which the compiler checks.
-  if (isParsedKey(target, option.name) && option.type !== "port") {
+  if ((isParsedKey(target, option.name) || option.facts.exitsIf !== undefined) && option.type !== "port") {
     const bits = option.storedAs === "int64" ? 64 : 32;
     if (BigInt.asIntN(bits, BigInt(text)) !== BigInt(text)) return reject(`a number that fits in ${bits} bits`);
   }
   // ZooKeeper reads this as no port, which a cluster file expresses by leaving the option out.
   if (option.name === "observerMasterPort" && Number(text) <= 0 && isJavaLong(text)) return { kind: "foreign" };
   // A negative amount turns a feature off, or selects the default.
-  if (text.startsWith("-") && option.unit !== undefined && option.above === undefined) return { kind: "foreign" };
+  const hasLowerLimit = option.above !== undefined || option.facts.exitsIf === "below-minimum";
+  if (text.startsWith("-") && option.unit !== undefined && !hasLowerLimit) return { kind: "foreign" };
   return text.startsWith("+") ? respell(text, String(Number(text))) : undefined;
 }
 

@@ -362,6 +362,25 @@ options:
           when: { option: fips-mode, is: "false" }
         - { name: com.sun.security.auth.module.Krb5LoginModule }
         - { name: com.ibm.security.auth.module.Krb5LoginModule }
+        # The server takes the `user_` options of any module (SaslServerCallbackHandler.java). Since the fix of
+        # CVE-2023-44981, SaslQuorumServerCallbackHandler.java takes only those of DigestLoginModule.
+        - name: &kafka-module org.apache.kafka.common.security.plain.PlainLoginModule
+          bundledWith: &kafka-packagings [kafka, confluent]
+          until: 3.7.1
+        - { name: *kafka-module, bundledWith: *kafka-packagings, since: 3.8.0, until: 3.8.2 }
+        - { name: *kafka-module, bundledWith: *kafka-packagings, since: 3.9.0, until: 3.9.0 }
+        - name: *kafka-module
+          bundledWith: *kafka-packagings
+          sections: &other-sections [sasl.serverconfig, quorum.auth.learner.saslLoginContext]
+          until: 3.9.5
+        - name: *kafka-module
+          bundledWith: *kafka-packagings
+          sections: *other-sections
+          when: { option: fips-mode, is: "false" }
+        - name: org.apache.kafka.common.security.scram.ScramLoginModule
+          bundledWith: *kafka-packagings
+          sections: [sasl.serverconfig]
+          until: 3.9.5
       peers:
         if: quorum.auth.enableSasl
         learner: quorum.auth.learner.saslLoginContext

@@ -108,6 +108,7 @@ options:
   - name: cnxTimeout
     summary: Timeout for opening leader election connections
     type: duration
+    exitsIf: malformed-in-ensemble # QuorumCnxManager.java
     unit: ms
     maximum: 2147483647
     default:
@@ -752,6 +753,7 @@ options:
   - name: znode.container.checkIntervalMs
     summary: Time between checks for empty container nodes
     type: duration
+    exitsIf: below-minimum # ContainerManager.java
     unit: ms
     maximum: 2147483647
     since: 3.5.1

@@ -35,6 +35,7 @@ options:
   - name: connection_throttle_decrease_ratio
     summary: Share of free connection tokens above which the drop probability decreases
     type: number
+    exitsIf: malformed # BlueThrottle.java
     softMaximum: 1
     zero: is the lowest threshold
     since: 3.6.0
@@ -46,6 +47,7 @@ options:
   - name: connection_throttle_drop_decrease
     summary: Step by which the probability of dropping a connection decreases
     type: number
+    exitsIf: malformed # BlueThrottle.java
     softMaximum: 1
     since: 3.6.0
     default:
@@ -56,6 +58,7 @@ options:
   - name: connection_throttle_drop_increase
     summary: Step by which the probability of dropping a connection increases
     type: number
+    exitsIf: malformed # BlueThrottle.java
     softMaximum: 1
     since: 3.6.0
     default:
@@ -133,6 +136,11 @@ options:
           rate of one token per millisecond, and 36 minutes at 1000 (ZOOKEEPER-4933).
         sources:
           - https://issues.apache.org/jira/browse/ZOOKEEPER-4933
+    fatal:
+      - when: { like: "^-[1-9]", stated: true }
+        why: makes the server reject every connection if the value is negative
+        help: use 0 for no limit
+        sources: ["apache/zookeeper: BlueThrottle.java"]
 
   - name: connection_throttle_weight_enabled
     summary: Throttle connections by the weight of their session type
@@ -174,6 +182,7 @@ options:
   - name: intBufferStartingSizeBytes
     summary: Initial size of request buffers
     type: size
+    exitsIf: below-minimum # ZooKeeperServer.java
     unit: B
     since: 3.6.0
     default:
@@ -270,6 +279,11 @@ options:
     since: 3.6.0
     default:
       - { value: 400 }
+    fatal:
+      - when: { like: '^-(?:[4-9]|[1-9]\d)', stated: true }
+        why: prevents the server from serving clients if the value is below -3
+        help: use 0 to disable the cache
+        sources: ["apache/zookeeper: ResponseCache.java"]
 
   - name: maxResponseCacheSize
     summary: Maximum number of cached responses with znode data
@@ -279,6 +293,11 @@ options:
     since: 3.6.0
     default:
       - { value: 400 }
+    fatal:
+      - when: { like: '^-(?:[4-9]|[1-9]\d)', stated: true }
+        why: prevents the server from serving clients if the value is below -3
+        help: use 0 to disable the cache
+        sources: ["apache/zookeeper: ResponseCache.java"]
 
   - name: multiRead.maxOps
     summary: Maximum number of operations in a multi-read request

@@ -126,6 +126,13 @@ options:
         why: no messages are kept without `messageTracker.Enabled = true`
         sources:
           - "apache/zookeeper: zookeeper-server/src/main/java/org/apache/zookeeper/server/util/MessageTracker.java"
+    fatal:
+      - when:
+          - { like: "^(?:-|0+$)", stated: true }
+          - { members: 2 }
+        why: prevents the ensemble from serving clients unless the value is positive
+        help: use a positive value
+        sources: ["apache/zookeeper: MessageTracker.java, CircularBuffer.java"]
   - name: messageTracker.Enabled
     summary: Keep the last messages between leader and followers, for debugging
     type: boolean
@@ -268,6 +275,7 @@ options:
   - name: pathStats.sampleRate
     summary: Share of requests to sample
     type: number
+    exitsIf: malformed # RequestPathMetricsCollector.java
     softMaximum: 1
     zero: samples no requests
     since: 3.6.0
@@ -282,6 +290,11 @@ options:
     default:
       - { value: 60 }
     ineffective: [*needs-path-stats]
+    fatal:
+      - when: { like: "^(?:-|0+$)", stated: true }
+        why: prevents the server from serving clients unless the value is positive
+        help: use a positive value
+        sources: ["apache/zookeeper: RequestPathMetricsCollector.java"]
 
   - name: pathStats.slotDuration
     summary: Length of a time slot

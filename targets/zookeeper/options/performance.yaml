@@ -178,6 +178,7 @@ options:
   - name: nio.numSelectorThreads
     summary: Number of threads that poll client connections
     type: integer
+    exitsIf: below-minimum # NIOServerCnxnFactory.java
     since: 3.5.0
     default:
       - { value: null, words: the square root of half the number of processors }

@@ -11,8 +11,16 @@ import { sessionsOf, upgradeAdvice, type Session } from "./client-sessions.ts";
 export default declareCheck({
   code: "client-incompatible",
   severity: "error",
-  // Only a cluster file declares clients.
-  existingFiles: false,
+  existingFiles: {
+    example: {
+      "compose.yaml": `
+services:
+  zk: { image: "zookeeper:3.9" }
+  kafka:
+    image: confluentinc/cp-kafka:8.0.0
+    environment: { KAFKA_ZOOKEEPER_CONNECT: "zk:2181" }`,
+    },
+  },
   title: "client that is incompatible with its ensemble",
   why: `Some products require features of newer servers: since 2.9, Pulsar uses the persistent watches of ZooKeeper 3.6. Others fail with servers that are too new, as older versions of ClickHouse do with ZooKeeper 3.9. Kafka 4 doesn't use ZooKeeper at all.
 

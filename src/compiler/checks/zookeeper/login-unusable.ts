@@ -1,8 +1,8 @@
 // login-unusable: a JAAS file that lacks a required section, or uses a login module that the daemon rejects.
 import { listOf } from "../../catalog/condition.ts";
+import type { LoginModuleFacts } from "../../catalog/option.ts";
 import { inVersionRange } from "../../catalog/version.ts";
 import { advise } from "../../diagnostics/advice.ts";
-import { formatList } from "../../diagnostics/wording.ts";
 import type { Member, Setting } from "../../model/cluster.ts";
 import { propertiesIn, sectionsOf, syntaxErrorIn } from "../../model/java/jaas.ts";
 import { unquoted } from "../../model/java/jaas-syntax.ts";
@@ -25,7 +25,7 @@ export default declareRoleCheck({
   title: "unusable JAAS file",
   why: `ZooKeeper reads user names and passwords, or Kerberos settings, from a JAAS file with one section for each purpose: \`Server\` for clients, and \`QuorumServer\` and \`QuorumLearner\` for the other servers. Without \`Server\`, ZooKeeper starts, but no client can authenticate. If a quorum section is missing or the file has a syntax error, ZooKeeper exits. Java requires double quotes around numbers, paths and values with special characters, and rejects a section that appears twice. It replaces \`\${NAME}\` with a system property even inside quotes, and fails if the property isn't set.
 
-Each section specifies a login module. Modules from Kafka or other software don't work. Since 3.9.6, ZooKeeper rejects password authentication in FIPS mode, which is enabled unless you set \`fips-mode = false\`.`,
+Each section specifies a login module. Kafka's \`PlainLoginModule\` works only if Kafka's library is on the class path, and current versions reject it in \`QuorumServer\`. Since 3.9.6, ZooKeeper rejects password authentication in FIPS mode, which is enabled unless you set \`fips-mode = false\`.`,
   bad: `
 ensemble main on m[1..3] {
   authProvider.sasl               = org.apache.zookeeper.server.auth.SASLAuthenticationProvider
@@ -75,7 +75,6 @@ function unsetProperty(setting: Setting, member: Member): readonly Problem[] {
 
 function sectionProblems(setting: Setting, member: Member): readonly Problem[] {
   const { sections = [], modules = [] } = setting.option.facts.logins ?? {};
-  const known = modules.filter((each) => inVersionRange(each, member.version));
   return sections
     .filter((section) => applies(section, member))
     .flatMap(({ option }) => {
@@ -83,14 +82,37 @@ function sectionProblems(setting: Setting, member: Member): readonly Problem[] {
       const module = unquoted(sectionsOf(setting).get(section)?.[0]);
       if (module === "")
         return { message: `the JAAS file has no section \`${section}\``, label: `no section \`${section}\`` };
-      if (known.some((each) => applies(each, member) && each.name === module)) return [];
-      const almost = listOf(known.find(({ name }) => name === module)?.when)[0];
-      return {
-        message: `${daemonTitle(member)} doesn't accept the login module in section \`${section}\``,
-        help:
-          almost === undefined
-            ? `use ${formatList(known.map(({ name }) => name))}`
-            : advise`set ${conditionAdvice(member, almost)}`,
-      };
+      const known = modules.filter(
+        (each) => inVersionRange(each, member.version) && each.sections?.includes(option) !== false,
+      );
+      return findModuleProblem(module, section, known, member) ?? [];
     });
+}
+
+function findModuleProblem(
+  module: string,
+  section: string,
+  known: readonly LoginModuleFacts[],
+  member: Member,
+): Problem | undefined {
+  const own = known.filter(({ bundledWith }) => bundledWith === undefined).map(({ name }) => name);
+  const useOwn = `use ${own.join(" or ")}`;
+  const accepted = known.find((each) => each.name === module && applies(each, member));
+  if (accepted === undefined) {
+    const almost = listOf(known.find(({ name }) => name === module)?.when)[0];
+    return {
+      message: `${daemonTitle(member)} doesn't accept the login module in section \`${section}\``,
+      help: almost === undefined ? useOwn : advise`set ${conditionAdvice(member, almost)}`,
+    };
+  }
+  const files = existingFilesAt(member.role);
+  const packaging = files?.image?.libraries ?? member.packaging;
+  const extendsClassPath = member.environment.some(({ name }) => name === "CLASSPATH");
+  if (accepted.bundledWith?.includes(packaging) !== false || extendsClassPath) return undefined;
+  // Existing files don't show which libraries were added to an installation.
+  return {
+    severity: files === undefined ? "error" : "warning",
+    message: `${daemonTitle(member)} lacks the library of the login module in section \`${section}\`, and doesn't start without it`,
+    help: `${useOwn}, or add the library to \`CLASSPATH\``,
+  };
 }

@@ -92,6 +92,8 @@ export interface ImageFacts extends VersionRange, TagFacts {
   readonly partOf?: NonEmpty<BundledVersion>;
   /** The version of an untagged image, if no newer one will be published. */
   readonly latest?: Version;
+  /** The tag `latest` follows the daemon's releases, up to the end of `partOf` or to the last one in `moved`. */
+  readonly followsReleases?: true;
   /**
    * The command that the image runs. It can contain shell variables and `$release`. Arguments after the image name are
    * appended.
@@ -109,6 +111,11 @@ export interface ImageFacts extends VersionRange, TagFacts {
   readonly fileSuffix?: SingleLine;
   /** The variable with additional JVM options. */
   readonly jvmVariable?: SingleLine;
+  /**
+   * The variable with the heap size in megabytes, whose flags follow those of `jvmVariable`. It is unset in `writes` if
+   * `jvmVariable` has two heap flags, or if the first file in `writes` is mounted.
+   */
+  readonly heapVariable?: SingleLine;
   /** The template of the first file in `writes`. An image with a template rewrites its files at every start. */
   readonly template?: SingleLine;
   /** Later entries take precedence. */
@@ -125,4 +132,6 @@ export interface ImageFacts extends VersionRange, TagFacts {
   readonly writes?: Readonly<Record<string, NonEmpty<SingleLine>>>;
   /** The most similar packaging. Defaults to the default packaging. */
   readonly packaging?: SingleLine;
+  /** The packaging whose libraries are on the class path, if they are more than those of `packaging`. */
+  readonly libraries?: SingleLine;
 }

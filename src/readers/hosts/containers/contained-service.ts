@@ -9,6 +9,7 @@ import type { ServiceDefinition } from "../init/service-definition.ts";
 import type { WrittenCommand } from "../init/start-commands.ts";
 import { createNodeFiles, nameOf, storeOf, type NodeFiles } from "../files/node-files.ts";
 import { expandTraced } from "../syntax/shell.ts";
+import { unknownText } from "../syntax/shell-words.ts";
 import { settingVariable } from "./inspected-containers.ts";
 import {
   decoded,
@@ -55,6 +56,11 @@ export function containedService(
   const ignored = assignments.filter(({ origin }) => ignoresVariable(facts, origin.name.text));
   const assigned = traceVariables(environment, without(assignments, ignored));
   const variables = new Map<string, Traceable>([...scriptVariables(assigned, facts), ["release", version]]);
+  if (
+    facts?.heapVariable !== undefined &&
+    !appliesHeapVariable(facts, environment, mountsConfiguration(facts, container, files))
+  )
+    variables.delete(facts.heapVariable);
   const expand: Expand = (text) => expandTraced(text, files, variables);
   const writtenCommand = commandOf(container, run.words, facts, expand);
   const startCommand = writtenCommand.map(toText);
@@ -91,6 +97,21 @@ export function effectiveVariables(
     ([name, value]) => !ignoresVariable(facts, name) && (value !== "" || facts?.emptyVariables !== "default"),
   );
   return new Map([...defaults, ...read]);
+}
+
+/** Bitnami's scripts leave `JVMFLAGS="-Xms1g -Xmx2g"` alone, but append their own heap flags to `JVMFLAGS=-Xmx2g`. */
+export function appliesHeapVariable(
+  { jvmVariable = "" }: ImageFacts,
+  variables: ReadonlyMap<string, string>,
+  isConfigurationMounted: boolean,
+): boolean {
+  const flags = variables.get(jvmVariable) ?? "";
+  return !isConfigurationMounted && !/-Xm[xs].*-Xm[xs]/s.test(flags) && !flags.includes(unknownText);
+}
+
+function mountsConfiguration({ writes = {} }: ImageFacts, container: Container, host: NodeFiles): boolean {
+  const [path = ""] = Object.keys(writes);
+  return findMountedFile(path, container, host) !== undefined;
 }
 
 /** As the scripts of Bitnami's images read a switch. */
@@ -214,14 +235,19 @@ export function collectedPathOf(path: string, container: Container): string | un
   return hostPathOf(path, container)?.replace(copiedDirectory, "");
 }
 
+/** The image's scripts fill a mounted directory, but don't replace a mounted file that is missing from a backup. */
+function findMountedFile(path: string, container: Container, host: NodeFiles): string | undefined {
+  const hostPath = collectedPathOf(path, container);
+  const isMounted = hostPath !== undefined && (host.resolve(hostPath) !== undefined || container.mounts.has(path));
+  return isMounted ? hostPath : undefined;
+}
+
 /** Overlays the files mounted from `node` on the files that `image` writes. */
 function filesInside(container: Container, node: NodeFiles, image: NodeFiles): NodeFiles {
   const locate = (path: string): { readonly files: NodeFiles; readonly path: string } => {
     if (container.environmentFiles.includes(path)) return { files: node, path };
-    const hostPath = collectedPathOf(path, container);
-    // The image's scripts fill a mounted directory, but don't replace a mounted file that is missing from a backup.
-    const isMounted = hostPath !== undefined && (node.resolve(hostPath) !== undefined || container.mounts.has(path));
-    return isMounted ? { files: node, path: hostPath } : { files: image, path };
+    const hostPath = findMountedFile(path, container, node);
+    return hostPath === undefined ? { files: image, path } : { files: node, path: hostPath };
   };
   function withLocated<Result>(inside: string, read: (files: NodeFiles, path: string) => Result): Result {
     const { files, path } = locate(inside);

@@ -10,6 +10,8 @@ export interface ContainerFacts {
   readonly image: string;
   /** The last one of a name counts. */
   readonly variables: readonly Setting[];
+  /** The variables that can come from the caller's environment. Undefined if a file, a Secret or a Dockerfile can add any. */
+  readonly inheritedVariables?: ReadonlySet<string> | undefined;
   /** The entry point and the arguments, if they replace those of the image. */
   readonly command: readonly Traced[];
   /** Undefined unless all are known. */

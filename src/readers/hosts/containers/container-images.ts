@@ -3,6 +3,7 @@ import { compareVersions, entryForVersion, inVersionRange, type Version } from "
 import type { ImageChange, ImageFacts, DaemonTarget, Targets } from "../../../compiler/targets/target.ts";
 import { dataVersion, knownVersion } from "../../../compiler/catalog/newer-version.ts";
 import { memoizeByText } from "../../../support/memoize.ts";
+import { unknownText } from "../syntax/shell-words.ts";
 
 /** The parts of `registry.example.com:5000/mesosphere/marathon:v1.4.13@sha256:…`. */
 interface ImageReference {
@@ -44,9 +45,9 @@ export function findImage(image: string, { daemons }: Targets): KnownImage | und
   return undefined;
 }
 
-/** The facts with the changes for the image's tag. A tag without a version gets those of the newest one. */
+/** The facts with the changes for the image's tag. An unknown version gets those of the default one. */
 export const factsOfTag = memoizeByText((target: DaemonTarget, image): ImageFacts | undefined => {
-  const named = versionOfImage(image, target) ?? target.defaultRelease;
+  const named = versionOfImage(image, target) ?? versionOfLatest(image, target) ?? target.defaultRelease;
   const number = numberOfTag(image);
   const version = dataVersion(target, number === named ? named : limitToPublished(image, target, named));
   const facts = imageFactsOf(image, target).find((each) => inVersionRange(each, version));
@@ -105,7 +106,7 @@ function isSeries(image: string): boolean {
 }
 
 /** `3.9` for `zookeeper:3.9-jre-17`. */
-function numberOfTag(image: string): string | undefined {
+export function numberOfTag(image: string): string | undefined {
   return /^v?(\d+(?:\.\d+)*)/.exec(parseImage(image).tag ?? "")?.[1];
 }
 
@@ -133,6 +134,24 @@ export function versionOfImage(image: string, target: DaemonTarget): Version | u
     (known) => version === known || version.startsWith(`${known}-`) || known.startsWith(`${version}.`),
   );
   return named ?? (knownVersion(target, numbers) === undefined ? undefined : numbers);
+}
+
+/** True for `zookeeper`, `zookeeper:latest` and `cp-kafka:latest-ubi8`. A digest can refer to any version. */
+export function isLatest(image: string): boolean {
+  const { tag = "latest", digest } = parseImage(image);
+  return digest === undefined && /^latest\b/.test(tag) && !image.includes(unknownText);
+}
+
+/**
+ * The version that pulling `latest` yields today: 3.9.3 for `bitnami/zookeeper`. Undefined for other tags. `import` doesn't
+ * assume this version, because a running container can have been pulled years ago.
+ */
+export function versionOfLatest(image: string, target: DaemonTarget): Version | undefined {
+  if (!isLatest(image)) return undefined;
+  const { latest, followsReleases, partOf } = imageFactsOf(image, target).at(-1) ?? {};
+  if (followsReleases !== true) return latest;
+  const newest = partOf?.at(-1)?.release ?? target.releases.at(-1);
+  return newest && limitToPublished(image, target, newest);
 }
 
 /** The daemon's versions that were bundled in another product's images. */

@@ -8,6 +8,7 @@ import type { PlainEnsemble } from "../../import/plain/ensembles.ts";
 import type { Assumptions } from "../assumptions.ts";
 import { separateServers } from "../ensemble/separate-servers.ts";
 import type { Subject } from "../locate.ts";
+import { checkClientImages } from "./client-images.ts";
 import { checkClients } from "./clients.ts";
 import { listContainedServers } from "./context.ts";
 import { checkHealthChecks } from "./health-checks.ts";
@@ -43,6 +44,7 @@ export function* checkProjects(
   const mismatches = new Set(reported.filter(({ code }) => code.code === zkMismatch.code).map(identifyLine));
   for (const project of listProjects(listContainedServers(ensembles, sourceOf), targets)) {
     yield* separateServers(project);
+    yield* checkClientImages(project, targets);
     yield* [...checkClients(project)].filter((each) => !mismatches.has(identifyLine(each)));
   }
 }

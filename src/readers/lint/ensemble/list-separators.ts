@@ -48,7 +48,14 @@ const listFaults = memoize((server: Server): readonly ListFault[] => {
   // Only some versions reject a semicolon at the end of a line, which the check of that line reports.
   const isSplit = server.lines.every(({ faults }) => faults.every(({ kind }) => kind === "final-semicolon"));
   const separator = isSplit ? undefined : findWrongSeparator(list);
-  const faults = [findUnreadLines(list), findRejectedEntry(list), findLineBreak(list), separator, findEmptyEntry(list)];
+  const faults = [
+    findQuotes(list),
+    findUnreadLines(list),
+    findRejectedEntry(list),
+    findLineBreak(list),
+    separator,
+    findEmptyEntry(list),
+  ];
   return faults.filter((fault) => fault !== undefined);
 });
 
@@ -66,6 +73,13 @@ export function reportListFault({ variable, help, ...words }: ListFault, subject
 }
 
 const invalidLine = "ZooKeeper gets an invalid server line, and exits";
+
+/** Compose keeps the quotes of `- ZOO_SERVERS="…"`, and so does Kubernetes. */
+function findQuotes({ variable, text, syntax }: ServerList): ListFault | undefined {
+  if (!/^(["']).*\1$/s.test(text) || splitList({ text }, syntax).length < 2) return undefined;
+  const message = `the quotes around \`${variable}\` are part of the value, so its first and last servers are invalid`;
+  return { variable, message, label: "the server can't start or join", help: "remove the quotes" };
+}
 
 function findWrongSeparator({ variable, text, syntax: { separators } }: ServerList): ListFault | undefined {
   const written = findListSeparators(text).find((each) => !separators.includes(each));

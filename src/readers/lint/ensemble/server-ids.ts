@@ -120,7 +120,7 @@ function numberServerList(server: Server, { servers, ids }: EnsembleContext): Se
 }
 
 /** Continues an instruction to change the variable for the ID. */
-function remindOfKeptId({ host, daemon }: Server, id: number | string): string {
+export function remindOfKeptId({ host, daemon }: Server, id: number | string): string {
   const path = host.container?.keptIdFile;
   const isOwnFile = daemon.written.id && traceBack(daemon.written.id)?.settings.at(-1)?.form === "file";
   if (path === undefined || isOwnFile === true) return "";

@@ -10,7 +10,7 @@ import { dynamicFileMistakes } from "./dynamic-file.ts";
 import { invalidGroups } from "./groups.ts";
 import { misreadText } from "./misread-text.ts";
 import { missingOptions } from "./missing-options.ts";
-import { misreadId } from "./myid.ts";
+import { misreadId, misreadIdVariable } from "./myid.ts";
 import type { RawFile } from "./raw-file.ts";
 import { brokenRules } from "./rules.ts";
 
@@ -43,6 +43,7 @@ function* misreadFiles(configuration: Configuration, rawFileAt: (path: string) =
       ? realPathOf?.(position.path)
       : undefined;
   if (path !== undefined) yield* misreadId(configuration, rawFileAt(path));
+  else if (position?.settings.some(({ form }) => form === "variable") === true) yield* misreadIdVariable(configuration);
 }
 
 /** Judges a value of a ConfigMap as a file, and moves the findings to the manifest. A fix would have to follow its quoting. */

@@ -1,12 +1,14 @@
 // Judges the bytes of `myid`. ZooKeeper passes its first line to `Long.parseLong`, without trimming it.
-import type { Diagnostic, Fix } from "../../../compiler/diagnostics/code.ts";
+import { replaceText, type Diagnostic, type Fix } from "../../../compiler/diagnostics/code.ts";
 import { myidWrong } from "../codes.ts";
 import { partOf, spanText, type Span } from "../../../compiler/text/source.ts";
 import { isJavaLong } from "../../hosts/cleaned-text.ts";
 import { unknownText } from "../../hosts/syntax/shell-words.ts";
 import { isIdPlaceholder, withoutPlaceholders } from "../../hosts/syntax/placeholders.ts";
+import { remindOfKeptId } from "../ensemble/server-ids.ts";
 import { finding } from "../finding.ts";
-import type { Configuration } from "./configuration.ts";
+import { locateId } from "../locate.ts";
+import type { Configuration, Release } from "./configuration.ts";
 import { describeStray, howToSave, strayCharacter, type RawFile } from "./raw-file.ts";
 
 export function* misreadId(
@@ -36,8 +38,7 @@ export function* misreadId(
   // If there is no number at all, the check of the ensemble reports it, and can suggest a free ID.
   const isReportedElsewhere =
     daemon.id === undefined && !isMarked && judge(({ isDistributed }) => !isDistributed) === undefined;
-  // Versions with dynamic configuration parse the file even on a standalone server.
-  const failure = judge(({ isDistributed, reads }) => isDistributed || reads("dynamicConfigFile"));
+  const failure = judge(parsesId);
   if (failure === undefined || isReportedElsewhere) return;
   const marked = encoding === "UTF-16" ? "is in UTF-16" : "starts with a byte order mark";
   yield finding(myidWrong, span, {
@@ -47,6 +48,30 @@ export function* misreadId(
     fix: isMarked || fix === undefined ? undefined : { ...fix, safe: true },
     severity: failure.severity,
   });
+}
+
+/** An image copies its variable into `myid`, including the quotes of `- ZOO_MY_ID="1"` in a Compose file. */
+export function* misreadIdVariable(configuration: Configuration): Iterable<Diagnostic> {
+  const { daemon, judge } = configuration;
+  const [first = ""] = daemon.written.id?.text.split("\n") ?? [];
+  const place = locateId(configuration);
+  // The check of the ensemble reports an ID without a number.
+  if (daemon.id === undefined || place === undefined || isJavaLong(first)) return;
+  if (withoutPlaceholders(first).includes(unknownText)) return;
+  const failure = judge(parsesId);
+  if (failure === undefined) return;
+  yield finding(myidWrong, place.value, {
+    message: `the image writes \`${first}\` into \`myid\`, so ${failure.who} does not start`,
+    label: /^["']/.test(first) ? "the quotes are part of the value" : "expected only a number",
+    help: `write only ${daemon.id}${remindOfKeptId(configuration, daemon.id)}`,
+    fix: spanText(place.value) === first ? replaceText(place.value, String(daemon.id)) : undefined,
+    severity: failure.severity,
+  });
+}
+
+/** Versions with dynamic configuration parse the file even on a standalone server. */
+function parsesId({ isDistributed, reads }: Release): boolean {
+  return isDistributed || reads("dynamicConfigFile");
 }
 
 function trimSpan(span: Span): Span {

@@ -98,8 +98,12 @@ describe("the variables that a tag reads", () => {
 describe("a tag without a version", () => {
   const files = (image: string): Files => trio(image, (id) => ({ ZOO_MY_ID: `${id}`, ZOO_SERVERS: lines }));
 
-  test.each([`zookeeper@sha256:${"ab".repeat(32)}`, "zookeeper", "zookeeper:latest"])("%s", async (image) => {
-    await expectOnly(files(image), /^warning option-required: .*ZooKeeper 3.5.0 or later/);
+  test.each([
+    [`zookeeper@sha256:${"ab".repeat(32)}`, /^warning option-required: .*ZooKeeper 3.5.0 or later/],
+    ["zookeeper", /^error option-required: the server has no port for clients; set/],
+    ["zookeeper:latest", /^error option-required: the server has no port for clients; set/],
+  ])("%s", async (image, expected) => {
+    await expectOnly(files(image), expected);
     await expectOnly(files(image), undefined, "--as", "zookeeper=3.4.14");
     await expectOnly(files(image), /^error .*end the server's own line/, "--as", "zookeeper=3.5.7");
     await expectOnly(files(image), /^error .*ZOO_CFG_EXTRA/, "--as", "zookeeper=3.9.4");

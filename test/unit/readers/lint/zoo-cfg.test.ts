@@ -130,8 +130,8 @@ test("the files that a container mounts are judged with the image's version", as
   ]);
 });
 
-test("the tag `latest` alone causes no error", async () => {
-  expect(await messagesOf(mounted("zookeeper:latest", basicSettings, "1 \n"))).toEqual([
+test("a digest alone causes no error", async () => {
+  expect(await messagesOf(mounted(`zookeeper@sha256:${"0".repeat(64)}`, basicSettings, "1 \n"))).toEqual([
     expect.stringMatching(/^warning data\/myid:1 /),
   ]);
 });

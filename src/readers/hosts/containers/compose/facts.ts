@@ -24,6 +24,8 @@ export interface ResolvedService {
   /** The options of the equivalent `docker run`. */
   readonly options: readonly Traced[];
   readonly command: readonly Traced[];
+  /** The variables that the service passes on or expands, but that no file sets. */
+  readonly unset: ReadonlySet<string>;
   readonly isNetworkOpen: boolean;
   /** The effective values of a key such as `ports` or `healthcheck.test`. */
   readonly valuesOf: (key: string) => readonly ServiceValue[];
@@ -37,6 +39,7 @@ export function describeService(service: ResolvedService): ContainerFacts {
     engine: "docker",
     image,
     variables: assignments.flatMap((option) => parseAssignment(slice(option, "--env=".length)) ?? []),
+    inheritedVariables: ["env_file", "build"].some((key) => valuesOf(key).length > 0) ? undefined : service.unset,
     command,
     mounts: readMounts(service),
     ports: valuesOf("ports").flatMap(listItems).flatMap(readPort),

@@ -95,6 +95,7 @@ export function readService(
         image,
         options: options.map(toTraced),
         command: [...wordsIn(find("entrypoint")), ...wordsIn(find("command"))],
+        unset,
         isNetworkOpen: readNetwork(project).isOpen,
         valuesOf: (key) => entries.filter((entry) => entry.key === key).map(toServiceValue),
       }),

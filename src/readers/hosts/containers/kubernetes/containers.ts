@@ -86,6 +86,7 @@ function readContainer(
     engine: "kubernetes",
     image: image.text,
     variables: [...variables.values.values()],
+    inheritedVariables: doubts.length > 0 ? undefined : new Set<string>(),
     command: [...command, ...words],
     mounts: isPatch ? undefined : volumes.mounts,
     ports: readPorts(container),
