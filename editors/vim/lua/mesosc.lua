@@ -10,7 +10,7 @@ M.filetypes = { "mesos", "cfg", "jproperties", "yaml", "yaml.docker-compose", "s
 
 local zookeeper_setting = [[\v\C^\s*(dataDir|clientPort|tickTime|server\.\d+)\s*\=]]
 -- The same words as in src/surfaces/lsp/daemon-files/container-files.ts.
-local daemon_name = [[\v\czookeeper|mesos|marathon|chronos|<(zoo|zk)]]
+local daemon_name = [[\v\czookeeper|mesos|marathon|chronos|<(zoo|zk|2888>)]]
 
 local function contains(buffer, pattern)
   return vim.fn.match(vim.api.nvim_buf_get_lines(buffer, 0, -1, false), pattern) >= 0

@@ -1,6 +1,6 @@
 // Finds the reason why no daemon was read from a file, or from a document of a manifest.
 import type { Source } from "../../compiler/text/source.ts";
-import { isYamlTemplate, readStream } from "../hosts/containers/compose/yaml-stream.ts";
+import { isYamlTemplate, listDocuments } from "../hosts/containers/compose/yaml-stream.ts";
 import { fieldsOf, parseYaml, textsOf, type YamlError } from "../hosts/containers/compose/yaml.ts";
 import { listAt, listItems, textAt, valueAt } from "../hosts/containers/kubernetes/resources.ts";
 import { withoutTemplateSuffix, withoutTemplateTags } from "../hosts/syntax/placeholders.ts";
@@ -46,7 +46,7 @@ export function skipUnused(
 
 /** The documents of a manifest that can't be parsed. Any of them can be a Service or a ConfigMap of a server. */
 export function skipDocuments(path: string, text: string): readonly SkippedInput[] {
-  return [...readStream({ text })].flatMap((document): SkippedInput | [] => {
+  return listDocuments(text).flatMap((document): SkippedInput | [] => {
     if (document.form === "parsed") return [];
     return document.form === "template" ? { path, reason: "kubernetes" } : skipInvalid(path, document.error);
   });
@@ -58,7 +58,7 @@ function skipInvalid(path: string, { problem, line }: YamlError): SkippedInput {
 
 /** Undefined unless a resource of the manifest seems to run a daemon. */
 function skipResources(path: string, text: string): SkippedInput | undefined {
-  const resources = [...readStream({ text })].flatMap((each) => (each.form === "parsed" ? listItems(each.value) : []));
+  const resources = listDocuments(text).flatMap((each) => (each.form === "parsed" ? listItems(each.value) : []));
   const pods = resources.map((each) => valueAt(each, "spec.template") ?? each);
   const images = pods.flatMap((pod) => listAt(pod, "spec.containers")).map((container) => textAt(container, "image"));
   if (images.some((image) => image.includes(unknownText))) return { path, reason: "kubernetes" };

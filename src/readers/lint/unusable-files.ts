@@ -10,7 +10,7 @@ import type { Source } from "../../compiler/text/source.ts";
 import { maxPlainFileSize } from "../../support/limits.ts";
 import type { ExpansionError } from "../hosts/expansion-limit.ts";
 import { nameOf } from "../hosts/files/node-files.ts";
-import { isYamlTemplate, readStream } from "../hosts/containers/compose/yaml-stream.ts";
+import { isYamlTemplate, listDocuments } from "../hosts/containers/compose/yaml-stream.ts";
 import { parseYaml, type YamlError } from "../hosts/containers/compose/yaml.ts";
 import { unknownText } from "../hosts/syntax/shell-words.ts";
 import type { PlainClusters } from "../import/plain/plain-clusters.ts";
@@ -96,7 +96,7 @@ function invalidCompose(source: Source): readonly Diagnostic[] {
 
 /** Any other invalid document of a manifest is not ours to report. */
 function invalidServers(source: Source): readonly Diagnostic[] {
-  return [...readStream({ text: source.text })].flatMap((document) =>
+  return listDocuments(source.text).flatMap((document) =>
     document.form === "invalid" && configuresDaemon(document.text) ? reportSyntax(source, document.error) : [],
   );
 }

@@ -50,7 +50,7 @@ const daemonSetting =
 
 /** A container in any format that resembles YAML or HCL. */
 const daemonService =
-  /^[ \t-]{0,99}["']?(?:image|repository)["']? {0,99}[:=][^#\n]{0,200}?(?:zookeeper|mesos|marathon|chronos)/im;
+  /(?:^[ \t-]{0,99}|[{,] ?)["']?(?:image|repository)["']? {0,99}[:=][^#\n]{0,200}?(?:zookeeper|mesos|marathon|chronos)/im;
 
 function runsContainer(text: string): boolean {
   const commands = text

@@ -1,4 +1,4 @@
-// Tells Kubernetes manifests from Compose files by their parsed keys, so that block style, flow style and JSON are all alike.
+// Distinguishes Kubernetes manifests from Compose files by their parsed keys, so that block style, flow style and JSON are all alike.
 import { readStream, type StreamDocument } from "../../hosts/containers/compose/yaml-stream.ts";
 import { fieldsOf } from "../../hosts/containers/compose/yaml.ts";
 
@@ -17,7 +17,7 @@ export function findYamlFormat(text: string): YamlFormat | undefined {
 }
 
 function formatOf(document: StreamDocument): YamlFormat | undefined {
-  const { top, nested } = listKeys(document);
+  const { top, nested } = document.form === "parsed" ? listKeys(document.value) : guessKeys(document.text);
   if (top.has("apiVersion")) return top.has("kind") ? "manifest" : undefined;
   // The pipelines of GitHub and GitLab have services and images too.
   if (top.has("jobs") || top.has("stages")) return undefined;
@@ -33,18 +33,22 @@ interface Keys {
   readonly nested: ReadonlySet<string>;
 }
 
-/** A template or an invalid document has no values, so the first word of each line stands in for its keys. */
-function listKeys(document: StreamDocument): Keys {
-  if (document.form !== "parsed") {
-    const findWords = (pattern: RegExp): ReadonlySet<string> =>
-      new Set(Array.from(document.text.matchAll(pattern), ([, key = ""]) => key));
-    return { top: findWords(/^\uFEFF?["']?(\w+)["']?:/gm), nested: findWords(/^[ \t]+["']?(\w+)["']?:/gm) };
-  }
-  const fields = fieldsOf(document.value);
+function listKeys(document: unknown): Keys {
+  const fields = fieldsOf(document);
   // Aliases can repeat one large map.
   const children = [...new Set(Object.values(fields))];
   return {
     top: new Set(Object.keys(fields)),
     nested: new Set(children.flatMap((each) => Object.keys(fieldsOf(each)))),
   };
+}
+
+/** For a template or an invalid document, which has no values. The least indented keys count as the top level. */
+function guessKeys(text: string): Keys {
+  const matches = text.matchAll(/(?:^\uFEFF?([ \t]*)|[{,] ?)["']?(\w+)["']?:/gm);
+  const keys = Array.from(matches, ([, indent, name = ""]) => ({ name, depth: indent?.length ?? Infinity }));
+  const least = keys.reduce((found, { depth }) => Math.min(found, depth), Infinity);
+  const [top, nested] = [new Set<string>(), new Set<string>()];
+  for (const { name, depth } of keys) (depth === least ? top : nested).add(name);
+  return { top, nested };
 }

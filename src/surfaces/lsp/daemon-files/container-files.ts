@@ -6,9 +6,12 @@ export function isContainerFormat(path: string, language = ""): boolean {
   return /^(?:yaml|dockercompose)/.test(language) || /\.(?:ya?ml|env)$/.test(path);
 }
 
-/** An overlay or a `.env` has no image, but usually has the name of a service or a variable, such as `zk1` or `ZOO_TICK_TIME`. */
+/**
+ * An overlay or a `.env` has no image, but usually has the name of a service or a variable, such as `zk1` or `ZOO_TICK_TIME`.
+ * A server with an unknown image has the port 2888.
+ */
 export function mayConcernDaemon(text: string): boolean {
-  return /zookeeper|mesos|marathon|chronos|\b(?:zoo|zk)/i.test(text);
+  return /zookeeper|mesos|marathon|chronos|\b(?:zoo|zk|2888\b)/i.test(text);
 }
 
 /** Also works while the file isn't valid YAML. */

@@ -111,6 +111,17 @@ test.each([
   expect(await judge(`${document}---\n${wrongServer}...\n${document}`)).toMatchObject({ findings });
 });
 
+test("a directive is no document", async () => {
+  expect(await judge(`%YAML 1.1\n---\n${wrongServer}`)).toEqual(await judge(wrongServer));
+});
+
+test("a server with invalid YAML is a syntax error in every style", async () => {
+  for (const style of styles) {
+    const text = `${style(statefulSet("zookeeper:3.9.4", 1, "2000"))}]`;
+    expect(await judge(text, "-")).toMatchObject({ findings: ["error syntax-error"] });
+  }
+});
+
 test("the last of two equal keys counts", async () => {
   const text = wrongServer.replace("value: soon", "value: soon\n              value: '2000'");
   expect(await judge(text)).toMatchObject({ exitCode: 0 });

@@ -115,6 +115,15 @@ test("a manifest has findings and fixes", async () => {
   await expectFix(editor, "a.yaml", "ZOO_TICK_TIME");
 });
 
+test.each(["a.yaml", "a.json"])("a manifest in JSON has findings, if it is named %s", async (name) => {
+  const spec = { containers: [{ image, env: [{ name: "ZOO_TICK_TIM", value: "1" }] }] };
+  const text = JSON.stringify({ apiVersion: "v1", kind: "Pod", metadata: { name: "main" }, spec });
+  const editor = await startEditorInProcess({ [name]: text });
+  const textDocument = { uri: editor.uri(name), version: 0, languageId: name.slice("a.".length), text };
+  await editor.notify("textDocument/didOpen", { textDocument });
+  expect(await problemsOf(editor, name)).toEqual(["environment-unknown 1"]);
+});
+
 test.each(["a.yaml", "b.yaml"])("a finding in a ConfigMap is shown in its own file, if %s is open", async (name) => {
   const files = {
     "a.yaml": statefulSet("envFrom: [{ configMapRef: { name: settings } }]"),

@@ -1,4 +1,5 @@
 // Reads each document of a YAML file on its own, so that one that is invalid, or a template, says nothing about the others.
+import { memoizeLast } from "../../../../support/memoize.ts";
 import { hasTags, hasTagAsNode } from "../../syntax/placeholders.ts";
 import { slice, type Traced } from "../../syntax/traced.ts";
 import { parseYamlDocuments, type YamlError } from "./yaml.ts";
@@ -13,6 +14,9 @@ export type StreamDocument = { readonly text: string } & (
 /** These markers end a document wherever they are, even inside a string or a block. */
 const boundary = /^(?=\uFEFF?---(?:\s|$))|(?<=^\.\.\.[ \t]*\r?\n)|$(?![^])/gm;
 
+/** A line that is neither a marker, a comment nor a directive such as `%YAML 1.1`. */
+const content = /^(?!%|---[ \t]*$)[ \t]*[^\s#]/m;
+
 /**
  * Omits empty documents. The last of two equal keys counts, as it does for Helm and `kubectl`.
  * `a: 1⏎---⏎b: {{ b }}⏎---⏎c: [` has a parsed document, a template and an invalid document.
@@ -22,7 +26,7 @@ export function* readStream(file: Traced): Iterable<StreamDocument> {
   let linesBefore = 0;
   for (const { index: end } of file.text.matchAll(boundary)) {
     const written = slice(file, start, end);
-    yield* readDocument(written, linesBefore);
+    if (content.test(written.text)) yield* readDocument(written, linesBefore);
     linesBefore += splitLines(written.text).length - 1;
     start = end;
   }
@@ -45,6 +49,9 @@ function splitLines(text: string): readonly string[] {
   return text.split(/\r\n?|\n/);
 }
 
+/** Like `readStream`, without positions. Several reports need the documents of the same file. */
+export const listDocuments = memoizeLast((text: string): readonly StreamDocument[] => [...readStream({ text })]);
+
 export function isYamlTemplate(text: string): boolean {
-  return hasTags(text) && [...readStream({ text })].some(({ form }) => form === "template");
+  return hasTags(text) && listDocuments(text).some(({ form }) => form === "template");
 }
