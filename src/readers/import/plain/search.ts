@@ -1,5 +1,6 @@
 // Searches directories for the configuration of daemons, and records the relevant files that can't be checked.
 import { MANIFEST } from "../../../compiler/emit/output.ts";
+import { serverKeyPattern } from "../../../compiler/record/server-line.ts";
 import { isManifest } from "../../../compiler/settings/settings.ts";
 import type { Targets } from "../../../compiler/targets/target.ts";
 import { maxSearchedFiles } from "../../../support/limits.ts";
@@ -145,9 +146,9 @@ function listSubdirectories(directory: Directory): readonly string[] {
     .filter((path) => !ignoredDirectory.test(path));
 }
 
-/** Source code, documents and media, which make up most of a large repository. */
+/** Source code, translations, documents and media, which make up most of a large repository. */
 const ignoredFile =
-  /\.(?:[ch](?:pp|c)?|java|scala|kt|go|rs|py[co]?|rb|php|[cm]?[jt]sx?|cs|class|jar|s?css|html?|xml|json|md|rst|adoc|sql|proto|lock|log|png|jpe?g|gif|svg|ico|pdf|zip|t?gz|[bx]z2?|tar|deb|rpm|so|[ao])$/i;
+  /\.(?:[ch](?:pp|c)?|java|scala|kt|go|rs|py[co]?|rb|php|[cm]?[jt]sx?|cs|class|jar|s?css|html?|xml|json|md|rst|adoc|sql|proto|lock|log|pot?|mo|csv|ipynb|map|woff2?|ttf|webp|mp[34]|png|jpe?g|gif|svg|ico|pdf|zip|t?gz|[bx]z2?|tar|deb|rpm|so|[ao])$/i;
 const serviceFileName = /\.service\b|dockerfile|containerfile|compose.*\.ya?ml/i;
 const yamlFile = /\.ya?ml$/;
 
@@ -208,7 +209,7 @@ function classifyFile(
     if (files.isUnreadable?.(path)) return { path, reason: "unreadable" };
     return isOption || mayBeConfiguration(path) ? { path, reason: "too-large" } : undefined;
   }
-  if (isOption) return undefined;
+  if (isOption || isClearlyUnrelated(path, text)) return undefined;
 
   const input = recognizeFile(path, text, targets);
   if (helmChart !== undefined && !isUsableWithoutHelm(input))
@@ -216,6 +217,20 @@ function classifyFile(
   if (input !== undefined) return input;
   const reason = classifyUnused(path, text);
   return reason && { path, reason };
+}
+
+/** Matches every file that is recognized or listed as skipped: a daemon's name, a typical setting, a server's ports, or a URL. */
+const anyCue = new RegExp(
+  String.raw`zookeeper|zoo[._]|mesos|marathon|chronos|zk\b|dataDir|clientPort|tickTime|(?:init|sync)Limit|${serverKeyPattern}|2888|:\d{4}:\d{4}`,
+  "i",
+);
+
+/** A shorter file can be recognized by its name alone, like `myid`. */
+const minLengthForCue = 4096;
+
+/** Recognizing a file takes a dozen passes over its text. For most of a large tree, this one is enough. */
+function isClearlyUnrelated(path: string, text: string): boolean {
+  return text.length >= minLengthForCue && !anyCue.test(nameOf(path)) && !anyCue.test(text);
 }
 
 /** Whether a file in a chart, such as a `zoo.cfg`, can be checked without rendering the chart. */

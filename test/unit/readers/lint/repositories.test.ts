@@ -93,3 +93,10 @@ test("the help for an option that is set as a variable names the image's variabl
   expect(results).toContain("`quorumListenOnAllIPs` is only an environment variable");
   expect(results).toContain('help: set `ZOO_LISTEN_ALLIPS_ENABLED: "true"`');
 });
+
+test("the search recognizes a long file whose name says nothing", async () => {
+  const comments = "# A license.\n".repeat(1000);
+  expect(await problemsIn({ "a/settings": `${comments}${basicSettings}maxClientCnxns=many\n` })).toEqual([
+    "error wrong-type a/settings:1007",
+  ]);
+});
