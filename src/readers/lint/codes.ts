@@ -91,7 +91,9 @@ export const serverListMismatch = declare<Words>({
 
 A server's own line may have a different address, such as 0.0.0.0. A host name and an IP address aren't compared, because they may be the same host.
 
-In a Compose file, a list must also match the services. A container with its own network can't reach another one at \`localhost\`, and a short name that the file doesn't declare usually doesn't resolve.`,
+In a Compose file, a list must also match the services. A container with its own network can't reach another one at \`localhost\`, and a short name that the file doesn't declare usually doesn't resolve.
+
+In Kubernetes, a pod of a StatefulSet has the name POD.SERVICE.NAMESPACE.svc.DOMAIN, where SERVICE is the headless Service in \`serviceName\`. The name resolves without its last parts, but not without the Service.`,
   bad: {
     "z2/zoo.cfg": `
 ${settings}
@@ -118,7 +120,7 @@ export const dataNotPersisted = declare<Words>({
   title: "data that is lost with its container",
   why: `ZooKeeper needs both its snapshots, in \`dataDir\`, and its transaction log, in \`dataLogDir\`. With only the snapshots, a new container lacks all writes since the last one. With only the log, recent versions refuse to start.
 
-Docker mounts an anonymous volume at each \`VOLUME\` of an image, even inside a volume of yours, and \`docker compose down\` followed by \`up\` replaces that volume with an empty one. So mount the data directories themselves, and not their parent. A new volume starts empty too: if the server has already run, stop it and copy its files with \`docker cp\` first.
+Docker and containerd mount an anonymous volume at each \`VOLUME\` of an image, even inside a volume of yours. A new pod, or \`docker compose down\` followed by \`up\`, replaces that volume with an empty one. So mount the data directories themselves, and not their parent. A new volume starts empty too: if the server has already run, stop it and copy its files with \`docker cp\` first.
 
 A single server without volumes isn't reported, and an ensemble without volumes in one Compose project gets only an informational message.`,
   bad: {
@@ -138,7 +140,9 @@ export const endpointUnavailable = declare<Words>({
   title: "published port or health check that misses the server",
   why: `Docker and Kubernetes forward a port whether or not anything listens on it, so the mistake shows only when a client's connection is closed. In \`2182:2181\`, the second number is the container's port, which must be one of the server's. If the client port is published too, a port without a recognizable purpose gets only an informational message.
 
-A health check with a wrong port fails even if the server is healthy, so the services that wait for it never start, and Kubernetes restarts the pod. The same happens if the check expects an answer to a four-letter word that \`4lw.commands.whitelist\` lacks. A check that ignores the answer passes instead, but tests only that the port is open. \`srvr\` is always enabled, and its answer has \`Mode\` once the server accepts clients.`,
+A health check with a wrong port fails even if the server is healthy, so the services that wait for it never start, and Kubernetes restarts the pod. The same happens if the check expects an answer to a four-letter word that \`4lw.commands.whitelist\` lacks. A check that ignores the answer passes instead, but tests only that the port is open. \`srvr\` is always enabled, and its answer has \`Mode\` once the server accepts clients.
+
+A readiness probe such as \`zkServer.sh status\` succeeds only with a quorum. By default, a StatefulSet starts its second pod only when the first is ready, and a Service resolves only ready pods, so the quorum never forms.`,
   bad: {
     "compose.yaml": `
 ${service}

@@ -16,7 +16,9 @@ export default declareCheck({
   title: "overlapping state directories",
   why: `Each service assumes exclusive use of its state directory: it locks the directory and cleans it up, and its recovery instructions tell you to delete it. Two masters in one directory abort immediately ("IO error: lock … Resource temporarily unavailable"). Other combinations seem to work until one of the services is reset, and \`rm -r\` of an agent's work directory also deletes ZooKeeper's snapshots. The services also run as different users, so the second one may not be able to write.
 
-The Mesos packages use /var/lib/mesos for both the master and the agent on a host. These two use separate subdirectories, so mesosc does not report them.`,
+The Mesos packages use /var/lib/mesos for both the master and the agent on a host. These two use separate subdirectories, so mesosc does not report them.
+
+ZooKeeper's snapshots and transaction log can share a directory only under the same path. If a container mounts one volume at both \`dataDir\` and \`dataLogDir\`, the server exits at its second start ("Log directory has snapshot files").`,
   bad: `
 ensemble main on m[1..3] { dataDir = "/data" }
 masters on m[1..3] { work_dir = "/data" }

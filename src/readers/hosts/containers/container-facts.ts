@@ -5,7 +5,6 @@ import { matchAll, type Setting, type Traced } from "../syntax/traced.ts";
 export interface ContainerFacts {
   /** The service, workload or container, as messages name it. */
   readonly name: string;
-  /** Docker creates a volume for each `VOLUME` of an image, and Kubernetes doesn't. */
   readonly engine: "docker" | "kubernetes";
   readonly image: string;
   /** The last one of a name counts. */
@@ -28,6 +27,8 @@ export interface Mount {
   readonly kind: "volume" | "host-path" | "temporary" | "configuration";
   /** The name of the volume, or the path on the host, as it is written. */
   readonly source?: string | undefined;
+  /** The directory of the volume that is mounted instead of its root. */
+  readonly subPath?: string | undefined;
 }
 
 export interface ContainerPort {

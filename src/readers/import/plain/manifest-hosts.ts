@@ -1,6 +1,7 @@
 // Reads each replica in the Kubernetes manifests of a directory as a host, and each zoo.cfg in a ConfigMap that none of them uses.
-import { groupBy, groupsOfSeveral } from "../../../support/group-by.ts";
+import { firstOfEach, groupBy, groupsOfSeveral } from "../../../support/group-by.ts";
 import { readContainers, type PodContainer } from "../../hosts/containers/kubernetes/containers.ts";
+import { seemsToRunEnsemble } from "../../hosts/containers/kubernetes/mentions.ts";
 import {
   indexConfigMaps,
   parseResources,
@@ -10,6 +11,7 @@ import {
 } from "../../hosts/containers/kubernetes/resources.ts";
 import { findWorkloads } from "../../hosts/containers/kubernetes/workloads.ts";
 import { createNodeFiles, nameOf } from "../../hosts/files/node-files.ts";
+import { unknownText } from "../../hosts/syntax/shell-words.ts";
 import { indexByName, join, type Traced } from "../../hosts/syntax/traced.ts";
 import { mentionsServerLine } from "../../../compiler/record/server-line.ts";
 import { readServiceHosts } from "./container-hosts.ts";
@@ -93,8 +95,11 @@ function readTogether(
   const opaque = containers.filter((each) => daemons.get(each)?.doubts?.length !== 0);
   const users = new Map(opaque.flatMap((user) => user.sources.map((configMap) => [configMap, user] as const)));
   const loose = configMaps.filter(isChecked).flatMap((each) => readUnusedFiles(each, users.get(each), directory));
+  const found = new Set([...replicas, ...loose].map((host) => host.replicas));
+  const ensembles = selected.filter((each) => !found.has(each.workload.replicas) && seemsToRunEnsemble(each));
+  const guessed = firstOfEach(ensembles, ({ workload }) => workload).map((each) => guessServer(each, directory));
   const unread = selected.filter((each) => !daemons.has(each) && seemsToRunDaemon(each.service));
-  const hosts = [...replicas, ...loose].map((host) => (bases.has(host.path) ? markAsBase(host) : host));
+  const hosts = [...replicas, ...loose, ...guessed].map((host) => (bases.has(host.path) ? markAsBase(host) : host));
   return withUnreadServices(hosts, unread, directory);
 }
 
@@ -146,6 +151,7 @@ function listReplicas(project: readonly PodContainer[], daemons: Daemons, { path
       spelling: "manifest",
       project: namespaces.size > 1 ? `${host.path}\0${resource.namespace}` : undefined,
       replicas,
+      podContainer: container,
       isCountUnknown: replicas.count !== pods.length,
       ...(host.container && { container: { ...host.container, facts: container.facts[index], project: facts } }),
     }));
@@ -181,7 +187,7 @@ function readUnusedFiles(
     const id = data.get("myid")?.value;
     const files = new Map([[zooCfgMountPath, content], ...(id === undefined ? [] : [[myidMountPath, id] as const])]);
     const { node } = readHost(path, directory.mounted(files), reader);
-    const replicas = user && { replicas: user.workload.replicas };
+    const replicas = user && { replicas: user.workload.replicas, podContainer: user };
     return {
       node: { ...node, name: nodeNameOf(resource.name) },
       path,
@@ -190,6 +196,26 @@ function readUnusedFiles(
       ...replicas,
     };
   });
+}
+
+/** A server whose settings are all unknown. It stands for the pods of an unknown image, so that their count and names are checked. */
+function guessServer(podContainer: PodContainer, directory: Directory): PlainHost {
+  const { resource, replicas } = podContainer.workload;
+  const path = directory.pathOf(resource);
+  const files = new Map([[zooCfgMountPath, join([unknownText, unknownServers], "\n")]]);
+  const { node } = readHost(path, directory.mounted(files), directory.reader);
+  const names = indexByName(podContainer.service.written?.keys ?? []);
+  const daemons = node.daemons.map((daemon) => ({ ...daemon, written: { ...daemon.written, names } }));
+  return {
+    node: { ...node, name: nodeNameOf(resource.name), daemons },
+    path,
+    paths: [...new Set(listResources(podContainer).map(directory.pathOf))],
+    service: resource.name,
+    spelling: "manifest",
+    replicas,
+    podContainer,
+    doubts: [{ cause: "unread-script", reason: "mesosc has no data on its image" }],
+  };
 }
 
 /** A file without any host is listed as a whole. */

@@ -3,6 +3,7 @@ import type { Version } from "../../../compiler/catalog/version.ts";
 import type { Targets } from "../../../compiler/targets/target.ts";
 import { parentName, type Project } from "../../hosts/containers/compose/project.ts";
 import type { ContainerFacts } from "../../hosts/containers/container-facts.ts";
+import type { PodContainer } from "../../hosts/containers/kubernetes/containers.ts";
 import type { Replicas } from "../../hosts/containers/kubernetes/workloads.ts";
 import { locateExpansionErrors } from "../../hosts/expansion-limit.ts";
 import { nameOf } from "../../hosts/files/node-files.ts";
@@ -32,6 +33,8 @@ export interface PlainHost {
   readonly isCountUnknown?: boolean;
   /** The hosts of one workload share this object. */
   readonly replicas?: Replicas;
+  /** Set together with `replicas`. */
+  readonly podContainer?: PodContainer;
   readonly container?: PlainContainer;
   /** Why its settings can differ from what the files show. Checks ask `lint/certainty.ts` instead. */
   readonly doubts?: readonly Doubt[];

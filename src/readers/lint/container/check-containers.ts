@@ -10,7 +10,7 @@ import { separateServers } from "../ensemble/separate-servers.ts";
 import type { Subject } from "../locate.ts";
 import { checkClientImages } from "./client-images.ts";
 import { checkClients } from "./clients.ts";
-import { listContainedServers } from "./context.ts";
+import { listContainedServers, listUnknownImages } from "./context.ts";
 import { checkHealthChecks } from "./health-checks.ts";
 import { checkBoundAddresses, checkWildcardLines } from "./own-address.ts";
 import { listProjects } from "./project.ts";
@@ -24,13 +24,14 @@ export function* checkContainers(
 ): Iterable<Diagnostic> {
   for (const ensemble of ensembles) yield* checkWildcardLines(ensemble, assumptions, sourceOf);
   const found = listContainedServers(ensembles, sourceOf).flatMap((server) => [
-    ...checkVolumes(server),
+    ...checkVolumes(server, assumptions),
     ...checkPublishedPorts(server),
     ...checkHealthChecks(server, assumptions),
     ...checkBoundAddresses(server),
   ]);
+  const ofUnknownImages = listUnknownImages(ensembles, sourceOf).flatMap((server) => [...checkVolumes(server, assumptions)]);
   // Replicas, and services with a common anchor, have the same mistake in the same place.
-  yield* firstOfEach(found, ({ code, span }) => `${code.code} ${span.source.uri}:${span.start}`);
+  yield* firstOfEach([...found, ...ofUnknownImages], ({ code, span }) => `${code.code} ${span.source.uri}:${span.start}`);
 }
 
 /** A project can have several clusters, so this takes the ensembles and the findings of all. */

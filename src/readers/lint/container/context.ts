@@ -1,7 +1,9 @@
 // What the checks of a whole container share: a ZooKeeper server, its container, and its effective settings.
 import { replaceText, type Fix } from "../../../compiler/diagnostics/code.ts";
 import { spanText, type Span } from "../../../compiler/text/source.ts";
+import { firstOfEach } from "../../../support/group-by.ts";
 import type { ContainerFacts, ContainerNetwork } from "../../hosts/containers/container-facts.ts";
+import { seemsToRunEnsemble } from "../../hosts/containers/kubernetes/mentions.ts";
 import { unknownText } from "../../hosts/syntax/shell-words.ts";
 import type { Traced } from "../../hosts/syntax/traced.ts";
 import { isAddress, shortName } from "../../import/nodes/host-names.ts";
@@ -23,6 +25,21 @@ export function listContainedServers(
   return ensembles.flatMap((ensemble) =>
     ensemble.servers.flatMap((server) => {
       const { facts } = server.host.container ?? {};
+      return facts === undefined ? [] : [{ ...server, sourceOf, facts, ensemble }];
+    }),
+  );
+}
+
+/** One server for each workload whose image mesosc has no data on, but whose pods seem to form an ensemble. */
+export function listUnknownImages(
+  ensembles: readonly PlainEnsemble[],
+  sourceOf: Subject["sourceOf"],
+): readonly ContainedServer[] {
+  return ensembles.flatMap((ensemble) =>
+    firstOfEach(ensemble.servers, ({ host }) => host.replicas).flatMap((server) => {
+      const { container, podContainer } = server.host;
+      const isUnknown = container === undefined && podContainer !== undefined && seemsToRunEnsemble(podContainer);
+      const facts = isUnknown ? podContainer.facts[0] : undefined;
       return facts === undefined ? [] : [{ ...server, sourceOf, facts, ensemble }];
     }),
   );

@@ -1,11 +1,15 @@
-// Reports the data of a server that doesn't outlive its container.
+// Reports the data of a server that doesn't outlive its container, and two data directories that are the same one.
+import pathClash from "../../../compiler/checks/hosts/path-clash.ts";
 import type { Diagnostic } from "../../../compiler/diagnostics/code.ts";
 import { formatList } from "../../../compiler/diagnostics/wording.ts";
 import { dataNotPersisted } from "../codes.ts";
 import { memoize } from "../../../support/memoize.ts";
 import type { Mount } from "../../hosts/containers/container-facts.ts";
+import { findMentionedValue } from "../../hosts/containers/kubernetes/mentions.ts";
 import { unknownText } from "../../hosts/syntax/shell-words.ts";
 import type { PlainEnsemble } from "../../import/plain/ensembles.ts";
+import type { Assumptions } from "../assumptions.ts";
+import { judgeVersions } from "../failing-versions.ts";
 import { finding } from "../finding.ts";
 import { locateDaemon } from "../locate.ts";
 import { imageOf } from "../variables.ts";
@@ -21,11 +25,48 @@ interface DataDirectory {
   readonly isCovered: boolean;
 }
 
-export function* checkVolumes(server: ContainedServer): Iterable<Diagnostic> {
-  const { name, mounts } = server.facts;
-  if (["dataDir", "dataLogDir"].some((option) => certaintyOf(server, option) === "unknown")) return;
+export function* checkVolumes(server: ContainedServer, assumptions: Assumptions): Iterable<Diagnostic> {
+  const { mounts } = server.facts;
   if (mounts === undefined || mounts.some(({ target }) => !isKnownPath(target.text))) return;
   const directories = findDataDirectories(server, mounts);
+  yield* checkSharedDirectory(server, directories, assumptions);
+  yield* checkPersistence(server, directories, mounts);
+}
+
+/** ZooKeeper compares only the two paths. If they differ, it rejects a snapshot among the logs, which its first run leaves there. */
+function* checkSharedDirectory(
+  server: ContainedServer,
+  [snapshots, log]: readonly DataDirectory[],
+  assumptions: Assumptions,
+): Iterable<Diagnostic> {
+  if (snapshots === undefined || log?.mount === undefined) return;
+  const outside = pathInVolume(log);
+  if (outside === undefined || outside !== pathInVolume(snapshots)) return;
+  const failure = judgeVersions(server.daemon, assumptions, (has) => has("rejects-misplaced-data"));
+  if (failure === undefined) return;
+  const isKnown = ["dataDir", "dataLogDir"].every((option) => certaintyOf(server, option) === "known");
+  yield finding(pathClash, locateOrDaemon(server, log.mount.target), {
+    message: `${snapshots.path} and ${log.path} of ${server.facts.name} are the same directory, so ${failure.who} exits at its second start`,
+    label: `mounts ${log.mount.source ?? ""} a second time`,
+    help: `set \`dataLogDir\` to ${snapshots.path} too, or give the transaction log its own volume and move the files \`version-2/log.*\` there`,
+    severity: isKnown ? failure.severity : "warning",
+  });
+}
+
+/** `zk/main/log` for the directory /data/log, if /data mounts the directory `main` of the volume `zk`. */
+function pathInVolume({ path, mount, isCovered }: DataDirectory): string | undefined {
+  if (mount?.source === undefined || isCovered) return undefined;
+  const rest = path.slice(normalize(mount.target.text).length);
+  const whole = normalize(`${mount.source}/${mount.subPath ?? ""}/${rest}`);
+  return whole.includes(unknownText) ? undefined : whole;
+}
+
+function* checkPersistence(
+  server: ContainedServer,
+  directories: readonly DataDirectory[],
+  mounts: readonly Mount[],
+): Iterable<Diagnostic> {
+  const { name } = server.facts;
   const kept = directories.find(isKept);
   const lost = directories.filter((each) => !isKept(each));
   const [firstLost] = lost;
@@ -54,7 +95,7 @@ export function* checkVolumes(server: ContainedServer): Iterable<Diagnostic> {
       label: "a new container starts empty",
       help,
     });
-  } else if (server.lines.length > 1) {
+  } else if (server.lines.length > 1 || (server.host.replicas?.count ?? 1) > 1) {
     yield finding(dataNotPersisted, locateDaemon(server), {
       message: `a server of an ensemble has no persistent volume for ${paths}`,
       label: "a new container starts empty",
@@ -76,14 +117,22 @@ const findTraits = memoize(({ servers, lines }: PlainEnsemble) => ({
     ),
 }));
 
-/** The daemon's options have the paths on the host, so these come from its configuration file. */
-function findDataDirectories({ daemon, facts }: ContainedServer, mounts: readonly Mount[]): readonly DataDirectory[] {
-  const [snapshots, log = snapshots] = ["dataDir", "dataLogDir"].map((option) => {
-    const path = daemon.written.properties.get(option)?.at(-1)?.text;
-    return path === undefined || path === "" ? undefined : normalize(path);
-  });
-  if (snapshots === undefined || log === undefined || !isKnownPath(snapshots) || !isKnownPath(log)) return [];
-  const ofImage = facts.engine === "docker" ? (imageOf(daemon)?.volumes ?? []) : [];
+/** Undefined if the option isn't set, and `unknownText` if the files don't show the path. */
+function readDirectory(server: ContainedServer, option: "dataDir" | "dataLogDir"): string | undefined {
+  const { daemon, host } = server;
+  // The daemon's options have the paths on the host, so this comes from its configuration file.
+  if (certaintyOf(server, option) !== "unknown") return daemon.written.properties.get(option)?.at(-1)?.text || undefined;
+  const mentioned = host.podContainer && findMentionedValue(host.podContainer, option, host.container !== undefined);
+  return mentioned?.text ?? unknownText;
+}
+
+function findDataDirectories(server: ContainedServer, mounts: readonly Mount[]): readonly DataDirectory[] {
+  const [snapshots, log] = [readDirectory(server, "dataDir"), readDirectory(server, "dataLogDir")].map(
+    (path) => path && normalize(path),
+  );
+  if (snapshots === undefined || !isKnownPath(snapshots)) return [];
+  // Docker and containerd both mount an anonymous volume at each `VOLUME` of an image.
+  const ofImage = imageOf(server.daemon)?.volumes ?? [];
   const describe = (path: string, content: DataDirectory["content"]): DataDirectory => {
     const measureDepth = (directory: string): number =>
       `${path}/version-2/`.startsWith(`${normalize(directory)}/`) ? normalize(directory).length : -1;
@@ -95,7 +144,7 @@ function findDataDirectories({ daemon, facts }: ContainedServer, mounts: readonl
       mount !== undefined && ofImage.some((each) => measureDepth(each) > measureDepth(mount.target.text));
     return { path, content, mount, isCovered };
   };
-  return snapshots === log
+  return log === undefined || log === snapshots || !isKnownPath(log)
     ? [describe(snapshots, "data")]
     : [describe(snapshots, "snapshots"), describe(log, "transaction log")];
 }

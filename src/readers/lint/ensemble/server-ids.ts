@@ -17,7 +17,7 @@ import { remindOfKeptConfiguration, spellVariable } from "../spelling.ts";
 import { variablesFor } from "../variables.ts";
 import { nameOf, spanOfLine, type EnsembleContext } from "./context.ts";
 import { findServerList, hasUsableList, type ServerList } from "./list-separators.ts";
-import { isReplica } from "./replicas.ts";
+import { isReplica } from "./pod-ids.ts";
 import { certaintyOfVariable } from "../certainty.ts";
 
 interface WrittenId {

@@ -20,13 +20,22 @@ import { checkContainerNames } from "./container-names.ts";
 import { nameOf, spanOfLine, type EnsembleContext } from "./context.ts";
 import { hasUsableList } from "./list-separators.ts";
 import { checkLocalAddresses } from "./local-addresses.ts";
+import { checkPodIds } from "./pod-ids.ts";
+import { checkPodNames } from "./pod-names.ts";
+import { checkPodReadiness } from "./pod-readiness.ts";
 import { checkReplicas } from "./replicas.ts";
 import { checkServerIds } from "./server-ids.ts";
 import { checkSharedHosts } from "./shared-hosts.ts";
+import { listRunningWorkloads } from "./workloads.ts";
 
 export function* checkServerLists(ensemble: PlainEnsemble, sourceOf: Subject["sourceOf"]): Iterable<Diagnostic> {
   const context: EnsembleContext = { ...ensemble, subjectOf: ({ host, daemon }) => ({ host, daemon, sourceOf }) };
-  yield* checkReplicas(context);
+  for (const workload of listRunningWorkloads(context)) {
+    yield* checkReplicas(workload);
+    yield* checkPodIds(workload);
+    yield* checkPodNames(workload, context);
+    yield* checkPodReadiness(workload);
+  }
   if (ensemble.lines.length < 2) return;
   for (const server of ensemble.servers.filter(hasUsableList)) {
     yield* absentLines(server, context);

@@ -79,7 +79,8 @@ function readMount(item: ServiceValue): readonly Mount[] {
   const [type, source, target] = ["type", "source", "target"].map((key) => readScalar(selectField(item, key)));
   if (target === undefined) return [];
   if (source === undefined) return [{ target, kind: "temporary" }];
-  return [{ target, kind: type?.text === "bind" ? "host-path" : "volume", source: source.text }];
+  const subPath = readScalar(selectField(selectField(item, "volume"), "subpath"))?.text;
+  return [{ target, kind: type?.text === "bind" ? "host-path" : "volume", source: source.text, subPath }];
 }
 
 function readPort(item: ServiceValue): readonly ContainerPort[] {

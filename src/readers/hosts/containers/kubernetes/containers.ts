@@ -31,6 +31,10 @@ export interface PodContainer {
   readonly sources: readonly ConfigMap[];
   /** One for each of the workload's pods. */
   readonly facts: readonly ContainerFacts[];
+  /** The variables as one pod gets them, including those from its own name and index. */
+  readonly variablesIn: (pod: Pod) => ReadonlyMap<string, Setting>;
+  /** The commands that have to succeed before the pod is ready. */
+  readonly readinessCommands: readonly Traced[];
 }
 
 /** `isPatch` is set if Kustomize merges the workload with another one. */
@@ -52,7 +56,7 @@ function readContainer(
   if (writtenImage === undefined) return undefined;
   const { resource, pod } = workload;
   const image = withoutSubstitutions(writtenImage);
-  const variables = readVariables(container, resource, configMaps);
+  const variables = readVariables(container, workload, configMaps);
   const volumes = readVolumes(container, workload, configMaps, prepared.volumes);
   const readWords = (key: string): readonly Traced[] =>
     traceList(container, key).map((word) => expandReferences(word, variables.values));
@@ -99,13 +103,23 @@ function readContainer(
   }));
   const rest = [...command.slice(1), ...words];
   const service = toService({ name, file, options, image, words: rest, keys, doubts, hosts: [], facts: common });
-  return { workload, service, files: volumes.files, sources: [...variables.sources, ...volumes.sources], facts };
+  return {
+    workload,
+    service,
+    files: volumes.files,
+    sources: [...variables.sources, ...volumes.sources],
+    facts,
+    variablesIn: (each) => readVariables(container, workload, configMaps, each).values,
+    readinessCommands: ["startupProbe", "readinessProbe"].map((key) =>
+      join(traceList(valueAt(container, `${key}.exec`), "command"), " "),
+    ),
+  };
 }
 
 /** Such a pod only has the image's tools, for `kubectl exec`. */
 const idleCommand = /^(?:\S*sh -c )?(?:exec )?(?:sleep \w+|tail -f \/dev\/null)$/;
 
-function traceList(parent: unknown, key: string): readonly Traced[] {
+export function traceList(parent: unknown, key: string): readonly Traced[] {
   const list = listAt(parent, key);
   return list.flatMap((_, index) => traceKey(list, index) ?? []);
 }

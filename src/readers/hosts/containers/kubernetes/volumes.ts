@@ -37,7 +37,8 @@ export function readVolumes(
     if (target === undefined) continue;
     const volume = volumes.get(name)?.[0];
     const kind = classifyVolume(volume);
-    mounts.push({ target, kind, source: kind === "host-path" ? textAt(volume, "hostPath.path") : name });
+    const subPath = textAt(entry, "subPath") || textAt(entry, "subPathExpr");
+    mounts.push({ target, kind, source: kind === "host-path" ? textAt(volume, "hostPath.path") : name, subPath });
     // Like a directory of the host that the repository lacks, a path without files can have any content.
     const folder = `/.volumes/${index}`;
     const startsEmpty = (kind === "volume" || kind === "temporary") && !prepared.has(name);

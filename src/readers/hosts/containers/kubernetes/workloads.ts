@@ -11,6 +11,12 @@ export interface Workload {
   readonly pod: unknown;
   readonly replicas: Replicas;
   readonly pods: readonly Pod[];
+  /** The `metadata` of its pods. */
+  readonly metadata: unknown;
+  /** The Service under whose name the pods have DNS records, as in `zk-0.zk-headless`. Empty if there is none. */
+  readonly subdomain: string;
+  /** Finds a Service of the workload's namespace. One that the manifests lack can still exist. */
+  readonly findService: (name: string) => Resource | undefined;
 }
 
 export interface Replicas {
@@ -27,7 +33,11 @@ export interface Replicas {
 export interface Pod {
   /** Only a StatefulSet's pods really have a number in their names. */
   readonly name: string;
-  /** The names that resolve to this pod alone. */
+  /** Undefined unless the pod belongs to a StatefulSet. */
+  readonly ordinal?: number;
+  /** Undefined if Kubernetes chooses it, or if several pods share it. */
+  readonly hostname: string | undefined;
+  /** Its host name, and the names and addresses of the Services that forward to this pod alone. */
   readonly ownNames: readonly string[];
   /** The Services that forward to it, and possibly to other pods. */
   readonly services: readonly Resource[];
@@ -41,9 +51,10 @@ export const maxReadReplicas = 15;
 export function findWorkloads(resources: readonly Resource[]): readonly Workload[] {
   const services = resources.filter(({ kind }) => kind === "Service");
   const bySelector = groupBy(services, (service) => listSelector(service).at(-1));
+  const byName = groupBy(services, ({ name }) => name);
   const workloads = resources
     .filter(({ kind, name }) => workloadKind.test(kind) && name !== "")
-    .map((resource) => readWorkload(resource, bySelector));
+    .map((resource) => readWorkload(resource, bySelector, byName));
   const podsByService = groupBy(
     workloads.flatMap(({ pods }) => pods.flatMap((pod) => pod.services)),
     (service) => service,
@@ -56,7 +67,9 @@ export function findWorkloads(resources: readonly Resource[]): readonly Workload
   return workloads.map((workload) => ({ ...workload, pods: workload.pods.map(withServiceNames) }));
 }
 
-function readWorkload(resource: Resource, bySelector: ReadonlyMap<string, readonly Resource[]>): Workload {
+type ServiceIndex = ReadonlyMap<string, readonly Resource[]>;
+
+function readWorkload(resource: Resource, bySelector: ServiceIndex, byName: ServiceIndex): Workload {
   const { kind, name, value } = resource;
   const template = kind === "Pod" ? value : valueAt(value, "spec.template");
   const pod = valueAt(template, "spec");
@@ -72,14 +85,21 @@ function readWorkload(resource: Resource, bySelector: ReadonlyMap<string, readon
   const pods = Array.from({ length: count }, (_, index): Pod => {
     const ordinal = replicas.firstOrdinal + index;
     if (kind !== "StatefulSet") {
-      const ownNames = count === 1 && textAt(pod, "hostname") !== "" ? [textAt(pod, "hostname")] : [];
-      return { name: count === 1 ? name : `${name}-${ordinal}`, ownNames, services: findServices([]) };
+      const hostname = count === 1 && textAt(pod, "hostname") !== "" ? textAt(pod, "hostname") : undefined;
+      const ownNames = hostname === undefined ? [] : [hostname];
+      return { name: count === 1 ? name : `${name}-${ordinal}`, hostname, ownNames, services: findServices([]) };
     }
     const own = `${name}-${ordinal}`;
     const added = [`statefulset.kubernetes.io/pod-name=${own}`, `apps.kubernetes.io/pod-index=${ordinal}`];
-    return { name: own, ownNames: [own], services: findServices(added) };
+    return { name: own, ordinal, hostname: own, ownNames: [own], services: findServices(added) };
   });
-  return { resource, pod, replicas, pods };
+  const subdomain = kind === "StatefulSet" ? textAt(value, "spec.serviceName") : textAt(pod, "subdomain");
+  const findService = (serviceName: string): Resource | undefined => {
+    const named = byName.get(serviceName)?.slice(0, maxVariants) ?? [];
+    const visible = named.filter((service) => sharesNamespace(service, resource));
+    return visible.find(({ file }) => file === resource.file) ?? visible[0];
+  };
+  return { resource, pod, replicas, pods, metadata: valueAt(template, "metadata"), subdomain, findService };
 }
 
 function readReplicas({ kind, name, value }: Resource): Replicas {
@@ -90,7 +110,11 @@ function readReplicas({ kind, name, value }: Resource): Replicas {
   return { kind, name, count, written, firstOrdinal: Number(textAt(spec, "ordinals.start")) || 0 };
 }
 
-const listSelector = memoize(({ value }: Resource) => listPairs(valueAt(value, "spec.selector")));
+export function isHeadless({ value }: Resource): boolean {
+  return textAt(value, "spec.clusterIP") === "None";
+}
+
+export const listSelector = memoize(({ value }: Resource) => listPairs(valueAt(value, "spec.selector")));
 
 function listPairs(labels: unknown): readonly string[] {
   return Object.entries(fieldsOf(labels)).map(([key, value]) => `${key}=${textOf(value) ?? ""}`);

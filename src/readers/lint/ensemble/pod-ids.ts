@@ -1,0 +1,120 @@
+// Derives the server ID of each pod of a workload, and compares the IDs with each other and with the server list.
+import myidDuplicate from "../../../compiler/checks/zookeeper/myid-duplicate.ts";
+import type { Diagnostic } from "../../../compiler/diagnostics/code.ts";
+import { formatList } from "../../../compiler/diagnostics/wording.ts";
+import type { Span } from "../../../compiler/text/source.ts";
+import { findMentionedValue } from "../../hosts/containers/kubernetes/mentions.ts";
+import type { Pod } from "../../hosts/containers/kubernetes/workloads.ts";
+import { unknownText } from "../../hosts/syntax/shell-words.ts";
+import { shortName } from "../../import/nodes/host-names.ts";
+import type { Server } from "../../import/plain/server-lines.ts";
+import { certaintyOf, certaintyOfImage } from "../certainty.ts";
+import { myidWrong } from "../codes.ts";
+import { finding } from "../finding.ts";
+import { locateDaemon, locateId, locateText } from "../locate.ts";
+import { variablesFor } from "../variables.ts";
+import type { ServerWorkload } from "./workloads.ts";
+
+/** Whether the server shares its settings with other pods, so that it can't be given an ID of its own. */
+export function isReplica({ host: { replicas } }: Server): boolean {
+  return replicas !== undefined && replicas.count !== 1;
+}
+
+export function* checkPodIds(workload: ServerWorkload): Iterable<Diagnostic> {
+  const { name, count, server, subject, container, listed, hasKnownList } = workload;
+  const isStandalone = hasKnownList && listed.length === 0;
+  if (isStandalone) return;
+  const { id } = server.daemon;
+  const [variable] = variablesFor(server.daemon, "myid");
+  const isKnown = server.host.container !== undefined && certaintyOf(server, "myid") === "known";
+  const severity = isKnown && hasKnownList ? "error" : "warning";
+
+  if (id !== undefined) {
+    if (count > 1) yield reportSharedId(workload, String(id), locateId(subject)?.value, severity);
+  } else if (variable === undefined || mayScriptSetId(server, variable)) {
+    const mentioned = count > 1 ? findMentionedValue(container, "myid", variable !== undefined) : undefined;
+    if (mentioned !== undefined)
+      yield reportSharedId(workload, mentioned.text, locateText(subject, mentioned), "warning");
+  } else if (server.host.container?.variables.has(variable) === true) {
+    yield* checkIdsFromFields(workload, variable);
+  } else if (count > 1 && isKnown && hasKnownList) {
+    yield finding(myidWrong, locateDaemon(subject), {
+      message: `the replicas of ${name} have no server ID`,
+      label: `without \`${variable}\``,
+      help: suggestDistinctIds(workload),
+      related: [{ span: workload.span, message: "each replica is a server" }],
+    });
+  }
+}
+
+function mayScriptSetId({ host }: Server, variable: string): boolean {
+  const isMentioned = host.doubts?.some(({ names }) => names?.has(variable) === true || names?.has("myid") === true);
+  return isMentioned === true || host.container?.mountsIdFile === true || certaintyOfImage(host) === "unknown";
+}
+
+function reportSharedId(
+  workload: ServerWorkload,
+  id: string,
+  span: Span | undefined,
+  severity: "error" | "warning",
+): Diagnostic {
+  const { name, count, subject } = workload;
+  return finding(myidDuplicate, span ?? locateDaemon(subject), {
+    message: `the ${count} replicas of ${name} have the same ZooKeeper server ID, ${id}`,
+    label: span === undefined ? "the image's default ID" : "every pod gets this value",
+    help: suggestDistinctIds(workload),
+    related: [{ span: workload.span, message: "each replica is a server" }],
+    severity,
+  });
+}
+
+/** Reports the first pod whose name or index gives it a wrong ID. */
+function* checkIdsFromFields(workload: ServerWorkload, variable: string): Iterable<Diagnostic> {
+  const { container, server, subject, count, isCertain } = workload;
+  // The ID of a single pod is checked like that of any other server, unless it comes from a field.
+  if (count === 1 && server.host.container?.variables.get(variable)?.includes(unknownText) !== true) return;
+  for (const pod of container.workload.pods) {
+    const value = container.variablesIn(pod).get(variable)?.origin.value;
+    const problem = value && findIdProblem(value.text, pod, workload);
+    if (value === undefined || problem === undefined) continue;
+    const span = locateText(subject, value) ?? locateId(subject)?.value ?? locateDaemon(subject);
+    yield finding(myidWrong, span, { ...problem, severity: isCertain ? "error" : "warning" });
+    return;
+  }
+}
+
+function findIdProblem(
+  id: string,
+  pod: Pod,
+  workload: ServerWorkload,
+): { readonly message: string; readonly label: string; readonly help: string } | undefined {
+  const { name, server, count, listed, hasKnownList } = workload;
+  if (/\D/.test(id.replaceAll(unknownText, "").trim())) {
+    const message = `the pods of ${name} get a server ID that is not a number, such as ${id.replaceAll(unknownText, "…")}`;
+    return { message, label: "expected a number", help: suggestDistinctIds(workload) };
+  }
+  // The check of the count reports the pods that the list has no line for.
+  if (!/^\d+$/.test(id) || !hasKnownList || count > listed.length) return undefined;
+  const own = server.lines.filter(({ host }) => pod.ownNames.includes(shortName(host)));
+  const candidates = own.length > 0 ? own : server.lines;
+  if (candidates.some((line) => line.id === Number(id))) return undefined;
+  const help = `number the servers in the list like the pods, starting at ${id}\nor ${suggestDistinctIds(workload)}`;
+  if (own[0] !== undefined) {
+    const message = `${pod.name} has the server ID ${id}, but the list has it as \`${own[0].key}\``;
+    return { message, label: `${id} in ${pod.name}`, help };
+  }
+  const ids = formatList(server.lines.map((line) => String(line.id)));
+  const message = `the server ID of ${pod.name}, ${id}, is not in its server list, which has ${ids}`;
+  return { message, label: "not in the server list", help: "give the list a line with each pod's ID" };
+}
+
+function suggestDistinctIds({ kind, count, server, firstOrdinal }: ServerWorkload): string {
+  const splitWorkload = "declare one workload with `replicas: 1` and a literal ID for each server";
+  // Only the pods of a StatefulSet have an ordinal in their names.
+  if (kind !== "StatefulSet" || count === 1) return splitWorkload;
+  const [variable] = variablesFor(server.daemon, "myid");
+  const offset = (server.isListKnown ? (server.lines[0]?.id ?? 1) : 1) - firstOrdinal;
+  const sum = `$((\${HOSTNAME##*-} ${offset < 0 ? "-" : "+"} ${Math.abs(offset)}))`;
+  const setId = variable === undefined ? `write \`${sum}\` to \`myid\`` : `\`export ${variable}=${sum}\``;
+  return `derive the ID from the pod's name in \`command\`, before the image's own script: ${setId}\nor ${splitWorkload}`;
+}

@@ -1,0 +1,90 @@
+// What the checks of Kubernetes pods share: a workload that runs servers, and the server list that all its pods have.
+import { serverKey } from "../../../compiler/record/server-line.ts";
+import type { Span } from "../../../compiler/text/source.ts";
+import { groupBy } from "../../../support/group-by.ts";
+import type { PodContainer } from "../../hosts/containers/kubernetes/containers.ts";
+import { findMentionedServers } from "../../hosts/containers/kubernetes/mentions.ts";
+import type { Replicas } from "../../hosts/containers/kubernetes/workloads.ts";
+import { isReachable, shortName } from "../../import/nodes/host-names.ts";
+import type { Server, ServerLine } from "../../import/plain/server-lines.ts";
+import { certaintyOf } from "../certainty.ts";
+import { locateDaemon, locateOptionPart, locateText, type Subject } from "../locate.ts";
+import { spanOfLine, type EnsembleContext } from "./context.ts";
+import { hasUsableList } from "./list-separators.ts";
+
+export interface ServerWorkload extends Replicas {
+  readonly count: number;
+  readonly container: PodContainer;
+  /** The first of the workload's servers, which stands for all of them. */
+  readonly server: Server;
+  readonly subject: Subject;
+  /** The value of `replicas`, or else the image. */
+  readonly span: Span;
+  /** Empty for a standalone server, and if the list is unknown. */
+  readonly listed: readonly ListedHost[];
+  /** False if `listed` is only what the container's variables, scripts and files mention. */
+  readonly hasKnownList: boolean;
+  /** Whether the image and the list are known, as an error requires. */
+  readonly isCertain: boolean;
+  /** False if other workloads run servers of the same ensemble. */
+  readonly isOnlyWorkload: boolean;
+}
+
+export interface ListedHost {
+  /** In lowercase. */
+  readonly host: string;
+  readonly span: Span;
+  readonly observes: boolean;
+  /** False if a script can append a domain. */
+  readonly isFullName: boolean;
+}
+
+/** Omits a workload whose count is unknown, or that is stopped with `replicas: 0`. */
+export function* listRunningWorkloads(context: EnsembleContext): Iterable<ServerWorkload> {
+  const serversByWorkload = groupBy(context.servers, ({ host }) => host.replicas);
+  for (const [replicas, [server]] of serversByWorkload) {
+    const { count, written } = replicas;
+    const container = server.host.podContainer;
+    if (count === undefined || count === 0 || container === undefined) continue;
+    const subject = context.subjectOf(server);
+    const span = (written && locateText(subject, written)) ?? locateDaemon(subject);
+    const hasKnownList = hasUsableList(server);
+    const hosts = server.isListKnown
+      ? server.lines.filter(() => hasKnownList).map((line) => describeLine(line, server, context))
+      : listMentionedHosts(container, subject, span);
+    yield {
+      ...replicas,
+      count,
+      container,
+      server,
+      subject,
+      span,
+      listed: hosts.length > 1 ? hosts : [],
+      hasKnownList,
+      isCertain: hasKnownList && server.host.container !== undefined && certaintyOf(server, serverKey("N")) === "known",
+      isOnlyWorkload: serversByWorkload.size === 1,
+    };
+  }
+}
+
+function describeLine({ key, host, text, observes }: ServerLine, server: Server, context: EnsembleContext): ListedHost {
+  const inLine = text.toLowerCase().startsWith(host)
+    ? locateOptionPart(context.subjectOf(server), key, { start: 0, end: host.length })
+    : undefined;
+  return { host, span: inLine ?? spanOfLine(server, key, context), observes, isFullName: true };
+}
+
+/** Empty if a mention can stand for any server, as `zk-$i` does in a loop, or `0.0.0.0` in a replacement. */
+function listMentionedHosts(container: PodContainer, subject: Subject, fallback: Span): readonly ListedHost[] {
+  const hosts = findMentionedServers(container).map(({ host, ...rest }) => ({
+    ...rest,
+    host: host.text.toLowerCase(),
+    span: locateText(subject, host) ?? fallback,
+  }));
+  return hosts.every(({ host }) => isReachable(host) && isLiteralName(shortName(host))) ? hosts : [];
+}
+
+/** False for a name with a reference or an unknown part. */
+export function isLiteralName(name: string): boolean {
+  return /^[a-z\d][\w.-]*$/.test(name);
+}
