@@ -189,5 +189,6 @@ function parseMount(mount: Traced): readonly Mount[] {
   const [type, source, target] = ["type", "source|src", "target|destination|dst"].map(findField);
   if (target === undefined) return [];
   if (source === undefined) return [{ target, kind: "temporary" }];
-  return [{ target, kind: type?.text === "bind" ? "host-path" : "volume", source: source.text }];
+  const subPath = findField("volume-subpath")?.text;
+  return [{ target, kind: type?.text === "bind" ? "host-path" : "volume", source: source.text, subPath }];
 }

@@ -61,9 +61,9 @@ function findFault({ host, isFullName }: ListedHost, pod: Pod, workload: Workloa
     service === undefined || namespace === "svc" || (!namespace && service === resource.namespace);
   if (hasFormOfService && service !== subdomain)
     return { reason: "the name of a pod includes its Service", help, isCertain: false };
-  if (service === undefined || !isInCluster(host, workload)) return undefined;
+  if (service === undefined || subdomain === "" || !isInCluster(host, workload)) return undefined;
   if (service !== subdomain) {
-    const reason = subdomain === "" ? "the pod has no subdomain" : `its \`${subdomainKey(workload)}\` is ${subdomain}`;
+    const reason = `its \`${subdomainKey(workload)}\` is ${subdomain}`;
     // With two labels, the name can also be SERVICE.NAMESPACE.
     return { reason, help, isCertain: suffix === "svc" && namespace === resource.namespace };
   }

@@ -107,7 +107,7 @@ describe("names", () => {
     ["a search domain", { hosts: named(""), pod: { dnsConfig: { searches: ["hs.prod.svc.cluster.local"] } } }, ""],
     ["a different Service", { hosts: named(".other") }, "warning .* its `serviceName` is hs"],
     ["a different Service in a full name", { hosts: named(".other.prod.svc"), namespace: "prod" }, "error .* is hs"],
-    ["no subdomain", { spec: { serviceName: undefined } }, "warning .* has no subdomain"],
+    ["an unknown subdomain", { spec: { serviceName: undefined } }, ""],
     ["a different namespace", { hosts: named(".hs.test.svc"), namespace: "prod" }, "warning .* the namespace prod"],
     ["no namespace", { hosts: named(".hs.svc.cluster.local") }, "warning .* both the namespace and `svc`"],
     ["a wrong selector", { service: { selector: { app: "other" } } }, "warning .* doesn't select the pod"],
