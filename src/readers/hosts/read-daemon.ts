@@ -18,6 +18,7 @@ import { describeUnresolvedLogs, readJava } from "./read-java.ts";
 import { launchToKeep, resolveRelativePaths } from "./read-launch.ts";
 import { hasVariables, readSettingsFile } from "./read-settings.ts";
 import { siblingPath } from "./overrides.ts";
+import { unknownText } from "./syntax/shell-words.ts";
 import { expanded, setting, trim, type Setting } from "./syntax/traced.ts";
 
 /** Later sources take precedence: the environment, then the files, then the command. */
@@ -172,7 +173,7 @@ function readId({ found, options, files, unused }: DaemonDraft): {
     const written = setting("file", nameOf(real), trim(content));
     // ZooKeeper reads only the first line. Debian's package ships a placeholder sentence in this file.
     const digits = /^\W*?(?<!-)(\d+)[^\w\r\n]*$/my.exec(content.text)?.[1];
-    if (digits !== undefined) {
+    if (digits !== undefined && !content.text.includes(unknownText)) {
       unused.push(...describeCleanedId(content, real));
       return { id: Number(digits), written };
     }

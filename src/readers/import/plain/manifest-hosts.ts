@@ -202,7 +202,9 @@ function readUnusedFiles(
 function guessServer(podContainer: PodContainer, directory: Directory): PlainHost {
   const { resource, replicas } = podContainer.workload;
   const path = directory.pathOf(resource);
-  const files = new Map([[zooCfgMountPath, join([unknownText, unknownServers], "\n")]]);
+  // These are the settings whose absence a check would report.
+  const lines = ["dataDir", "autopurge.purgeInterval"].map((option) => `${option}=${unknownText}`);
+  const files = new Map([[zooCfgMountPath, join([...lines, unknownServers], "\n")]]);
   const { node } = readHost(path, directory.mounted(files), directory.reader);
   const names = indexByName(podContainer.service.written?.keys ?? []);
   const daemons = node.daemons.map((daemon) => ({ ...daemon, written: { ...daemon.written, names } }));

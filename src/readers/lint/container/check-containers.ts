@@ -29,9 +29,14 @@ export function* checkContainers(
     ...checkHealthChecks(server, assumptions),
     ...checkBoundAddresses(server),
   ]);
-  const ofUnknownImages = listUnknownImages(ensembles, sourceOf).flatMap((server) => [...checkVolumes(server, assumptions)]);
+  const ofUnknownImages = listUnknownImages(ensembles, sourceOf).flatMap((server) => [
+    ...checkVolumes(server, assumptions),
+  ]);
   // Replicas, and services with a common anchor, have the same mistake in the same place.
-  yield* firstOfEach([...found, ...ofUnknownImages], ({ code, span }) => `${code.code} ${span.source.uri}:${span.start}`);
+  yield* firstOfEach(
+    [...found, ...ofUnknownImages],
+    ({ code, span }) => `${code.code} ${span.source.uri}:${span.start}`,
+  );
 }
 
 /** A project can have several clusters, so this takes the ensembles and the findings of all. */

@@ -17,7 +17,8 @@ interface Parts {
   readonly others?: readonly Fields[];
 }
 
-const named = (suffix: string, ordinals = [0, 1, 2]): readonly string[] => ordinals.map((each) => `zk-${each}${suffix}`);
+const named = (suffix: string, ordinals = [0, 1, 2]): readonly string[] =>
+  ordinals.map((each) => `zk-${each}${suffix}`);
 const field = (fieldPath: string): Fields => ({ valueFrom: { fieldRef: { fieldPath } } });
 const podIndex = field("metadata.labels['apps.kubernetes.io/pod-index']");
 const mounts = (...pairs: readonly string[]): readonly Fields[] =>
@@ -91,9 +92,11 @@ describe("IDs", () => {
 });
 
 describe("names", () => {
-  const ownServices = named("").map((name) => service(name, { selector: { "statefulset.kubernetes.io/pod-name": name } }));
+  const ownServices = named("").map((name) =>
+    service(name, { selector: { "statefulset.kubernetes.io/pod-name": name } }),
+  );
 
-  test.each([".hs", ".hs.prod", ".hs.prod.svc", ".hs.prod.svc.corp.example.", ".hs.$(NAMESPACE).svc", ".example.com"])(
+  test.each([".hs", ".hs.prod", ".hs.prod.svc", ".hs.prod.svc.corp.example", ".hs.$(NAMESPACE).svc", ".example.com"])(
     "zk-0%s can resolve",
     async (suffix) => {
       await expectProblem({ hosts: named(suffix), namespace: "prod" }, "");
@@ -130,7 +133,11 @@ describe("a probe that requires a quorum", () => {
     ["parallel, published pods", { container, spec, service: { publishNotReadyAddresses: true } }, ""],
     ["srvr", { container: probe("echo srvr | nc localhost 2181 | grep -q Mode") }, "error endpoint-unavailable"],
     ["an ignored failure", { container: probe("zkServer.sh status || true") }, ""],
-    ["a quorum elsewhere", { container, hosts: ["zk-0.hs", "a.example.com", "b.example.com"], spec: { replicas: 1 } }, ""],
+    [
+      "a quorum elsewhere",
+      { container, hosts: ["zk-0.hs", "a.example.com", "b.example.com"], spec: { replicas: 1 } },
+      "",
+    ],
   ])("%s", (_, parts, problem) => expectProblem(parts, problem));
 });
 
@@ -160,12 +167,21 @@ describe("an unknown image", () => {
 });
 
 describe("volumes", () => {
+  const confluent = {
+    image: "confluentinc/cp-zookeeper:7.9.2",
+    env: [{ name: "ZOOKEEPER_CLIENT_PORT", value: "2181" }],
+    volumeMounts: mounts("data:/var/lib/zookeeper"),
+  };
   const mounted = (...pairs: readonly string[]): Parts => ({ container: { volumeMounts: mounts(...pairs) } });
 
   test.each<Case>([
     ["one claim under two paths", mounted("data:/data", "data:/datalog"), "error path-clash"],
     ["two directories of one claim", mounted("data:/data:snapshots", "data:/datalog:log"), ""],
-    ["a claim above the image's volumes", mounted("data:/"), "warning data-not-persisted: .* its own anonymous volume"],
+    [
+      "a claim above the image's volumes",
+      { container: confluent, spec: { replicas: 1 } },
+      "warning data-not-persisted: .* its own anonymous volume",
+    ],
   ])("%s", (_, parts, problem) => expectProblem(parts, problem));
 
   test.each([

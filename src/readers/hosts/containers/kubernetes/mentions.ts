@@ -87,7 +87,10 @@ export function findMentionedValue(
 ): Traced | undefined {
   const { sets, copies, literal } = assignments[setting];
   const variables = isImageKnown ? [] : (container.facts[0]?.variables ?? []);
-  const values = [...variables.map(({ origin }) => join([origin.name, "=", origin.value])), ...listStatements(container)]
+  const values = [
+    ...variables.map(({ origin }) => join([origin.name, "=", origin.value])),
+    ...listStatements(container),
+  ]
     .filter(({ text }) => sets.test(text) && !copies.test(text))
     .map((statement) => [...matchAll(statement, literal)][0]?.[1]);
   return values.every((value) => value?.text === values[0]?.text) ? values[0] : undefined;
