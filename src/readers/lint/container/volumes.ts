@@ -121,8 +121,7 @@ const findTraits = memoize(({ servers, lines }: PlainEnsemble) => ({
 function readDirectory(server: ContainedServer, option: "dataDir" | "dataLogDir"): string | undefined {
   const { daemon, host } = server;
   // The daemon's options have the paths on the host, so this comes from its configuration file.
-  if (certaintyOf(server, option) !== "unknown")
-    return daemon.written.properties.get(option)?.at(-1)?.text || undefined;
+  if (certaintyOf(server, option) !== "unknown") return daemon.written.properties.get(option)?.at(-1)?.text;
   const mentioned = host.podContainer && findMentionedValue(host.podContainer, option, host.container !== undefined);
   return mentioned?.text ?? unknownText;
 }

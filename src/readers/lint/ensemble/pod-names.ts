@@ -17,14 +17,18 @@ interface NameFault {
   /** Continues "…doesn't resolve, because". */
   readonly reason: string;
   readonly help: string;
-  /** False if a resource outside the files, or the cluster's DNS server, can make the name resolve. */
-  readonly isCertain: boolean;
+  /** Whether no resource outside the files can make the name resolve. */
+  readonly isCertain?: boolean;
 }
 
 /** Reports the first wrong name, because a template usually gives all names the same mistake. */
 export function* checkPodNames(servers: ServerWorkload, context: EnsembleContext): Iterable<Diagnostic> {
   const { workload } = servers.container;
-  if (hasOwnResolver(workload)) return;
+  // A wildcard, an address or a placeholder can stand for the only pod, and then the names are those of other servers.
+  const hasUnnamedHost = servers.listed.some(
+    ({ host }) => isAddress(host) || !isReachable(host) || isPlaceholderHost(host),
+  );
+  if (hasOwnResolver(workload) || (hasUnnamedHost && servers.count === 1)) return;
   for (const pod of workload.pods) {
     // The same pod name in a different namespace or cluster is a different server, so one right name is enough.
     const entries = servers.listed.filter(({ host }) => shortName(host) === pod.hostname);
@@ -33,13 +37,13 @@ export function* checkPodNames(servers: ServerWorkload, context: EnsembleContext
     if (entry === undefined || fault === undefined || faults.includes(undefined)) continue;
     yield finding(serverListMismatch, entry.span, {
       message: `${entry.host} in the server list doesn't resolve to the pod ${pod.name}, because ${fault.reason}`,
-      label: "the other servers can't reach this host",
+      label: fault.isCertain === true ? "no such host" : "nothing in these files declares this host",
       help: fault.help,
-      severity: servers.isCertain && fault.isCertain ? "error" : "warning",
+      severity: servers.isCertain && fault.isCertain === true ? "error" : "warning",
     });
     return;
   }
-  yield* checkUnlistedPods(servers, context);
+  if (!hasUnnamedHost) yield* checkUnlistedPods(servers, context);
 }
 
 function hasOwnResolver({ pod }: Workload): boolean {
@@ -50,28 +54,25 @@ function hasOwnResolver({ pod }: Workload): boolean {
 /** Undefined if the name resolves to the pod, or may do so. */
 function findFault({ host, isFullName }: ListedHost, pod: Pod, workload: Workload): NameFault | undefined {
   const { subdomain, resource } = workload;
-  const [hostname = "", service, namespace, suffix] = host.split(".");
-  const isUnknown = !isFullName || ![service, subdomain].every((name) => !name || isLiteralName(name));
-  // A Service for each server can have the name of its pod.
-  const hasOwnService = workload.findService(hostname) !== undefined && service !== subdomain;
-  if (isUnknown || hasOwnService) return undefined;
-  const help = suggestName(pod, workload);
+  const [hostname = "", service = "", namespace = "", suffix = ""] = host.split(".");
+  if (!isFullName || !isLiteralName(subdomain)) return undefined;
+  const help = `list each pod under its Service, as in \`${hostname}.${subdomain}\``;
 
-  const hasFormOfService =
-    service === undefined || namespace === "svc" || (!namespace && service === resource.namespace);
-  if (hasFormOfService && service !== subdomain)
-    return { reason: "the name of a pod includes its Service", help, isCertain: false };
-  if (service === undefined || subdomain === "" || !isInCluster(host, workload)) return undefined;
   if (service !== subdomain) {
-    const reason = `its \`${subdomainKey(workload)}\` is ${subdomain}`;
-    // With two labels, the name can also be SERVICE.NAMESPACE.
-    return { reason, help, isCertain: suffix === "svc" && namespace === resource.namespace };
+    // A Service for each server can have the name of its pod.
+    if (workload.findService(hostname) !== undefined) return undefined;
+    const lacksService = service === "" || service === resource.namespace || namespace === "svc";
+    if (lacksService) return { reason: "the name of a pod includes its Service", help };
+    if (!isLiteralName(service) || !isInCluster(host, workload)) return undefined;
+    // A shorter name can also be SERVICE.NAMESPACE, or be outside the cluster.
+    const isCertain = namespace === resource.namespace && suffix === "svc";
+    return { reason: `its \`${subdomainKey(workload)}\` is ${subdomain}`, help, isCertain };
   }
   if (namespace === "svc" || suffix === "cluster")
-    return { reason: "a full name has both the namespace and `svc`", help, isCertain: false };
-  const areKnown = isLiteralName(namespace ?? "") && isLiteralName(resource.namespace);
-  if (areKnown && namespace !== resource.namespace)
-    return { reason: `the pod is in the namespace ${resource.namespace}`, help, isCertain: false };
+    return { reason: "a full name has both the namespace and `svc`", help };
+  if (!isInCluster(host, workload)) return undefined;
+  if (isLiteralName(namespace) && isLiteralName(resource.namespace) && namespace !== resource.namespace)
+    return { reason: `the pod is in the namespace ${resource.namespace}`, help };
   return findServiceFault(pod, workload);
 }
 
@@ -92,11 +93,11 @@ function findServiceFault(pod: Pod, workload: Workload): NameFault | undefined {
     const other = pod.services.find(isHeadless);
     if (other === undefined) return undefined;
     const help = `rename the Service to ${subdomain}, or use ${other.name} in \`${subdomainKey(workload)}\` and in the list`;
-    return { reason: `its headless Service is named ${other.name}`, help, isCertain: false };
+    return { reason: `its headless Service is named ${other.name}`, help };
   }
   if (listSelector(service).length > 0 && !pod.services.some(({ name }) => name === subdomain)) {
     const help = "give the Service's `selector` only labels that the pod template has";
-    return { reason: `the Service ${subdomain} doesn't select the pod`, help, isCertain: false };
+    return { reason: `the Service ${subdomain} doesn't select the pod`, help };
   }
   return undefined;
 }
@@ -105,19 +106,10 @@ function subdomainKey({ resource }: Workload): string {
   return resource.kind === "StatefulSet" ? "serviceName" : "subdomain";
 }
 
-function suggestName({ hostname = "" }: Pod, workload: Workload): string {
-  const { subdomain } = workload;
-  if (subdomain === "")
-    return `set \`${subdomainKey(workload)}\` to a headless Service, and list each pod as POD.SERVICE`;
-  return `list each pod under its Service, as in \`${hostname}.${subdomain}\``;
-}
-
 /** Reports a name such as `zookeeper-1.zk` in the place of the pod `zk-1`. */
 function* checkUnlistedPods(servers: ServerWorkload, context: EnsembleContext): Iterable<Diagnostic> {
   const { name, listed } = servers;
   const { workload } = servers.container;
-  // An address, a wildcard or a placeholder can be any pod.
-  if (listed.some(({ host }) => isAddress(host) || !isReachable(host) || isPlaceholderHost(host))) return;
   const listedNames = new Set(listed.map(({ host }) => shortName(host)));
   const unlisted = workload.pods.filter(
     ({ ownNames }) => ownNames.length > 0 && !ownNames.some((each) => listedNames.has(each)),

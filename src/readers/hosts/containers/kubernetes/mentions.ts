@@ -69,7 +69,7 @@ function describeDirectory(names: string): Assignment {
 const assignments = {
   myid: {
     sets: new RegExp(String.raw`\b${idVariable}=|(?:>|\btee ) ?\S{0,200}myid\b`),
-    copies: new RegExp(String.raw`\(cat \S{0,200}myid\b|\becho ["']?\$\{?${idVariable}\b`),
+    copies: new RegExp(String.raw`\(cat \S{0,200}myid\b|(?:\becho |=)["']?\$\{?${idVariable}\}?["']?(?![^\s>])`),
     literal: new RegExp(String.raw`(?:\b${idVariable}=|\becho )["']?(\d+)["']?(?![^\s>])`, "dg"),
   },
   dataDir: describeDirectory("dataDir|(?:ZOO|ZOOKEEPER|ZK)_DATA_DIR"),
