@@ -97,7 +97,7 @@ function readTogether(
   const loose = configMaps.filter(isChecked).flatMap((each) => readUnusedFiles(each, users.get(each), directory));
   const found = new Set([...replicas, ...loose].map((host) => host.replicas));
   const ensembles = selected.filter((each) => !found.has(each.workload.replicas) && seemsToRunEnsemble(each));
-  const guessed = firstOfEach(ensembles, ({ workload }) => workload).map((each) => guessServer(each, directory));
+  const guessed = firstOfEach(ensembles, ({ workload }) => workload).flatMap((each) => guessServers(each, directory));
   const unread = selected.filter((each) => !daemons.has(each) && seemsToRunDaemon(each.service));
   const hosts = [...replicas, ...loose, ...guessed].map((host) => (bases.has(host.path) ? markAsBase(host) : host));
   return withUnreadServices(hosts, unread, directory);
@@ -198,18 +198,21 @@ function readUnusedFiles(
   });
 }
 
-/** A server whose settings are all unknown. It stands for the pods of an unknown image, so that their count and names are checked. */
-function guessServer(podContainer: PodContainer, directory: Directory): PlainHost {
-  const { resource, replicas } = podContainer.workload;
+/** The pods of an unknown image, as servers whose settings are all unknown, so that their count and names are checked. */
+function guessServers(podContainer: PodContainer, directory: Directory): readonly PlainHost[] {
+  const { resource, replicas, pods } = podContainer.workload;
   const path = directory.pathOf(resource);
   // These are the settings whose absence a check would report.
   const lines = ["dataDir", "autopurge.purgeInterval"].map((option) => `${option}=${unknownText}`);
   const files = new Map([[zooCfgMountPath, join([...lines, unknownServers], "\n")]]);
   const { node } = readHost(path, directory.mounted(files), directory.reader);
   const names = indexByName(podContainer.service.written?.keys ?? []);
-  const daemons = node.daemons.map((daemon) => ({ ...daemon, written: { ...daemon.written, names } }));
-  return {
-    node: { ...node, name: nodeNameOf(resource.name), daemons },
+  return pods.map(({ name }) => ({
+    node: {
+      ...node,
+      name: nodeNameOf(name),
+      daemons: node.daemons.map((daemon) => ({ ...daemon, written: { ...daemon.written, names } })),
+    },
     path,
     paths: [...new Set(listResources(podContainer).map(directory.pathOf))],
     service: resource.name,
@@ -217,7 +220,7 @@ function guessServer(podContainer: PodContainer, directory: Directory): PlainHos
     replicas,
     podContainer,
     doubts: [{ cause: "unread-script", reason: "mesosc has no data on its image" }],
-  };
+  }));
 }
 
 /** A file without any host is listed as a whole. */

@@ -143,7 +143,7 @@ describe("a probe that requires a quorum", () => {
 
 describe("an unknown image", () => {
   const ports = [{ containerPort: 2888 }, { containerPort: 3888 }];
-  const unknown = (more: Fields): Fields => ({ image: "example/own-zookeeper:4", env: [], ...more });
+  const unknown = (more: Fields): Fields => ({ image: "example/platform:4", env: [], ...more });
   const peers = (hosts: readonly string[]): string => hosts.map((host) => `${host}:2888:3888`).join(",");
   const withVariable = (name: string, value: string): Fields => unknown({ ports, env: [{ name, value }] });
   const withScript = (script: string): Fields => unknown({ ports, command: shell(script) });

@@ -1,5 +1,6 @@
 // Finds the literal server names, IDs and data directories in a container's variables, scripts and mounted files.
 // No script is evaluated, so such a mention is evidence for a warning, and never the value of a setting.
+import { parseServerValue } from "../../../../compiler/record/server-line.ts";
 import { firstOfEach } from "../../../../support/group-by.ts";
 import { memoize } from "../../../../support/memoize.ts";
 import { join, matchAll, type Traced } from "../../syntax/traced.ts";
@@ -26,7 +27,7 @@ export function seemsToRunEnsemble(container: PodContainer): boolean {
   );
 }
 
-const serverAddress = /(?<![^\s"'=,;:])([^\s"'=,;:]+):2888:3888(:observer)?/dg;
+const serverAddress = /(?<![^\s"'=,;:])([^\s"'=,;:]+):2888:3888(?::\w+)?/dg;
 const listVariable = /^(?:ZOO|ZOOKEEPER|ZK)_SERVERS$/;
 
 /** Each `HOST:2888:3888`, or else the names in a variable such as `ZOOKEEPER_SERVERS=zk-0,zk-1,zk-2`. */
@@ -34,8 +35,9 @@ export const findMentionedServers = memoize((container: PodContainer): readonly 
   const variables = container.facts[0]?.variables ?? [];
   const servers: MentionedServer[] = [];
   for (const text of [...variables.map(({ origin }) => origin.value), ...listStatements(container)]) {
-    for (const [, host, role] of matchAll(text, serverAddress))
-      if (host !== undefined) servers.push({ host, observes: role !== undefined, isFullName: true });
+    for (const [address, host] of matchAll(text, serverAddress))
+      if (host !== undefined)
+        servers.push({ host, observes: parseServerValue(address.text).role === "observer", isFullName: true });
   }
   if (servers.length > 0) return firstOfEach(servers, ({ host }) => host.text);
   const list = variables.find(({ origin, text }) => listVariable.test(origin.name.text) && !text.includes(":"));
