@@ -22,6 +22,7 @@ const computesNames = /\beval\b|(?:\b(?:export|env|source)|(?:^|[;&]) *\.) +["']
 
 /** Each container reads its scripts again, so a longer text counts as unavailable. */
 const maxLength = 50_000;
+const maxValueLength = 2000;
 
 /** `readFile` takes a path in the container. For `sh /scripts/setup.sh`, the text includes that file. */
 export function readStartScript(
@@ -41,13 +42,14 @@ export function readStartScript(
       if (seen.has(program) || !isScriptFile(program)) continue;
       seen.add(program);
       const content = readFile(program);
-      if (content !== undefined && content !== unknownText) parts.push(withoutComments(content));
+      if (content !== undefined && content !== unknownText && content.length <= maxLength)
+        parts.push(withoutComments(content));
       else if (!imageScript.test(program) && !serverScript.test(program)) isWhole = false;
     }
   }
   const text = parts.join("\n");
   const reads = new Set(text.match(/(?<=\$\{?|\$\(\( ?)\w+/g));
-  const values = [...reads].flatMap((name) => variables.get(name) ?? []);
+  const values = [...reads].flatMap((name) => variables.get(name)?.slice(0, maxValueLength) ?? []);
   return { text: [text, ...values].join("\n"), reads, isWhole: isWhole && !computesNames.test(text) };
 }
 
@@ -81,7 +83,8 @@ export function listMentions({ text }: StartScript): ReadonlySet<string> {
   return new Set(words.map((word) => (isServerKey(word) && !/[a-z]$/i.test(word) ? serverKey("N") : word)));
 }
 
-const configurationFile = /\.cfg\b|(?:zookeeper|zk|zoo)[\w-]*\.properties|\$\{?\w*(?:CFG|CONF|CONFIG)(?:_?FILE)?\b/;
+const configurationFile =
+  /\.cfg\b|(?:zookeeper|zk|zoo)[\w-]{0,40}\.properties|\$\{?\w*(?:CFG|CONF|CONFIG)(?:_?FILE)?\b/;
 const copiesToDirectory = /\b(?:cp|mv|ln|tar|rsync) .*(?:\/conf(?:ig)?\b|\/etc\/kafka|CONF_DIR|ZOOCFGDIR)/;
 const selectsDirectory = /\b(?:ZOO_CONF_DIR|ZOOCFGDIR|ZOOCFG)=|zkServer\.sh --config/;
 

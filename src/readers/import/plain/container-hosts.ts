@@ -45,10 +45,10 @@ export function readServiceHosts(
       path,
       paths: all,
       service: name,
+      doubts: known?.doubts ?? [{ cause: "guessed-image", reason: "mesosc has no data on its image" }],
       ...(compose && { compose }),
       ...(known && {
         container: { ...known.container, facts: compose?.facts, project: containers },
-        doubts: known.doubts,
       }),
     });
   }

@@ -20,6 +20,8 @@ export function* findServiceDoubts(
 ): Iterable<Doubt> {
   if (container.environmentFiles.some((path) => files.resolve(path) === undefined))
     yield { cause: "unread-variables", reason: "an `env_file` is missing" };
+  if ([...container.mounts.keys()].some((path) => imageScript.test(path) && !path.endsWith(".template")))
+    yield { cause: "unread-script", reason: "a mount replaces a script of its image" };
   for (const { name } of compose?.keys ?? []) {
     const reason = `it uses \`${name}\``;
     if (name === "build") yield { cause: "guessed-image", reason };

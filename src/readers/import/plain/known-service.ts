@@ -145,8 +145,11 @@ function withOnlySettings(doubt: Doubt, facts: ImageFacts, container: Container,
   const isSetting = (name: string): boolean =>
     name === "myid" || name === serverKey("N") || isOption(name) || isVariable(name);
   const names = new Set([...doubt.names].filter(isSetting));
+  const [first, ...others] = names;
+  const mentioned = `\`${first ?? ""}\`${others.length > 0 ? ` and ${others.length} more` : ""}`;
+  const reason = first === undefined ? doubt.reason : `${doubt.reason}, which may set ${mentioned}`;
   if (names.has("myid")) names.add(idFileOf(facts)?.variable ?? "myid");
-  return { ...doubt, names };
+  return { ...doubt, reason, names };
 }
 
 /** The directory of the configuration file keeps its default, so that the daemon is still recognized. */

@@ -187,7 +187,8 @@ function readUnusedFiles(
     const id = data.get("myid")?.value;
     const files = new Map([[zooCfgMountPath, content], ...(id === undefined ? [] : [[myidMountPath, id] as const])]);
     const { node } = readHost(path, directory.mounted(files), reader);
-    const replicas = user && { replicas: user.workload.replicas, podContainer: user };
+    const doubt = { cause: "edited-configuration", reason: "a start script can change the file" } as const;
+    const replicas = user && { replicas: user.workload.replicas, podContainer: user, doubts: [doubt] };
     return {
       node: { ...node, name: nodeNameOf(resource.name) },
       path,

@@ -119,6 +119,18 @@ describe("a guess causes no error", () => {
     expect(await check({ image: "acme/zookeeper:3.9.4", variables })).toEqual(["warning myid-duplicate"]);
   });
 
+  test("about a file that an unknown image mounts", async () => {
+    const files = { "zoo.cfg": `dataDir=/data\ntickTime=soon\ninitLimit=5\nsyncLimit=2\n${lines.join("\n")}\n` };
+    expect(await check({ image: "acme/server:1", files })).toEqual(["warning wrong-type"]);
+  });
+
+  test.each([
+    'image: acme/base, command: "mesos-master --work_dir=/data --port=high"',
+    'image: "zookeeper:3.9.4", environment: [ZOO_TICK_TIME=soon], volumes: ["./own.sh:/docker-entrypoint.sh"]',
+  ])("about the service { %s }", async (keys) => {
+    expect(await codesIn({ "compose.yaml": `services:\n  a: { ${keys} }\n` })).toEqual(["warning wrong-type"]);
+  });
+
   test.each([
     ["zk/kustomization.yaml", "zk.yaml", "warning"],
     ["kustomization.yaml", "./zk/zk.yaml", "warning"],

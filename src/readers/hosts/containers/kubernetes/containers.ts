@@ -80,8 +80,7 @@ function readContainer(
   ];
   const doubts: Doubt[] = [];
   if (isPatch) doubts.push({ cause: "unread-options", reason: "it is a patch for Kustomize" });
-  if (prepared.writesId)
-    doubts.push({ cause: "script", reason: "an init container writes its ID", names: new Set(["myid"]) });
+  if (prepared.writesId) doubts.push({ cause: "script", reason: "it has an init container", names: new Set(["myid"]) });
   if (variables.hasUnknownSource)
     doubts.push({ cause: "unread-variables", reason: "it has variables from a Secret or from another manifest" });
   const { name, file } = resource;
