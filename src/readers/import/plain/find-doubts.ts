@@ -53,7 +53,7 @@ export function* findScriptDoubts(
     return;
   }
   // The images with start rules configure the server in their command, and the others in their entry point.
-  const isConfiguredBefore = image.rules === undefined && (entryPoint === "" || mountsConfiguration);
+  const isConfiguredBefore = (image.rules ?? []).length === 0 && (entryPoint === "" || mountsConfiguration);
   const change = findConfigurationChange(script);
   // A file that exists when the image's script starts keeps that script from writing its own.
   const hasOwnFile = change === "replaces" || (change === "appends" && !isConfiguredBefore && !mountsConfiguration);

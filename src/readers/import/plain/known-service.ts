@@ -13,6 +13,7 @@ import type { HostReader, PlainContainer } from "./read-host.ts";
 import { findScriptDoubts, findServiceDoubts } from "./find-doubts.ts";
 import { hidesDefaults, type Doubt } from "../../hosts/containers/doubt.ts";
 import { serverKey } from "../../../compiler/record/server-line.ts";
+import { formatList } from "../../../compiler/diagnostics/wording.ts";
 
 export interface KnownService {
   readonly service: ServiceDefinition;
@@ -49,7 +50,7 @@ export function knownService(
     ...(replacesScript ? findScriptDoubts(container, facts, files, mountsConfiguration) : []),
     ...findServiceDoubts(written, container, files),
     ...findUnreadConfiguration(facts, container, files),
-  ].map((doubt) => withOnlySettings(doubt, facts, container, known.target));
+  ].map((doubt) => withOnlySettings(doubt, facts, known.target));
   const given = words.slice(2, words.length - container.words.length - 1);
   const options = given.filter((word) => !replacesScript || !word.startsWith("--entrypoint="));
   const mountsIdFile = pathOnHost(idFileOf(facts)?.path ?? "", facts, container, files) !== undefined;
@@ -135,19 +136,18 @@ function isClient(command: string): boolean {
 }
 
 /** Reduces the words of a script to those that name a setting. */
-function withOnlySettings(doubt: Doubt, facts: ImageFacts, container: Container, target: DaemonTarget): Doubt {
+function withOnlySettings(doubt: Doubt, facts: ImageFacts, target: DaemonTarget): Doubt {
   if (doubt.names === undefined) return doubt;
   const ofImage = variablesOfImage(facts);
-  const isVariable = (name: string): boolean =>
-    ofImage.has(name) || container.environment.has(name) || /^ZOO_CFG_|JVMFLAGS$|^KAFKA_\w*OPTS$/.test(name);
+  const isVariable = (name: string): boolean => ofImage.has(name) || /^(?:ZOO|KAFKA_|JMX)|JVMFLAGS$/.test(name);
   // Options such as `log_dir` exist only in a cluster file.
   const isOption = (name: string): boolean => target.options.has(name) && !name.includes("_");
   const isSetting = (name: string): boolean =>
     name === "myid" || name === serverKey("N") || isOption(name) || isVariable(name);
   const names = new Set([...doubt.names].filter(isSetting));
-  const [first, ...others] = names;
-  const mentioned = `\`${first ?? ""}\`${others.length > 0 ? ` and ${others.length} more` : ""}`;
-  const reason = first === undefined ? doubt.reason : `${doubt.reason}, which may set ${mentioned}`;
+  const shown = [...names].slice(0, 2).map((name) => `\`${name}\``);
+  const mentioned = formatList(names.size > shown.length ? [...shown, "more"] : shown);
+  const reason = names.size === 0 ? doubt.reason : `${doubt.reason}, which may set ${mentioned}`;
   if (names.has("myid")) names.add(idFileOf(facts)?.variable ?? "myid");
   return { ...doubt, reason, names };
 }

@@ -69,6 +69,11 @@ describe("a start script", () => {
     ["with a comment about the directory", withScript("# ZOO_DATA_LOG_DIR=/data"), lost],
     ["in a ConfigMap", { script: "/scripts/run", files: { run: `${setId}\n${start}` } }, lost],
     ["that prints the configuration", { ...withScript("cat /conf/zoo.cfg"), files: mounted }, lost],
+    [
+      "that needs no entry point",
+      { script: "hostname > /data/myid; zkServer.sh start-foreground", files: mounted },
+      lost,
+    ],
     ["that appends another option", { ...withScript("echo tickTime=100 >> /conf/zoo.cfg"), files: mounted }, lost],
     ["that sets the directory's variable", withScript("export ZOO_DATA_LOG_DIR=/data"), []],
     ["that appends the directory", { ...withScript("echo dataLogDir=/data >> /conf/zoo.cfg"), files: mounted }, []],
