@@ -6,17 +6,18 @@ import { tryTo } from "../../../support/try-to.ts";
 import { folderOf, joinPath } from "./paths.ts";
 import type { PlainFiles } from "./plain-files.ts";
 
-/** Absolute paths. */
 export interface KustomizeFiles {
-  /** An overlay in any directory, or even in another repository, can change these. */
+  /** An overlay in any directory, or even in another repository, can change the files at these paths. */
   readonly bases: ReadonlySet<string>;
-  /** Kustomize merges these into other manifests. */
+  /** Kustomize merges the files at these paths into other manifests. */
   readonly patches: ReadonlySet<string>;
+  /** The names of the workloads whose `replicas` a kustomization replaces. */
+  readonly scaled: ReadonlySet<string>;
 }
 
 /** Reads the kustomization of a directory and that of its parent, which can list `zookeeper/statefulset.yaml`. */
 export function findKustomizeFiles(folder: string, files: PlainFiles): KustomizeFiles {
-  const [bases, patches] = [new Set<string>(), new Set<string>()];
+  const [bases, patches, scaled] = [new Set<string>(), new Set<string>(), new Set<string>()];
   for (const own of new Set([folder, folderOf(folder)])) {
     const kustomization = readKustomization(own, files);
     const listPaths = (...keys: readonly string[]): readonly string[] =>
@@ -25,8 +26,9 @@ export function findKustomizeFiles(folder: string, files: PlainFiles): Kustomize
         .map((entry) => normalize(joinPath(own, textOf(entry) ?? textAt(entry, "path"))));
     for (const path of listPaths("resources")) bases.add(path);
     for (const path of listPaths("patches", "patchesStrategicMerge")) patches.add(path);
+    for (const entry of listAt(kustomization, "replicas")) scaled.add(textAt(entry, "name"));
   }
-  return { bases, patches };
+  return { bases, patches, scaled };
 }
 
 function readKustomization(folder: string, files: PlainFiles): unknown {

@@ -9,7 +9,7 @@ import {
   type ConfigMap,
   type Resource,
 } from "../../hosts/containers/kubernetes/resources.ts";
-import { findWorkloads } from "../../hosts/containers/kubernetes/workloads.ts";
+import { findWorkloads, type Workload } from "../../hosts/containers/kubernetes/workloads.ts";
 import { createNodeFiles, nameOf } from "../../hosts/files/node-files.ts";
 import { unknownText } from "../../hosts/syntax/shell-words.ts";
 import { indexByName, join, type Traced } from "../../hosts/syntax/traced.ts";
@@ -72,14 +72,18 @@ function readTogether(
     read,
     mounted: (embedded) => withEmbeddedFiles(store, embedded, read),
   };
-  const { bases, patches } = findKustomizeFiles(folder, reader.files);
+  const { bases, patches, scaled } = findKustomizeFiles(folder, reader.files);
   const { configMaps, containers } = readMounted(paths[0] ?? folder, store, reader.files, () => {
     const files = createNodeFiles(store);
     const resources = paths.flatMap((path) => parseResources(`/${nameOf(path)}`, files, mayRunDaemon));
     const all = resources.filter(({ kind }) => kind === "ConfigMap").map(readConfigMap);
     const index = indexConfigMaps(all);
     const found = findWorkloads(resources).flatMap((each) =>
-      readContainers(each, index, patches.has(pathOf(each.resource))),
+      readContainers(
+        scaled.has(each.resource.name) ? withUnknownCount(each) : each,
+        index,
+        patches.has(pathOf(each.resource)),
+      ),
     );
     return { configMaps: all, containers: found };
   });
@@ -104,6 +108,10 @@ function readTogether(
 }
 
 type Daemons = ReadonlyMap<PodContainer, PlainHost>;
+
+function withUnknownCount(workload: Workload): Workload {
+  return { ...workload, replicas: { ...workload.replicas, count: undefined } };
+}
 
 function markAsBase(host: PlainHost): PlainHost {
   return { ...host, doubts: [...(host.doubts ?? []), { cause: "base", reason: "Kustomize can change its manifest" }] };

@@ -145,6 +145,12 @@ describe("a guess causes no error", () => {
     expect(await codesIn(files)).toEqual([`${severity} myid-duplicate`]);
   });
 
+  test("and no warning about a count that the kustomization replaces", async () => {
+    const base = manifest({ script: `${setId}; ${start}` }).replace("replicas: 3", "replicas: 1");
+    const kustomization = "resources: [zk.yaml]\nreplicas: [{ name: zk, count: 3 }]\n";
+    expect(await codesIn({ "zk.yaml": base, "kustomization.yaml": kustomization })).toEqual([]);
+  });
+
   test("but leaves the errors of the other containers", async () => {
     const server = (id: number, image: string, tick: string): string =>
       `  zk-${id - 1}: { image: "${image}", environment: [ZOO_MY_ID=${id}, ZOO_TICK_TIME=${tick}, "ZOO_SERVERS=${lines.join(" ")}"] }\n`;
