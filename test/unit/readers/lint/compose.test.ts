@@ -30,13 +30,19 @@ test.each([
   expect(await codesIn(withId("1"))).toEqual([`${severity} myid-duplicate`]);
 });
 
-test.each(["env_file: missing.env", "command: sh -c 'echo 1 >/data/myid; zkServer.sh start-foreground'", "build: ."])(
+test.each(["env_file: missing.env", "command: /custom.sh", "build: ."])(
   "doesn't assume the image's defaults with %s",
   async (key) => {
     const variables = { ZOO_SERVERS: servers.replaceAll(";2181", "") };
     expect(await codesIn({ "c.yml": ensemble("zookeeper:3.9", variables, `    ${key}\n`) })).toEqual([]);
   },
 );
+
+test("a command that only writes the ID provides no client port", async () => {
+  const command = "    command: sh -c 'hostname >/data/myid; zkServer.sh start-foreground'\n";
+  const compose = ensemble("zookeeper:3.9", { ZOO_SERVERS: servers.replaceAll(";2181", "") }, command);
+  expect(await codesIn({ "c.yml": compose })).toEqual(["error option-required"]);
+});
 
 test("reads a file that is mounted from a parent directory", async () => {
   const compose = ensemble("zookeeper:3.9", { ZOO_MY_ID: "@" }, "    volumes: [../conf/zoo.cfg:/conf/zoo.cfg]\n");
