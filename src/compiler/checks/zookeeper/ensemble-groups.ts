@@ -58,7 +58,7 @@ function* checkRule(ensemble: Ensemble, { settings, groups, needed, weightOf }: 
     yield { span, message: `${title} has an even number of groups`, label, help: "use an odd number of groups" };
   } else {
     // With `1:4`, `2` and `3`, neither the servers 1 and 2 nor the servers 3 and 4 have a quorum.
-    const count = groups.flat().filter((id) => weightOf([id]) > 0).length;
+    const count = votersOf(ensemble).filter(({ id }) => weightOf([String(id)]) > 0).length;
     const even = groups.find((ids) => weightOf(ids) % 2 === 0);
     if (count % 2 === 1 || even === undefined) return;
     yield {
