@@ -102,9 +102,10 @@ test.each([
   ["invalid YAML", "kind: ConfigMap\ndata: [\n"],
   ["invalid YAML that names ZooKeeper", "kind: PrometheusRule\nname: zookeeper\n  rules: 1\n"],
   ["a template", "{{- if .Values.web }}\nkind: Service\n{{- end }}\n"],
+  ["the schema of an operator", "kind: CustomResourceDefinition\nimage: zookeeper\n"],
   ["a scalar", "Release installed.\n"],
   ["aliases beyond the limit", `a0: &a0 x\n${aliases.join("")}`],
-  ["more than a megabyte", `kind: CustomResourceDefinition\ndescription: ${"word ".repeat(250_000)}\n`],
+  ["more than a megabyte", `kind: ConfigMap\ndescription: ${"word ".repeat(250_000)}\n`],
 ])("an unrelated document with %s changes no finding", async (_, document) => {
   const { findings } = await judge(wrongServer);
   expect(findings).toEqual([expect.stringMatching(/^error /)]);

@@ -12,7 +12,7 @@ export type StreamDocument = { readonly text: string } & (
 );
 
 /** These markers end a document wherever they are, even inside a string or a block. */
-const boundary = /^(?=\uFEFF?---(?:\s|$))|(?<=^\.\.\.[ \t]*\r?\n)|$(?![^])/gm;
+const marker = /^(?:\uFEFF?---(?=\s|$)|(\.\.\.[ \t]*\r?\n))/gm;
 
 /** A line that is neither a marker, a comment nor a directive such as `%YAML 1.1`. */
 const content = /^(?!%|---[ \t]*$)[ \t]*[^\s#]/m;
@@ -24,7 +24,7 @@ const content = /^(?!%|---[ \t]*$)[ \t]*[^\s#]/m;
 export function* readStream(file: Traced): Iterable<StreamDocument> {
   let start = 0;
   let linesBefore = 0;
-  for (const { index: end } of file.text.matchAll(boundary)) {
+  for (const end of findEnds(file.text)) {
     const written = slice(file, start, end);
     if (content.test(written.text)) yield* readDocument(written, linesBefore);
     linesBefore += splitLines(written.text).length - 1;
@@ -32,8 +32,19 @@ export function* readStream(file: Traced): Iterable<StreamDocument> {
   }
 }
 
+/** `---` belongs to the next document, and `...` to the previous one. */
+function* findEnds(text: string): Iterable<number> {
+  for (const { index, 1: ending = "" } of text.matchAll(marker)) yield index + ending.length;
+  yield text.length;
+}
+
+/** The schemas of operators are most of the YAML in many repositories. They configure no daemon, so they aren't parsed. */
+const definitionKind = /^kind: CustomResourceDefinition\r?$/m;
+const definition = { apiVersion: "apiextensions.k8s.io/v1", kind: "CustomResourceDefinition" };
+
 function readDocument(written: Traced, linesBefore: number): readonly StreamDocument[] {
   const { text } = written;
+  if (definitionKind.test(text)) return [{ text, form: "parsed", value: definition }];
   const parsed = parseYamlDocuments(written, { allowsRepeatedKeys: true });
   if ("documents" in parsed) {
     if (parsed.hasMapAsKey && hasTags(text)) return [{ text, form: "template" }];
