@@ -154,7 +154,8 @@ function listReplicas(project: readonly PodContainer[], daemons: Daemons, { path
         ...host.node,
         name: nodeNameOf(name),
         addresses: ownNames,
-        daemons: host.node.daemons.map((each) => ({ ...each })),
+        // A script can seem to start its daemon twice, as with `chown zookeeper` before `zkServer.sh`.
+        daemons: firstOfEach(host.node.daemons, ({ target }) => target).map((each) => ({ ...each })),
       },
       spelling: "manifest",
       project: namespaces.size > 1 ? `${host.path}\0${resource.namespace}` : undefined,

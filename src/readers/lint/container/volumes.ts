@@ -44,7 +44,9 @@ function* checkSharedDirectory(
   if (outside === undefined || outside !== pathInVolume(snapshots)) return;
   const failure = judgeVersions(server.daemon, assumptions, (has) => has("rejects-misplaced-data"));
   if (failure === undefined) return;
-  const isKnown = ["dataDir", "dataLogDir"].every((option) => certaintyOf(server, option) === "known");
+  const isKnown =
+    server.host.container !== undefined &&
+    ["dataDir", "dataLogDir"].every((option) => certaintyOf(server, option) === "known");
   yield finding(pathClash, locateOrDaemon(server, log.mount.target), {
     message: `${snapshots.path} and ${log.path} of ${server.facts.name} are the same directory, so ${failure.who} exits at its second start`,
     label: `mounts ${log.mount.source ?? ""} a second time`,
@@ -117,13 +119,14 @@ const findTraits = memoize(({ servers, lines }: PlainEnsemble) => ({
     ),
 }));
 
-/** Undefined if the option isn't set, and `unknownText` if the files don't show the path. */
+/** Undefined if the option isn't set, or if the files don't show the path. */
 function readDirectory(server: ContainedServer, option: "dataDir" | "dataLogDir"): string | undefined {
-  const { daemon, host } = server;
+  const { container, podContainer } = server.host;
+  const isImageKnown = container !== undefined;
   // The daemon's options have the paths on the host, so this comes from its configuration file.
-  if (certaintyOf(server, option) !== "unknown") return daemon.written.properties.get(option)?.at(-1)?.text;
-  const mentioned = host.podContainer && findMentionedValue(host.podContainer, option, host.container !== undefined);
-  return mentioned?.text ?? unknownText;
+  if (isImageKnown && certaintyOf(server, option) !== "unknown")
+    return server.daemon.written.properties.get(option)?.at(-1)?.text;
+  return podContainer && findMentionedValue(podContainer, option, isImageKnown)?.text;
 }
 
 function findDataDirectories(server: ContainedServer, mounts: readonly Mount[]): readonly DataDirectory[] {

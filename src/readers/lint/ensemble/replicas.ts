@@ -5,6 +5,7 @@ import { formatList, pluralize } from "../../../compiler/diagnostics/wording.ts"
 import { describeEvenCount, majority, toleratedFailures } from "../../../compiler/model/voters.ts";
 import { serverListMismatch } from "../codes.ts";
 import { serverKey } from "../../../compiler/record/server-line.ts";
+import { seemsToRunEnsemble } from "../../hosts/containers/kubernetes/mentions.ts";
 import { shortName } from "../../import/nodes/host-names.ts";
 import { finding } from "../finding.ts";
 import { replacePart } from "../line-fixes.ts";
@@ -23,6 +24,8 @@ const podName = /^(.*)-(\d+)$/;
 
 export function* checkReplicas(workload: ServerWorkload): Iterable<Diagnostic> {
   const { count, server, listed, hasKnownList, isCertain, isOnlyWorkload } = workload;
+  // A container that only mounts a zoo.cfg can be a client.
+  const runsServers = server.host.service !== undefined || seemsToRunEnsemble(workload.container);
   if (listed.length > 0) {
     yield* compareWithList(workload);
     // The ordinary checks count the voters in a known list.
@@ -30,7 +33,7 @@ export function* checkReplicas(workload: ServerWorkload): Iterable<Diagnostic> {
     if (isEven && !hasKnownList) yield reportEvenCount(workload);
   } else if (isCertain && count > 1) {
     yield reportStandalone(workload);
-  } else if (isOnlyWorkload && server.host.service !== undefined && count % 2 === 0) {
+  } else if (isOnlyWorkload && runsServers && count % 2 === 0) {
     yield reportEvenCount(workload);
   }
 }

@@ -161,6 +161,31 @@ describe("an unknown image", () => {
     ["names that a script completes", { container: withVariable("ZK_SERVERS", "zk-0,zk-1,zk-2") }, ""],
     ["a wrong name among them", { container: withVariable("ZK_SERVERS", "zk-0,kz-1,zk-2") }, "warning .* has kz-1"],
     ["one ID", { container: withScript("MY_ID=1 && echo $MY_ID > /data/myid") }, "warning myid-duplicate"],
+    [
+      "a lost data directory in a script",
+      {
+        container: withScript(
+          "ZOO_DATA_DIR=/srv/zk && echo dataDir=$ZOO_DATA_DIR > /conf/zoo.cfg && zkServer.sh start-foreground",
+        ),
+      },
+      "warning data-not-persisted",
+    ],
+    [
+      "two replicas with a zoo.cfg",
+      {
+        container: unknown({ ports, volumeMounts: mounts("conf:/conf", "data:/data") }),
+        pod: { volumes: [{ name: "conf", configMap: { name: "conf" } }] },
+        spec: { replicas: 2 },
+        others: [
+          {
+            kind: "ConfigMap",
+            metadata: { name: "conf" },
+            data: { "zoo.cfg": "tickTime=2000\ndataDir=/data\nclientPort=2181\n" },
+          },
+        ],
+      },
+      "warning ensemble-even",
+    ],
     ["a kept data directory", { container: withVariable("dataDir", "/data/zk") }, ""],
     ["a lost data directory", { container: withVariable("dataDir", "/srv/zk") }, "warning data-not-persisted"],
   ])("%s", (_, parts, problem) => expectProblem(parts, problem));
