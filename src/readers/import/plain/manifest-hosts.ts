@@ -154,7 +154,7 @@ function listReplicas(project: readonly PodContainer[], daemons: Daemons, { path
         ...host.node,
         name: nodeNameOf(name),
         addresses: ownNames,
-        // A script can seem to start its daemon twice, as with `chown zookeeper` before `zkServer.sh`.
+        // A container runs each daemon once, even if the script of an unknown image is read as several starts.
         daemons: firstOfEach(host.node.daemons, ({ target }) => target).map((each) => ({ ...each })),
       },
       spelling: "manifest",

@@ -11,8 +11,7 @@ import { locateText } from "../locate.ts";
 import type { ServerWorkload } from "./workloads.ts";
 
 /** A server without a quorum reports no mode. Only the last command of a probe decides its exit status. */
-const requiresQuorum =
-  /(?:zkServer\.sh status(?: +[\d&]?>+ ?\S+)*|\bgrep (?:-\w+ )*["']?\^?Mode:?["']?(?: +[\d&]?>+ ?\S+)*)\s*$/;
+const requiresQuorum = /(?:zkServer\.sh status|\bgrep (?:-\w+ )*["']?\^?Mode:?["']?)(?: +[\d&]?>>? ?[^\s>]+)*\s*$/;
 
 export function* checkPodReadiness(servers: ServerWorkload): Iterable<Diagnostic> {
   const { name, container, listed, server, subject, isCertain } = servers;
