@@ -2,7 +2,7 @@
 
 /** Commands that can't run on a test machine, with the reason. */
 export const untestable: Readonly<Record<string, string>> = {
-  "docs/containers.md#check-kubernetes-manifests-and-scripts: helm template":
+  "docs/containers.md#check-kubernetes-manifests: helm template":
     "It needs Helm and a chart. A test checks manifests on standard input.",
   "docs/pipelines.md#check-pull-requests: gh pr comment": "It needs a pull request on GitHub.",
   "docs/mesos/operate.md#upgrade-mesos-and-its-frameworks: install='yum":

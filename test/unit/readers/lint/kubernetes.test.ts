@@ -218,7 +218,7 @@ describe("the checks of a whole container apply", () => {
   const service =
     "---\napiVersion: v1\nkind: Service\nmetadata: { name: zk }\nspec:\n  selector: { app: zk }\n  ports: [{ port: 2200, targetPort: 2181 }]\n";
   const client = (address: string): string =>
-    `${service}---\n${workload({ name: "kafka", image: "confluentinc/cp-kafka", container: env({ KAFKA_ZOOKEEPER_CONNECT: address }) })}`;
+    `${service}---\n${workload({ name: "kafka", image: "confluentinc/cp-kafka:7.9.2", container: env({ KAFKA_ZOOKEEPER_CONNECT: address }) })}`;
 
   test.each([
     ["volumeMounts: [{ name: data, mountPath: /data }]\n", "", ["data-not-persisted"]],
