@@ -915,6 +915,9 @@ status:
           digestMismatches: zk_digest_mismatches_count
           fsyncs: zk_cnt_fsynctime
           fsyncTime: zk_sum_fsynctime
+          logQueued: zk_sync_processor_request_queued
+          # Unlike the sum of the batch sizes, this also counts the reads that pass through a standalone server's queue.
+          logDequeued: zk_cnt_sync_processor_queue_time_ms
       # The names with the Prometheus provider.
       - pages: [mntr]
         tells:
@@ -922,6 +925,7 @@ status:
           fsyncTime: zk_fsynctime_sum
           writes: zk_updatelatency_count
           writeTime: zk_updatelatency_sum
+          logDequeued: zk_sync_processor_queue_time_ms_count
           # That provider also reports the JVM, with different names for each collector.
           heapLive: zk_jvm_memory_pool_bytes_used{pool="G1 Old Gen"}
           heapCapacity: zk_jvm_memory_pool_bytes_max{pool="G1 Old Gen"}

@@ -83,6 +83,7 @@ export const needs = {
   setfacl: { debian: "acl" },
   shellcheck: { debian: "shellcheck" },
   "start-stop-daemon": { debian: "dpkg sysvinit-utils" },
+  strace: { debian: "strace" },
   sudo: { debian: "sudo" },
   systemd: { debian: "systemd", isMet: () => hasPrograms("systemd-analyze", "journalctl") },
   "systemd-nspawn": {

@@ -539,7 +539,10 @@ class Shell:
         return state in ("starting", "restarting", "unknown")
 
     def report(self, service: Service, state: str, files: Files | None) -> None:
-        """`files` has the facts in scope. The probe of a service that leaves the host has none."""
+        """`files` has the facts in scope. The probe of a service that leaves the host has none.
+
+        No fault stalls a transaction log. The script reports such a server as `unknown`, like an overloaded one.
+        """
         is_checked = service.name not in self.variables["unchecked"].split()
         self.report_process(service, state)
         if state in HEALTHY and service.is_healthy and is_checked:

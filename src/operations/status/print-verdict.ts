@@ -125,7 +125,7 @@ function toleranceClause(
 }
 
 function failedIn({ services, running }: RoleVerdict): readonly ServiceStatus[] {
-  return services.filter((each) => isHealthy(each) === false && hasVote(each, running));
+  return services.filter((each) => (isHealthy(each) === false || each.isLogStalled) && hasVote(each, running));
 }
 
 function hasVote({ service }: ServiceStatus, { configurations }: RunningMembers): boolean {

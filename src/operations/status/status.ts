@@ -36,6 +36,8 @@ export interface ServiceStatus {
   readonly collectionFailure?: string | undefined;
   /** Undefined if its target has no counters, or it is down. */
   readonly counters?: Samples;
+  /** Whether its counters show that it no longer writes its transaction log, so that its vote doesn't count. */
+  readonly isLogStalled?: boolean;
   /** Only with `--ssh`. */
   readonly diagnosis?: Diagnosis;
 }

@@ -74,6 +74,7 @@ const conditions = [
 type Condition = (typeof conditions)[number];
 
 const conditionsByCode: Readonly<Record<string, Condition>> = {
+  "log-stalled": "unhealthy",
   "gc-constant": "overloaded",
   "request-backlog": "overloaded",
   "data-diverged": "diverged",

@@ -94,7 +94,7 @@ export function logsErrors(status: ServiceStatus): boolean {
 
 function roleVerdict(role: Role, services: readonly ServiceStatus[], status: ClusterStatus): RoleVerdict {
   const running = findRunningMembers(role, services);
-  const health = new Map(services.map((each) => [each.service.member, isHealthy(each)]));
+  const health = new Map(services.map((each) => [each.service.member, !each.isLogStalled && isHealthy(each)]));
   const isSeatHealthy = ({ member }: Seat): boolean | undefined => member && health.get(member);
   const countTolerated = (counts: (voter: Seat) => boolean): readonly number[] =>
     running.configurations.map((each) =>

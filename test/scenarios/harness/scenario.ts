@@ -8,7 +8,7 @@ import { openEnvironment, type Environment } from "./environment.ts";
 import { isListening } from "./hosts.ts";
 import { createLog, report } from "./report.ts";
 import { startWorkload, type Measurements, type Workload } from "./workload.ts";
-import { lacks, rollouts } from "../../helpers/needs.ts";
+import { lacks, rollouts, type Need } from "../../helpers/needs.ts";
 
 export interface Setup {
   /** How many hosts are booted; three by default. */
@@ -21,6 +21,8 @@ export interface Setup {
   readonly prepare?: (environment: Environment) => Promise<void> | void;
   /** The password of the user `writer`, if clients must authenticate. */
   readonly password?: string;
+  /** The programs that the scenario requires, in addition to those of a rollout. */
+  readonly needs?: readonly Need[];
 }
 
 export interface Scenario extends Environment {
@@ -35,7 +37,7 @@ export interface Scenario extends Environment {
 const snapshots = new Map<string, string>();
 
 export function scenario(name: string, setup: Setup, body: (scenario: Scenario) => Promise<void>): void {
-  it.skipIf(lacks(...rollouts))(name, async ({ onTestFinished }) => {
+  it.skipIf(lacks(...rollouts, ...(setup.needs ?? [])))(name, async ({ onTestFinished }) => {
     onTestFinished(closeLabs);
     const running = await begin(setup, createLog(name));
     let failure = await body(running).catch((error: unknown) => error);

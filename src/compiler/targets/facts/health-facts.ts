@@ -231,6 +231,9 @@ type LoadCounter =
   | "writes"
   | "writeTime";
 
+/** How many requests were added to the queue of the transaction log since the start, and how many were taken from it. */
+type LogCounter = "logQueued" | "logDequeued";
+
 /**
  * The bytes of the JVM's old generation, and the number and the seconds of its full collections. A collector that frees
  * that generation long before it is full has `heapLive`. The others have `heapUsed`, which includes garbage.
@@ -287,6 +290,7 @@ export type ReportedFact =
   | "leader"
   | Measurement
   | LoadCounter
+  | LogCounter
   | HeapCounter
   | "transaction"
   | "znodes"

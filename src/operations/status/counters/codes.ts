@@ -19,6 +19,18 @@ const wording = {
   message: ({ service, node, problem }: CounterData): string => `${service} on ${node}: ${problem}`,
 };
 
+export const logStalled = declare<CounterData>({
+  code: "log-stalled",
+  severity: "error",
+  title: "stalled transaction log",
+  why: `Requests were waiting for the server's transaction log, and the server took none of them for 10 seconds. The usual cause is a hung disk. The server still responds, and can even remain the leader, but it acknowledges no write. It therefore doesn't count toward the fault tolerance, and \`apply\`, \`restart\` and \`stop\` don't count it as healthy. \`mesosc status\` exits with 1.
+
+Check the disk of \`dataLogDir\`, or of \`dataDir\` if that isn't set. The server catches up by itself when the disk responds again. To repair the disk, take the server out of service with \`mesosc stop\`.`,
+  bad: "ensemble main on a*",
+  good: ["a*", "a*  # mesosc: allow log-stalled a1 gets a new disk"],
+  ...wording,
+});
+
 export const gcConstant = declare<CounterData>({
   code: "gc-constant",
   severity: "error",
@@ -105,6 +117,7 @@ Split the znode, or raise \`jute.maxbuffer\` on all servers and clients. The ser
 
 /** In the order in which they are reported: first the errors, which mean that requests are delayed now. */
 export const counterCodes = [
+  logStalled,
   gcConstant,
   requestBacklog,
   watchesExcessive,

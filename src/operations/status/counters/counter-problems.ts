@@ -8,6 +8,7 @@ import type { ClusterStatus, Problem, ServiceStatus } from "../status.ts";
 import { findResponseLimit } from "./response-limit.ts";
 import { measureHeap, type HeapUse } from "./measure-heap.ts";
 import { defaultPause, measureGrowth, type Samples } from "./sample.ts";
+import { stallSeconds } from "./stalled-log.ts";
 
 interface Server {
   readonly status: ServiceStatus;
@@ -37,7 +38,12 @@ export function withCounterProblems(status: ClusterStatus): ClusterStatus {
 
 function findExcesses(server: Server, peers: readonly Server[]): readonly Excess[] {
   // Each of these causes the following ones.
-  const [delay] = [...findConstantCollection(server), ...findBacklog(server), ...findSlowness(server, peers)];
+  const [delay] = [
+    ...findStalledLog(server),
+    ...findConstantCollection(server),
+    ...findBacklog(server),
+    ...findSlowness(server, peers),
+  ];
   return [
     ...(delay === undefined ? [] : [delay]),
     ...findFullHeap(server),
@@ -53,6 +59,19 @@ function describeSockets({ service: { node, endpoint } }: ServiceStatus, flags: 
 }
 
 const formatCount = (count: number): string => Math.round(count).toLocaleString("en-US");
+
+function* findStalledLog({ status }: Server): Iterable<Excess> {
+  if (status.isLogStalled !== true) return;
+  const { name } = status.service.node;
+  yield {
+    code: codes.logStalled,
+    value: stallSeconds,
+    threshold: stallSeconds,
+    problem: `requests are waiting for the transaction log, which has made no progress for at least ${stallSeconds} s`,
+    cause: "the log's disk probably hangs, so the server acknowledges no write, and doesn't count toward the quorum",
+    remedy: `Check that disk on ${name} with \`dmesg\` and \`iostat -x 1\`. To repair it, take the server out of service with \`mesosc stop ${name}\`. Don't stop another server until then`,
+  };
+}
 
 /** By Little's law, the mean number of outstanding requests is their rate times their wait. */
 function* findBacklog({ status, samples, thresholds }: Server): Iterable<Excess> {

@@ -1,11 +1,13 @@
 // Samples the counters of each server twice, so that the differences describe the present.
 import { setTimeout as pause } from "node:timers/promises";
 import type { Node } from "../../../compiler/model/cluster.ts";
+import { healthOf } from "../../../compiler/model/health.ts";
 import type { Relay } from "../host-connection.ts";
 import { probeService } from "../probe-service.ts";
 import { isResponding, withServices, type ClusterStatus, type ServiceStatus } from "../status.ts";
 import { readResources } from "./host-resources.ts";
 import { defaultPause, hasValues, parseCounter, type Sample } from "./sample.ts";
+import { isLogStalled, type LogProbe } from "./stalled-log.ts";
 
 export interface Sampling {
   /** The timeout of the command, which the two samples share. */
@@ -15,6 +17,8 @@ export interface Sampling {
   readonly meanwhile?: () => Promise<ClusterStatus>;
   /** The minimum time between the starts of the two samples. */
   readonly pauseMilliseconds?: number;
+  /** How long a transaction log may make no progress. */
+  readonly stallSeconds?: number;
 }
 
 /** Adds the samples of the running servers whose target has counters. */
@@ -30,11 +34,21 @@ export async function withCounters(status: ClusterStatus, sampling: Sampling): P
   if (!hasRates) timer.abort();
   await due;
   const second = hasRates ? await sampleAll(first) : first;
-  const services = result.services.map((each, index): ServiceStatus => {
+  const services = result.services.map(async (each, index): Promise<ServiceStatus> => {
     const [before, after] = [first[index], second[index]];
-    return before && after ? { ...each, counters: [before, after] } : each;
+    if (before === undefined || after === undefined) return each;
+    const isStalled = await isLogStalled(after.values, createLogProbe(each, sampling), sampling.stallSeconds);
+    return { ...each, counters: [before, after], isLogStalled: isStalled };
   });
-  return withServices(result, services);
+  return withServices(result, await Promise.all(services));
+}
+
+function createLogProbe(status: ServiceStatus, { milliseconds }: Sampling): LogProbe {
+  const request = healthOf(status.service.member)?.client?.sends;
+  return {
+    readCounters: async () => (await takeSample(status, { milliseconds }, undefined))?.values ?? {},
+    write: async () => request && (await probeService(status.service, milliseconds / 2, [], request)),
+  };
 }
 
 /** The host is read even if the server has failed its health check, because a full heap can be the cause. */

@@ -30,6 +30,8 @@ report() {
   if [ "${rejoin-}" = True ] && has_health_check; then report_blockers & fi
   as_deployed report_expiry &
   now=$("$1")
+  # It has no vote to count on. But it still serves clients and may be the leader, so it isn't known to be down either.
+  if is_healthy "$now" && as_deployed is_log_stalled; then now=unknown && report_fact log-stalled; fi
   report_process "$now" &
   if is_healthy "$now"; then as_deployed report_contents; else as_deployed report_corruption; fi
   wait

@@ -14,6 +14,7 @@ import { servicesOf } from "../../../../src/operations/status/service.ts";
 import { statusJson } from "../../../../src/operations/status/status-json.ts";
 import { isAdvisory, openProblems, type ClusterStatus } from "../../../../src/operations/status/status.ts";
 import { analysisOf } from "../../../helpers/analyze.ts";
+import { stalledLogCases } from "../../../helpers/stalled-logs.ts";
 
 /** A pair has the values of the two samples. */
 type Counters = Readonly<Record<string, number | readonly [number, number]>>;
@@ -66,6 +67,8 @@ interface Case {
   readonly mntr?: Counters;
   /** The response of a server that rejects `mntr`. */
   readonly srvr?: string;
+  /** Replaces `mntr` and `srvr`. */
+  readonly respond?: (request: string) => string;
   readonly jvm?: Counters;
   /** The numbers of a `disk` line. */
   readonly disk?: string;
@@ -76,9 +79,10 @@ interface Case {
   readonly isPlain?: boolean;
 }
 
-function connectTo({ mntr, srvr }: Case): () => Connection {
+function connectTo({ mntr, srvr, respond: custom }: Case): () => Connection {
   let sample = 0;
   const respond = (request: string): string => {
+    if (custom !== undefined) return custom(request);
     if (srvr !== undefined)
       return request === "srvr" ? srvr : "mntr is not executed because it is not in the whitelist.";
     const lines = pick({ ...healthyServer, ...mntr }, sample++).map(([name, value]) => `zk_${name}\t${value}\n`);
@@ -124,7 +128,7 @@ ensemble main on z* { dataDir = "/data"  ${given.settings ?? ""} }`);
     problems: [],
     agents: undefined,
   } as const;
-  const sampled = await withCounters(probed, { milliseconds: 1000, relays, pauseMilliseconds: 0 });
+  const sampled = await withCounters(probed, { milliseconds: 1000, relays, pauseMilliseconds: 0, stallSeconds: 1 });
   return allowProblems(withCounterProblems(sampled), files).status;
 }
 
@@ -305,4 +309,23 @@ test("the metrics have one sample for each kind of finding, for the alert rules"
     'node="z1",service="zookeeper",code="disk-filling",past="false"} 1',
     'node="z1",service="zookeeper",code="response-large",past="true"} 1',
   ]);
+});
+
+describe("a stalled transaction log", () => {
+  test.concurrent.for(stalledLogCases)("is judged with $name", async ({ responses, isStalled, writes }) => {
+    // The check starts from the second sample.
+    const remaining = [...responses.slice(0, 1), ...responses];
+    let sent = 0;
+    const respond = (request: string): string => {
+      if (request === "mntr") return (remaining.length > 1 ? remaining.shift() : remaining[0]) ?? "";
+      if (request !== "srvr") sent++;
+      return "";
+    };
+    const status = await check({ respond });
+    expect([listFindings(status), sent]).toEqual([isStalled ? ["log-stalled 10/10"] : [], writes]);
+    expect(statusJson(status).verdict.level).toBe(isStalled ? "degraded" : "ok");
+    expect(print(status).split("\n")[0]).toContain(
+      isStalled ? "but tolerates no more failures; stalled transaction log on z1" : "and tolerates 1 failure",
+    );
+  });
 });

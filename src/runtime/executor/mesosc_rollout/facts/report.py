@@ -53,6 +53,8 @@ class Report:
 
     The log may be outdated, so only advice relies on this.
     """
+    is_log_stalled: bool = False
+    """Whether the status is `unknown` because the server no longer writes its transaction log. Only messages rely on this."""
     epoch: int | None = None
     """The highest epoch in a ZooKeeper server's data; 0 without data, and None if it is unknown."""
     undo: str = ""
@@ -113,6 +115,8 @@ class Report:
             return f"{host} runs standalone"
         if self.is_out_of_service:
             return f"{host} is out of service"
+        if self.is_log_stalled:
+            return f"{host} has stopped writing its transaction log (check its disk)"
         return f"{host} {DESCRIPTIONS[self.status]}" + (f" ({self.error})" if self.error else "")
 
 
@@ -163,6 +167,7 @@ def parse_report(service: str, lines: Sequence[str], time: float) -> Report | No
         data_id=fact("data-id"),
         has_archives="archives" in own,
         is_corrupt="corrupt" in own,
+        is_log_stalled="log-stalled" in own,
         epoch=int(fact("epoch")) if fact("epoch").isdecimal() else None,
         undo=fact("undo"),
         stop=next(map(_describe_stop, words_after("stopped", own)), ""),

@@ -1,0 +1,59 @@
+// A server whose disk hangs passes its health check, but `status` and the gate must not count its vote.
+import { assert } from "vitest";
+import type { Node } from "../e2e/boot/node.ts";
+import { leaderOf } from "../e2e/boot/zookeeper.ts";
+import { quickJava } from "../helpers/java.ts";
+import { assertFailed, assertSucceeded, assertUntouched } from "./harness/assertions.ts";
+import { clusterFile } from "./harness/cluster-files.ts";
+import { pids, shell } from "./harness/hosts.ts";
+import { login, operate } from "./harness/operator.ts";
+import { scenario, type Scenario } from "./harness/scenario.ts";
+
+// The lab gives every service this variable, which `status` would otherwise report as drift.
+const baseline = clusterFile({ settings: `environment { JAVA_TOOL_OPTIONS = "${quickJava}" }` });
+
+/** Blocks `fsync` in the thread that writes the transaction log, until the server exits. */
+async function hangDisk(host: Node): Promise<void> {
+  await shell(
+    host,
+    `thread=$(dirname "$(grep -l ^SyncThread /proc/"$(systemctl show -p MainPID --value zookeeper)"/task/*/comm)")
+    systemd-run --quiet strace -p "\${thread##*/}" -e trace=fsync,fdatasync -e inject=fsync,fdatasync:delay_enter=900s
+    timeout 20 sh -c 'while grep -q "^TracerPid:.0$" "$0/status"; do sleep 0.1; done' "$thread"`,
+  );
+}
+
+/** The exit code and the first paragraph, on one line. */
+async function readVerdict({ checkout }: Scenario): Promise<string> {
+  const { exit, output } = await checkout.run(`mesosc status --ssh ${login} 2>/dev/null`);
+  return `${exit} ${output.split("\n\n")[0]?.replaceAll(/\s+/g, " ")}`;
+}
+
+for (const [role, repair] of [
+  ["the leader", "stop"],
+  ["a follower", "restart"],
+] as const) {
+  scenario(`the disk of ${role} hangs`, { baseline, needs: ["strace"] }, async (run) => {
+    const operator = await operate(run, run.servers);
+    const leader = await leaderOf(run.lab, run.servers);
+    const [follower, other] = run.servers.filter((host) => host !== leader);
+    const hung = role === "the leader" ? leader : follower;
+    assert(hung !== undefined && other !== undefined);
+    const before = await pids(run.servers);
+    await hangDisk(hung);
+
+    const verdict = await readVerdict(run);
+    assert.match(verdict, /^1 degraded: ensemble main is serving, but tolerates no more failures/);
+    assert.include(verdict, `stalled transaction log on ${hung.name}`);
+    for (const command of ["stop", "restart"]) {
+      const refused = await operator.mesosc(`${command} ${other.name}`);
+      assertFailed(refused);
+      assert.include(refused.output.replaceAll(/\s+/g, " "), `${hung.name} has stopped writing its transaction log`);
+    }
+    await assertUntouched(run.servers, before);
+    await run.workload.writes(15);
+
+    assertSucceeded(await operator.mesosc(`${repair} ${hung.name}`));
+    if (repair === "stop") assertSucceeded(await operator.mesosc(`start ${hung.name}`));
+    assert.match(await readVerdict(run), /^0 .*is serving, and tolerates 1 failure/);
+  });
+}
