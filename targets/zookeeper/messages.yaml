@@ -1793,8 +1793,11 @@ messages:
     cause: >-
       `enforce.auth.enabled` or `sessionRequireClientSASLAuth` is set, but a client didn't authenticate, or used a
       different scheme
+    alsoAfter: probe
     codes: [requirement-unmet]
-    help: Configure the client with credentials for an accepted scheme
+    help: >-
+      Configure the client with credentials for an accepted scheme. Each health check of `mesosc status` or of a rollout
+      also causes this message once, which is harmless
 
   - text: "No authentication provider for scheme: … has …"
     cause: a client tried to authenticate with a scheme that the server has no provider for

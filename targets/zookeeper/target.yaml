@@ -822,6 +822,9 @@ rollout:
     client:
       sends: 0000002d0000000000000000000000000000177000000000000000000000001000000000000000000000000000000000000000000d0000000100000009000000012f0000000e0000000200000004000000012f000000000800000003fffffff5
       gets: ^0000002[45][0-9a-f]{72,74}[0-9a-f]{8}00000001[0-9a-f]{16}(ffffff84|00000000.*00000002[0-9a-f]{16})
+      skipsCommit:
+        when: { option: localSessionsEnabled, is: "true" }
+        means: with `localSessionsEnabled`, opening a session requires no commit
     sources:
       - >-
         apache/zookeeper: zookeeper-jute/src/main/resources/zookeeper.jute (a session, then `sync /`, `getData /` and

@@ -7,7 +7,7 @@ import type { FileSyntax } from "../../compiler/syntax/syntax.ts";
 import { isKnownCertificate } from "./presented-certificates.ts";
 import type { ClusterStatus, Problem } from "./status.ts";
 import { counterCodes } from "./counters/codes.ts";
-import { serviceDown, statusUnknown } from "./codes.ts";
+import { serviceDown, statusUnknown, writesStalled } from "./codes.ts";
 
 /** Codes with causes that only one source can detect: probes, or the files of hosts (such as a difference in a variable). */
 const codesFrom = {
@@ -35,7 +35,7 @@ function impossibleCodes({ from, services }: ClusterStatus): ReadonlySet<string>
   const hasAllCertificates = services.every(({ certificates = [] }) => certificates.every(isKnownCertificate));
   const unread = hasAllCertificates ? [] : ["certificate-differs", "certificate-expired", "certificate-expiring"];
   // The load varies, so a comment can be needed although nothing is found now.
-  const transient = counterCodes.map(({ code }) => code);
+  const transient = [...counterCodes, writesStalled].map(({ code }) => code);
   return new Set([...ofOtherCommands, ...unseen, ...unread, ...transient, "certificate-unknown"]);
 }
 

@@ -1,16 +1,18 @@
 // Runs the steps of `status` in their order: collect, inspect, probe, explain and judge.
+import { setTimeout as pause } from "node:timers/promises";
 import type { CheckedCluster, Node } from "../../compiler/model/cluster.ts";
 import type { FileSyntax } from "../../compiler/syntax/syntax.ts";
 import { allowProblems, type AnnotatedStatus } from "./allow-problems.ts";
 import { withCertificateProblems } from "./certificate-problems.ts";
 import { withCounterProblems } from "./counters/counter-problems.ts";
-import { withCounters } from "./counters/sample-counters.ts";
+import { withCounters, type Sampling } from "./counters/sample-counters.ts";
 import { explainStatus } from "./explain-status.ts";
 import type { Relay } from "./host-connection.ts";
 import type { HostReports } from "./host-report.ts";
 import { inspectHosts } from "./inspect-hosts.ts";
 import { probeCluster } from "./probe-cluster.ts";
 import { probeHosts } from "./probe-hosts.ts";
+import { probeWrites, withWrites } from "./probe-writes.ts";
 import type { CollectedHosts } from "./read-hosts.ts";
 import type { TlsIdentity } from "./service.ts";
 import type { ClusterStatus } from "./status.ts";
@@ -52,7 +54,7 @@ export async function checkStatus(request: StatusRequest, source: StatusSource):
 async function observe(request: StatusRequest, source: StatusSource): Promise<ClusterStatus> {
   const { cluster, nodes, milliseconds, identity } = request;
   if (source.kind === "ports")
-    return withCounters(await probeCluster(cluster, nodes, milliseconds, identity), { milliseconds });
+    return withWritesAndCounters(await probeCluster(cluster, nodes, milliseconds, identity), { milliseconds });
   if (source.kind === "files") return inspectHosts(cluster, await source.collect(), nodes);
 
   // 1. Collect the files and the processes of the hosts.
@@ -68,6 +70,16 @@ async function observe(request: StatusRequest, source: StatusSource): Promise<Cl
   // 4. Explain the failures. This follows the probes, because a host reports more about an unhealthy service.
   const explain = async (): Promise<ClusterStatus> =>
     explainStatus(probed, await source.fetchReports(probed, new Set(collected.hosts.keys())), request.now());
-  // 5. Sample the counters before and after that step, which fills the pause between the samples.
-  return withCounters(probed, { milliseconds, relays, meanwhile: explain });
+  // 5. Try a write. Sample the counters before and after step 4, which fills the pause between the samples.
+  return withWritesAndCounters(probed, { milliseconds, relays, meanwhile: explain });
+}
+
+/** How long the samples wait for the writes. A slower write continues while they are taken. */
+const headStartMilliseconds = 200;
+
+/** The writes come first, so that even the counters of an idle server show whether it has persisted them. */
+async function withWritesAndCounters(probed: ClusterStatus, sampling: Sampling): Promise<ClusterStatus> {
+  const writes = probeWrites(probed, sampling.milliseconds);
+  await Promise.race([writes, pause(headStartMilliseconds, undefined, { ref: false })]);
+  return withWrites(await withCounters(probed, sampling), await writes);
 }

@@ -431,6 +431,21 @@ If the service rejects a request, usually the credentials in the cluster file di
     withRemedy(`unknown: ${why}${at === undefined ? "" : ` at port ${at.replace(/^.*:/, "")}`}`, remedy),
 });
 
+export const writesStalled = declare<{ readonly service: string; readonly node: string; readonly seconds: number }>({
+  code: "writes-stalled",
+  severity: "error",
+  title: "write that doesn't commit",
+  why: `This ZooKeeper server reports that it is serving, but a request that requires a commit didn't finish in time. Its clients can't write or open a session. The request opens and closes a session, and changes no znode.
+
+If no server commits the request, the ensemble accepts no writes. A commit requires a quorum of voters to sync their transaction logs, so check the disk of \`dataLogDir\` or \`dataDir\` on each voter, and the network between the voters. Start any voter that is stopped. Don't stop one whose disk works.
+
+If other servers commit the request, check this server's load and its connection to the leader. \`mesosc status --ssh --sudo\` shows what the servers have logged.`,
+  bad: "ensemble main on m[1..3]",
+  good: "ensemble main on m[1..3]  # mesosc: allow writes-stalled the storage is being replaced",
+  message: ({ service, node, seconds }) => `a write through ${service} on ${node} didn't commit within ${seconds} s`,
+  label: ({ seconds }) => `a write didn't commit within ${seconds} s; see \`mesosc explain writes-stalled\``,
+});
+
 function withRemedy(text: string, remedy: string | undefined): string {
   return remedy === undefined ? text : `${text}; ${remedy}`;
 }

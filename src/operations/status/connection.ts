@@ -68,6 +68,8 @@ export interface ProbeFailure {
   readonly isRejection?: true;
   /** What the operator can do to get a response. */
   readonly remedy?: string | undefined;
+  /** The part of the response that arrived before the failure. Undefined for HTTP. */
+  readonly received?: Buffer;
 }
 
 export interface Connection {
@@ -120,9 +122,11 @@ export function openConnection(endpoint: Endpoint, certificate?: Text): Connecti
       return request;
     });
 
-  const exchange = (bytes: Buffer, limits: Limits): Promise<ProbeResponse | ProbeFailure> =>
-    limited(limits, (settle) => {
+  const exchange = async (bytes: Buffer, limits: Limits): Promise<ProbeResponse | ProbeFailure> => {
+    const chunks: Buffer[] = [];
+    const outcome = await limited(limits, (settle) => {
       const socket = tls === undefined ? connect({ host, port }) : connectTls(options());
+      socket.on("data", (chunk: Buffer) => chunks.push(chunk));
       const result = (body: Buffer): void => settle({ status: 200, body, location: undefined });
       socket.once(tls === undefined ? "connect" : "secureConnect", () => {
         state.reached ??= socket.remoteAddress;
@@ -134,6 +138,8 @@ export function openConnection(endpoint: Endpoint, certificate?: Text): Connecti
       watch(socket, limits, settle);
       return socket;
     });
+    return "why" in outcome ? { ...outcome, received: Buffer.concat(chunks) } : outcome;
+  };
 
   const ask: Connection["ask"] = async (request, limits) => {
     if (!request.startsWith("/")) return exchange(bytesOf(request), limits);

@@ -91,7 +91,7 @@ async function resultOf(output: RelayOutput, request: string, limits: Limits): P
   if (alert !== undefined)
     return { why: `it rejects the TLS handshake (${alert})`, skipsRest: true, isRejection: true, proves: "tls server" };
   if (body.length > 0 && request.startsWith("/")) return parseHttp(body, limits);
-  if (status === timedOut) return silent(limits);
+  if (status === timedOut) return { ...silent(limits), received: body };
   if (body.length > 0 || (request === "" && connection === "accepted"))
     return { status: 200, body, location: undefined };
   if (connection === "unknown") return { why: "no connection from its own host", skipsRest: true };

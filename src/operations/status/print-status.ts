@@ -24,7 +24,7 @@ import {
   type ServiceStatus,
 } from "./status.ts";
 import { causalRank, printProblems } from "./print-problems.ts";
-import { printVerdict } from "./print-verdict.ts";
+import { printUnknownWrites, printVerdict } from "./print-verdict.ts";
 import { conditionOfRole, summaryNotes, summarySentence } from "./summarize.ts";
 import { defaultWidth, wrapRow, wrapTable } from "../../support/wrap.ts";
 
@@ -50,6 +50,7 @@ export function printStatus(status: ClusterStatus, palette: Palette, layout: Lay
       ? [wrap(status.isStale === true ? updateFirst : applyFirst)]
       : explanations(status, palette, width)),
     ...(status.unfinished ?? []).map(({ message }) => wrap(visible(message))),
+    printUnknownWrites(status, width),
     printUnknownCounters(status, width),
     ...printExcesses(status, "past", palette, width),
     ...diagnosisParagraphs(status.services, "past", palette, width),

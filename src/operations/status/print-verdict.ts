@@ -1,5 +1,6 @@
 // Prints the verdict, which is the first line of the status.
 import type { Palette } from "../../compiler/diagnostics/palette.ts";
+import { visible } from "../../compiler/diagnostics/visible.ts";
 import { pluralize } from "../../compiler/diagnostics/wording.ts";
 import { joinNames } from "../../compiler/link/names/collapse-ranges.ts";
 import type { Role } from "../../compiler/model/cluster.ts";
@@ -8,7 +9,9 @@ import type { RunningMembers } from "./running-members.ts";
 import { isHealthy, openProblems, type ClusterStatus, type ServiceStatus } from "./status.ts";
 import { summaryClauses } from "./summarize.ts";
 import {
+  explainUnknownWrites,
   hasQuorum,
+  hasStalledWrite,
   keepsCrashing,
   logsErrors,
   verdictOf,
@@ -44,7 +47,9 @@ export function headline(verdict: Verdict, status: ClusterStatus): string {
   const sentence = only === undefined ? clusterSentence(verdict, status) : roleSentence(only, status);
   // The sentence about a role names the members that aren't healthy.
   const namesReason =
-    only?.services.some((each) => !isHealthy(each) || logsErrors(each) || keepsCrashing(each)) === true;
+    only?.services.some(
+      (each) => !isHealthy(each) || hasStalledWrite(each) || logsErrors(each) || keepsCrashing(each),
+    ) === true;
   const open = openProblems(status);
   const ofCounters = listCounterClauses(open, "present");
   const needsReason = (level === "warning" || level === "degraded") && !namesReason && ofCounters.length === 0;
@@ -88,7 +93,25 @@ function roleSentence(verdict: RoleVerdict, status: ClusterStatus): string {
     const subject = `${subjectOf(role)} ${role.kind === "masters" ? "are" : "is"}`;
     return `${subject} not running on the hosts in the cluster file (${namesOf(services)})`;
   }
-  return [stateClause(verdict), ...memberClauses(verdict, status)].join("; ");
+  return [stateClause(verdict), ...writeClauses(verdict), ...memberClauses(verdict, status)].join("; ");
+}
+
+/** What qualifies the statement that an ensemble is serving. */
+function writeClauses(verdict: RoleVerdict): readonly string[] {
+  if (verdict.serving !== true) return [];
+  if (explainUnknownWrites(verdict).length > 0) return ["whether it accepts writes is unknown"];
+  const stalled = verdict.services.filter(hasStalledWrite);
+  return stalled.length === 0 ? [] : [`writes through ${namesOf(stalled)} time out`];
+}
+
+/** `Not checked: whether ensemble main accepts writes (it closed the connection).` Empty if that is known for all ensembles. */
+export function printUnknownWrites(status: ClusterStatus, width: number): string {
+  const lines = verdictOf(status).roles.flatMap((each) => {
+    const reasons = explainUnknownWrites(each).join("; ");
+    if (reasons === "") return [];
+    return wrapRow("", visible(`Not checked: whether ${subjectOf(each.role)} accepts writes (${reasons}).`), width);
+  });
+  return lines.join("\n");
 }
 
 function stateClause(verdict: RoleVerdict): string {
@@ -106,6 +129,12 @@ function stateClause(verdict: RoleVerdict): string {
 
 function faultClause({ role, fault, services }: RoleVerdict): string {
   const subject = `${subjectOf(role)} ${role.kind === "masters" ? "have" : "has"}`;
+  if (fault === "no writes") {
+    // A server that wasn't checked, or whose result is unknown, may still commit.
+    const isCertain = services.length === role.members.length && !services.some(({ write }) => write?.unknown);
+    const scope = isCertain ? "" : ` through ${namesOf(services.filter(hasStalledWrite))}`;
+    return `${subjectOf(role)} accepts no writes${scope}`;
+  }
   if (fault === "unregistered") return `${subjectOf(role)} isn't registered with the masters`;
   if (fault === "leader without quorum")
     return `${subject} a leader, but too few healthy members in the cluster file for a quorum`;

@@ -20,9 +20,10 @@ import {
   type ServiceStatus,
   type Stop,
   type Unfinished,
+  type WriteResult,
 } from "./status.ts";
 import { headline } from "./print-verdict.ts";
-import { verdictOf, type Availability } from "./verdict.ts";
+import { acceptsWrites, verdictOf, type Availability } from "./verdict.ts";
 
 export interface StatusJson {
   readonly cluster: string;
@@ -39,7 +40,7 @@ export interface StatusJson {
 interface VerdictJson extends Availability {
   /**
    * The first that applies. `down`: an ensemble, the masters or a framework isn't serving. `unknown`: it is unknown whether an
-   * ensemble or the masters serve. `degraded`: a service is unhealthy. `warning`: there is any other finding
+   * ensemble or the masters serve. `degraded`: a service is unhealthy, or writes through it time out. `warning`: there is any other finding
    * about the present.
    */
   readonly level: "down" | "unknown" | "degraded" | "warning" | "ok";
@@ -53,6 +54,8 @@ interface RoleJson extends Availability {
   readonly role: string;
   /** `ensemble`, `masters` or `framework`. */
   readonly kind: string;
+  /** Present only for an ensemble. True if a write has committed, false if writes have only timed out, and otherwise null. */
+  readonly acceptsWrites?: boolean | null;
 }
 
 interface ServiceJson {
@@ -89,6 +92,8 @@ interface ServiceJson {
   readonly stopped?: Stop;
   /** Present only if `--ssh` could read the service's log. */
   readonly diagnosis?: Diagnosis;
+  /** Whether a write through a ZooKeeper server commits. Absent if the server is unhealthy, and with `--from`. */
+  readonly write?: WriteResult;
   /** The certificate at each TLS port. Present only if the service has such a port. */
   readonly certificates?: readonly CertificateJson[];
   /** The checks of a ZooKeeper server's counters that were skipped, and how to enable each. Present only if there are any. */
@@ -156,11 +161,12 @@ function verdictJson(status: ClusterStatus): VerdictJson {
     message: headline(verdict, status),
     serving: verdict.serving,
     tolerates: verdict.tolerates,
-    roles: verdict.roles.map(({ role, serving, tolerates }) => ({
+    roles: verdict.roles.map(({ role, services, serving, tolerates }) => ({
       role: role.name,
       kind: role.kind,
       serving,
       tolerates,
+      ...(role.kind === "ensemble" && { acceptsWrites: acceptsWrites(services) }),
     })),
   };
 }
@@ -187,6 +193,7 @@ function serviceJson(status: ServiceStatus, { agents, problems, from }: ClusterS
     notKnown,
     ...(status.stop && { stopped: status.stop }),
     ...(status.diagnosis && { diagnosis: status.diagnosis }),
+    ...(status.write && { write: status.write }),
     ...(backups && { backup: scheduleJson(backups) }),
     ...(certificates.length > 0 && { certificates: certificates.map(certificateJson) }),
     ...(unknownCounters.length > 0 && { unknownCounters }),

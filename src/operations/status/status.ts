@@ -40,6 +40,16 @@ export interface ServiceStatus {
   readonly isLogStalled?: boolean;
   /** Only with `--ssh`. */
   readonly diagnosis?: Diagnosis;
+  /** Undefined unless it is a server of an ensemble, and may be healthy. */
+  readonly write?: WriteResult | undefined;
+}
+
+/** The outcome of a client's request that requires a commit. */
+export interface WriteResult {
+  /** False if the request has timed out; null if it couldn't be sent, or proves nothing. */
+  readonly isCommitted: boolean | null;
+  /** Why `isCommitted` is null. */
+  readonly unknown?: string;
 }
 
 /** What the service's host shows about its last runs. */

@@ -61,6 +61,7 @@ const conditions = [
   "stopped",
   "standalone",
   "unhealthy",
+  "with stalled writes",
   "overloaded",
   "diverged",
   "with corrupt data",
@@ -74,6 +75,7 @@ const conditions = [
 type Condition = (typeof conditions)[number];
 
 const conditionsByCode: Readonly<Record<string, Condition>> = {
+  "writes-stalled": "with stalled writes",
   "log-stalled": "unhealthy",
   "gc-constant": "overloaded",
   "request-backlog": "overloaded",
@@ -173,6 +175,7 @@ const summaryConditions: readonly Condition[] = [
   "stopped",
   "standalone",
   "unhealthy",
+  "with stalled writes",
   "overloaded",
   "with corrupt data",
   "with an expired certificate",

@@ -17,7 +17,7 @@ import {
 export interface Availability {
   /** Null if that is unknown. */
   readonly serving: boolean | null;
-  /** How many more members can fail, whichever they are. Both are 0 without a quorum. They differ if members are unknown. */
+  /** How many more members can fail, whichever they are. Both are 0 without a quorum that commits. They differ if members are unknown. */
   readonly tolerates: { readonly atLeast: number; readonly atMost: number };
 }
 
@@ -27,7 +27,14 @@ export interface RoleVerdict extends Availability {
   readonly services: readonly ServiceStatus[];
   readonly running: RunningMembers;
   /** Why it isn't serving, or why that is in doubt although its members have responded. */
-  readonly fault: "no quorum" | "no leader" | "several leaders" | "unregistered" | "leader without quorum" | undefined;
+  readonly fault:
+    | "no quorum"
+    | "no leader"
+    | "no writes"
+    | "several leaders"
+    | "unregistered"
+    | "leader without quorum"
+    | undefined;
 }
 
 export interface Verdict extends Availability {
@@ -75,11 +82,28 @@ function levelOf(roles: readonly RoleVerdict[], status: ClusterStatus): Verdict[
   if (services.some((each) => isHealthy(each) === false && !nonMembers.has(each)) || roles.some(({ fault }) => fault))
     return "degraded";
   if (openProblems(status).some((each) => readExcess(each) && !isAdvisory(each))) return "degraded";
+  if (services.some(hasStalledWrite)) return "degraded";
   const hasWarning =
     openProblems(status).length > 0 ||
     unfinished.length > 0 ||
     services.some((each) => keepsCrashing(each) || logsErrors(each));
   return hasWarning ? "warning" : "ok";
+}
+
+export function hasStalledWrite({ write }: ServiceStatus): boolean {
+  return write?.isCommitted === false;
+}
+
+/** One commit proves that the ensemble of these servers accepts writes. Null if no write has committed or timed out. */
+export function acceptsWrites(servers: readonly ServiceStatus[]): boolean | null {
+  if (servers.some(({ write }) => write?.isCommitted === true)) return true;
+  return servers.some(hasStalledWrite) ? false : null;
+}
+
+/** Why it is unknown whether an ensemble that may be serving accepts writes. Empty if that is known, or wasn't to be checked. */
+export function explainUnknownWrites({ serving, services }: RoleVerdict): readonly string[] {
+  if (serving === false || acceptsWrites(services) !== null) return [];
+  return [...new Set(services.flatMap(({ write }) => write?.unknown ?? []))];
 }
 
 /** Whether the service is healthy between two crashes. */
@@ -105,7 +129,8 @@ function roleVerdict(role: Role, services: readonly ServiceStatus[], status: Clu
   // Only the hosts' files show that a service was removed. If all ports are closed, an outage is far more likely.
   const mayHaveMoved = hasQuorum(role) && !running.isLocated && status.from !== "programs";
   const { serving, fault } = servingOf(role, services, atMost >= 0 || mayHaveMoved, status);
-  const tolerates = { atLeast: Math.max(0, atLeast), atMost: Math.max(0, atMost) };
+  const tolerates =
+    fault === "no writes" ? { atLeast: 0, atMost: 0 } : { atLeast: Math.max(0, atLeast), atMost: Math.max(0, atMost) };
   return { role, services, running, serving, fault, tolerates };
 }
 
@@ -117,6 +142,7 @@ function servingOf(
 ): Pick<RoleVerdict, "serving" | "fault"> {
   const leaders = services.filter((each) => isResponding(each) && each.probe.leads);
   if (leaders.length > 1) return { serving: false, fault: "several leaders" };
+  if (acceptsWrites(services) === false) return { serving: false, fault: "no writes" };
   // A ZooKeeper server is only healthy while it has a leader. A master or a framework is also healthy without one.
   const hasLeader = leaders.length > 0 || (role.kind === "ensemble" && services.some(isHealthy));
   if (!hasLeader) {

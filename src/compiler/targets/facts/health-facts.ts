@@ -56,6 +56,8 @@ export interface HealthFacts extends VaryingHealth {
     /** @pattern ^([0-9a-f]{2})+$ */
     readonly sends: string;
     readonly gets: SingleLine;
+    /** With these settings, the response doesn't prove that writes commit. */
+    readonly skipsCommit?: CommitException;
   };
   /** Matches a line that ends with the ID of the last transaction. The `client` request must cause a transaction. */
   readonly position?: SingleLine;
@@ -69,6 +71,11 @@ export interface HealthFacts extends VaryingHealth {
   /** Overrides for some versions or settings. */
   readonly variants?: readonly HealthVariant[];
   readonly sources?: readonly SingleLine[];
+}
+
+interface CommitException extends Conditional {
+  /** The reason that `status` prints. */
+  readonly means: SingleLine;
 }
 
 /** The requirements for a restarted server of an ensemble to rejoin the others. */

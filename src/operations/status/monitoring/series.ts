@@ -18,6 +18,7 @@ export const metricHelp = {
   mesosc_role_leaders: "Services of the role that report being the leader. Absent if unknown.",
   mesosc_agent_registered: "Whether the agent is registered with the leading master. Absent if unknown.",
   mesosc_agent_draining: "Whether the registered agent is draining or deactivated.",
+  mesosc_zookeeper_write_committed: "Whether a write through the server committed in time. Absent if unknown.",
   mesosc_zookeeper_znodes: "Znodes on the server.",
   mesosc_zookeeper_connections: "Client connections to the server.",
   mesosc_zookeeper_rejected_connections_total: "Connections that the server rejected.",

@@ -93,6 +93,7 @@ function* detailSamples(status: ServiceStatus, { agents, problems }: ClusterStat
   }
   if (kind !== "ensemble") return;
   const facts = { ...status.probe.facts, ...status.counters?.[1].values };
+  yield ["mesosc_zookeeper_write_committed", status.write?.isCommitted ?? undefined];
   yield ["mesosc_zookeeper_znodes", parseCounter(facts.znodes)];
   for (const [fact, { name, divisor = 1 }] of Object.entries(measurementMetrics))
     yield [name, parseCounter(facts[fact as Measurement]) / divisor];

@@ -61,3 +61,17 @@ async function listen({ endpoint }: LiveService, listener: RequestListener): Pro
     server.close();
   });
 }
+
+/** Whether a ZooKeeper server has received the client request of the health check, whose first operation is `sync /`. */
+export function isWriteRequest(data: Buffer): boolean {
+  return data.toString("hex").includes("0000000d0000000100000009000000012f");
+}
+
+const session = `000000250000000000001770010000000000000100000010${"ab".repeat(16)}00`;
+const zxid = "0000000100000001";
+
+/** ZooKeeper's responses to that request. Each starts with the new session. */
+export const writeResponses = {
+  committed: Buffer.from(`${session}0000001500000001${zxid}00000000000000012f0000001000000002${zxid}00000000`, "hex"),
+  requiresSasl: Buffer.from(`${session}0000001000000001${zxid}ffffff84`, "hex"),
+};
