@@ -58,3 +58,14 @@ export async function firstToStop(servers: readonly Node[]): Promise<{ first: No
   if (first === undefined) throw new Error("no server was stopped");
   return { first, others: servers.filter((host) => host !== first) };
 }
+
+/** Blocks `fsync` in the thread that writes the transaction log, until the server or the unit `hung-disk` stops. Requires strace. */
+export async function hangDisk(host: Node): Promise<void> {
+  await shell(
+    host,
+    `thread=$(dirname "$(grep -l ^SyncThread /proc/"$(systemctl show -p MainPID --value zookeeper)"/task/*/comm)")
+    systemd-run --quiet --collect --unit hung-disk \\
+      strace -p "\${thread##*/}" -e trace=fsync,fdatasync -e inject=fsync,fdatasync:delay_enter=900s
+    timeout 20 sh -c 'while grep -q "^TracerPid:.0$" "$0/status"; do sleep 0.1; done' "$thread"`,
+  );
+}
