@@ -1,26 +1,15 @@
 // A server whose disk hangs passes its health check, but `status` and the gate must not count its vote.
 import { assert } from "vitest";
-import type { Node } from "../e2e/boot/node.ts";
 import { leaderOf } from "../e2e/boot/zookeeper.ts";
 import { quickJava } from "../helpers/java.ts";
 import { assertFailed, assertSucceeded, assertUntouched } from "./harness/assertions.ts";
 import { clusterFile } from "./harness/cluster-files.ts";
-import { pids, shell } from "./harness/hosts.ts";
+import { hangDisk, pids } from "./harness/hosts.ts";
 import { login, operate } from "./harness/operator.ts";
 import { scenario, type Scenario } from "./harness/scenario.ts";
 
 // The lab gives every service this variable, which `status` would otherwise report as drift.
 const baseline = clusterFile({ settings: `environment { JAVA_TOOL_OPTIONS = "${quickJava}" }` });
-
-/** Blocks `fsync` in the thread that writes the transaction log, until the server exits. */
-async function hangDisk(host: Node): Promise<void> {
-  await shell(
-    host,
-    `thread=$(dirname "$(grep -l ^SyncThread /proc/"$(systemctl show -p MainPID --value zookeeper)"/task/*/comm)")
-    systemd-run --quiet strace -p "\${thread##*/}" -e trace=fsync,fdatasync -e inject=fsync,fdatasync:delay_enter=900s
-    timeout 20 sh -c 'while grep -q "^TracerPid:.0$" "$0/status"; do sleep 0.1; done' "$thread"`,
-  );
-}
 
 /** The exit code and the first paragraph, on one line. */
 async function readVerdict({ checkout }: Scenario): Promise<string> {

@@ -29,7 +29,7 @@ const minSeconds = 10;
 const timedOut = "124";
 
 export function openHostConnection(service: string, endpoint: Endpoint, relay: Relay): Connection {
-  const state = { reached: undefined as string | undefined, hasConnected: false, wasChallenged: false };
+  const state = { reached: undefined as string | undefined, hasConnected: false, wasChallenged: false, seconds: 0 };
   let isAuthenticated = false;
 
   const ask: Connection["ask"] = async (request, { milliseconds, bytes }) => {
@@ -38,6 +38,7 @@ export function openHostConnection(service: string, endpoint: Endpoint, relay: R
     // Resolving the name and classifying a failure have their own timeouts.
     const output = await relay(relayCall(service, endpoint, request, isAuthenticated, limits), 3 * seconds);
     if ("reason" in output) return { why: output.reason, skipsRest: true };
+    state.seconds = Number(lineOf(output, "seconds") ?? 0);
     const result = await resultOf(output, request, limits);
     if ("why" in result) return result;
     state.hasConnected = true;

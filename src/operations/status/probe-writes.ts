@@ -67,9 +67,8 @@ async function sendRequest(
   const { sends, gets, milliseconds } = request;
   const [certificate, ...untried] = certificates;
   const connection = service.connectOnHost?.(endpoint) ?? openConnection(endpoint, certificate);
-  const start = performance.now();
   const response = await connection.ask(sends, { milliseconds, bytes: maxResponseBytes.usual });
-  const hasWaited = performance.now() - start >= minSeconds * 1000;
+  const hasWaited = connection.seconds >= minSeconds;
   connection.close();
 
   // A server that requires SASL commits the session, rejects the next request, and may then reset the connection.

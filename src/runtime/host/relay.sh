@@ -8,11 +8,12 @@
 # lines to standard error:
 #
 #   problem TEXT         the request can't be sent
+#   seconds NUMBER       how long the exchange took
 #   reached ADDRESS      the service's IP address
 #   connection OUTCOME   after a failure, or for an empty request; see `connection`
 #   status NUMBER        the exit status of the exchange
 relay() {
-  local problem status=1
+  local problem status=1 start=$SECONDS
   probe_seconds=$3
   problem=$(require_tools timeout cat ${tls:+openssl}) || { echo "problem on the host, $problem" >&2; return; }
   eval "$(deployed_access)"
@@ -27,6 +28,7 @@ relay() {
     status=${PIPESTATUS[1]}
   fi
   {
+    echo "seconds $((SECONDS - start))"
     echo "reached $(address_of "$address" "$probe_seconds")"
     [ "$status" = 0 ] || [ "$status" = 124 ] || echo "connection $(connection "$address" "$port")"
     echo "status $status"

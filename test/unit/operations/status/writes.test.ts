@@ -1,7 +1,13 @@
 // `mesosc status` with ZooKeeper servers that report being healthy, whether or not their writes commit.
 import { createServer, type Socket } from "node:net";
-import { test, type TestContext } from "vitest";
+import { expect, test, type TestContext } from "vitest";
+import type { Endpoint } from "../../../../src/operations/status/connection.ts";
+import { openHostConnection, type Relay } from "../../../../src/operations/status/host-connection.ts";
+import { emptyProbeResult } from "../../../../src/operations/status/probe-result.ts";
+import { probeWrites } from "../../../../src/operations/status/probe-writes.ts";
+import { servicesOf } from "../../../../src/operations/status/service.ts";
 import type { StatusJson } from "../../../../src/operations/status/status-json.ts";
+import { analysisOf } from "../../../helpers/analyze.ts";
 import { mesosc } from "../../../helpers/cli.ts";
 import { temporaryFolder } from "../../../helpers/folder.ts";
 import { unwrapped } from "../../../helpers/status-output.ts";
@@ -100,4 +106,27 @@ test.concurrent("JSON and the metrics distinguish a timeout from an unknown resu
   ]);
   const samples = metrics.results.matchAll(/^mesosc_zookeeper_write_committed.*node="(\w+)".* (\d)$/gm);
   context.expect(Array.from(samples, ([, node, value]) => `${node} ${value}`)).toEqual(["z1 0", "z2 0"]);
+});
+
+test.each<readonly [string, Buffer, string, boolean | null]>([
+  ["a commit", writeResponses.committed, "seconds 0\nstatus 0", true],
+  ["a response, and a connection that stays open", writeResponses.requiresSasl, "seconds 10\nstatus 124", true],
+  ["a timeout", Buffer.of(), "seconds 10\nstatus 124", false],
+  ["an expired session", Buffer.of(), "seconds 7\nstatus 0", false],
+  ["a rejected session", Buffer.of(), "seconds 0\nstatus 0", null],
+  ["a missing tool", Buffer.of(), "problem on the host, openssl is missing", null],
+])("a host reports %s", async (_, stdout, stderr, isCommitted) => {
+  const text = "cluster c { os = debian12 }\nnode z1 at 127.0.92.1\nensemble main on z1";
+  const cluster = analysisOf(text).checked ?? expect.unreachable();
+  const relay: Relay = () => Promise.resolve({ stdout, stderr });
+  const connectOnHost = (endpoint: Endpoint) => openHostConnection("zookeeper", endpoint, relay);
+  const services = servicesOf(cluster).map((service) => ({
+    service: { ...service, connectOnHost },
+    probe: emptyProbeResult,
+    record: service.desired,
+    notKnown: [],
+    changes: [],
+  }));
+  const writes = await probeWrites({ cluster, from: "both", services, problems: [], agents: undefined }, 2000);
+  expect(writes).toMatchObject([{ isCommitted }]);
 });
