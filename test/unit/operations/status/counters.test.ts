@@ -93,6 +93,7 @@ function connectTo({ mntr, srvr, respond: custom }: Case): () => Connection {
     reached: undefined,
     hasConnected: true,
     wasChallenged: false,
+    seconds: 0,
     close: () => undefined,
   });
 }
