@@ -12,15 +12,19 @@ import { analysisOf } from "../../helpers/analyze.ts";
 import { unwrapped } from "../../helpers/status-output.ts";
 
 /** `records` replaces the hosts' /var/lib/mesosc. */
-export async function healthOnHosts(source: string, records = "/nonexistent"): Promise<string> {
-  const { checked: cluster } = analysisOf(source);
-  if (cluster === undefined) throw new Error("the cluster file has errors");
-  const relay: Relay = async (code) => {
+export function localRelay(records = "/nonexistent"): Relay {
+  return async (code) => {
     const shell = spawn("bash", ["-s"]);
     shell.stdin.end(hostScript("relay").replace("/var/lib/mesosc", records) + code);
     const [stdout, stderr] = await Promise.all([buffer(shell.stdout), text(shell.stderr)]);
     return { stdout, stderr };
   };
+}
+
+export async function healthOnHosts(source: string, records?: string): Promise<string> {
+  const { checked: cluster } = analysisOf(source);
+  if (cluster === undefined) throw new Error("the cluster file has errors");
+  const relay = localRelay(records);
   const inSync = { probe: { ...emptyProbeResult, state: "unknown" }, notKnown: [], changes: [] } as const;
   const services = servicesOf(cluster).map((service) => ({ ...inSync, service, record: service.desired }));
   const relays = new Map(cluster.nodes.map((node) => [node, relay]));
