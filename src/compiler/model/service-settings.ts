@@ -4,8 +4,7 @@ import { parseDuration } from "../catalog/types/amount.ts";
 import type { Text } from "../../support/secret.ts";
 import type { LayoutFacts } from "../targets/target.ts";
 import type { Member } from "./cluster.ts";
-import { wordsIn } from "./java/jvm-words.ts";
-import { memoize, memoizeText } from "../../support/memoize.ts";
+import { memoizeText } from "../../support/memoize.ts";
 
 export interface ServiceLimits {
   /** The maximum number of open files. */
@@ -50,20 +49,3 @@ export function jvmArguments({ jvm }: Member): readonly Text[] {
     ...(options?.kind === "list" ? options.items : []),
   ];
 }
-
-/** `-Djute.maxbuffer` in bytes. Start scripts forward variables such as `JAVA_OPTS`, and the last value wins. */
-export function bufferProperty(member: Member): number | undefined {
-  const bytes = Number(bufferOptions(member).at(-1)?.slice(bufferPrefix.length));
-  // Java uses the default if the value isn't a plain number, such as `16M`.
-  return Number.isInteger(bytes) ? bytes : undefined;
-}
-
-const bufferPrefix = "-Djute.maxbuffer=";
-
-/** Cached, because each client reads them. */
-const bufferOptions = memoize((member: Member): readonly string[] =>
-  [...member.environment.map(({ text }) => text), ...jvmArguments(member)]
-    .flatMap(wordsIn)
-    .filter((word) => typeof word === "string")
-    .filter((word) => word.startsWith(bufferPrefix)),
-);

@@ -1,4 +1,5 @@
 // The output of `mesosc export`. `npm run generate` derives its JSON Schema from these types.
+import { heapOf } from "../../compiler/model/java/jvm-limits.ts";
 import { backupOf } from "../../compiler/model/backup.ts";
 import type { Client } from "../../compiler/model/clients/client.ts";
 import {
@@ -13,14 +14,7 @@ import { layoutOf } from "../../compiler/model/layout-of.ts";
 import { jvmArguments, limitsOf, serviceUser } from "../../compiler/model/service-settings.ts";
 import { clientRecords } from "../../compiler/record/client-records.ts";
 import type { ClientRecord } from "../../compiler/record/record.ts";
-import {
-  defaultOptions,
-  environmentJson,
-  heapBytes,
-  publicJvmArgument,
-  publicText,
-  setOptions,
-} from "./export-values.ts";
+import { defaultOptions, environmentJson, publicJvmArgument, publicText, setOptions } from "./export-values.ts";
 
 /** A cluster after its includes, variables, patterns and defaults are resolved. Secrets are placeholders such as `(secret env:NAME)`. */
 export interface ExportJson {
@@ -181,7 +175,7 @@ function serviceJson(member: Member, cluster: Cluster): ServiceJson | undefined 
     user: serviceUser(member, layout),
     tls: featureOf(member, "tls") !== undefined,
     metrics: featureOf(member, "metrics") !== undefined,
-    heapBytes: heapBytes(member) ?? null,
+    heapBytes: heapOf(member)?.bytes ?? null,
     jvm: jvmArguments(member).map(publicJvmArgument),
     limits: { openFiles, restart, restartDelaySeconds, stopTimeoutSeconds },
     backup:

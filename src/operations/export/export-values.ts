@@ -117,10 +117,3 @@ export function publicJvmArgument(argument: Text): string {
 function jvmWords(member: Member): readonly string[] {
   return jvmCommandLine(member).flatMap(({ word }) => mask(word).split(/\s+/));
 }
-
-/** The last option that sets the heap applies. Undefined if there is none, or if a secret could hide it. */
-export function heapBytes(member: Member): number | undefined {
-  const last = jvmWords(member).findLast((word) => /^(?:-Xmx|-XX:MaxHeapSize=|\(secret)/.test(word));
-  const bytes = Number(parseAssignment(last ?? "")?.value);
-  return Number.isInteger(bytes) ? bytes : undefined;
-}

@@ -2,9 +2,8 @@
 import { clockSkewed, memoryInsufficient, platformMismatch } from "./codes.ts";
 import type { Member, Node } from "../../compiler/model/cluster.ts";
 import { applies } from "../../compiler/model/conditions.ts";
-import { findMaxHeap } from "../../readers/records/compare-values.ts";
+import { heapOf } from "../../compiler/model/java/jvm-limits.ts";
 import { daemonTitle } from "../../compiler/model/role-title.ts";
-import { jvmArguments } from "../../compiler/model/service-settings.ts";
 import { settingSpan } from "../../compiler/model/spans.ts";
 import type { Cgroups, CgroupsLimit } from "../../compiler/targets/target.ts";
 import { failure, type Requirement, type ServiceContext, type ServiceRequirement } from "./requirement.ts";
@@ -42,12 +41,17 @@ export function systemRequirements(node: Node, services: readonly ServiceContext
   ];
 }
 
+/** A small data set may never fill the start script's default heap, so that doesn't count. */
+function configuredMegabytes(member: Member): number {
+  const heap = heapOf(member);
+  return heap?.source === undefined ? 0 : heap.bytes / 2 ** 20;
+}
+
 function memoryRequirement(members: readonly Member[]): readonly Requirement[] {
-  const heapOf = (member: Member): number => findMaxHeap(jvmArguments(member).map(String)) ?? 0;
-  const [largest] = members.toSorted((left, right) => heapOf(right) - heapOf(left));
-  const total = Math.ceil(members.reduce((sum, member) => sum + heapOf(member), 0));
+  const [largest] = members.toSorted((left, right) => configuredMegabytes(right) - configuredMegabytes(left));
+  const total = Math.ceil(members.reduce((sum, member) => sum + configuredMegabytes(member), 0));
   if (largest === undefined || total === 0) return [];
-  const subject = total > Math.ceil(heapOf(largest)) ? "the heaps add up to" : "the heap is";
+  const subject = total > Math.ceil(configuredMegabytes(largest)) ? "the heaps add up to" : "the heap is";
   const message = `${subject} ${total} MB, but the host has {detail} of memory`;
   const less = failure(memoryInsufficient, false, message, "reduce `jvm { heap }`, or add memory");
   const span = settingSpan(largest.jvm.get("heap") ?? largest.jvm.get("options"), largest.role);

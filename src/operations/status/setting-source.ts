@@ -1,6 +1,7 @@
 // Finds the source of a service's setting: a location in the cluster file, or a default.
 import type { Member, Setting, Origin } from "../../compiler/model/cluster.ts";
-import { findMaxHeap } from "../../readers/records/compare-values.ts";
+import { findHeap } from "../../compiler/model/java/jvm-limits.ts";
+import { isList } from "../../compiler/record/value.ts";
 import type { Change } from "../../readers/records/compare-settings.ts";
 import type { ServiceRecord } from "../../compiler/record/record.ts";
 import type { Span } from "../../compiler/text/source.ts";
@@ -34,7 +35,10 @@ export function sourceOf(member: Member, desired: ServiceRecord, { kind, name, b
       return span === undefined ? ownDefault : { span };
     }
     case "jvm": {
-      const isAboutHeap = findMaxHeap(before) !== findMaxHeap(after) && jvm.has("heap");
+      const [from, to] = [before, after].map((words) =>
+        words && isList(words) ? findHeap(words.map(String)) : undefined,
+      );
+      const isAboutHeap = from !== to && jvm.has("heap");
       return ofSetting(jvm.get(isAboutHeap ? "heap" : "options"));
     }
     case "account":

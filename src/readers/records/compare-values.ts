@@ -89,12 +89,6 @@ export function normalizeMemoryFlags(words: readonly RecordText[]): readonly Rec
   return [...memory.sort(), ...others];
 }
 
-/** The maximum heap that JVM arguments set, in megabytes. */
-export function findMaxHeap(words: RecordValue | undefined): number | undefined {
-  if (words === undefined || !isList(words)) return undefined;
-  return words.map((word) => parseMemoryFlag(String(word))).findLast((memory) => memory?.name === "-Xmx")?.megabytes;
-}
-
 const memoryFlag = /^(-Xm[nsx])(\d+)([kmg])$/i;
 const kilobytesPerUnit: Readonly<Record<string, number>> = { k: 1, m: 1024, g: 1024 * 1024 };
 

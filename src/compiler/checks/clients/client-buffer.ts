@@ -2,7 +2,7 @@
 import { advise, assignment, either, removal } from "../../diagnostics/advice.ts";
 import { effectiveValue, numericValue } from "../../model/member-settings.ts";
 import { mayHideProperty } from "../../model/option-values.ts";
-import { bufferProperty } from "../../model/service-settings.ts";
+import { maxBufferOf } from "../../model/java/jvm-limits.ts";
 import { declareCheck, type Finding } from "../check.ts";
 import { inEachSession, ownerOf, relatedSetting, type Session } from "./client-sessions.ts";
 
@@ -35,7 +35,7 @@ function* differentBuffer({ client, zk: { maxBuffer }, ensemble, product }: Sess
   // ZooKeeper's default is one byte less than 1MB.
   const limit = ensemble.members
     .filter((member) => !mayHideProperty(member, "jute.maxbuffer"))
-    .flatMap((member) => bufferProperty(member) ?? numericValue(effectiveValue(member, "jute.maxbuffer")) ?? [])
+    .flatMap((member) => maxBufferOf(member) ?? numericValue(effectiveValue(member, "jute.maxbuffer")) ?? [])
     .find((bytes) => Math.abs(bytes - value) > 1);
   if (limit === undefined) return;
   const words =

@@ -2,10 +2,8 @@
 import { parseSize } from "../../catalog/types/amount.ts";
 import { advise, assignment, removal, type Help } from "../../diagnostics/advice.ts";
 import type { Member, Setting } from "../../model/cluster.ts";
-import { effectiveAssignments, jvmCommandLine, scriptVariableOf } from "../../model/java/jvm-command-line.ts";
-import { hasKnownEffect } from "../../model/java/jvm-words.ts";
-import { layoutOf } from "../../model/layout-of.ts";
-import { jvmArguments } from "../../model/service-settings.ts";
+import { scriptVariableOf } from "../../model/java/jvm-command-line.ts";
+import { heapOf, type Heap } from "../../model/java/jvm-limits.ts";
 import { effectiveDirective } from "../../model/unit-directives.ts";
 import type { Span } from "../../text/source.ts";
 import { declareRoleCheck, type Finding } from "../check.ts";
@@ -26,7 +24,8 @@ ensemble main on m[1..3] { jvm { heap = 4GB }  service { MemoryMax = 4GB } }
   *checkRole({ members }) {
     for (const member of members) {
       const limits = member.service.size === 0 ? [] : limitsOf(member);
-      const heap = limits.length === 0 ? undefined : heapOf(member);
+      // Java raises its default maximum to the initial size.
+      const heap = limits.length === 0 ? undefined : (heapOf(member) ?? heapOf(member, "InitialHeapSize"));
       if (heap === undefined) continue;
       // The soft limit comes before a colon.
       const limit = limits.find(({ text }) => (parseSize(`${text.split(":")[0]}B`) ?? Infinity) <= heap.bytes);
@@ -75,29 +74,6 @@ function enoughMegabytes(heapBytes: number): number {
 function limitsOf(member: Member): readonly Setting[] {
   const hardLimit = effectiveDirective(member, "MemoryMax") === undefined ? "MemoryLimit" : "MemoryMax";
   return [hardLimit, "LimitAS", "LimitDATA", "MemoryHigh"].flatMap((name) => effectiveDirective(member, name) ?? []);
-}
-
-interface Heap {
-  readonly bytes: number;
-  /** The setting or variable, in backticks. Undefined for a default. */
-  readonly source: string | undefined;
-}
-
-/** Undefined if it is unknown, or if Java chooses it, which it does with regard to the limit. */
-function heapOf(member: Member): Heap | undefined {
-  const options = jvmCommandLine(member);
-  const usesFallback = jvmArguments(member).length === 0 && scriptVariableOf(member) === undefined;
-  const fallback = usesFallback ? (layoutOf(member)?.fallbackJvmWords ?? []) : [];
-  const effective = effectiveAssignments([
-    ...options,
-    ...fallback.map((word) => ({ word, source: "the start script", span: undefined })),
-  ]);
-  // Java raises its default maximum to the initial size.
-  const option = effective.get("MaxHeapSize") ?? effective.get("InitialHeapSize");
-  const bytes = Number(option?.value);
-  if (option === undefined || Number.isNaN(bytes)) return undefined;
-  if (option.span !== undefined) return { bytes, source: option.source };
-  return options.every(({ word }) => hasKnownEffect(word)) ? { bytes, source: undefined } : undefined;
 }
 
 function helpFor(member: Member, name: string, { bytes, source }: Heap): Help {

@@ -6,9 +6,8 @@ import { findViolations } from "./comparisons.ts";
 import { settingSpan } from "../../model/spans.ts";
 import { sectionsOf } from "../../link/values/language-settings.ts";
 import { settingOf, type Cluster } from "../../model/cluster.ts";
-import { numericValue } from "../../model/member-settings.ts";
 import { mayHideProperty } from "../../model/option-values.ts";
-import { bufferProperty } from "../../model/service-settings.ts";
+import { maxBufferOf } from "../../model/java/jvm-limits.ts";
 import { usesEnsemble } from "../../model/clients/zk-uses.ts";
 import { spellName } from "../../diagnostics/spell.ts";
 
@@ -60,7 +59,7 @@ function* smallerBuffers(cluster: Cluster): Iterable<Finding> {
   for (const ensemble of cluster.ensembles) {
     const limits = ensemble.members.flatMap((member) => {
       const setting = settingOf(member, property);
-      const bytes = numericValue(setting?.value) ?? bufferProperty(member);
+      const bytes = maxBufferOf(member);
       return bytes === undefined ? [] : { setting, bytes };
     });
     const [largest] = limits.sort((left, right) => right.bytes - left.bytes);
@@ -70,7 +69,7 @@ function* smallerBuffers(cluster: Cluster): Iterable<Finding> {
       if (
         !usesEnsemble(role, ensemble, cluster) ||
         role.members.every(
-          (member) => mayHideProperty(member, property) || (bufferProperty(member) ?? largestDefault) >= bytes,
+          (member) => mayHideProperty(member, property) || (maxBufferOf(member) ?? largestDefault) >= bytes,
         )
       )
         continue;

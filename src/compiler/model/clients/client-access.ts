@@ -10,9 +10,8 @@ import {
 import { findClientEndpoint, isTlsOnly } from "./client-endpoint.ts";
 import { clientTlsOf, type ClientTls } from "./client-tls.ts";
 import { supportsTls } from "./product-abilities.ts";
-import { featureOf, settingOf, type Cluster, type Ensemble, type EnsembleServer, type Member } from "../cluster.ts";
-import { numericValue } from "../member-settings.ts";
-import { bufferProperty } from "../service-settings.ts";
+import { featureOf, type Cluster, type Ensemble, type EnsembleServer, type Member } from "../cluster.ts";
+import { maxBufferOf } from "../java/jvm-limits.ts";
 
 export interface ClientAccess extends ClientTls, ClientCredentials {
   /** The ensemble or alias that the client names. */
@@ -65,7 +64,7 @@ export function ensembleAccess(
   // Only `tls = true` makes an optional TLS port the default. A manually configured port does not.
   const prefersTls = hasIssuedCertificates && supportsTls(request.product, request.version);
   const tls = request.tls ?? (prefersTls || requiresTls(votingMembers, requiredSchemes));
-  const [serverMaxBuffer] = votingMembers.flatMap((member) => readMaxBuffer(member) ?? []);
+  const [serverMaxBuffer] = votingMembers.flatMap((member) => maxBufferOf(member) ?? []);
   return {
     ensemble,
     original,
@@ -89,9 +88,4 @@ function servesIssuedCertificate(member: Member): boolean {
 function requiresTls(members: readonly Member[], requiredSchemes: readonly string[]): boolean {
   const requiresClientCertificate = requiredSchemes.length === 1 && requiredSchemes[0] === "x509";
   return members.some(isTlsOnly) || requiresClientCertificate;
-}
-
-/** `jute.maxbuffer` can be set among the JVM's arguments, or as an option. */
-function readMaxBuffer(member: Member): number | undefined {
-  return bufferProperty(member) ?? numericValue(settingOf(member, "jute.maxbuffer")?.value);
 }

@@ -1,7 +1,7 @@
 // The alerts for the conditions that `mesosc status` finds in the counters of ZooKeeper servers, with the same thresholds.
 import type { Member } from "../../../compiler/model/cluster.ts";
 import { effectiveValue, numericValue } from "../../../compiler/model/member-settings.ts";
-import { bufferProperty } from "../../../compiler/model/service-settings.ts";
+import { maxBufferOf } from "../../../compiler/model/java/jvm-limits.ts";
 import * as codes from "../counters/codes.ts";
 import type { CounterThresholds, LoadSeries } from "../../../compiler/targets/target.ts";
 import {
@@ -129,7 +129,7 @@ function queryResponses(endpoint: Endpoint): string {
   const { scope, thresholds } = endpoint;
   const option = scope.role.target.status.counters?.responseLimit ?? "";
   const findThreshold = (member: Member): number => {
-    const limit = bufferProperty(member) ?? numericValue(effectiveValue(member, option)) ?? Infinity;
+    const limit = maxBufferOf(member) ?? numericValue(effectiveValue(member, option)) ?? Infinity;
     return Math.ceil((limit * thresholds.responsePercent) / 100);
   };
   return perThreshold(scope.role.members, findThreshold, (members, threshold) => {
