@@ -107,18 +107,20 @@ messages:
     cause: the state in ZooKeeper has instances but no framework ID, because only the ID was deleted
     absentIn: *versions-without-message
     help: >-
-      If the masters still list the framework, its tasks are running: restore its ID with Marathon's storage tool. If it
-      was removed, its tasks are lost. Stop all Marathon instances, delete `state/instance` and `state/framework-id`
-      under Marathon's path in ZooKeeper, and start the instances. Marathon relaunches its apps
+      If the masters still list the framework, its tasks are running: restore its ID with Marathon's storage tool
+    recovery: >-
+      If the masters have removed the framework, its tasks are lost. Stop all Marathon instances, delete `state/instance`
+      and `state/framework-id` under Marathon's path in ZooKeeper, and start the instances. Marathon relaunches its apps
 
   - text: Refusing to allow creation of a new Framework ID
     since: 1.5.12
     absentIn: *versions-without-message
     cause: the state in ZooKeeper has instances but no framework ID, because only the ID was deleted
     help: >-
-      If the masters still list the framework, its tasks are running: restore its ID with Marathon's storage tool. If it
-      was removed, its tasks are lost. Stop all Marathon instances, delete `state/instance` and `state/framework-id`
-      under Marathon's path in ZooKeeper, and start the instances. Marathon relaunches its apps
+      If the masters still list the framework, its tasks are running: restore its ID with Marathon's storage tool
+    recovery: >-
+      If the masters have removed the framework, its tasks are lost. Stop all Marathon instances, delete `state/instance`
+      and `state/framework-id` under Marathon's path in ZooKeeper, and start the instances. Marathon relaunches its apps
 
   - text: The HTTP credentials must be specified in the form of 'user:password'.
     since: 0.8.2
@@ -224,7 +226,8 @@ messages:
     absentIn: [1.5.0, 1.5.1, 1.5.1.1, 1.5.1.2]
     cause: a migration of Marathon's state was interrupted, or another instance is running one
     codes: [upgrade-unsafe]
-    help: >-
+    help: Check whether another instance is running, and wait until it has finished the migration
+    recovery: >-
       If no other instance is running, delete `state/migration-in-progress` under Marathon's path in ZooKeeper, and
       start Marathon
     until: 1.10.26
@@ -356,8 +359,10 @@ messages:
     absentIn: [1.5.12, 1.5.13, 1.5.14, 1.5.15, 1.6.564, 1.6.567, 1.6.590]
     cause: the masters rejected Marathon, or libmesos reported another error
     codes: [requirement-unmet, credentials-mismatch]
-    help: >-
-      The preceding line gives the reason. Delete the ID only if the masters reject it, because Marathon would lose
+    general: true
+    help: The preceding line gives the reason
+    recovery: >-
+      Delete the ID only if the masters reject it, because Marathon would lose
       track of all its tasks. Since 1.4.0, the ID is in `state/framework-id`
 
   - text: … is not a valid metric name

@@ -602,8 +602,9 @@ messages:
   - text: Agent asked to shut down by … because '…'
     since: 1.0.0
     cause: a master rejects this agent, for the reason at the end of the line
-    help: >-
-      Fix the cause, and restart the agent. Since 1.5.0, an agent that has a different address or was marked as gone
+    help: Fix the cause, and restart the agent
+    recovery: >-
+      Since 1.5.0, an agent that has a different address or was marked as gone
       must start as a new agent: remove `meta/slaves/latest` in its `work_dir`
 
   - text: Timed out getting docker version
@@ -772,9 +773,8 @@ messages:
 
   - text: "Failed to perform recovery: …"
     cause: the agent can't recover its previous executors and tasks, or Docker doesn't respond
-    help: >-
-      The rest of the line gives the reason. The following lines explain how to start as a new agent, which loses the
-      running tasks
+    help: Correct the problem that the rest of the line names, and restart the agent
+    recovery: The following lines explain how to start as a new agent, which loses the running tasks
 
   - text: "Failed to perform recovery: …"
     clues: ["docker ps", "ps -a", "Docker daemon"]

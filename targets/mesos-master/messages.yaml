@@ -501,6 +501,10 @@ messages:
   - text: Replica in EMPTY status
     cause: >-
       the masters are waiting for more masters to start: initializing the registry requires 2 × `quorum` − 1 of them
+    requires:
+      that: no-leader
+      otherwise: this master hasn't received the registry from the other masters
+      help: Check that it can reach the other masters, and that it has the same `quorum` and `zk`
     codes: [quorum-wrong]
     help: If a majority of the masters has lost its log, see `mesosc explain restore-masters`
 
@@ -875,6 +879,10 @@ messages:
       --path=<PATH>)?
     since: 0.21.0
     cause: "`log_auto_initialize` is false, and no master has a registry yet"
+    requires:
+      that: no-leader
+      otherwise: this master hasn't received the registry from the other masters
+      help: Check that it can reach the other masters, and that it has the same `quorum` and `zk`
     help: >-
       Stop the masters, run `mesos-log initialize --path=WORK_DIR/replicated_log` on each as the service user, and start
       them. Alternatively, remove the option

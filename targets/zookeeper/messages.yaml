@@ -9,6 +9,31 @@ definitions:
     If the data is damaged or lost, and the other servers have a healthy majority, run
     `mesosc apply --set resync=NODE:SERVICE`. If no healthy majority is left, run `mesosc restore`. For the
     steps, run `mesosc explain resync` or `mesosc explain restore`
+  - &if-majority-new
+    that: majority-new
+    otherwise: this server has accepted a later epoch than the leader's, so it refuses to follow that leader
+    help: >-
+      Its data may be newer than the leader's, so copy its data directory before you change anything. Check whether the
+      other servers have lost their data, and whether this server's `version-2/acceptedEpoch` was edited or copied from
+      another host
+  - &if-no-leader
+    that: no-leader
+    otherwise: the connection between this server and the leader loses or delays packets, or this server is too slow
+    help: >-
+      Check the network between the two hosts, also with large packets (`ping -M do -s 1472 HOST`). Check this server for
+      long pauses and a slow disk. If it needs more time to copy the data, raise `initLimit`
+  - &if-no-leader-after-sync
+    that: no-leader
+    otherwise: the connection between this server and the leader loses or delays packets
+    help: >-
+      If the other servers log this too, check the leader for long pauses and a slow disk. Otherwise, check the network
+      between the two hosts, also with large packets (`ping -M do -s 1472 HOST`)
+  - &if-cut-off
+    that: cut-off
+    otherwise: the leader had failed or was overloaded when this server tried to connect
+    help: >-
+      Check the server that the message names for a crash, a full heap and long pauses. If it has been healthy, check
+      that its peer port (2888) is reachable
 
 messages:
   - text: … file is missing
@@ -550,10 +575,12 @@ messages:
   - text: connectToLeader exceeded on retries
     since: 3.6.0
     cause: the server cannot reach the leader's peer port
+    requires: *if-cut-off
     codes: [address-loopback, port-clash]
 
   - text: Leaders epoch, … is less than accepted epoch, …
     cause: new servers have elected a leader that does not have the ensemble's data
+    requires: *if-majority-new
     codes: [majority-new]
 
   - text: Timeout while waiting for epoch from quorum
@@ -879,7 +906,8 @@ messages:
     codes: [zk-mismatch]
     help: >-
       The error stops once the server has caught up. If it persists, the server has lost data or has an old
-      copy of it, or isn't in the same ensemble as the client's other servers. Restore the data, or restart the clients
+      copy of it, or isn't in the same ensemble as the client's other servers. Compare the servers' last
+      transactions with `mesosc status --node NODE`. If they agree, restart the client
 
   - text: >-
       Refusing session(…) request for client … as it has seen zxid … our last zxid is … client must try another server
@@ -888,7 +916,8 @@ messages:
     codes: [zk-mismatch]
     help: >-
       The error stops once the server has caught up. If it persists, the server has lost data or has an old
-      copy of it, or isn't in the same ensemble as the client's other servers. Restore the data, or restart the clients
+      copy of it, or isn't in the same ensemble as the client's other servers. Compare the servers' last
+      transactions with `mesosc status --node NODE`. If they agree, restart the client
 
   - text: Exception when following the leader
     inconclusive: true
@@ -899,6 +928,7 @@ messages:
   - text: Exception when following the leader
     clues: ["Read timed out … registerWithLeader", "Read timed out … syncWithLeader"]
     cause: the follower connected to the leader, but the leader didn't register it or send its data within `initLimit`
+    requires: *if-no-leader
     codes: [zk-timing]
     help: >-
       If the trace contains `syncWithLeader`, raise `initLimit` or reduce the size of the data. With
@@ -908,12 +938,14 @@ messages:
   - text: Exception when following the leader
     clues: ["Read timed out … followLeader"]
     cause: the follower had synced, but then received nothing from the leader within `syncLimit`
+    requires: *if-no-leader-after-sync
     codes: [zk-timing]
     help: Check the leader for long garbage collection pauses and slow disk writes, or raise `syncLimit`
 
   - text: Exception when following the leader
     clues: ["connectToLeader", "Connection refused"]
     cause: the follower can't connect to the leader's peer port
+    requires: *if-cut-off
     codes: [address-loopback]
     help: >-
       Open the peer port (2888) between the servers, and check that the leader's own `server.N` address doesn't resolve
@@ -1116,6 +1148,7 @@ messages:
   - text: Unexpected exception, tries=…, connecting to …
     alsoAfter: election
     cause: the follower can't reach the leader's peer port (2888)
+    requires: *if-cut-off
     codes: [address-loopback]
     help: Open the port between the servers. The leader must not listen on a loopback address
 
@@ -1418,8 +1451,9 @@ messages:
     recovery: *resync
 
   - text: problem reading snap file …
-    cause: a snapshot is corrupt or incomplete, so ZooKeeper tries the previous one
-    help: If the server starts, delete the file
+    general: true
+    cause: a snapshot is corrupt, incomplete or unreadable, so ZooKeeper tries the previous one
+    help: Keep the file unless the exception that follows shows that it is corrupt
     recovery: *resync
 
   - text: mismatching magic headers … != …
@@ -1503,6 +1537,7 @@ messages:
   - text: Exception when observing the leader
     clues: ["Read timed out … registerWithLeader", "Read timed out … syncWithLeader"]
     cause: the observer connected to the leader, but the leader didn't register it or send its data within `initLimit`
+    requires: *if-no-leader
     codes: [zk-timing]
     help: >-
       If the trace contains `syncWithLeader`, raise `initLimit` or reduce the size of the data. With
@@ -1512,12 +1547,14 @@ messages:
   - text: Exception when observing the leader
     clues: ["Read timed out … observeLeader"]
     cause: the observer had synced, but then received nothing from the leader within `syncLimit`
+    requires: *if-no-leader-after-sync
     codes: [zk-timing]
     help: Check the leader for long garbage collection pauses and slow disk writes, or raise `syncLimit`
 
   - text: Exception when observing the leader
     clues: ["connectToLeader", "Connection refused"]
     cause: the observer can't connect to the leader's peer port
+    requires: *if-cut-off
     codes: [address-loopback]
     help: >-
       Open the peer port (2888) between the servers, and check that the leader's own `server.N` address doesn't resolve
@@ -1574,11 +1611,13 @@ messages:
     since: 3.5.1
     until: 3.5.10
     cause: the server cannot reach the leader's peer port
+    requires: *if-cut-off
     codes: [address-loopback, port-clash]
 
   - text: Unexpected exception, retries exceeded. tries=…, remaining init limit=…, connecting to …
     since: 3.5.1
     cause: the follower can't reach the leader's peer port (2888)
+    requires: *if-cut-off
     codes: [address-loopback]
     help: Open the port between the servers. The leader must not listen on a loopback address
 
@@ -1612,6 +1651,7 @@ messages:
 
   - text: Proposed leader epoch … is less than our accepted epoch …
     cause: new servers have elected a leader that does not have the ensemble's data
+    requires: *if-majority-new
     codes: [majority-new]
 
   - text: "Follower is ahead of the leader, leader summary: … (current epoch), … (last zxid)"
@@ -2068,11 +2108,13 @@ messages:
   - text: "First digest mismatch on txn: …"
     since: 3.6.0
     cause: this server's data has diverged from the leader's
+    help: Check which other servers log it. If most of them do, the leader's data is the one that differs
     recovery: *resync
 
   - text: Digests are not matching. Value is Zxid.
     since: 3.6.0
     cause: this server's data has diverged from the leader's
+    help: Check which other servers log it. If most of them do, the leader's data is the one that differs
     recovery: *resync
 
   - text: Unsupported Txn with type=…
@@ -2707,8 +2749,9 @@ messages:
   - text: "java.security.cert.CertificateExpiredException: NotAfter: …"
     cause: a certificate has expired, according to this host's clock
     help: >-
-      Run `mesosc certs`, or renew your own certificate, and run `mesosc apply`, with `--set full_restart=zookeeper` if
-      the servers reject each other. If it shouldn't have expired, correct the host's clock
+      Run `mesosc certs`, or renew your own certificate, and run
+      `mesosc apply --set full_restart=zookeeper --allow downtime`. If the certificate is a client's, only give that
+      client the new one. If it shouldn't have expired, correct the host's clock
 
   - text: "java.security.cert.CertificateNotYetValidException: NotBefore: …"
     cause: a certificate isn't valid yet, because this host's clock is behind, or the issuer's was ahead
@@ -2726,8 +2769,9 @@ messages:
   - text: "Received fatal alert: certificate_expired"
     cause: the peer considers this side's certificate expired
     help: >-
-      Run `mesosc certs`, or renew your own certificate, and run `mesosc apply`, with `--set full_restart=zookeeper` if
-      the servers reject each other. If it shouldn't have expired, correct the host's clock
+      Run `mesosc certs`, or renew your own certificate, and run
+      `mesosc apply --set full_restart=zookeeper --allow downtime`. If the certificate is a client's, only give that
+      client the new one. If it shouldn't have expired, correct the host's clock
 
   - text: "java: command not found"
     cause: Java isn't installed, or isn't at the path that the service uses

@@ -172,15 +172,16 @@ for (const includesCa of [false, true]) {
       await sleep(expiry + 1000 - Date.now());
       assert.isEmpty(await readTrees(run.lab, run.servers), "a client accepts an expired certificate");
       const status = await checkout.run('mesosc status --ssh --ssh-config "$SSH_CONFIG"');
-      assert.match(unwrapped(status.output), /certificate .* expired on .*; run `mesosc certs`, then `mesosc apply`/);
+      const advice = /expired on .*; run `(mesosc certs[^`]*)`.* `(mesosc apply[^`]*)`/.exec(unwrapped(status.output));
+      const [, certs = "", apply = ""] = advice ?? assert.fail(status.output);
       assert.notInclude(status.output, "mesosc restore");
 
-      await issue(checkout, includesCa ? "--new-ca" : "");
+      await outputOf(checkout, certs);
       assert.include(await outputOf(checkout, "mesosc plan"), "full_restart=zookeeper");
       updateClient(run);
       await assertRefuses(run, withTls, run.servers, updated);
       assert.include(run.rollouts.at(-1)?.output, "mesosc certs");
-      assertSucceeded(await checkout.rollOut(withTls, `${updated} --set full_restart=zookeeper`));
+      await outputOf(checkout, `${apply} --yes --ssh-config "$SSH_CONFIG"`);
       await assertComplete(run);
     },
   );

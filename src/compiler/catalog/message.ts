@@ -2,6 +2,23 @@
 import type { Distinct, NonEmptyString } from "./data-types.ts";
 import type { VersionRange } from "./version.ts";
 
+/**
+ * A fact about the cluster that a log line can't show.
+ * - `majority-new`: a majority of the voters has joined after the member that logs the message.
+ * - `no-leader`: the other members have no healthy leader either.
+ * - `cut-off`: the member waits to join the other members, which are all healthy.
+ */
+export type Precondition = "majority-new" | "no-leader" | "cut-off";
+
+/** What must be true for a cause, and what the message means if it is false. */
+export interface CauseRequirement {
+  readonly that: Precondition;
+  /** The other cause, in one sentence. */
+  readonly otherwise: NonEmptyString;
+  /** The remedy unless the precondition was observed. It must not delete data. */
+  readonly help: NonEmptyString;
+}
+
 /** An entry in targets/<target>/messages.json. */
 export interface MessageFacts extends VersionRange {
   /** The message as the daemon prints it. `…` matches any string. */
@@ -16,6 +33,8 @@ export interface MessageFacts extends VersionRange {
   readonly needsClue?: true;
   /** The cause, in one sentence. */
   readonly cause: NonEmptyString;
+  /** A diagnosis states the cause and its remedy only if it has observed this. If that is unknown, it lists both causes. */
+  readonly requires?: CauseRequirement;
   /** The message is routine, or only accompanies another error, so a diagnosis never names it as the cause. */
   readonly inconclusive?: true;
   /**
@@ -42,6 +61,9 @@ export interface MessageFacts extends VersionRange {
   readonly prevented?: NonEmptyString;
   /** How to fix the problem, in complete sentences without the final period. */
   readonly help?: NonEmptyString;
-  /** How to get damaged or lost data back, in the same form as `help`. Many messages share one procedure. */
+  /**
+   * A procedure that deletes or replaces data, although the message doesn't prove that this is necessary. It has the same form as
+   * `help`, but only `explain` prints it.
+   */
   readonly recovery?: NonEmptyString;
 }

@@ -1,5 +1,5 @@
 // Finds the documented messages that log lines contain literally.
-import type { MessageFacts } from "../../compiler/catalog/message.ts";
+import type { MessageFacts, Precondition } from "../../compiler/catalog/message.ts";
 import { inVersionRange, type Version } from "../../compiler/catalog/version.ts";
 import type { DaemonTarget } from "../../compiler/targets/target.ts";
 import { groupBy } from "../../support/group-by.ts";
@@ -10,11 +10,15 @@ export interface LogMessage {
   readonly facts: MessageFacts;
 }
 
+/** Whether each precondition holds. Undefined if that is unknown. */
+export type Observations = Readonly<Partial<Record<Precondition, boolean | undefined>>>;
+
 /** What is known besides the log. */
 export interface Circumstances {
   readonly version?: Version | undefined;
   /** The exit status. By default, it is read from the lines. */
   readonly status?: number | undefined;
+  readonly observed?: Observations;
 }
 
 export interface KnownMessage {
@@ -32,6 +36,15 @@ export function firstKnownMessage(
   const found = knownMessages(lines, daemon, circumstances);
   const specific = found.filter(({ facts }) => facts.general === undefined);
   return specific.find(({ facts }) => facts.help !== undefined) ?? specific[0] ?? found[0];
+}
+
+/** The messages that a line contains, longest first. `context` is searched for clues. `status` and `explain` both start here. */
+export function matchLine(line: string, messages: readonly LogMessage[], context = line): readonly LogMessage[] {
+  const literal = messages.filter(
+    ({ facts }) => contains(line, facts.text) && (facts.needsClue !== true || hasClue(facts, context)),
+  );
+  const longestFirst = literal.toSorted((left, right) => right.facts.text.length - left.facts.text.length);
+  return likelyCauses(longestFirst, context);
 }
 
 /** Every message that one of the lines contains, whether or not it shows a cause. */
@@ -52,7 +65,7 @@ export function exitByDesign(
 function knownMessages(
   lines: readonly string[],
   daemon: DaemonTarget,
-  { version, status = statusIn(lines.join("\n")) }: Circumstances,
+  { version, status = statusIn(lines.join("\n")), observed = {} }: Circumstances,
 ): readonly KnownMessage[] {
   const text = [...lines, status === undefined ? "" : `exit code ${status}`].join("\n");
   const isCurrent = (facts: MessageFacts): boolean => version === undefined || inVersionRange(facts, version);
@@ -64,16 +77,29 @@ function knownMessages(
     ({ facts }) => fitsStatus(facts) && (facts.clues === undefined || hasClue(facts, text)),
   );
   const found = lines.flatMap((line) => {
-    const literal = possible.filter(({ facts }) => contains(line, facts.text));
-    const longestFirst = literal.toSorted((left, right) => right.facts.text.length - left.facts.text.length);
-    const likely = likelyCauses(longestFirst, text).flatMap(({ facts }) => (facts.inconclusive ? [] : facts));
+    const likely = matchLine(line, possible, text).flatMap(({ facts }) => (facts.inconclusive ? [] : facts));
     return [...groupBy(likely, (facts) => facts.text).values()].map((causes) => {
       // The installed version can differ from the declared one, so the version only chooses between causes.
       const current = causes.filter(isCurrent);
-      return { line, facts: anyOf(current.length > 0 ? current : causes) };
+      const candidates = current.length > 0 ? current : causes;
+      return { line, facts: anyOf(candidates.map((facts) => reconcile(facts, observed))) };
     });
   });
   return ofStatus === undefined ? found : [...found, { line: null, facts: ofStatus }];
+}
+
+/** The causes that agree with the observations: the message's own, the alternative in its `requires`, or both. */
+export function possibleCauses(facts: MessageFacts, observed: Observations = {}): readonly MessageFacts[] {
+  const { requires, codes: _codes, recovery: _recovery, prevented: _prevented, ...shared } = facts;
+  if (requires === undefined || observed[requires.that] === true) return [facts];
+  const alternative = { ...shared, cause: requires.otherwise, help: requires.help };
+  return observed[requires.that] === false ? [alternative] : [facts, alternative];
+}
+
+/** Lists the possible causes, with the remedy of the last one, which is safe for both. */
+function reconcile(facts: MessageFacts, observed: Observations): MessageFacts {
+  const causes = possibleCauses(facts, observed);
+  return { ...(causes.at(-1) ?? facts), cause: anyOf(causes).cause };
 }
 
 /** Lists the causes that nothing distinguishes. */
@@ -86,7 +112,7 @@ function anyOf(causes: readonly MessageFacts[]): MessageFacts {
 }
 
 /** The exit status in a message of systemd or of a generated SysV script. */
-function statusIn(text: string): number | undefined {
+export function statusIn(text: string): number | undefined {
   const [, status] = /(?:code=exited, status=| ended with status )(\d+)/.exec(text) ?? [];
   return status === undefined ? undefined : Number(status);
 }
@@ -121,9 +147,25 @@ export function contains(line: string, message: string): boolean {
   // Very short messages would match unrelated lines.
   if (parts.join("").length < 10) return false;
   let at = 0;
-  return parts.every((part) => {
+  const hasAllParts = parts.every((part) => {
     const found = line.indexOf(part, at);
     at = found + part.length;
     return found >= 0;
   });
+  return hasAllParts && agreesOnCodes(line, message);
+}
+
+/** Matches the values in `status=203`, `exit code 101`, `errno=-2`, `code=exited` and `404 Not Found`. */
+const statusCode =
+  /(?<=(?:status|code|errno|error|signal|response)[ =:]{1,3})-?\d+|(?<=code ?= ?)[a-z]+|\b[45]\d\d(?= [a-z])/g;
+
+/** Whether the line has every status code of the message: `status=1/FAILURE` doesn't agree with `status=203/EXEC`. */
+export function agreesOnCodes(line: string, message: string): boolean {
+  const expected = codesIn(message);
+  const actual = expected.length === 0 ? [] : codesIn(line);
+  return expected.every((code) => actual.includes(code));
+}
+
+function codesIn(text: string): readonly string[] {
+  return text.toLowerCase().match(statusCode) ?? [];
 }

@@ -21,6 +21,8 @@ const glogStart = /^([IWEF])(\d{4})?(\d\d)(\d\d) ([\d:]{8})\S* +\d+ /;
 /** The JVM prints these itself, without a level. */
 const uncaught = /^(?:Exception in thread|Exception: java\.lang\.OutOfMemoryError)/;
 const isoTime = /^\W?(\d{4}-\d\d-\d\d)[ T]([\d:]{8})/;
+/** The time at which the journal has received the following entries. `separate_times` in diagnose.sh writes it. */
+const journalTime = /^@(\d{4}-\d\d-\d\dT\S+)$/;
 /** ZooKeeper's own layout has `[THREAD:CLASS@LINE] - ` after the level. */
 const threadAfterLevel = /^ *\[.*?\] - /;
 
@@ -31,11 +33,14 @@ type Head = Omit<LogEntry, "time" | "exceptions" | "lines"> & { readonly isNotab
 
 /** `written` is when the last line was written, give or take five minutes. That reveals the time zone of the daemon. */
 export function entriesIn(lines: readonly string[], written: number): readonly LogEntry[] {
-  const blocks: { readonly head: Head; readonly lines: string[] }[] = [];
+  const blocks: { readonly head: Head; readonly lines: string[]; readonly received: number }[] = [];
+  let received = Number.NaN;
   for (const line of lines) {
+    const [, stamp] = journalTime.exec(line) ?? [];
     const head = headOf(line);
-    if (head === undefined) blocks.at(-1)?.lines.push(line);
-    else blocks.push({ head, lines: [line] });
+    if (stamp !== undefined) received = Date.parse(stamp) / 1000;
+    else if (head === undefined) blocks.at(-1)?.lines.push(line);
+    else blocks.push({ head, lines: [line], received });
   }
   if (blocks.length === 0) return [];
   const year = formatInstant(written * 1000).slice(0, 4);
@@ -43,11 +48,13 @@ export function entriesIn(lines: readonly string[], written: number): readonly L
   const newest = times.findLast((time) => time !== undefined) ?? written;
   const zone = Math.round((newest - written) / zoneStepSeconds) * zoneStepSeconds;
   const entries: LogEntry[] = [];
-  // An entry without a time takes that of the next one.
+  // Outside the journal, an entry without a time takes that of the next one.
   let time = written;
-  for (const [index, { head, lines: own }] of [...blocks.entries()].reverse()) {
+  for (const [index, block] of [...blocks.entries()].reverse()) {
+    const { head, lines: own } = block;
     const local = times[index];
-    if (local !== undefined) time = local - zone;
+    if (!Number.isNaN(block.received)) time = block.received;
+    else if (local !== undefined) time = local - zone;
     const exceptions = own.slice(1).filter((line) => !/^\s*at /.test(line));
     if (head.isNotable) entries.push({ ...head, time, exceptions, lines: own });
   }

@@ -5,6 +5,8 @@ import { formatList } from "../../compiler/diagnostics/wording.ts";
 import { certificateDiffers, certificateExpired, certificateExpiring, certificateUnknown } from "./codes.ts";
 import { groupBy } from "../../support/group-by.ts";
 import { isKnownCertificate, type KnownCertificate, type PresentedCertificate } from "./presented-certificates.ts";
+import { hasVoters } from "../plan/strategy/membership.ts";
+import type { LiveService } from "./service.ts";
 import { isHealthy, type ClusterStatus, type Problem } from "./status.ts";
 
 interface CertificateFault {
@@ -27,7 +29,7 @@ function* certificateProblems({ cluster, services }: ClusterStatus, now: number)
     // A service that is down or isn't serving completes no handshake, which is only a consequence.
     const certificates = status.certificates?.filter((each) => isKnownCertificate(each) || isHealthy(status) !== false);
     const found = (certificates ?? []).flatMap((each) =>
-      Array.from(findFaults(each, now, due), (fault) => ({ ...fault, at: each.at })),
+      Array.from(findFaults(each, status.service, now, due), (fault) => ({ ...fault, at: each.at })),
     );
     for (const alike of groupBy(found, (each) => [each.subject, each.predicate, each.remedy].join()).values()) {
       const [{ code, subject = "certificate", predicate, remedy, at }] = alike;
@@ -38,7 +40,12 @@ function* certificateProblems({ cluster, services }: ClusterStatus, now: number)
   }
 }
 
-function* findFaults(certificate: PresentedCertificate, now: number, due: number): Iterable<CertificateFault> {
+function* findFaults(
+  certificate: PresentedCertificate,
+  service: LiveService,
+  now: number,
+  due: number,
+): Iterable<CertificateFault> {
   if (!isKnownCertificate(certificate)) {
     const { unknown, remedy } = certificate;
     if (remedy !== undefined) yield { code: certificateUnknown, predicate: `is unknown: ${unknown}`, remedy };
@@ -46,16 +53,25 @@ function* findFaults(certificate: PresentedCertificate, now: number, due: number
   }
   const { leaf, earliest, expires, isInSync } = certificate;
   const subject = earliest === leaf ? "certificate" : "CA certificate";
-  const [date, remedy] = [formatDay(expires), remedyFor(certificate)];
+  const [date, remedy] = [formatDay(expires), remedyFor(certificate, service, expires < now)];
   if (expires < now) yield { code: certificateExpired, subject, predicate: `expired on ${date}`, remedy };
   else if (expires < due) yield { code: certificateExpiring, subject, predicate: `expires on ${date}`, remedy };
   if (isInSync === false) yield { code: certificateDiffers, predicate: "differs from the issued one", remedy };
 }
 
-function remedyFor({ at: { store }, isInSync }: KnownCertificate): string {
-  if (isInSync === false) return "run `mesosc apply`";
-  if (store.isManaged) return "run `mesosc certs`, then `mesosc apply`";
-  return store.content === undefined ? "replace it on the host, and restart" : "replace it, and run `mesosc apply`";
+function remedyFor(certificate: KnownCertificate, { member, desired }: LiveService, hasExpired: boolean): string {
+  const { at, isInSync, leaf, earliest } = certificate;
+  // A restarted voter couldn't rejoin peers whose certificates have expired, so `apply` refuses a rolling restart.
+  const needsFullRestart = hasExpired && hasVoters(member.role.kind);
+  const hasExpiredCa = hasExpired && earliest !== leaf && at.store.isManaged;
+  const apply = needsFullRestart ? `mesosc apply --set full_restart=${desired.name} --allow downtime` : "mesosc apply";
+  if (hasExpiredCa) {
+    const issue = isInSync === false ? "" : "run `mesosc certs --new-ca`, ";
+    return `${issue}give the clients their new certificates and \`trust.pem\`, then run \`${apply} --set clients_updated=all\``;
+  }
+  if (isInSync === false) return `run \`${apply}\``;
+  if (at.store.isManaged) return `run \`mesosc certs\`, then \`${apply}\``;
+  return at.store.content === undefined ? "replace it on the host, and restart" : `replace it, and run \`${apply}\``;
 }
 
 /** `2027-01-05`, in UTC. */

@@ -197,7 +197,7 @@ export const certificateExpired = declare<CertificateData>({
   title: "expired certificate of a running service",
   why: `The service presents a certificate that has expired, or whose CA certificate has. Established connections continue, so the service can look healthy, but peers and clients that verify the certificate can't reconnect. An ensemble loses its quorum at the next election.
 
-With \`tls = true\`, run \`mesosc certs\`, then \`mesosc apply\`. Otherwise, replace the certificate and restart the service.`,
+With \`tls = true\`, run \`mesosc certs\`, then the \`mesosc apply\` command in the message. Servers and masters must restart together, because a restarted one couldn't rejoin the others. Otherwise, replace the certificate and restart the service.`,
   bad: "ensemble main on a* { tls = true }",
   good: ["true }", "true }  # mesosc: allow certificate-expired a1 is being retired"],
   ...certificateWording,

@@ -1,6 +1,7 @@
 // Adds the hosts' own evidence to a status: how each service has ended, and what earlier runs have left unfinished.
 import { serviceUnregistered } from "./codes.ts";
 import { groupBy } from "../../support/group-by.ts";
+import { observePreconditions } from "./causes/preconditions.ts";
 import { diagnoseService } from "./diagnosis.ts";
 import type { Announcements } from "./exits.ts";
 import type { HostReport, HostReports } from "./host-report.ts";
@@ -49,7 +50,8 @@ function withDiagnoses(
     const report = reports.get(node.name);
     if (report === undefined || !isSelected(each)) return each;
     const peers = member.role.kind === "agents" ? [] : listPeers(each, byRole.get(member.role) ?? []);
-    const surroundings = { peers, isUnregistered: unregistered.has(each.service) };
+    const observed = observePreconditions(each, peers, reports);
+    const surroundings = { peers, observed, isUnregistered: unregistered.has(each.service) };
     return { ...each, diagnosis: diagnoseService(each, surroundings, report, announced) };
   });
 }

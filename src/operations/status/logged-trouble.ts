@@ -1,7 +1,13 @@
 // Finds the trouble that a service has logged: groups its recent warnings and errors, and looks the largest groups up.
 import { groupBy } from "../../support/group-by.ts";
 import { maskPasswords } from "../../support/plain-passwords.ts";
-import { firstKnownMessage, messagesIn, remedyIn, type KnownMessage } from "../logs/known-messages.ts";
+import {
+  firstKnownMessage,
+  messagesIn,
+  remedyIn,
+  type KnownMessage,
+  type Observations,
+} from "../logs/known-messages.ts";
 import { entriesIn, kindOfEntry, type LogEntry } from "../logs/log-entries.ts";
 import type { Announcements } from "./exits.ts";
 import type { HostReport } from "./host-report.ts";
@@ -28,6 +34,7 @@ export interface Situation extends CurrentRun {
   readonly hasFailingPeer: boolean;
   /** Whether a peer runs without being healthy, and its own host doesn't show why. */
   readonly hasStrugglingPeer: boolean;
+  readonly observed: Observations;
 }
 
 interface Group {
@@ -64,7 +71,10 @@ export function troubleOf(
     .slice(0, maxGroups)
     .map((own): Group => {
       const last = own.at(-1) ?? own[0];
-      const known = firstKnownMessage(last.lines, member.role.target, { version: member.version });
+      const known = firstKnownMessage(last.lines, member.role.target, {
+        version: member.version,
+        observed: situation.observed,
+      });
       const messages = messagesIn(last.lines, member.role.target);
       const isRoutine = messages.some(({ inconclusive }) => inconclusive);
       const isOccasional = messages.some(

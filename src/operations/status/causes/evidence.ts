@@ -1,4 +1,5 @@
 // Gathers the evidence for one service's diagnosis from its probe, its peers and its host's report.
+import type { Observations } from "../../logs/known-messages.ts";
 import { chooseApplyCommand } from "../apply-command.ts";
 import { exitsOf, isOutOfMemory, type Announcements, type Exit } from "../exits.ts";
 import type { HostReport } from "../host-report.ts";
@@ -21,6 +22,7 @@ export interface Surroundings {
   /** The other members of its role. */
   readonly peers: readonly ServiceStatus[];
   readonly isUnregistered: boolean;
+  readonly observed: Observations;
 }
 
 export interface Evidence {
@@ -55,7 +57,11 @@ export function gatherEvidence(
   return { status, peers, facts, situation, exits, logged: recent?.logged, trouble, apply };
 }
 
-function describeSituation(status: ServiceStatus, { peers, isUnregistered }: Surroundings, facts: Facts): Situation {
+function describeSituation(
+  status: ServiceStatus,
+  { peers, isUnregistered, observed }: Surroundings,
+  facts: Facts,
+): Situation {
   const [uptimeSeconds = null] = facts("uptime").map(Number);
   const hasHealthCheck = status.service.endpoint !== undefined;
   return {
@@ -64,6 +70,7 @@ function describeSituation(status: ServiceStatus, { peers, isUnregistered }: Sur
     hasFailingPeer: peers.some((peer) => isHealthy(peer) !== true),
     hasStrugglingPeer: peers.some(isStruggling),
     uptimeSeconds,
+    observed,
   };
 }
 

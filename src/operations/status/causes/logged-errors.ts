@@ -1,4 +1,6 @@
 // Explains a failure by the errors in the service's log, and by the way that its process ended.
+import type { Member } from "../../../compiler/model/cluster.ts";
+import { healthOf } from "../../../compiler/model/health.ts";
 import { firstKnownMessage, messagesIn, remedyIn, type KnownMessage } from "../../logs/known-messages.ts";
 import { isOutOfMemory, type Exit } from "../exits.ts";
 import type { Trouble } from "../logged-trouble.ts";
@@ -7,7 +9,7 @@ import type { RunEnd, ServiceStatus } from "../status.ts";
 import { isWarning, type Evidence, type Explanation } from "./evidence.ts";
 
 export function explainByCurrentLog(evidence: Evidence): Explanation | undefined {
-  return explainMessage(evidence.trouble?.known) ?? explainErrors(listRunErrors(evidence), evidence.status);
+  return explainMessage(evidence.trouble?.known) ?? explainErrors(listRunErrors(evidence), evidence);
 }
 
 /** The last resort, so it always returns an explanation, even without an `exit`. The cause may be `unknown`. */
@@ -19,7 +21,7 @@ export function explainExit(evidence: Evidence, exit: Exit | undefined): Explana
   return (
     explainStopOrOomKill(ended, status) ??
     explainMessage(exit?.byDesign) ??
-    explainErrors(errors, status, exit?.status) ??
+    explainErrors(errors, evidence, exit?.status) ??
     explainUnknownCause(ended, isRunning ? listCurrentErrors(trouble, errors) : errors, status)
   );
 }
@@ -57,17 +59,23 @@ function explainStopOrOomKill(ended: RunEnd | null, { service }: ServiceStatus):
 /** Looks the errors up in the daemon's catalog of known messages. */
 function explainErrors(
   errors: readonly string[],
-  { service, probe }: ServiceStatus,
+  { status: { service, probe }, situation: { observed } }: Evidence,
   exitStatus?: number,
 ): Explanation | undefined {
-  const { target, kind } = service.member.role;
+  const { target } = service.member.role;
   const mayBeCausedByProbe = (line: string): boolean =>
     messagesIn([line], target).some(({ alsoAfter }) => alsoAfter === "probe");
   const relevant = errors.filter((line) => !mayBeCausedByProbe(line));
-  const found = firstKnownMessage(relevant, target, { version: service.member.version, status: exitStatus });
-  // `explainByHost` runs first and has found no damage, so the data of this server was replaced after the message.
-  const isRepairedDamage = kind === "ensemble" && probe.state === "down" && found?.facts.recovery !== undefined;
-  return isRepairedDamage ? undefined : explainMessage(found);
+  const found = firstKnownMessage(relevant, target, { version: service.member.version, status: exitStatus, observed });
+  // The host has searched for this damage, and `explainByHost` has found none, so the data was replaced after the message.
+  const isRepaired =
+    probe.state === "down" && found?.facts.recovery !== undefined && showsCorruption(errors, service.member);
+  return isRepaired ? undefined : explainMessage(found);
+}
+
+function showsCorruption(errors: readonly string[], member: Member): boolean {
+  const pattern = healthOf(member)?.log_corruption;
+  return pattern !== undefined && errors.some((line) => new RegExp(pattern).test(line));
 }
 
 function explainMessage(found: KnownMessage | undefined): Explanation | undefined {

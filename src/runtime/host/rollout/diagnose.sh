@@ -4,7 +4,7 @@
 #: sets service work
 
 # Besides the lines `locked` and `history` of `gather`, it prints the host's clock, the times at which the kernel's OOM
-# killer has struck, and what keeps the host busy. With the argument `all`, the history is complete.
+# killer has struck, the time of its first run, and what keeps the host busy. With the argument `all`, the history is complete.
 describe_host() {
   local now clock
   now=$(date +%s) clock=$(host_clock)
@@ -14,7 +14,14 @@ describe_host() {
   can_take_lock
   ! is_busy 0 || echo "busy $(describe_busy)"
   if [ "${1-}" = all ]; then cat history-* 2>/dev/null | sed 's/^/history /'; else list_history; fi
+  report_first_run
   list_membership | sed 's/^/fact /'
+}
+
+# A history keeps 100 runs, so a full one may have lost its first run. The time is then 0, which is earlier than all others.
+report_first_run() {
+  sed -nr 's/.*"time": ?([0-9]+).*/\1/p' history-* 2>/dev/null | sort -n |
+    awk 'NR == 1 { first = $1 } END { if (NR) print "first-run " (NR < 100 ? first : 0) }'
 }
 
 # The lines of `gather` from which the executor decides whether a checkout is stale. The lists of hosts are long, and only
@@ -75,8 +82,8 @@ report_recent() {
   local log lines written
   if has_journal; then
     written=$(date +%s)
-    lines=$(timeout 20 journalctl --no-pager --quiet --all --output=cat --unit="$service" --since="@$((written - 300))" --reverse --lines=4000 |
-      tac | notable_lines)
+    lines=$(timeout 20 journalctl --no-pager --quiet --all --output=short-iso --unit="$service" --since="@$((written - 300))" --reverse --lines=4000 |
+      tac | separate_times | notable_lines)
   else
     for log in $(log_files); do [ ! -s "$log" ] || break; done
     written=$(stat -c %Y "$log" 2>/dev/null) && lines=$(tail -c 1000000 "$log" | notable_lines)
@@ -86,12 +93,19 @@ report_recent() {
   tail -n 2000 <<<"$lines" | hide_secrets | cut -c 1-400 | report_each recent
 }
 
+# Splits `2027-01-02T15:00:00+0000 zk1 java[7]: MESSAGE` into the lines `@2027-01-02T15:00:00+0000` and `MESSAGE`.
+separate_times() {
+  sed -r 's/^([0-9]{4}-[^ ]+) [^ ]+ [^ ]+: /@\1\n/'
+}
+
 # The warnings and errors on standard input, each with its exceptions and the first stack frames of the daemon's own code. If there
-# are any, the last entry of any level follows.
+# are any, the last entry of any level follows. The journal's time precedes each entry.
 notable_lines() {
   plain_lines | awk -v levels="$log_levels" '
+    /^@[0-9]+-[0-9]+-[0-9]+T/ { time = $0; next }
     match($0, levels) { is_kept = substr($0, RSTART, RLENGTH) !~ /^I[0-9]|TRACE|DEBUG|INFO/; frames = 0; last = $0 }
     /^Exception( in thread|: java.lang.OutOfMemoryError)/ { is_kept = RSTART = 1; frames = 0 }
+    is_kept && RSTART && time != printed { print (printed = time) }
     is_kept && (RSTART || /^(Caused by: )?[a-zA-Z0-9.$]+(Exception|Error)/ || /^[ \t]*at (org|mesosphere)\./ && ++frames < 9) { print; count++ }
     END { if (count && !is_kept) print last }'
 }

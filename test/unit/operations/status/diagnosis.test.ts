@@ -371,3 +371,52 @@ test("corrupt data is shown with the error that names the damage", async () => {
     cause: expect.stringContaining("currentEpoch") as string,
   });
 });
+
+const following = "WARN Learner: Exception when following the leader";
+const since = (time: number, [state, ...lines]: Host): Host => [state, ...lines, `first-run ${time}`];
+
+test.each<[string, readonly [Host, Host], RegExp, boolean]>([
+  ["as old", [since(100, healthy), since(100, healthy)], /^this server has accepted a later epoch/, false],
+  ["as old, and newer", [since(100, healthy), since(200, healthy)], /^this server has accepted/, false],
+  ["newer", [since(200, healthy), since(200, healthy)], /^new servers/, true],
+  ["of an unknown age", [since(200, healthy), healthy], /^one of these: \(1\) new servers.*\(2\) this server/, false],
+])("the cause of a later epoch, if the other servers are %s", async (_, peers, cause, deletesData) => {
+  const logged = logging(following, "java.io.IOException: Leaders epoch, 1 is less than accepted epoch, 8");
+  const { status, text } = await statusOf(since(100, ["starting", ...logged]), ...peers);
+  expect(status.services[0]?.diagnosis?.cause).toMatch(cause);
+  expect(text.includes("majority-new")).toBe(deletesData);
+});
+
+test.each<[Host, RegExp]>([
+  [healthy, /^the connection between this server and the leader/],
+  [waiting(), /^the follower connected to the leader, but the leader didn't/],
+  [["unknown"], /^one of these/],
+])("a timeout is blamed on the leader only if it serves no other server (%#)", async (peer, cause) => {
+  const logged = logging(following, readTimeout, "at org.apache.Learner.registerWithLeader(L.java:1)");
+  const { status } = await statusOf(["starting", ...logged], peer, peer);
+  expect(status.services[0]?.diagnosis?.cause).toMatch(cause);
+});
+
+test.each<[string, ProbeResult["state"], Host, boolean]>([
+  ["the leader has crashed", "starting", outOfMemory, false],
+  ["the leader doesn't respond", "starting", ["unknown"], false],
+  ["the server follows a leader again", "working", healthy, false],
+  ["the other servers are healthy", "starting", healthy, true],
+])("whether to open the peer port if %s", async (_, state, leader, isAdvised) => {
+  const { text } = await statusOf([state, fact("uptime 7200"), ...logging(gaveUp)], healthy, leader);
+  expect(text).toContain("retries exceeded");
+  expect(text.includes("Open the port")).toBe(isAdvised);
+});
+
+test("names a digest mismatch of a server that is down, but no damage that has been repaired", async () => {
+  const mismatch = crashed("ERROR DataTree: First digest mismatch on txn: 7,0,9,1,1");
+  expect((await statusOf(mismatch)).text).toContain("cause   this server's data has diverged");
+  expect((await statusOf(crashed("java.io.IOException: CRC check failed"))).text).toContain("cause   unknown");
+});
+
+test("the journal dates a line that has no time of its own", async () => {
+  const received = `@${new Date(1000 * (now - 200)).toISOString().slice(0, 19)}+0000`;
+  const lines = [`written ${now}`, `recent ${received}`, ...noSpace.map((line) => `recent ${line}`)].map(fact);
+  const { status } = await statusOf([...healthy, ...lines]);
+  expect(status.services[0]?.diagnosis?.logged).toMatchObject({ ageSeconds: 200, isPast: true });
+});

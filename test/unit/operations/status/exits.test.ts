@@ -35,7 +35,7 @@ function diagnose(
   const probe = { ...emptyProbeResult, state };
   const status = { service, probe, record: service.desired, notKnown: [], changes: [], next: [] };
   const disruptions = disruptionsIn(historyIn(new Map([["m1", report]]), "c"));
-  return diagnoseService(status, { peers: [], isUnregistered: false }, report, {
+  return diagnoseService(status, { peers: [], isUnregistered: false, observed: {} }, report, {
     disruptions,
     foundations: ["zookeeper", "mesos-master"],
   });

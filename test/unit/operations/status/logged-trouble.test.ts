@@ -43,6 +43,7 @@ function loggedIn(lines: readonly string[], { name = "zookeeper", disruptions = 
     hasFailingPeer: false,
     hasStrugglingPeer: false,
     uptimeSeconds: 7200,
+    observed: {},
   };
   return troubleOf({ service } as ServiceStatus, report, { disruptions, foundations: [] }, { ...usual, ...situation })
     ?.logged;

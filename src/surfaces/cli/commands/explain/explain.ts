@@ -1,4 +1,5 @@
 // `mesosc explain`: prints documentation for a diagnostic code, a daemon's option or a log message.
+import { possibleCauses } from "../../../../operations/logs/known-messages.ts";
 import { describeOption } from "../../../explain/describe-option.ts";
 import { Option } from "commander";
 import { codes } from "../../../explain/codes.generated.ts";
@@ -174,7 +175,9 @@ async function messageAnswer(line: string, context: LookupContext): Promise<Answ
   if (found.length === 0) return undefined;
   const cluster = await findLocalCluster(context);
   const inUse = new Set(cluster?.roles.map(({ target }) => target.name));
-  const messages = preferring(inUse, found).slice(0, maxMessages);
+  const messages = preferring(inUse, found)
+    .slice(0, maxMessages)
+    .flatMap(({ daemon, facts }) => possibleCauses(facts).map((each) => ({ daemon, facts: each })));
   return {
     text: () => messagePage(messages, context.shell.results.palette) + describeValues(line, cluster),
     json: () => ({ messages: messages.map(messageJson) }),

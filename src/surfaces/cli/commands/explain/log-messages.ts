@@ -1,6 +1,14 @@
 // Looks up the error messages of daemons and clients, by log line or by the diagnostic code that detects their cause.
 import { getSystemErrorMap } from "node:util";
-import { all, contains, hasClue, likelyCauses, type LogMessage } from "../../../../operations/logs/known-messages.ts";
+import {
+  agreesOnCodes,
+  all,
+  contains,
+  likelyCauses,
+  matchLine,
+  statusIn,
+  type LogMessage,
+} from "../../../../operations/logs/known-messages.ts";
 import { groupBy } from "../../../../support/group-by.ts";
 import { memoizeText } from "../../../../support/memoize.ts";
 import { capitalize } from "../../../../compiler/diagnostics/wording.ts";
@@ -33,26 +41,49 @@ export function messagesLike(
   return [...likelyCauses(literal, text), ...ofDaemons.filter(isLiteral)];
 }
 
-/** Rare words weigh more: "address already in use" is generic, while "myid" is specific. */
+/** What `status` would find in the line, or else the similar messages. */
 function daemonMessagesLike(text: string, daemons: Iterable<DaemonTarget>): readonly LogMessage[] {
   const targets = [...daemons];
   const messages = all(targets);
   const ofClients = messages.filter(({ facts }) => isClientException(facts, text, targets));
   if (ofClients.length > 0 || isForeign(text, targets)) return ofClients;
+  const weight = weigher(messages);
+  const isOwn = ({ daemon }: LogMessage): boolean => isFrom(text, daemon);
+  const literal = literalMessages(text, messages, weight);
+  if (literal.some(isOwn)) return literal;
+  const similar = similarMessages(text, targets, weight);
+  // The daemon that has printed the line may word the message differently.
+  return literal.length > 0 ? [...similar.filter(isOwn), ...literal] : similar;
+}
+
+/** The most specific message comes first. An exit status can identify one too: `marathon.service: … status=101/n/a`. */
+function literalMessages(text: string, messages: readonly LogMessage[], weight: Weigher): readonly LogMessage[] {
+  const weightOf = ({ facts }: LogMessage): number => weight(wordsOfMessage(facts.text));
+  const scoreOf = (each: LogMessage): number => weightOf(each) + (isFrom(text, each.daemon) ? sameDaemonBonus : 0);
+  // Any program can print a generic message, such as "file is missing".
+  const credible = matchLine(text, messages).filter(
+    (each) => isFrom(text, each.daemon) || each.facts.needsClue === true || weightOf(each) >= minWeight,
+  );
+  const status = statusIn(text);
+  if (credible.length > 0 || status === undefined)
+    return credible.toSorted((left, right) => scoreOf(right) - scoreOf(left));
+  return messages.filter(({ daemon, facts }) => facts.status === status && text.includes(daemon.name));
+}
+
+/** Rare words weigh more: "address already in use" is generic, while "myid" is specific. */
+function similarMessages(text: string, targets: readonly DaemonTarget[], weight: Weigher): readonly LogMessage[] {
+  const messages = all(targets);
   const markers = [...new Set(targets.flatMap(({ inLogs }) => inLogs))];
   const withoutMarkers = (of: string): string =>
     markers.reduce((rest, mark) => (rest.includes(mark) ? rest.replaceAll(mark, " ") : rest), of);
   const line = wordsOf(withoutMarkers(text));
   const inLine = new Set(line);
-  const weight = weigher(messages);
   const matches = messages
-    .filter(({ facts }) => facts.needsClue !== true || (contains(text, facts.text) && hasClue(facts, text)))
+    .filter(({ facts }) => facts.needsClue !== true && agreesOnCodes(text, facts.text))
     .map((message) => {
       const words = wordsOfMessage(withoutMarkers(message.facts.text));
-      const isExact = contains(text, message.facts.text);
       // Skip messages with few words in common, because comparing word order is slow.
-      const isPossible =
-        isExact || words.filter((word) => inLine.has(word)).length * 2 > Math.min(words.length, line.length);
+      const isPossible = words.filter((word) => inLine.has(word)).length * 2 > Math.min(words.length, line.length);
       const common = isPossible ? commonWords(words, line) : [];
       const shared = weight(common);
       const own = isFrom(text, message.daemon);
@@ -61,15 +92,15 @@ function daemonMessagesLike(text: string, daemons: Iterable<DaemonTarget>): read
       const found = own ? contained || quoted : (contained && shared >= minWeight) || quoted;
       return {
         message,
-        isLiteral: isExact || quotes(line, message.facts, 2),
-        found: found || (isExact && (own || message.facts.needsClue === true)),
-        score: shared + (own ? sameDaemonBonus : 0) + (isExact ? exactMatchBonus : 0),
+        isQuoted: quotes(line, message.facts, 2),
+        found,
+        score: shared + (own ? sameDaemonBonus : 0),
       };
     })
     .filter(({ found }) => found)
     .sort((left, right) => right.score - left.score);
-  // If the best match is literal, drop the messages that are only similar.
-  const closest = matches[0]?.isLiteral === true ? matches.filter(({ isLiteral }) => isLiteral) : matches;
+  // If the best match is a quotation, drop the messages that are only similar.
+  const closest = matches[0]?.isQuoted === true ? matches.filter(({ isQuoted }) => isQuoted) : matches;
   return likelyCauses(
     closest.map(({ message }) => message),
     text,
@@ -88,7 +119,6 @@ const minMatchRatio = 0.8;
 /** The weight that must match if the log line doesn't identify its daemon. A word unique to one message weighs 1. */
 const minWeight = 1.4;
 const sameDaemonBonus = 0.5;
-const exactMatchBonus = 1;
 
 function allOfClients(clients: Iterable<ClientFacts>): LogMessage[] {
   return [...clients].flatMap(({ name, title, messages = [] }) =>
@@ -138,8 +168,10 @@ const wordsOfMessage = memoizeText(wordsOf);
 /** System errors such as "permission denied", which any daemon can print. */
 const systemErrors = new RegExp([...getSystemErrorMap().values()].map(([, text]) => text.toLowerCase()).join("|"), "g");
 
+type Weigher = (words: readonly string[]) => number;
+
 /** Weighs each word by its rarity among the messages (inverse document frequency), from 0 to 1. */
-function weigher(messages: readonly LogMessage[]): (words: readonly string[]) => number {
+function weigher(messages: readonly LogMessage[]): Weigher {
   const texts = new Set(messages.map(({ facts }) => facts.text));
   const counts = new Map<string, number>();
   for (const text of texts) {

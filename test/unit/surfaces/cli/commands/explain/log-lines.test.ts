@@ -272,7 +272,8 @@ test.each([
   "Failed to start the service.",
   "user not found",
 ])("a line from other software has no explanation: %s", (line) => {
-  expect(messagesLike(line, daemons, linkedBuiltinTargets().clients.values())).toEqual([]);
+  const found = messagesLike(line, daemons, linkedBuiltinTargets().clients.values());
+  expect(found.map(({ facts }) => facts.text)).toEqual([]);
 });
 
 test.each([

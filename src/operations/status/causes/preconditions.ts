@@ -1,0 +1,54 @@
+// Observes the facts that the causes in the catalog of messages require. Each one is true, false or unknown.
+import { majority } from "../../../compiler/model/voters.ts";
+import type { Observations } from "../../logs/known-messages.ts";
+import type { HostReport } from "../host-report.ts";
+import { isHealthy, type ServiceStatus } from "../status.ts";
+
+/** `peers` are the other members that were checked. `reports` are by the name of the node. */
+export function observePreconditions(
+  status: ServiceStatus,
+  peers: readonly ServiceStatus[],
+  reports: ReadonlyMap<string, HostReport>,
+): Observations {
+  return {
+    "majority-new": isMajorityNew(status, reports),
+    "no-leader": hasNoLeader(status, peers),
+    "cut-off": isCutOff(status, peers),
+  };
+}
+
+/** A voter is new if its host's first run of mesosc is later than that of this member's host. */
+function isMajorityNew({ service }: ServiceStatus, reports: ReadonlyMap<string, HostReport>): boolean | undefined {
+  const firstRunOn = (node: string): number => Number(reports.get(node)?.after("first-run")[0]);
+  const own = firstRunOn(service.node.name);
+  const voters = service.member.role.members.filter(({ observer }) => !observer);
+  // An unknown time is NaN, which is in neither list.
+  const times = voters.map(({ node }) => firstRunOn(node.name));
+  const newer = times.filter((time) => time > own);
+  const notNewer = times.filter((time) => time <= own);
+  if (newer.length >= majority(voters.length)) return true;
+  return voters.length - notNewer.length < majority(voters.length) ? false : undefined;
+}
+
+/** A healthy member may have logged its message under an earlier leader, about which nothing is known. */
+function hasNoLeader(status: ServiceStatus, peers: readonly ServiceStatus[]): boolean | undefined {
+  if (isHealthy(status) === true) return undefined;
+  if (peers.some((peer) => peer.probe.leads && isHealthy(peer) === true)) return false;
+  return areAllPeers(status, peers, (peer) => isHealthy(peer) === false) ? true : undefined;
+}
+
+/** While a peer is unhealthy, that peer can be the reason why a connection fails. */
+function isCutOff(status: ServiceStatus, peers: readonly ServiceStatus[]): boolean | undefined {
+  if (isHealthy(status) === true) return false;
+  const isWaiting = status.probe.state === "starting";
+  return isWaiting && areAllPeers(status, peers, (peer) => isHealthy(peer) === true) ? true : undefined;
+}
+
+/** False if some members weren't checked, as with `--node`. */
+function areAllPeers(
+  { service }: ServiceStatus,
+  peers: readonly ServiceStatus[],
+  test: (peer: ServiceStatus) => boolean,
+): boolean {
+  return peers.length === service.member.role.members.length - 1 && peers.every(test);
+}
