@@ -18,6 +18,7 @@ function prometheus(queued: string, dequeued: string): string {
 }
 
 const rejection = "mntr is not executed because it is not in the whitelist.\n";
+const notServing = "This ZooKeeper instance is not currently serving requests\n";
 
 const cases: readonly (readonly [name: string, responses: readonly string[], isStalled: boolean, writes: number])[] = [
   ["an idle server", [mntr(6, 6)], false, 0],
@@ -32,6 +33,7 @@ const cases: readonly (readonly [name: string, responses: readonly string[], isS
   ["a missing counter", ["zk_sync_processor_request_queued\t9\n"], false, 0],
   ["a server that stops responding", [mntr(590, 453), mntr(592, 453), ""], false, 0],
   ["a hung disk", [mntr(590, 453), mntr(592, 453)], true, 0],
+  ["a follower that its leader drops", [...[10, 12, 12, 12, 12, 12].map((each) => mntr(each, 7)), notServing], true, 0],
   ["a hung disk on an idle server", [mntr(8, 7), mntr(8, 7), mntr(10, 7)], true, 1],
   [
     "a hung disk with Prometheus",

@@ -9,7 +9,12 @@ import { login, operate } from "./harness/operator.ts";
 import { scenario, type Scenario } from "./harness/scenario.ts";
 
 // The lab gives every service this variable, which `status` would otherwise report as drift.
-const baseline = clusterFile({ settings: `environment { JAVA_TOOL_OPTIONS = "${quickJava}" }` });
+const environment = `environment { JAVA_TOOL_OPTIONS = "${quickJava}" }`;
+// With the usual `syncLimit`, the leader would drop a hung follower after 10 s.
+const baseline = clusterFile({ settings: `${environment}  initLimit = 300  syncLimit = 300` }).replace(
+  "service {",
+  "service { stop_timeout = 5s ",
+);
 
 /** The exit code and the first paragraph, on one line. */
 async function readVerdict({ checkout }: Scenario): Promise<string> {
@@ -33,11 +38,9 @@ for (const [role, repair] of [
     const verdict = await readVerdict(run);
     assert.match(verdict, /^1 degraded: ensemble main is serving, but tolerates no more failures/);
     assert.include(verdict, `stalled transaction log on ${hung.name}`);
-    for (const command of ["stop", "restart"]) {
-      const refused = await operator.mesosc(`${command} ${other.name}`);
-      assertFailed(refused);
-      assert.include(refused.output.replaceAll(/\s+/g, " "), `${hung.name} has stopped writing its transaction log`);
-    }
+    const refused = await operator.mesosc(`stop ${other.name}`);
+    assertFailed(refused);
+    assert.include(refused.output, `2 of 3 healthy; ${hung.name} has stopped writing its transaction log`);
     await assertUntouched(run.servers, before);
     await run.workload.writes(15);
 

@@ -59,13 +59,19 @@ export async function firstToStop(servers: readonly Node[]): Promise<{ first: No
   return { first, others: servers.filter((host) => host !== first) };
 }
 
+/** A killed server can't exit while strace delays one of its threads, so strace ends when the main thread has exited. */
+const blockSyncs = `strace -p "$2" -e trace=fsync,fdatasync -e inject=fsync,fdatasync:delay_enter=900s &
+while grep -q "^State:.[^Z]" "/proc/$1/status"; do sleep 1; done
+kill -KILL $!`;
+
 /** Blocks `fsync` in the thread that writes the transaction log, until the server or the unit `hung-disk` stops. Requires strace. */
 export async function hangDisk(host: Node): Promise<void> {
+  await writeOnHost(host, "/root/block-syncs", blockSyncs);
   await shell(
     host,
-    `thread=$(dirname "$(grep -l ^SyncThread /proc/"$(systemctl show -p MainPID --value zookeeper)"/task/*/comm)")
-    systemd-run --quiet --collect --unit hung-disk \\
-      strace -p "\${thread##*/}" -e trace=fsync,fdatasync -e inject=fsync,fdatasync:delay_enter=900s
+    `pid=$(systemctl show -p MainPID --value zookeeper)
+    thread=$(dirname "$(grep -l ^SyncThread /proc/"$pid"/task/*/comm)")
+    systemd-run --quiet --collect --unit hung-disk sh /root/block-syncs "$pid" "\${thread##*/}"
     timeout 20 sh -c 'while grep -q "^TracerPid:.0$" "$0/status"; do sleep 0.1; done' "$thread"`,
   );
 }

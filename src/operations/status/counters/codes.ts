@@ -23,7 +23,7 @@ export const logStalled = declare<CounterData>({
   code: "log-stalled",
   severity: "error",
   title: "stalled transaction log",
-  why: `Requests were waiting for the server's transaction log, and the server took none of them for 10 seconds. The usual cause is a hung disk. The server still responds, and can even remain the leader, but it acknowledges no write. It therefore doesn't count toward the fault tolerance, and \`apply\`, \`restart\` and \`stop\` don't count it as healthy. \`mesosc status\` exits with 1.
+  why: `Requests were waiting for the server's transaction log, and the server took none of them for 10 seconds, or until its leader dropped it. The usual cause is a hung disk. The server still responds, and can even remain the leader, but it acknowledges no write. It therefore doesn't count toward the fault tolerance, and \`apply\`, \`restart\` and \`stop\` don't count it as healthy. \`mesosc status\` exits with 1.
 
 Check the disk of \`dataLogDir\`, or of \`dataDir\` if that isn't set. The server catches up by itself when the disk responds again. To repair the disk, take the server out of service with \`mesosc stop\`.`,
   bad: "ensemble main on a*",

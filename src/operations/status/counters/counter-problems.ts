@@ -67,7 +67,7 @@ function* findStalledLog({ status }: Server): Iterable<Excess> {
     code: codes.logStalled,
     value: stallSeconds,
     threshold: stallSeconds,
-    problem: `requests are waiting for the transaction log, which has made no progress for at least ${stallSeconds} s`,
+    problem: "requests are waiting for the transaction log, which makes no progress",
     cause: "the log's disk probably hangs, so the server acknowledges no write, and doesn't count toward the quorum",
     remedy: `Check that disk on ${name} with \`dmesg\` and \`iostat -x 1\`. To repair it, take the server out of service with \`mesosc stop ${name}\`. Don't stop another server until then`,
   };

@@ -16,22 +16,28 @@ export interface LogProbe {
 
 /**
  * Whether new requests join the log's queue, and none leaves it for `seconds`. With a hung disk, `logQueued` and
- * `logDequeued` go from 590 and 453 to 592 and 453, and stay there. A missing or reset counter is no evidence.
+ * `logDequeued` go from 590 and 453 to 592 and 453, and stay there. A missing or reset counter is no evidence by itself.
  *
  * The difference alone proves nothing, because a server discards its queue when it loses its leader. So if no request
  * arrives, this sends one, which a healthy server dequeues at once.
+ *
+ * A leader drops a follower that acknowledges nothing for `syncLimit` ticks, usually 10 s. That follower then reports no
+ * counters, so it also counts as stalled if they vanish after five pauses without progress.
  */
 export async function isLogStalled(first: Sample["values"], probe: LogProbe, seconds = stallSeconds): Promise<boolean> {
   if (first.logQueued === undefined || first.logDequeued === undefined) return false;
   if (first.logQueued <= first.logDequeued) return false;
   const deadline = performance.now() + 1000 * seconds;
   let hasWritten = false;
+  let pauses = 0;
   for (;;) {
     const { logQueued, logDequeued } = await probe.readCounters();
-    if (logQueued === undefined || logDequeued !== first.logDequeued) return false;
+    if (logQueued === undefined || logDequeued === undefined) return pauses >= 5;
+    if (logDequeued !== first.logDequeued) return false;
     if (logQueued > first.logQueued) {
       if (performance.now() > deadline) return true;
       await pause(200);
+      pauses++;
     } else if (hasWritten) {
       return false;
     } else {

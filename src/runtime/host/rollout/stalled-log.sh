@@ -6,7 +6,7 @@
 #: reads client_sends probe_seconds request
 
 is_log_stalled() {
-  local counters first_queued first_dequeued queued dequeued has_written=false deadline=$((SECONDS + probe_seconds))
+  local counters first_queued first_dequeued queued dequeued has_written=false pauses=0 deadline=$((SECONDS + probe_seconds))
   has_health_check && [ "$request" = srvr ] && counters=$(log_counters) || return 1
   read -r first_queued first_dequeued <<<"$counters"
   [ "$first_queued" -gt "$first_dequeued" ] || return 1
@@ -16,6 +16,7 @@ is_log_stalled() {
     if [ "$queued" -gt "$first_queued" ]; then
       [ $SECONDS -le $deadline ] || return 0
       sleep 0.2
+      pauses=$((pauses + 1))
     elif $has_written; then
       return 1
     else
@@ -23,7 +24,7 @@ is_log_stalled() {
       has_written=true
     fi
   done
-  return 1
+  [ $pauses -ge 5 ]
 }
 
 # Prints how many requests were added to the log's queue, and how many were taken from it: `590 453`. Fails if either is missing.

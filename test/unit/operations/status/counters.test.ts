@@ -129,7 +129,7 @@ ensemble main on z* { dataDir = "/data"  ${given.settings ?? ""} }`);
     problems: [],
     agents: undefined,
   } as const;
-  const sampled = await withCounters(probed, { milliseconds: 1000, relays, pauseMilliseconds: 0, stallSeconds: 1 });
+  const sampled = await withCounters(probed, { milliseconds: 1000, relays, pauseMilliseconds: 0, stallSeconds: 3 });
   return allowProblems(withCounterProblems(sampled), files).status;
 }
 
