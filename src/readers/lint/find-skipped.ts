@@ -51,7 +51,7 @@ function skippedParts({ hosts, ensembles }: PlainCluster): readonly SkippedInput
     unreadServices.map(({ name: service }): SkippedInput => ({ path, service, reason: "unknown-image" })),
   );
   const incomplete = hosts.flatMap((host) => {
-    const doubt = host.container && findMainDoubt(host);
+    const doubt = (host.container ?? host.podContainer) && findMainDoubt(host);
     return doubt === undefined ? [] : { ...skipHost(host, "partly-checked"), detail: doubt.reason };
   });
   const lists = ensembles

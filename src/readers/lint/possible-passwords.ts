@@ -56,8 +56,8 @@ interface Word extends Range {
   readonly value: string;
 }
 
-/** An assignment, a long flag, or the letter of a short flag, which its value can follow directly. */
-const namePattern = /^(?:[\w.-]+=(?=[^=]|$)|--[a-z-]+$|-[a-zA-Z])/;
+/** An assignment, a long flag, a size for the JVM, or the letter of a short flag, which its value can follow directly. */
+const namePattern = /^(?:[\w.-]+=(?=[^=]|$)|--[a-z-]+$|-server$|-X(?:m[xsn]|ss)\d[\w.]*$|-[a-zA-Z])/;
 
 function readWord(word: string, start: number, line: string): Word {
   const end = start + word.length;
@@ -77,7 +77,8 @@ function hintsAtCredentials({ name, value }: Word): boolean {
   return !/[=:]$/.test(name) && credentialsWord.test(name + value) && !value.startsWith("/");
 }
 
-const commonWord = /^(?:docker|podman|run|login|echo|sudo|curl|export|(?:ba)?sh|CMD(?:-SHELL)?)$/;
+const commonWord =
+  /^(?:docker|podman|run|login|echo|sudo|curl|export|(?:ba)?sh|zk(?:Cli|Server)\.sh|zookeeper-shell|nc|wget|grep|addauth|digest|CMD(?:-SHELL)?)$/;
 
 /** Punctuation, ports, addresses, paths and references. */
 function isOrdinary(value: string): boolean {

@@ -4,7 +4,7 @@ import { describe, messageOf } from "../../compiler/diagnostics/describe.ts";
 import { mistyped } from "../../compiler/diagnostics/nearest.ts";
 import type { DaemonTarget } from "../../compiler/targets/target.ts";
 import { lineAt, lineStart, position } from "../../compiler/text/line-column.ts";
-import { spanText, type Source, type Span } from "../../compiler/text/source.ts";
+import { spanText, type Range, type Source, type Span } from "../../compiler/text/source.ts";
 import { findAssignedPasswords } from "../../support/assigned-passwords.ts";
 import { groupBy } from "../../support/group-by.ts";
 import { memoize, memoizeByText } from "../../support/memoize.ts";
@@ -22,14 +22,15 @@ export function withRedactions(
   const inOptions = groupBy(subjects.flatMap(secretsOf), ({ source }) => source);
   // An option is located only on the line that counts, and can also be on others.
   const names = new Set(subjects.flatMap(sensitiveNames));
+  const targets = [...new Set(subjects.map(({ daemon }) => daemon.target))];
   const marks = groupBy(diagnostics.flatMap(marksOf), ({ source }) => source);
   const secretsIn = memoize((source: Source): readonly Secret[] => {
     const assigned = findAssignedPasswords(source.text, new Set([...names, ...misspelledNames(source)]));
-    const named = [...(inOptions.get(source) ?? []), ...assigned].map((range) => ({
-      ...range,
-      source,
-      isLikely: true,
-    }));
+    const ranges = [
+      ...(inOptions.get(source) ?? []),
+      ...assigned.flatMap((range) => withoutSettings(range, source, targets)),
+    ];
+    const named = ranges.map((range) => ({ ...range, source, isLikely: true }));
     return [...named, ...findInQuotedLines(source, marks.get(source) ?? [])];
   });
   const formsByLine = memoize((source: Source) => {
@@ -45,6 +46,26 @@ export function withRedactions(
     const quotable = spans.flatMap((span) => linesOf(span).flatMap((line) => formsByLine(span.source).get(line) ?? []));
     return { ...(quotable.length === 0 ? diagnostic : withoutSecrets(diagnostic, quotable)), redact };
   });
+}
+
+/** A flag of the JVM, or an assignment, after a space. */
+const laterSetting = /(?<=\s)(?:-X(?:m[xsn]|ss|X:|log)|(?:-D(?:zookeeper\.)?)?([\w.-]{1,200})=)\S*/g;
+
+/** A password can have spaces, so its range is the rest of the line. This removes the `-Xmx2g` of `password=a b -Xmx2g`. */
+function withoutSettings({ start, end }: Range, { text }: Source, targets: readonly DaemonTarget[]): readonly Range[] {
+  const isPublic = (name: string): boolean =>
+    targets.some(
+      (target) =>
+        (newestOption(target, name) ?? nearestOption(target, name)) !== undefined && !isSensitive(target, name),
+    );
+  const parts: Range[] = [];
+  let next = start;
+  for (const { 0: word, 1: name, index } of text.slice(start, end).matchAll(laterSetting)) {
+    if (name !== undefined && !isPublic(name)) continue;
+    parts.push({ start: next, end: start + index - 1 });
+    next = start + index + word.length + 1;
+  }
+  return [...parts, { start: next, end }].filter((part) => part.start < part.end);
 }
 
 /** Snippets mask every secret. Messages mask only the likely ones. */

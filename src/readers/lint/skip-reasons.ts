@@ -59,12 +59,19 @@ function skipInvalid(path: string, { problem, line }: YamlError): SkippedInput {
 /** Undefined unless a resource of the manifest seems to run a daemon. */
 function skipResources(path: string, text: string): SkippedInput | undefined {
   const resources = listDocuments(text).flatMap((each) => (each.form === "parsed" ? listItems(each.value) : []));
-  const pods = resources.map((each) => valueAt(each, "spec.template") ?? each);
-  const images = pods.flatMap((pod) => listAt(pod, "spec.containers")).map((container) => textAt(container, "image"));
+  const images = resources.flatMap(listImages);
   if (images.some((image) => image.includes(unknownText))) return { path, reason: "kubernetes" };
+  const isNameless = (each: unknown): boolean => textAt(each, "metadata.name") === "";
+  if (resources.filter((each) => listImages(each).some(mentionsDaemon)).some(isNameless))
+    return { path, reason: "unrecognized", detail: "workload without `metadata.name`" };
   if (images.some((image) => mentionsDaemon(image) || /zk\b/.test(image))) return { path, reason: "unknown-image" };
   const isForOperator = resources.some((each) => mentionsDaemon(textAt(each, "kind")));
   return isForOperator ? { path, reason: "unrecognized", detail: "resource of an operator" } : undefined;
+}
+
+function listImages(resource: unknown): readonly string[] {
+  const pod = valueAt(resource, "spec.template") ?? resource;
+  return listAt(pod, "spec.containers").map((container) => textAt(container, "image"));
 }
 
 /** Undefined unless the file seems to configure a daemon. It can also be a playbook, or the values of a chart. */

@@ -4,6 +4,7 @@ import { visible } from "../../compiler/diagnostics/visible.ts";
 import { formatList, pluralize } from "../../compiler/diagnostics/wording.ts";
 import { sharesHost } from "../../readers/import/plain/ensembles.ts";
 import type { PlainFiles } from "../../readers/import/plain/plain-files.ts";
+import type { PlainHost } from "../../readers/import/plain/read-host.ts";
 import type { CheckedFiles } from "../../readers/lint/lint.ts";
 import { firstOfEach, groupBy, type Group } from "../../support/group-by.ts";
 import { maxPlainFileSize } from "../../support/limits.ts";
@@ -25,39 +26,42 @@ function listContainers(clusters: readonly CheckedFiles[]): ReadonlySet<string> 
 function describeChecked(clusters: readonly CheckedFiles[]): string {
   if (clusters.length === 0) return "checked no daemon";
   // The profiles and overlays of a Compose project repeat its services.
-  const hosts = firstOfEach(
-    clusters.flatMap((cluster) => cluster.hosts),
-    (host) =>
-      host.compose?.definition === undefined
-        ? host
-        : `${host.alternative?.overlay?.base.path ?? host.path} ${host.compose.name}`,
+  const hosts = firstOfEach(clusters.flatMap((cluster) => cluster.hosts).filter(isWhole), (host) =>
+    host.compose?.definition === undefined
+      ? host
+      : `${host.alternative?.overlay?.base.path ?? host.path} ${host.compose.name}`,
   );
+  if (hosts.length === 0) return "checked only fragments of a configuration";
   const daemons = hosts.flatMap(({ node }) => node.daemons);
   const byTitle = groupBy(daemons, ({ target: { role, title } }) => (role === "ensemble" ? `${title} server` : title));
-  const count = withoutOverlays(clusters).length;
+  const count = withoutOverlays(clusters).filter((cluster) => cluster.hosts.some(isWhole)).length;
   const several = count > 1 ? `, in ${count} separate clusters` : "";
   const overlays = new Set(clusters.flatMap((cluster) => cluster.hosts[0]?.alternative?.overlay ?? [])).size;
   const overlaid = overlays > 0 ? `, with ${pluralize(overlays, "Compose overlay")}` : "";
   return `checked ${formatList([...byTitle].map(([title, own]) => pluralize(own.length, title)))}${several}${overlaid}`;
 }
 
+function isWhole({ isFragment }: PlainHost): boolean {
+  return isFragment !== true;
+}
+
 function withoutOverlays(clusters: readonly CheckedFiles[]): readonly CheckedFiles[] {
   return clusters.filter(({ hosts }) => hosts[0]?.alternative?.overlay === undefined);
 }
 
-/** In the order of the summary, which starts with the input that is most likely to be in use. */
+/** In the order of the summary, which starts with the input that is most likely to be in use, and ends with partly checked input. */
 const reasons: Readonly<Record<SkipReason, { readonly part?: string; readonly why: string }>> = {
   unreadable: { why: "can't be read" },
   "too-large": { why: `over ${maxPlainFileSize / 1e6} MB` },
   kubernetes: { why: "template for Kubernetes; run `helm template CHART | mesosc check -`" },
   "unknown-image": { why: "unknown image or command" },
-  "partly-checked": { part: "some checks of ", why: "unknown or invalid settings" },
-  "unknown-servers": { part: "the server list of ", why: "not known from the files" },
   "container-script": { why: "Dockerfile or script" },
   unrecognized: { why: "format not recognized" },
   link: { why: "symbolic link" },
   unused: { why: "no daemon found that uses it" },
   sample: { why: "sample or copy" },
+  "partly-checked": { part: "some checks of ", why: "unknown or invalid settings" },
+  "unknown-servers": { part: "the server list of ", why: "not known from the files" },
 };
 
 /** The characters after which no further reason is named. */

@@ -30,7 +30,7 @@ export function readStartScript(
   variables: ReadonlyMap<string, string>,
   readFile: (path: string) => string | undefined,
 ): StartScript {
-  const parts = [withoutComments(words.join(" "))];
+  const parts = [words.map(withoutComments).join(" ")];
   const seen = new Set<string>();
   let length = 0;
   let isWhole = true;
@@ -54,7 +54,15 @@ export function readStartScript(
 }
 
 function withoutComments(script: string): string {
-  return script.replaceAll(/^[ \t]*#.*/gm, "").replaceAll("\\\n", " ");
+  return script.replaceAll(/.+/g, (line) => line.slice(0, findCommentStart(line))).replaceAll("\\\n", " ");
+}
+
+const quotedOrComment = /\\.|'[^']*'|"(?:[^"\\]|\\.)*"|(?<![^\s;&])#/g;
+
+/** The length of the line if it has no comment. Only the last `#` of `echo "a # b" ${NAME##*-} # c` starts one. */
+export function findCommentStart(line: string): number {
+  for (const { 0: token, index } of line.matchAll(quotedOrComment)) if (token === "#") return index;
+  return line.length;
 }
 
 /** A word that can precede the program of a command: an assignment, a flag, a keyword, a shell or a wrapper. */

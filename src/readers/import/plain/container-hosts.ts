@@ -24,13 +24,14 @@ export function readServiceHosts(
   { mounted, used }: ProjectFiles,
   reader: HostReader,
 ): readonly PlainHost[] {
-  const projectFiles = createNodeFiles(mounted());
   const hosts: PlainHost[] = [];
   const unreadServices: UnreadService[] = [];
   const containers = services.flatMap(({ compose }) => compose?.facts ?? []);
   for (const written of services) {
     const { name = "", hosts: addresses = [] } = written.compose ?? {};
-    const known = knownService(written, projectFiles.untracked(), reader);
+    const store = mounted();
+    const known = knownService(written, createNodeFiles(store).untracked(), reader);
+    const startScripts = [...store.used].filter((each) => each.endsWith(".sh"));
     const { node, paths } = readHost(path, mounted(), reader, [known?.service ?? written]);
     if (node.daemons.length === 0) {
       if (seemsToRunDaemon(written)) unreadServices.push({ name, keys: indexByName(written.written?.keys ?? []) });
@@ -38,7 +39,7 @@ export function readServiceHosts(
     }
     const daemons = node.daemons.map((daemon) => withUnknownOptions(daemon, known?.doubts ?? []));
     const own = { ...node, daemons, name: nodeNameOf(name), addresses: [...addresses, ...node.addresses] };
-    const all = [...new Set([...paths, ...used])];
+    const all = [...new Set([...paths, ...used, ...startScripts])];
     const compose = written.compose && { ...written.compose, words: written.commands[0] ?? [] };
     hosts.push({
       node: own,

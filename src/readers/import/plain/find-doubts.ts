@@ -49,7 +49,10 @@ export function* findScriptDoubts(
 
   const runsImageScript = imageScript.test(script.text);
   if (!script.isWhole || !(runsImageScript || serverScript.test(script.text))) {
-    yield { cause: "unread-script", reason: "the text of its start script isn't available" };
+    const reason = script.isWhole
+      ? "its command runs no known script that starts the server"
+      : "the text of its start script isn't available";
+    yield { cause: "unread-script", reason };
     return;
   }
   // The images with start rules configure the server in their command, and the others in their entry point.
@@ -57,8 +60,12 @@ export function* findScriptDoubts(
   const change = findConfigurationChange(script);
   // A file that exists when the image's script starts keeps that script from writing its own.
   const hasOwnFile = change === "replaces" || (change === "appends" && !isConfiguredBefore && !mountsConfiguration);
-  if (hasOwnFile || !(runsImageScript || isConfiguredBefore))
-    yield { cause: "unread-configuration", reason: "its start script provides the configuration" };
+  if (hasOwnFile) yield { cause: "unread-configuration", reason: "its start script provides the configuration" };
+  else if (!runsImageScript && !isConfiguredBefore)
+    yield {
+      cause: "unread-configuration",
+      reason: "its command bypasses the image's script, which writes the configuration",
+    };
   else if (change === "edits")
     yield { cause: "edited-configuration", reason: "its start script edits the configuration" };
 }

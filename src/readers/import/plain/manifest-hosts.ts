@@ -102,8 +102,16 @@ function readTogether(
   const found = new Set([...replicas, ...loose].map((host) => host.replicas));
   const ensembles = selected.filter((each) => !found.has(each.workload.replicas) && seemsToRunEnsemble(each));
   const guessed = firstOfEach(ensembles, ({ workload }) => workload).flatMap((each) => guessServers(each, directory));
-  const unread = selected.filter((each) => !daemons.has(each) && seemsToRunDaemon(each.service));
-  const hosts = [...replicas, ...loose, ...guessed].map((host) => (bases.has(host.path) ? markAsBase(host) : host));
+  const partlyRead = new Set(guessed.map(({ podContainer }) => podContainer));
+  const unread = selected.filter(
+    (each) => !daemons.has(each) && !partlyRead.has(each) && seemsToRunDaemon(each.service),
+  );
+  const fragments = new Set(
+    loose.filter(({ podContainer }) => podContainer !== undefined && daemons.has(podContainer)),
+  );
+  const hosts = [...replicas, ...loose, ...guessed]
+    .map((host) => (patches.has(host.path) || fragments.has(host) ? { ...host, isFragment: true } : host))
+    .map((host) => (bases.has(host.path) ? markAsBase(host) : host));
   return withUnreadServices(hosts, unread, directory);
 }
 

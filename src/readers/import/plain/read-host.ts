@@ -18,6 +18,8 @@ import type { Doubt } from "../../hosts/containers/doubt.ts";
 
 /** A host or a container. The `file` of each option is an absolute path, or empty for the default of a package. */
 export interface PlainHost {
+  /** Set for a part of another host's settings, such as a patch for Kustomize. It is checked, but isn't a further server. */
+  readonly isFragment?: boolean;
   readonly node: ImportedNode;
   /** Its directory, or its file if it has no directory of its own. */
   readonly path: string;

@@ -15,14 +15,17 @@ import { checkHealthChecks } from "./health-checks.ts";
 import { checkBoundAddresses, checkWildcardLines } from "./own-address.ts";
 import { listProjects } from "./project.ts";
 import { checkPublishedPorts } from "./published-ports.ts";
-import { checkVolumes } from "./volumes.ts";
+import { checkSharedVolumes, checkVolumes } from "./volumes.ts";
 
 export function* checkContainers(
   ensembles: readonly PlainEnsemble[],
   assumptions: Assumptions,
   sourceOf: Subject["sourceOf"],
 ): Iterable<Diagnostic> {
-  for (const ensemble of ensembles) yield* checkWildcardLines(ensemble, assumptions, sourceOf);
+  for (const ensemble of ensembles) {
+    yield* checkWildcardLines(ensemble, assumptions, sourceOf);
+    yield* checkSharedVolumes(listContainedServers([ensemble], sourceOf));
+  }
   const found = listContainedServers(ensembles, sourceOf).flatMap((server) => [
     ...checkVolumes(server, assumptions),
     ...checkPublishedPorts(server),

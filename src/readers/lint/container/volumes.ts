@@ -1,8 +1,9 @@
-// Reports the data of a server that doesn't outlive its container, and two data directories that are the same one.
+// Reports the data of a server that doesn't outlive its container, and data directories that are the same one.
 import pathClash from "../../../compiler/checks/hosts/path-clash.ts";
 import type { Diagnostic } from "../../../compiler/diagnostics/code.ts";
 import { formatList } from "../../../compiler/diagnostics/wording.ts";
 import { dataNotPersisted } from "../codes.ts";
+import { groupsOfSeveral } from "../../../support/group-by.ts";
 import { memoize } from "../../../support/memoize.ts";
 import type { Mount } from "../../hosts/containers/container-facts.ts";
 import { findMentionedValue } from "../../hosts/containers/kubernetes/mentions.ts";
@@ -13,7 +14,7 @@ import { judgeVersions } from "../failing-versions.ts";
 import { finding } from "../finding.ts";
 import { locateDaemon } from "../locate.ts";
 import { imageOf } from "../variables.ts";
-import { locateOrDaemon, type ContainedServer } from "./context.ts";
+import { isOwnHost, locateOrDaemon, type ContainedServer } from "./context.ts";
 import { certaintyOf } from "../certainty.ts";
 
 interface DataDirectory {
@@ -53,6 +54,44 @@ function* checkSharedDirectory(
     help: `set \`dataLogDir\` to ${snapshots.path} too, or give the transaction log its own volume and move the files \`version-2/log.*\` there`,
     severity: isKnown ? failure.severity : "warning",
   });
+}
+
+/** Reports the servers of a Compose project that keep their data in the same volume or directory of the host. */
+export function* checkSharedVolumes(servers: readonly ContainedServer[]): Iterable<Diagnostic> {
+  const uses = servers.flatMap((server) => {
+    const { compose, spelling } = server.host;
+    if (compose === undefined || spelling !== undefined) return [];
+    // Swarm can place each service on a different host, which has its own volumes.
+    if (compose.keys.some(({ name }) => name === "deploy")) return [];
+    return findDataDirectories(server, server.facts.mounts ?? []).flatMap((directory) => {
+      const outside = pathInVolume(directory);
+      return outside === undefined || directory.mount === undefined ? [] : { server, outside, mount: directory.mount };
+    });
+  });
+  const reported = new Set<ContainedServer>();
+  for (const group of groupsOfSeveral(uses, ({ server, outside }) => `${server.host.path}\0${outside}`).values()) {
+    const [first] = group;
+    const second = group.find(({ server }) => server !== first.server);
+    if (second === undefined || reported.has(second.server)) continue;
+    reported.add(second.server);
+    const sharing = [...new Set(group.map(({ server }) => server))];
+    yield finding(pathClash, locateOrDaemon(second.server, second.mount.target), {
+      message: `${formatList(sharing.map(({ facts }) => facts.name))} keep their data in the same directory, ${first.outside}`,
+      label: "the servers overwrite each other's files",
+      help: "give each server its own volume or directory",
+      related: [
+        { span: locateOrDaemon(first.server, first.mount.target), message: `used by ${first.server.facts.name}` },
+      ],
+      severity: sharing.every(hasKnownLocation) ? "error" : "warning",
+    });
+  }
+}
+
+/** A server that isn't listed under its container's name can be started alone, on a host of its own. */
+function hasKnownLocation(server: ContainedServer): boolean {
+  const { network } = server.facts;
+  const isListed = network?.mode === "own" && server.ensemble.lines.some(({ host }) => isOwnHost(network, host));
+  return isListed && ["dataDir", "dataLogDir"].every((option) => certaintyOf(server, option) === "known");
 }
 
 /** `zk/main/log` for the directory /data/log, if /data mounts the directory `main` of the volume `zk`. */

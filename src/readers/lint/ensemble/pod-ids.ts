@@ -12,7 +12,7 @@ import { certaintyOf, certaintyOfImage } from "../certainty.ts";
 import { myidWrong } from "../codes.ts";
 import { finding } from "../finding.ts";
 import { locateDaemon, locateId, locateText } from "../locate.ts";
-import { variablesFor } from "../variables.ts";
+import { imageOf, variablesFor } from "../variables.ts";
 import type { ServerWorkload } from "./workloads.ts";
 
 /** Whether the server shares its settings with other pods, so that it can't be given an ID of its own. */
@@ -108,6 +108,13 @@ function findIdProblem(
   return { message, label: "not in the server list", help: "give the list a line with each pod's ID" };
 }
 
+/** The entry point and the arguments of each image, both of which `command` replaces. */
+const startCommands: Readonly<Record<string, string>> = {
+  zookeeper: "/docker-entrypoint.sh zkServer.sh start-foreground",
+  "confluentinc/cp-zookeeper": "/etc/confluent/docker/run",
+  "bitnami/zookeeper": "/opt/bitnami/scripts/zookeeper/entrypoint.sh /opt/bitnami/scripts/zookeeper/run.sh",
+};
+
 function suggestDistinctIds({ kind, count, server, firstOrdinal }: ServerWorkload): string {
   const splitWorkload = "declare one workload with `replicas: 1` and a literal ID for each server";
   // Only the pods of a StatefulSet have an ordinal in their names.
@@ -115,6 +122,11 @@ function suggestDistinctIds({ kind, count, server, firstOrdinal }: ServerWorkloa
   const [variable] = variablesFor(server.daemon, "myid");
   const offset = (server.isListKnown ? (server.lines[0]?.id ?? 1) : 1) - firstOrdinal;
   const sum = `$((\${HOSTNAME##*-} ${offset < 0 ? "-" : "+"} ${Math.abs(offset)}))`;
+  const start = startCommands[imageOf(server.daemon)?.names[0] ?? ""];
+  if (variable !== undefined && start !== undefined) {
+    const command = `command: [bash, -c, 'export ${variable}=${sum}; exec ${start}']`;
+    return `derive the ID from the pod's name: \`${command}\`\nor ${splitWorkload}`;
+  }
   const setId = variable === undefined ? `write \`${sum}\` to \`myid\`` : `\`export ${variable}=${sum}\``;
   return `derive the ID from the pod's name in \`command\`, before the image's own script: ${setId}\nor ${splitWorkload}`;
 }

@@ -74,12 +74,14 @@ function reportWrongCount(workload: ServerWorkload, pods: ListedPods): Diagnosti
   // If no line names a pod, the rest of the quorum may run elsewhere.
   const isFatal = count > listed || (lacksQuorum && pods.all.length > 0);
   const related = pods.outOfRange[0] ?? workload.listed.at(-1);
+  const isBase = workload.server.host.doubts?.some(({ cause }) => cause === "base") === true;
+  const condition = isBase ? "unless a Kustomize overlay changes the count, " : "";
   return finding(serverListMismatch, span, {
     message: `${name} has ${pluralize(count, "replica")}, but its server list has ${listed} servers`,
     label: describeWrongCount(count, listed, lacksQuorum),
-    help: `set \`replicas: ${listed}\`, or list one server for each pod`,
+    help: `${condition}set \`replicas: ${listed}\`, or list one server for each pod`,
     related: [{ span: related?.span ?? span, message: "the server list" }],
-    fix: written && replaceText(span, String(listed)),
+    fix: isBase ? undefined : written && replaceText(span, String(listed)),
     severity: isCertain && isFatal ? "error" : "warning",
   });
 }

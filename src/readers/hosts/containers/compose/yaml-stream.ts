@@ -14,6 +14,9 @@ export type StreamDocument = { readonly text: string } & (
 /** These markers end a document wherever they are, even inside a string or a block. */
 const marker = /^(?:\uFEFF?---(?=\s|$)|(\.\.\.[ \t]*\r?\n))/gm;
 
+/** `kubectl` also accepts JSON objects that follow each other without a marker. */
+const endOfObject = /(\}\s*)(?=\{\s*"\w+"\s*:)/g;
+
 /** A line that is neither a marker, a comment nor a directive such as `%YAML 1.1`. */
 const content = /^(?!%|---[ \t]*$)[ \t]*[^\s#]/m;
 
@@ -34,7 +37,8 @@ export function* readStream(file: Traced): Iterable<StreamDocument> {
 
 /** `---` belongs to the next document, and `...` to the previous one. */
 function* findEnds(text: string): Iterable<number> {
-  for (const { index, 1: ending = "" } of text.matchAll(marker)) yield index + ending.length;
+  const isJson = /^\s*\{\s*"/.test(text) && text.search(marker) < 0;
+  for (const { index, 1: ending = "" } of text.matchAll(isJson ? endOfObject : marker)) yield index + ending.length;
   yield text.length;
 }
 

@@ -3,7 +3,8 @@
 import { parseServerValue } from "../../../../compiler/record/server-line.ts";
 import { firstOfEach } from "../../../../support/group-by.ts";
 import { memoize } from "../../../../support/memoize.ts";
-import { join, matchAll, type Traced } from "../../syntax/traced.ts";
+import { join, matchAll, slice, type Traced } from "../../syntax/traced.ts";
+import { findCommentStart } from "../start-script.ts";
 import { traceList, type PodContainer } from "./containers.ts";
 import { listAt } from "./resources.ts";
 
@@ -105,6 +106,6 @@ const listStatements = memoize(({ workload, facts, files }: PodContainer): reado
   );
   return [...ofInitContainers, ...(facts[0]?.command ?? []), ...files.values()]
     .flatMap((text) => Array.from(matchAll(text, /.+/g), ([line]) => line))
-    .filter(({ text }) => !text.trimStart().startsWith("#"))
+    .map((line) => slice(line, 0, findCommentStart(line.text)))
     .flatMap((line) => Array.from(matchAll(line, /[^;&]+/g), ([statement]) => statement));
 });
