@@ -243,7 +243,7 @@ const areaParts: readonly Part[] = [
       `${host}/{preflight/**,lib/packages.sh,rollout/install.sh}`,
       `${executor}/{run/preflight,run/software,steps/software_tasks,steps/tarballs}.py`,
     ],
-    ...scenarios("packages preflight production"),
+    ...scenarios("packages preflight production upgrade"),
   },
   {
     name: "maintenance",
@@ -265,7 +265,7 @@ const areaParts: readonly Part[] = [
   },
   {
     name: "backups",
-    contents: "backups and their load check, on five versions of ZooKeeper",
+    contents: "backups and their load check, on six versions of ZooKeeper",
     area: [...backupScript, "src/compiler/generate/{backup,load-check}.ts", `${host}/rollout/restore*.sh`],
     ...scenarios("backup"),
   },

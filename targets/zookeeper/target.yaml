@@ -211,9 +211,11 @@ releases:
   - 3.9.5
   - 3.9.6
   - 3.9.7
+  - 3.10.0
 
 lifecycle:
   asOf: "2026-12-28"
+  recommendedSeries: "3.9"
   endOfLife:
     - { until: 3.4.14, date: "2020-06" }
     - { until: 3.5.10, date: "2022-06" }
@@ -263,6 +265,11 @@ features:
   metrics:
     sets:
       - { option: metricsProvider.className, value: org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider }
+      - option: metricsProvider.httpPort
+        value: 7000
+        since: 3.10.0
+        unless: { option: metricsProvider.httpsPort }
+        why: this version has no default port, and doesn't start without one
     unavailable:
       - until: 3.5.10
         why: the Prometheus endpoint was added in 3.6.0
@@ -336,7 +343,18 @@ ports:
     purpose: metrics
     serves: monitoring
     fallback: 7000
-    when: { option: metricsProvider.className, is: org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider }
+    until: 3.9.99
+    when: &prometheus-provider
+      option: metricsProvider.className
+      is: org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider
+  - &metrics-port-without-default
+    setting: metricsProvider.httpPort
+    address: metricsProvider.httpHost
+    purpose: metrics
+    serves: monitoring
+    since: 3.10.0
+    when: *prometheus-provider
+  - { <<: *metrics-port-without-default, setting: metricsProvider.httpsPort, purpose: metrics over TLS }
   - { setting: JMXPORT, purpose: JMX, serves: monitoring }
   - { setting: JMX_PORT, purpose: JMX, serves: monitoring, when: { packaging: [confluent, kafka] } }
   - { setting: com.sun.management.jmxremote.port, purpose: JMX, serves: monitoring }
@@ -359,6 +377,8 @@ traits:
     - { until: 3.4.14 }
   trims-server-roles:
     - { since: 3.6.0 }
+  has-secure-port-in-server-lines:
+    - { since: 3.10.0 }
   skips-unused-server-fields:
     - { until: 3.4.14 }
   rejects-equal-server-ports:
@@ -367,6 +387,8 @@ traits:
     - { until: 3.5.10 }
   needs-both-session-limits:
     - { until: 3.4.14 }
+  reads-units-in-purge-interval:
+    - { since: 3.10.0 }
   rejects-invalid-booleans:
     - { since: 3.7.0 }
   advertises-wildcard-address: # ZOOKEEPER-2164
@@ -452,8 +474,20 @@ notProperties:
   - metricsProvider.exportJvmInfo
   - metricsProvider.httpHost
   - metricsProvider.httpPort
+  - metricsProvider.httpsPort
   - metricsProvider.maxQueueSize
   - metricsProvider.numWorkerThreads
+  - metricsProvider.prometheusMetricsSummaryRotateIntervalSeconds
+  - metricsProvider.ssl.ciphersuites
+  - metricsProvider.ssl.enabledProtocols
+  - metricsProvider.ssl.keyStore.location
+  - metricsProvider.ssl.keyStore.password
+  - metricsProvider.ssl.keyStore.type
+  - metricsProvider.ssl.need.client.auth
+  - metricsProvider.ssl.trustStore.location
+  - metricsProvider.ssl.trustStore.password
+  - metricsProvider.ssl.trustStore.type
+  - metricsProvider.ssl.want.client.auth
   - metricsProvider.workerShutdownTimeoutMs
   - minSessionTimeout
   - multiAddress.enabled
@@ -489,13 +523,14 @@ otherProperties:
   zookeeper.multiAddress.reachabilityCheckEnabled: multiAddress.reachabilityCheckEnabled
   zookeeper.multiAddress.reachabilityCheckTimeoutMs: multiAddress.reachabilityCheckTimeoutMs
   zookeeper.observer.syncEnabled: syncEnabled
-# The string constants in the JAR files of 3.4.6 to 3.9.7, and the variables of conf/log4j.properties and conf/logback.xml.
+# The string constants in the JAR files of 3.4.6 to 3.10.0, and the variables of conf/log4j.properties and conf/logback.xml.
 extraProperties:
   - auditlog.
   - client.secure
   - clientCnxnSocket
   - console.threshold
   - disableAutoWatchReset
+  - hostProvider.dnsSrvRefreshIntervalSeconds
   - jmx.log4j.
   - log.
   - request.timeout
@@ -505,6 +540,7 @@ extraProperties:
   - sasl.clientconfig
   - server.principal
   - server.realm
+  - shuffleDnsResponse
   - test.
   - testingonly.
   - tracelog.
@@ -520,9 +556,14 @@ java:
     sources:
       - "apache/zookeeper@release-3.5.1: build.xml (javac.target)"
   - since: 3.5.4
+    until: 3.9.7
     oldest: 8
     sources:
       - "apache/zookeeper@release-3.5.4: build.xml (javac.target)"
+  - since: 3.10.0
+    oldest: 17
+    sources:
+      - "apache/zookeeper@53a78e36f996: pom.xml (maven.compiler.release)"
 
 authenticates:
   - { party: clients, when: { option: sessionRequireClientSASLAuth, is: "true" } }
@@ -701,6 +742,25 @@ rollout:
         multi-read request: servers reject larger requests
       sources:
         - https://lists.apache.org/thread.html/gj2vxwx8myq31js6tvb7bgls4nnxohj7 (CVE-2026-100302)
+    - after: [release]
+      since: 3.10.0
+      when: [*prometheus-provider]
+      text: >-
+        regenerate the alert rules with `mesosc client-config --for prometheus --alerts`, and update your dashboards:
+        counters get the suffix `_total`, and JVM metrics such as `jvm_memory_pool_bytes_used` become
+        `jvm_memory_pool_used_bytes`
+      sources: ["apache/zookeeper@53a78e36f996: PrometheusMetricsProvider.java"]
+    - after: [release]
+      since: 3.10.0
+      when:
+        - { option: sslQuorum, is: "true" }
+        - { option: ssl.quorum.hostnameVerification, is: "true" }
+        - { option: fips-mode, is: "false" }
+        - { option: ssl.quorum.allowReverseDnsLookup, is: "false" }
+      text: >-
+        unless `mesosc certs` issued the servers' certificates, check that each has its server's IP address, or set
+        `ssl.quorum.allowReverseDnsLookup = true`: by default, servers no longer look up the name of a server that connects
+      sources: ["apache/zookeeper@53a78e36f996: zookeeper-server/src/main/java/org/apache/zookeeper/common/X509Util.java (allowReverseDnsLookup)"]
     - after: [user]
       text: >-
         before a server restarts, make the new user the owner of its `dataDir` and `dataLogDir` with `chown -R`; the
@@ -860,9 +920,11 @@ status:
       when: [{ option: portUnification, is: "true" }, { option: ssl.quorum.keyStore.location }]
     - { <<: *quorum-certificate, port: admin.serverPort, when: { option: admin.forceHttps, is: "true" } }
     - { <<: *quorum-certificate, port: admin.serverPort, when: { option: admin.portUnification, is: "true" } }
+    - { port: metricsProvider.httpsPort, certificate: metricsProvider.ssl.keyStore.location, since: 3.10.0 }
   metrics:
     path: /metrics
     port: metricsProvider.httpPort
+    tlsPort: metricsProvider.httpsPort
     address: metricsProvider.httpHost
     series:
       serving: uptime
@@ -883,6 +945,14 @@ status:
       poolCapacity: jvm_memory_pool_bytes_max
       collections: jvm_gc_collection_seconds_count
       collectionTime: jvm_gc_collection_seconds_sum
+    renames:
+      - since: 3.10.0 # The provider uses version 1 of Prometheus' Java client.
+        names:
+          connection_rejected: connection_rejected_total
+          looking_count: looking_count_total
+          digest_mismatches_count: digest_mismatches_count_total
+          jvm_memory_pool_bytes_used: jvm_memory_pool_used_bytes
+          jvm_memory_pool_bytes_max: jvm_memory_pool_max_bytes
   counters:
     since: 3.6.0
     when: { option: 4lw.commands.whitelist, is: [mntr, "*"] }
@@ -946,6 +1016,19 @@ status:
           heapCapacity: zk_jvm_memory_pool_bytes_max{pool="Tenured Gen"}
           fullCollections: zk_jvm_gc_collection_seconds_count{gc="MarkSweepCompact"}
           fullCollectionTime: zk_jvm_gc_collection_seconds_sum{gc="MarkSweepCompact"}
+      # The names of the pools since 3.10.0.
+      - pages: [mntr]
+        tells:
+          heapLive: zk_jvm_memory_pool_used_bytes{pool="G1 Old Gen"}
+          heapCapacity: zk_jvm_memory_pool_max_bytes{pool="G1 Old Gen"}
+      - pages: [mntr]
+        tells:
+          heapUsed: zk_jvm_memory_pool_used_bytes{pool="PS Old Gen"}
+          heapCapacity: zk_jvm_memory_pool_max_bytes{pool="PS Old Gen"}
+      - pages: [mntr]
+        tells:
+          heapUsed: zk_jvm_memory_pool_used_bytes{pool="Tenured Gen"}
+          heapCapacity: zk_jvm_memory_pool_max_bytes{pool="Tenured Gen"}
   sources:
     - https://zookeeper.apache.org/doc/r3.8.0/zookeeperAdmin.html#sc_4lw
     - >-
@@ -1014,6 +1097,7 @@ images:
     names: [zookeeper]
     since: 3.5.0
     followsReleases: true
+    latestSeries: "3.9"
     command: [/zookeeper/bin/zkServer.sh, start-foreground]
     environment:
       ZOOCFGDIR: /conf
@@ -1321,6 +1405,7 @@ images:
     names: [bitnami/zookeeper, bitnamilegacy/zookeeper]
     since: 3.5.0
     followsReleases: true
+    latestSeries: "3.9"
     command: *bitnami-command
     environment:
       ALLOW_ANONYMOUS_LOGIN: "no"

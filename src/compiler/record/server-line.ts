@@ -70,7 +70,8 @@ export type FaultKind =
   | "mixed-roles"
   | "unclosed-bracket"
   | "invalid-host"
-  | "invalid-client";
+  | "invalid-client"
+  | "secure-client-port";
 
 const prefix = "server.";
 
@@ -244,7 +245,13 @@ function checkRole([, , role, ...rest]: readonly string[], report: Report): void
   else if (rest.length > 0) report("text-after-role", rest.join(":"));
 }
 
+/** Returns the plaintext address of `2181`, `HOST:2181` or `2181;HOST:2281`. In `;2281`, there is only a TLS port. */
 function parseClientPart(text: string, report: Report): ClientAddress | undefined {
+  const [plain = "", secure, ...rest] = text.split(";");
+  if (secure !== undefined && rest.length === 0 && parsePort(parseClientAddress(secure)?.port) !== undefined) {
+    report("secure-client-port", secure);
+    return plain === "" ? undefined : parseClientPart(plain, report);
+  }
   const client = text.includes(";") ? undefined : parseClientAddress(text);
   if (client === undefined || parsePort(client.port) === undefined) {
     report("invalid-client", text);

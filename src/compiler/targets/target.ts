@@ -153,6 +153,8 @@ export interface Traits {
   readonly "needs-both-session-limits"?: NonEmpty<VersionRange>;
   /** The server exits if a `server.N` line ends with a client port. */
   readonly "has-no-client-port-in-server-lines"?: NonEmpty<VersionRange>;
+  /** Accepts the TLS port after the client port of a `server.N` line: `;2181;2281` or `;;2281`. */
+  readonly "has-secure-port-in-server-lines"?: NonEmpty<VersionRange>;
   /** Ignores blanks at the end of a `server.N` line. */
   readonly "trims-server-lines"?: NonEmpty<VersionRange>;
   /** Ignores blanks around the role in a `server.N` line. */
@@ -167,6 +169,8 @@ export interface Traits {
   readonly "needs-credentials"?: NonEmpty<VersionRange>;
   /** Accepts hierarchical roles such as `eng/web`. */
   readonly "nests-roles"?: NonEmpty<VersionRange>;
+  /** Accepts a unit in `autopurge.purgeInterval`, as in `30m`. */
+  readonly "reads-units-in-purge-interval"?: NonEmpty<VersionRange>;
   /** Accepts `1` for true and `0` for false. */
   readonly "reads-digits-as-booleans"?: NonEmpty<VersionRange>;
   /** Doesn't start if a key of its configuration file is neither `true` nor `false`. Other versions read that as false. */

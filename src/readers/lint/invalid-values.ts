@@ -40,26 +40,28 @@ export function* reportInvalidValues(subject: Subject, assumptions: Assumptions)
     const reading = readOptionValue(daemon, name);
     if (reading?.kind !== "invalid") continue;
     const option = optionNamed(daemon, name);
-    if (option !== undefined) yield reportValue(subject, { ...reading, name, text, option }, assumptions);
+    if (option !== undefined) yield* reportValue(subject, { ...reading, name, text, option }, assumptions);
   }
 }
 
 const whitespace = /\s+/g;
 const openingQuote = /^["']/;
 
-function reportValue(subject: Subject, value: InvalidValue, assumptions: Assumptions): Diagnostic {
+const intervalWithUnit = /^[+-]?\d{1,9}(?:ms|MS|[smhdSMHD])$/;
+
+function* reportValue(subject: Subject, value: InvalidValue, assumptions: Assumptions): Iterable<Diagnostic> {
   const { daemon } = subject;
   const { name, text, isTolerated } = value;
   const { span, help, fix } = suggestCorrection(subject, value);
-  const failure = judgeVersions(
-    daemon,
-    assumptions,
-    (_traits, version) => !isTolerated && rejectsInvalid(daemon, name, version),
+  const hasNewerSyntax = name === "autopurge.purgeInterval" && intervalWithUnit.test(text.trim());
+  const failure = judgeVersions(daemon, assumptions, (has, version) =>
+    hasNewerSyntax ? !has("reads-units-in-purge-interval") : !isTolerated && rejectsInvalid(daemon, name, version),
   );
+  if (hasNewerSyntax && failure === undefined) return;
   const shown = text === "" ? "empty" : `\`${text.replaceAll(whitespace, " ")}\``;
   const effect =
     failure === undefined ? `${daemon.target.title} does not read it as intended` : `${failure.who} does not start`;
-  return finding(wrongType, span, {
+  yield finding(wrongType, span, {
     message: `\`${spellName(subject, name)}\` is ${shown}, so ${effect}`,
     label: describeMistake(value),
     help: trailingComment.test(text) ? "remove the comment, or move it to a line of its own" : help,

@@ -21,6 +21,11 @@ definitions:
       - >-
         apache/zookeeper:
         zookeeper-metrics-providers/zookeeper-prometheus-metrics/src/main/java/org/apache/zookeeper/metrics/prometheus/PrometheusMetricsProvider.java
+  - &needs-https-port
+    unless: { option: metricsProvider.httpsPort }
+    why: metrics are exported over TLS only with `metricsProvider.httpsPort`
+    sources: &prometheus-provider-3-10 ["apache/zookeeper@53a78e36f996: PrometheusMetricsProvider.java"]
+  - &store-types [{ name: JKS }, { name: PEM }, { name: PKCS12 }, { name: BCFKS }]
   - &needs-path-stats
     unless: { option: pathStats.enabled, is: "true" }
     why: path statistics are collected only with `pathStats.enabled = true`
@@ -169,6 +174,11 @@ options:
           `mesosc status --format prometheus`
         whyInExistingFiles: >-
           prevents the server from starting, because Kafka's libraries lack this class. Use Apache's tarball
+      - since: 3.10.0
+        when: { is: [org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider] }
+        unless: [{ option: metricsProvider.httpPort }, { option: metricsProvider.httpsPort }]
+        why: prevents the server from starting, because this version has no default port. Set `metricsProvider.httpPort`
+        sources: *prometheus-provider-3-10
     outside:
       - text: "check the metrics that your monitoring reads from `mntr`: the names of averages and percentiles change"
         sources:
@@ -198,6 +208,7 @@ options:
     since: 3.6.0
     default:
       - { value: 7000 }
+      - { since: 3.10.0, value: null }
     ineffective: [*needs-prometheus-provider]
     outside:
       - when:
@@ -208,13 +219,23 @@ options:
           - >-
             apache/zookeeper:
             zookeeper-metrics-providers/zookeeper-prometheus-metrics/src/main/java/org/apache/zookeeper/metrics/prometheus/PrometheusMetricsProvider.java
+  - name: metricsProvider.httpsPort
+    summary: Port to export metrics on over TLS
+    type: port
+    since: 3.10.0
+    ineffective: [*needs-prometheus-provider]
+
   - name: metricsProvider.maxQueueSize
     summary: Maximum number of queued metric updates
     type: integer
     since: 3.8.0
     default:
       - { value: 1000000 }
-    ineffective: [*needs-prometheus-provider]
+    ineffective:
+      - *needs-prometheus-provider
+      - since: 3.10.0
+        why: this version doesn't queue metric updates
+        sources: *prometheus-provider-3-10
 
   - name: metricsProvider.numWorkerThreads
     summary: Number of threads that process metric updates
@@ -223,7 +244,102 @@ options:
     since: 3.8.0
     default:
       - { value: 1 }
+      - { since: 3.10.0, value: 10 }
+    notes:
+      - since: 3.10.0
+        text: The option only sizes the thread pool of the HTTP server, and the server logs that it is deprecated.
+        sources: *prometheus-provider-3-10
     ineffective: [*needs-prometheus-provider]
+
+  - name: metricsProvider.prometheusMetricsSummaryRotateIntervalSeconds
+    summary: Time between updates of the exported quantiles
+    type: duration
+    unit: s
+    since: 3.10.0
+    default:
+      - { value: 60 }
+    ineffective: [*needs-prometheus-provider]
+
+  - name: metricsProvider.ssl.ciphersuites
+    summary: Cipher suites for exporting metrics
+    type: list
+    since: 3.10.0
+    ineffective: [*needs-https-port]
+
+  - name: metricsProvider.ssl.enabledProtocols
+    summary: TLS versions for exporting metrics
+    type: list
+    since: 3.10.0
+    ineffective: [*needs-https-port]
+
+  - name: metricsProvider.ssl.keyStore.location
+    summary: Keystore for exporting metrics over TLS
+    type: path
+    file: true
+    certificates:
+      type: metricsProvider.ssl.keyStore.type
+      keys: [rsa, ec, dsa]
+      passwords: [metricsProvider.ssl.keyStore.password]
+      verified: []
+    extension: .pem
+    since: 3.10.0
+    ineffective: [*needs-https-port]
+
+  - name: metricsProvider.ssl.keyStore.password
+    summary: Password of the keystore in `metricsProvider.ssl.keyStore.location`
+    type: string
+    since: 3.10.0
+    sensitive: true
+
+  - name: metricsProvider.ssl.keyStore.type
+    summary: Format of the keystore in `metricsProvider.ssl.keyStore.location`
+    type: string
+    words: *store-types
+    since: 3.10.0
+    default:
+      - { value: null, words: detected from the file extension }
+
+  - name: metricsProvider.ssl.need.client.auth
+    summary: Require a certificate from clients that read metrics over TLS
+    type: boolean
+    since: 3.10.0
+    default:
+      - { value: true }
+    ineffective: [*needs-https-port]
+
+  - name: metricsProvider.ssl.trustStore.location
+    summary: Truststore for the certificates of clients that read metrics
+    type: path
+    file: true
+    certificates:
+      type: metricsProvider.ssl.trustStore.type
+      trusted: true
+      passwords: [metricsProvider.ssl.trustStore.password]
+    extension: .pem
+    since: 3.10.0
+    ineffective: [*needs-https-port]
+
+  - name: metricsProvider.ssl.trustStore.password
+    summary: Password of the truststore in `metricsProvider.ssl.trustStore.location`
+    type: string
+    since: 3.10.0
+    sensitive: true
+
+  - name: metricsProvider.ssl.trustStore.type
+    summary: Format of the truststore in `metricsProvider.ssl.trustStore.location`
+    type: string
+    words: *store-types
+    since: 3.10.0
+    default:
+      - { value: null, words: detected from the file extension }
+
+  - name: metricsProvider.ssl.want.client.auth
+    summary: Request a certificate from clients that read metrics over TLS
+    type: boolean
+    since: 3.10.0
+    default:
+      - { value: true }
+    ineffective: [*needs-https-port]
 
   - name: metricsProvider.workerShutdownTimeoutMs
     summary: Time the metrics worker threads have to stop on shutdown

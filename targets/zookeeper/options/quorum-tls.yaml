@@ -97,6 +97,7 @@ options:
     absentIn: [3.9.0, 3.9.1, 3.9.2, 3.9.3, 3.9.4]
     default:
       - { value: true }
+      - { since: 3.10.0, value: false }
     ineffective:
       - when:
           - { is: ["true"] }
@@ -150,6 +151,40 @@ options:
           - >-
             apache/zookeeper@release-3.9.1:
             zookeeper-server/src/main/java/org/apache/zookeeper/common/SSLContextAndOptions.java (getEnabledProtocols)
+  - name: ssl.quorum.client.keyStore.location
+    summary: Keystore for the connections that a server opens to other servers
+    type: path
+    file: true
+    certificates:
+      type: ssl.quorum.client.keyStore.type
+      keys: [rsa, ec, dsa]
+      passwords: [ssl.quorum.client.keyStore.password, ssl.quorum.client.keyStore.passwordPath]
+      verified: []
+    extension: .pem
+    since: 3.10.0
+    default:
+      - { value: null, words: "the value of `ssl.quorum.keyStore.location`" }
+
+  - name: ssl.quorum.client.keyStore.password
+    summary: Password of the keystore in `ssl.quorum.client.keyStore.location`
+    type: string
+    since: 3.10.0
+    sensitive: true
+
+  - name: ssl.quorum.client.keyStore.passwordPath
+    summary: File with the password of the keystore in `ssl.quorum.client.keyStore.location`
+    type: path
+    file: true
+    since: 3.10.0
+
+  - name: ssl.quorum.client.keyStore.type
+    summary: Format of the keystore in `ssl.quorum.client.keyStore.location`
+    type: string
+    words: *store-types
+    since: 3.10.0
+    default:
+      - { value: null, words: detected from the file extension }
+
   - name: ssl.quorum.clientAuth
     summary: Whether connecting servers must present a certificate
     type: string
@@ -359,6 +394,11 @@ options:
     default:
       - { value: false }
     ineffective:
+      - since: 3.10.0
+        when: { is: ["true"] }
+        unless: { option: ssl.quorum.crl, is: "true" }
+        why: this version checks revocation only with `ssl.quorum.crl = true`
+        sources: ["apache/zookeeper@53a78e36f996: zookeeper-server/src/main/java/org/apache/zookeeper/common/X509Util.java (createTrustManager)"]
       - <<: *needs-quorum-tls
         when: { is: ["true"] }
         sources:
@@ -415,6 +455,39 @@ options:
         unless:
           - { option: ssl.quorum.ciphersuites }
           - { option: ssl.quorum.enabledProtocols }
+
+  - name: ssl.quorum.server.trustStore.location
+    summary: Truststore for the connections that a server accepts from other servers
+    type: path
+    file: true
+    certificates:
+      type: ssl.quorum.server.trustStore.type
+      trusted: true
+      passwords: [ssl.quorum.server.trustStore.password, ssl.quorum.server.trustStore.passwordPath]
+    extension: .pem
+    since: 3.10.0
+    default:
+      - { value: null, words: "the value of `ssl.quorum.trustStore.location`" }
+
+  - name: ssl.quorum.server.trustStore.password
+    summary: Password of the truststore in `ssl.quorum.server.trustStore.location`
+    type: string
+    since: 3.10.0
+    sensitive: true
+
+  - name: ssl.quorum.server.trustStore.passwordPath
+    summary: File with the password of the truststore in `ssl.quorum.server.trustStore.location`
+    type: path
+    file: true
+    since: 3.10.0
+
+  - name: ssl.quorum.server.trustStore.type
+    summary: Format of the truststore in `ssl.quorum.server.trustStore.location`
+    type: string
+    words: *store-types
+    since: 3.10.0
+    default:
+      - { value: null, words: detected from the file extension }
 
   - name: ssl.quorum.trustStore.location
     summary: Truststore for connections between servers

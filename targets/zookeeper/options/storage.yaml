@@ -21,9 +21,16 @@ options:
     unit: h
     overflow: fatal
     zero: disables purging
+    types:
+      - { since: 3.10.0, softMaximum: 596 }
     default:
       - { value: 0 }
     notes:
+      - since: 3.10.0
+        text: >-
+          The server converts the interval to milliseconds in 32 bits, so more than 596 hours disable purging or shorten the
+          interval. In zoo.cfg, the number can have the suffix `ms`, `s`, `m`, `h` or `d`.
+        sources: ["apache/zookeeper@53a78e36f996: QuorumPeerConfig.java, Time.java"]
       - text: Without purging, the disk eventually fills up.
 
   - name: autopurge.snapRetainCount

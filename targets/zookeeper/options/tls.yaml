@@ -345,6 +345,40 @@ options:
         text: check that every client supports at least one of the cipher suites
         sources:
           - "apache/zookeeper: zookeeper-server/src/main/java/org/apache/zookeeper/common/ClientX509Util.java"
+  - name: ssl.client.keyStore.location
+    summary: Keystore that the client library presents to servers
+    type: path
+    file: true
+    certificates:
+      type: ssl.client.keyStore.type
+      keys: [rsa, ec, dsa]
+      passwords: [ssl.client.keyStore.password, ssl.client.keyStore.passwordPath]
+      verified: []
+    extension: .pem
+    since: 3.10.0
+    default:
+      - { value: null, words: "the value of `ssl.keyStore.location`" }
+
+  - name: ssl.client.keyStore.password
+    summary: Password of the keystore in `ssl.client.keyStore.location`
+    type: string
+    since: 3.10.0
+    sensitive: true
+
+  - name: ssl.client.keyStore.passwordPath
+    summary: File with the password of the keystore in `ssl.client.keyStore.location`
+    type: path
+    file: true
+    since: 3.10.0
+
+  - name: ssl.client.keyStore.type
+    summary: Format of the keystore in `ssl.client.keyStore.location`
+    type: string
+    words: *store-types
+    since: 3.10.0
+    default:
+      - { value: null, words: detected from the file extension }
+
   - name: ssl.clientAuth
     summary: Whether clients must present a certificate
     type: string
@@ -583,6 +617,11 @@ options:
       - { value: false }
     notes: [*ocsp-needs-responder]
     ineffective:
+      - since: 3.10.0
+        when: { is: ["true"] }
+        unless: { option: ssl.crl, is: "true" }
+        why: this version checks revocation only with `ssl.crl = true`
+        sources: ["apache/zookeeper@53a78e36f996: zookeeper-server/src/main/java/org/apache/zookeeper/common/X509Util.java (createTrustManager)"]
       - <<: *revocation-needs-truststore
         absentIn: [3.9.0, 3.9.1, 3.9.2, 3.9.3]
       - <<: *needs-client-tls
@@ -657,6 +696,39 @@ options:
           - >-
             apache/zookeeper@53a78e36f996:
             zookeeper-server/src/main/java/org/apache/zookeeper/common/ClientX509Util.java (getEnabledProtocols)
+  - name: ssl.server.trustStore.location
+    summary: Truststore for the certificates of clients
+    type: path
+    file: true
+    certificates:
+      type: ssl.server.trustStore.type
+      trusted: true
+      passwords: [ssl.server.trustStore.password, ssl.server.trustStore.passwordPath]
+    extension: .pem
+    since: 3.10.0
+    default:
+      - { value: null, words: "the value of `ssl.trustStore.location`" }
+
+  - name: ssl.server.trustStore.password
+    summary: Password of the truststore in `ssl.server.trustStore.location`
+    type: string
+    since: 3.10.0
+    sensitive: true
+
+  - name: ssl.server.trustStore.passwordPath
+    summary: File with the password of the truststore in `ssl.server.trustStore.location`
+    type: path
+    file: true
+    since: 3.10.0
+
+  - name: ssl.server.trustStore.type
+    summary: Format of the truststore in `ssl.server.trustStore.location`
+    type: string
+    words: *store-types
+    since: 3.10.0
+    default:
+      - { value: null, words: detected from the file extension }
+
   - name: ssl.sslProvider
     summary: TLS implementation
     type: string

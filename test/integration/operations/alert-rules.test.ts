@@ -155,6 +155,25 @@ describe.skipIf(lacks("prometheus"))("alert rules", () => {
     expect(untested).toEqual([]);
   });
 
+  test("servers of two versions, whose metrics have different names", async () => {
+    const rules = rulesOf("ensemble main on n[1..3] { metrics = true  version = 3.9.7  on n3 { version = 3.10.0 } }");
+    const fullHeap = {
+      ...onNodes(
+        [3],
+        { jvm_memory_pool_used_bytes: 90, jvm_memory_pool_max_bytes: 100 },
+        'job="c/main",pool="G1 Old Gen"',
+      ),
+      ...onNodes([3], { jvm_gc_collection_seconds_count: "0+1" }, 'job="c/main",gc="G1 Old Generation"'),
+    };
+    await expectAlerts([rules], { ...scraped([1, 2, 3], serving), ...timestamp("hosts", "0+60") }, [
+      ["elections in 3.9", scraped([1], { looking_count: "0+1" }), ["ZooKeeperFrequentElections"]],
+      ["elections in 3.10", scraped([3], { looking_count_total: "0+1" }), ["ZooKeeperFrequentElections"]],
+      ["rejections", scraped([3], { connection_rejected_total: "0+1" }), ["ZooKeeperConnectionsRejected"]],
+      ["digests", scraped([3], { digest_mismatches_count_total: 1 }), ["ZooKeeperDigestMismatch"]],
+      ["live objects", fullHeap, ["ZooKeeperHeapNearlyFull"]],
+    ]);
+  });
+
   test("five servers without an endpoint", async () => {
     const all = [1, 2, 3, 4, 5];
     const failed = { mesosc_service_healthy: 0, mesosc_service_problems: 1 };

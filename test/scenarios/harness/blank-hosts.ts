@@ -1,6 +1,7 @@
 // Hosts without Java or ZooKeeper, their package repository, and a mirror of tarballs. Both servers run inside the lab.
 import { basename, dirname } from "node:path";
 import { assert } from "vitest";
+import { compareVersions } from "../../../src/compiler/catalog/version.ts";
 import type { Node } from "../../e2e/boot/node.ts";
 import { installZooKeeperTarball } from "../../e2e/boot/zookeeper-tarball.ts";
 import { installed, maven } from "../../integration/compiler/clients/products.ts";
@@ -60,11 +61,13 @@ export async function serveTarballs(environment: Environment, versions: readonly
     const properties = `-Dzookeeper=${version} -Dprovider=3.9.4`;
     const server = installed("zookeeper-metrics", `${maven} ${properties}`, "zookeeper-metrics.pom.xml");
     const libraries = installed("zookeeper-tarball", `${maven} -DexcludeTransitive`, "zookeeper-tarball.pom.xml");
-    assert(server !== undefined && libraries !== undefined, "the JARs can't be downloaded");
+    const netty = compareVersions(version, "3.10.0") < 0 ? libraries : installed("netty", maven, "netty.pom.xml");
+    assert(server !== undefined && libraries !== undefined && netty !== undefined, "the JARs can't be downloaded");
     const home = `apache-zookeeper-${version}-bin`;
     const file = `mirror/zookeeper-${version}/${home}.tar.gz`;
     installZooKeeperTarball(checkout.folder, home);
     const script = `set -e; rm ${home}/{,lib/}*.jar; cp "${server}"/*.jar "${libraries}"/*.jar ${home}/lib
+cp "${netty}"/*.jar ${home}/lib
 mkdir -p ${dirname(file)}; tar -czhf ${file} ${home}; sha512sum ${file} >${file}.sha512`;
     assertSucceeded(await checkout.run(script), "tar");
   }

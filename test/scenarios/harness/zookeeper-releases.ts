@@ -3,7 +3,7 @@ import { lacks } from "../../helpers/needs.ts";
 import { installed, maven } from "../../integration/compiler/clients/products.ts";
 import type { Release } from "../../integration/runtime/backup/ensemble.ts";
 
-const versions = lacks("mvn") ? [] : ["3.4.14", "3.5.10", "3.6.4", "3.9.4"];
+const versions = lacks("mvn") ? [] : ["3.4.14", "3.5.10", "3.6.4", "3.9.4", "3.10.0"];
 
 export const otherReleases: readonly Release[] = versions.flatMap((version) => {
   const home = installed("zookeeper-server", `${maven} -Dzookeeper=${version}`, "zookeeper-server.pom.xml");

@@ -70,12 +70,14 @@ export function advisoriesOf({ lifecycle }: DaemonTarget, release: Version): rea
     .map(([id]) => id);
 }
 
-/** The newest supported version without critical advisories. Prefers the series of `version`, such as 3.8. */
+/** The newest supported version without critical advisories. Prefers the series of `version`, then the recommended one. */
 export function currentVersion(target: DaemonTarget, version = ""): Version | undefined {
   const current = target.releases.filter(
     (each) => endOfLifeOf(target, each) === undefined && advisoriesOf(target, each).length === 0,
   );
-  return current.findLast((each) => seriesOf(each) === seriesOf(version)) ?? current.at(-1);
+  const newestOf = (series: string | undefined): Version | undefined =>
+    current.findLast((each) => seriesOf(each) === series);
+  return newestOf(seriesOf(version)) ?? newestOf(target.lifecycle?.recommendedSeries) ?? current.at(-1);
 }
 
 /** The advice for existing files, which don't select a packaging. `isAcceptable` judges the daemon in the image's newest tag. */

@@ -1,7 +1,7 @@
 // Health checks and status queries for a running service: `rollout.health` and `status` in a manifest.
 import type { Conditional, OptionCondition } from "../../catalog/condition.ts";
 import type { SingleLine, NonEmpty, OptionName } from "../../catalog/data-types.ts";
-import type { VersionRange } from "../../catalog/version.ts";
+import type { Version, VersionRange } from "../../catalog/version.ts";
 
 /** The parts of a health check that can depend on the version or on a setting. */
 interface VaryingHealth {
@@ -153,6 +153,14 @@ export interface MetricsFacts extends Conditional {
   };
   /** The names of the metrics that alert rules compare with the `thresholds` of the counters. */
   readonly loadSeries?: LoadSeries;
+  /** The versions in which metrics of `series` and `loadSeries` have other names. Oldest first; the last match applies. */
+  readonly renames?: NonEmpty<MetricRenames>;
+}
+
+export interface MetricRenames {
+  readonly since: Version;
+  /** The new name for each old one. */
+  readonly names: Readonly<Record<string, SingleLine>>;
 }
 
 /** The JVM's metrics have the label `pool` or `gc`. `collectionTime` is in seconds, and `writeTime` in milliseconds. */

@@ -95,6 +95,12 @@ export interface ImageFacts extends VersionRange, TagFacts {
   /** The tag `latest` follows the daemon's releases, up to the end of `partOf` or to the last one in `moved`. */
   readonly followsReleases?: true;
   /**
+   * With `followsReleases`: the newest series in which the image is known to be published. Defaults to the daemon's newest.
+   * @pattern ^\d+\.\d+$
+   * @expects a series such as "3.9"
+   */
+  readonly latestSeries?: string;
+  /**
    * The command that the image runs. It can contain shell variables and `$release`. Arguments after the image name are
    * appended.
    */

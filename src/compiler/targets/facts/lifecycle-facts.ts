@@ -10,6 +10,12 @@ export interface LifecycleFacts {
    * @expects a date such as "2026-12-28"
    */
   readonly asOf: string;
+  /**
+   * The series that `init` writes and that advice names, such as `3.9`. Defaults to the newest.
+   * @pattern ^\d+\.\d+$
+   * @expects a series such as "3.9"
+   */
+  readonly recommendedSeries?: string;
   /** Oldest first. The first entry that includes a version applies. List no future dates: the checks read no clock. */
   readonly endOfLife?: NonEmpty<EndOfLife>;
   /** The affected versions of each advisory that the daemon's maintainers rate as critical, by CVE ID. */

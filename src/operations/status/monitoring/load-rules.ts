@@ -11,6 +11,7 @@ import {
   ifFresh,
   labelsOf,
   nodeMatchers,
+  perNaming,
   perThreshold,
   type Alert,
   type Scope,
@@ -96,9 +97,10 @@ export function* loadRules(scope: Scope): Iterable<Alert> {
     if (finding === codes.serverSlow && !hasPeers) continue;
     const labels = { ...labelsOf(scope), code: finding.code, ...(includesPast ? {} : { past: "false" }) };
     const reported = ifFresh(series("mesosc_zookeeper_threshold_reached", labels), cluster, source);
+    const query = (named: Scope): string => (names && queryEndpoint?.({ scope: named, names, thresholds })) ?? reported;
     yield {
       alert,
-      expr: `max by (node) (${(names && queryEndpoint?.({ scope, names, thresholds })) ?? reported})`,
+      expr: `max by (node) (${perNaming(scope, query)})`,
       for: "5m",
       severity: finding.severity === "error" ? "critical" : "warning",
       summary: `${finding.title} on ${alertNode}`,

@@ -1,7 +1,8 @@
 // Prometheus rules, and the PromQL that selects the metrics of a role.
+import { entryForVersion } from "../../../compiler/catalog/version.ts";
 import type { Cluster, Member, Role } from "../../../compiler/model/cluster.ts";
 import { metricsPortOf } from "../../../compiler/model/network/metrics.ts";
-import type { MetricsFacts } from "../../../compiler/targets/target.ts";
+import type { MetricRenames, MetricsFacts } from "../../../compiler/targets/target.ts";
 import { groupBy } from "../../../support/group-by.ts";
 import { jobName, roleLabel, series, type Labels, type MetricName, type Source } from "./series.ts";
 
@@ -27,6 +28,8 @@ export type Rule = Alert | Recording;
 export interface Scope {
   readonly cluster: Cluster;
   readonly role: Role;
+  /** The names that the endpoint uses instead of those in the target's `series` and `loadSeries`. */
+  readonly renamed?: MetricRenames["names"] | undefined;
 }
 
 /** The command that prints the metrics of each source, and the age at which the rules ignore its output. */
@@ -48,8 +51,29 @@ export function endpointNames({ members, target }: Role): MetricsFacts["series"]
 }
 
 /** Targets without the label `node` can't be told apart, so they count as missing. */
-export function endpointSeries({ cluster, role }: Scope, name: string, ...matchers: readonly string[]): string {
-  return series(name, { job: jobName(cluster, role) }, ...(matchers.length === 0 ? ['node!=""'] : matchers));
+export function endpointSeries(
+  { cluster, role, renamed }: Scope,
+  name: string,
+  ...matchers: readonly string[]
+): string {
+  return series(
+    renamed?.[name] ?? name,
+    { job: jobName(cluster, role) },
+    ...(matchers.length === 0 ? ['node!=""'] : matchers),
+  );
+}
+
+/**
+ * Builds an expression with the metric names of the members' version. If some members run 3.9 and others 3.10, the result is
+ * `… looking_count{…} … or … looking_count_total{…} …`. One selector for both names would fail after an upgrade, because
+ * `increase` rejects two series that differ only in their names.
+ */
+export function perNaming(scope: Scope, expression: (scope: Scope) => string): string {
+  const { members, target } = scope.role;
+  const renames = target.status.metrics?.renames ?? [];
+  const namings = new Set(members.map(({ version }) => entryForVersion(renames, version)?.names));
+  const expressions = new Set(Array.from(namings, (renamed) => expression({ ...scope, renamed })));
+  return [...expressions].join("\nor ");
 }
 
 export function statusSeries(scope: Scope, name: MetricName, ...matchers: readonly string[]): string {

@@ -15,6 +15,7 @@ import {
   ifFresh,
   labelsOf,
   nodeMatchers,
+  perNaming,
   perThreshold,
   statusSeries,
   type Alert,
@@ -67,14 +68,14 @@ function* counterRules(scope: Scope, hasEndpoint: boolean): Iterable<Alert> {
   };
   yield {
     alert: "ZooKeeperConnectionsRejected",
-    expr: `max by (node) (increase(${measured(scope, "rejections", all)}[5m])) > 0`,
+    expr: `max by (node) (${increase(scope, "rejections", "5m")}) > 0`,
     for: "10m",
     severity: "warning",
     summary: `${alertNode} keeps rejecting connections`,
     description: "One client address has reached `maxClientCnxns`, or the server has reached `maxCnxns`. See its log.",
   };
   if (all.length === 1) return;
-  const mismatches = measured(scope, "digestMismatches", all);
+  const mismatches = perNaming(scope, (named) => measured(named, "digestMismatches", all));
   yield {
     alert: "ZooKeeperDigestMismatch",
     expr: `max by (node) (${hasEndpoint ? mismatches : ifFresh(mismatches, scope.cluster)}) > 0`,
@@ -87,7 +88,7 @@ function* counterRules(scope: Scope, hasEndpoint: boolean): Iterable<Alert> {
   yield {
     alert: "ZooKeeperFrequentElections",
     // A rolling restart makes a server enter two elections: after its own restart, and after the leader's.
-    expr: `max by (node) (increase(${measured(scope, "elections", all)}[15m])) > 5`,
+    expr: `max by (node) (${increase(scope, "elections", "15m")}) > 5`,
     for: "5m",
     severity: "warning",
     summary: `${alertNode} entered more than 5 leader elections in 15 minutes`,
@@ -117,6 +118,10 @@ function measured(scope: Scope, measurement: Measurement, members: readonly Memb
   const matchers = nodeMatchers(scope, members);
   if (name !== undefined) return endpointSeries(scope, name, ...matchers);
   return statusSeries(scope, measurementMetrics[measurement].name, ...matchers);
+}
+
+function increase(scope: Scope, counter: Measurement, range: string): string {
+  return perNaming(scope, (named) => `increase(${measured(named, counter, scope.role.members)}[${range}])`);
 }
 
 /** Each connection takes a file descriptor. */

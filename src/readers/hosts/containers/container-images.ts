@@ -1,5 +1,11 @@
 // Derives the daemon, its version and the facts about its tag from an image reference.
-import { compareVersions, entryForVersion, inVersionRange, type Version } from "../../../compiler/catalog/version.ts";
+import {
+  compareVersions,
+  entryForVersion,
+  inVersionRange,
+  seriesOf,
+  type Version,
+} from "../../../compiler/catalog/version.ts";
 import type { ImageChange, ImageFacts, DaemonTarget, Targets } from "../../../compiler/targets/target.ts";
 import { dataVersion, knownVersion } from "../../../compiler/catalog/newer-version.ts";
 import { memoizeByText } from "../../../support/memoize.ts";
@@ -148,9 +154,10 @@ export function isLatest(image: string): boolean {
  */
 export function versionOfLatest(image: string, target: DaemonTarget): Version | undefined {
   if (!isLatest(image)) return undefined;
-  const { latest, followsReleases, partOf } = imageFactsOf(image, target).at(-1) ?? {};
+  const { latest, followsReleases, latestSeries, partOf } = imageFactsOf(image, target).at(-1) ?? {};
   if (followsReleases !== true) return latest;
-  const newest = partOf?.at(-1)?.release ?? target.releases.at(-1);
+  const isPublished = (version: Version): boolean => latestSeries === undefined || seriesOf(version) === latestSeries;
+  const newest = partOf?.at(-1)?.release ?? target.releases.findLast(isPublished);
   return newest && limitToPublished(image, target, newest);
 }
 

@@ -57,7 +57,14 @@ function findCandidate(
       ...command.environment,
       ...assignmentsIn(match.before),
     ]);
-    return { ...match, prefix: findPrefix(match, commands, layout), ...layout, command, environment, isNamed };
+    return {
+      ...match,
+      prefix: findPrefix(match, commands, layout, environment),
+      ...layout,
+      command,
+      environment,
+      isNamed,
+    };
   }
   return undefined;
 }
@@ -130,16 +137,23 @@ function editedJvmArguments(
 }
 
 /** Locates an unpacked tarball from the executable's path or the class path. */
-function findPrefix(match: CommandMatch, commands: readonly StartCommand[], layout: DaemonLayout): string | undefined {
+function findPrefix(
+  match: CommandMatch,
+  commands: readonly StartCommand[],
+  layout: DaemonLayout,
+  environment: ReadonlyMap<string, string>,
+): string | undefined {
   if (match.prefix !== undefined) return match.prefix;
   const scriptWords = commands.filter(({ file }) => file === match.started).flatMap(({ words }) => words);
-  return prefixInClassPath([...match.before, ...scriptWords], layout);
+  const words = [...match.before, ...scriptWords];
+  const passed = words.find((_, index) => /^-(?:cp|classpath)$/.test(words[index - 1] ?? ""));
+  // The start script of ZooKeeper 3.10 exports the class path instead of passing it.
+  return prefixInClassPath(passed ?? (words.some(isJava) ? environment.get("CLASSPATH") : undefined) ?? "", layout);
 }
 
 /** Returns `/opt/marathon-1.8.222` for a class path with `/opt/marathon-1.8.222/lib/marathon.jar`. Ignores packages in `/usr`. */
-function prefixInClassPath(words: readonly string[], { layout }: DaemonLayout): string | undefined {
+function prefixInClassPath(classPath: string, { layout }: DaemonLayout): string | undefined {
   if (layout.prefix === undefined) return undefined;
-  const classPath = words.find((_, index) => /^-(?:cp|classpath)$/.test(words[index - 1] ?? "")) ?? "";
   // ZooKeeper's script also adds its build directory: `/opt/zookeeper/bin/../build/lib/*.jar`.
   const besideScripts = /(?:^|:)(\/[^:]*?)\/bin\/\.\.\//;
   const withLibraries = /(?:^|:)(?!\/usr\/(?!local))(\/[^:]*?)(?:\/libs?\/\*|(?:\/libs?)?\/[^/:]*\.jar)/;

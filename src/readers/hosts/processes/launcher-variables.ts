@@ -62,8 +62,8 @@ export function withOwnVariables(
 }
 
 /**
- * The entries of `CLASSPATH` outside the installation, if a start script has extended the variable and passed it to Java as an
- * argument.
+ * The entries of `CLASSPATH` outside the installation, if a start script has extended the variable. The script passes it to Java
+ * as an argument, or only exports it (ZooKeeper 3.10).
  */
 function ownClassPath(
   { process = "", environment, prefix, options }: DaemonArguments,
@@ -71,7 +71,8 @@ function ownClassPath(
 ): string | undefined {
   const value = environment.get("CLASSPATH");
   const words = wordsIn(process, files);
-  const passed = words.find((_, index) => isClassPathOption(words[index - 1]));
+  const exported = value?.includes("/bin/../") === true ? value : undefined;
+  const passed = words.find((_, index) => isClassPathOption(words[index - 1])) ?? exported;
   if (value === undefined || passed === undefined) return undefined;
   // Java ignores the variable if it has the argument.
   if (passed !== value) return value.split(":").every((entry) => passed.includes(entry)) ? value : "";

@@ -212,6 +212,14 @@ export const faultFacts: Readonly<Record<FaultKind, FaultFacts>> = {
       help: "end the line with a single client address, such as `;2181`",
     }),
   },
+  "secure-client-port": {
+    describe: ({ part }) => ({
+      cause: `has a second client address, \`${part}\``,
+      label: "a TLS port in a server line requires a newer version",
+      help: "end the line with a single client address, such as `;2181`, and set the TLS port with `secureClientPort`",
+    }),
+    isRejected: ({ has }) => !has("has-secure-port-in-server-lines"),
+  },
 };
 
 const tooNew = "requires a newer version";

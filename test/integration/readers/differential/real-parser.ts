@@ -5,7 +5,7 @@ import { run } from "../../../helpers/installed.ts";
 import { quickJava } from "../../../helpers/java.ts";
 import { installed, maven } from "../../compiler/clients/products.ts";
 
-export const versions = ["3.4.14", "3.6.4", "3.9.5"] as const;
+export const versions = ["3.4.14", "3.6.4", "3.9.5", "3.10.0"] as const;
 
 export const accepted = "accepted";
 

@@ -336,6 +336,16 @@ describe("what launchers add", () => {
     expect(text).not.toContain('CLASSPATH = "/opt');
   });
 
+  test.each([
+    ["a service", unit("zookeeper", `ExecStart=${zkServer}`), "zookeeper"],
+    ["a shell", {}, ""],
+  ])("a class path that the start script only exports counts like an argument, under %s", async (_, files, service) => {
+    const withWords = (words: readonly string[]): Promise<Result> =>
+      imported({ z1: { ...standalone, ...files, ...running(words, service, [`CLASSPATH=${classPath}`]) } });
+    const [passed, exported] = [await withWords(zooKeeper()), await withWords(zooKeeper().toSpliced(1, 2))];
+    expect([exported.text, exported.report]).toEqual([passed.text, passed.report]);
+  });
+
   const logFormat = "-Djava.util.logging.SimpleFormatter.format=%2$s %5$s%6$s%n";
   const chronos = (jar: string): readonly string[] => [
     ...["java", "-Djava.library.path=/usr/local/lib:/usr/lib64:/usr/lib", logFormat, "-Xmx512m", "-cp", jar],

@@ -26,7 +26,9 @@ test.each([
   ['tickTime="2000"', "error wrong-type"],
   ["tickTime=0", "error out-of-range"],
   ["maxClientCnxns=", "error wrong-type"],
-  ["autopurge.purgeInterval=1h", "error wrong-type"],
+  ["autopurge.purgeInterval=1hour", "error wrong-type"],
+  // Only 3.10 accepts this one.
+  ["autopurge.purgeInterval=1h", "warning wrong-type"],
   ["standaloneEnabled=no", "error wrong-type"],
   ["peerType=x", "error not-in-enum"],
   ["snapCount=10k", "warning wrong-type"],

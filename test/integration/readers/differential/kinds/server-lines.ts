@@ -94,6 +94,8 @@ const clients: readonly Kind[] = [
   fine("a final `;` after the client port", replace(/:3888/g, "$&;2181;")),
   wrong("a blank after a final `;`", after("; ")),
   wrong("two client ports", after(";2181;2281")),
+  wrong("only a TLS port", after(";;2281")),
+  wrong("an invalid TLS port", after(";2181;tls")),
   wrong("a client host without a port", after(";0.0.0.0")),
   wrong("a client port above 65535", after(";218111")),
   wrong("a comma before the client port", after(",2181")),
