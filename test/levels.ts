@@ -208,7 +208,7 @@ const areaParts: readonly Part[] = [
       "targets/zookeeper/messages.yaml",
       `${host}/{relay.sh,lib/logs.sh,rollout/diagnose.sh,rollout/logs.sh}`,
     ],
-    ...scenarios("counters diagnosis logged-trouble remedies verdict"),
+    ...scenarios("causes counters diagnosis logged-trouble remedies stalled-log verdict writes"),
   },
   {
     name: "security",
