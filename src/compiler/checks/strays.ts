@@ -18,7 +18,7 @@ const minSchemeSize = 3;
 export function findStrays({ members }: Role, named: ReadonlySet<string>): readonly Member[] {
   const strays: Member[] = [];
   for (const [wildcard, selected] of groupBy(members, (member) => member.wildcard)) {
-    const prefix = wildcard && beforeWildcard.exec(spanText(wildcard))?.[0];
+    const prefix = beforeWildcard.exec(spanText(wildcard))?.[0];
     const intended = prefix === undefined ? undefined : findIntended(prefix, selected);
     if (intended === undefined) continue;
     for (const member of selected) {

@@ -84,8 +84,8 @@ export interface Connection {
   readonly hasConnected: boolean;
   /** Whether any response had status 401. */
   readonly wasChallenged: boolean;
-  /** How long the last request took, without the delays of SSH. */
-  readonly seconds: number;
+  /** For a relayed connection, how long the last request took on the host, without the time that SSH adds. */
+  readonly seconds?: number;
   readonly close: () => void;
 }
 
@@ -94,7 +94,7 @@ export function openConnection(endpoint: Endpoint, certificate?: Text): Connecti
   const { host, port, tls } = endpoint;
   const agent = new (tls === undefined ? Agent : TlsAgent)({ keepAlive: true, maxSockets: 1 });
   const secure = tls === undefined ? {} : tlsOptions(host, tls, certificate);
-  const state = { reached: undefined as string | undefined, hasConnected: false, wasChallenged: false, seconds: 0 };
+  const state = { reached: undefined as string | undefined, hasConnected: false, wasChallenged: false };
   let credentials = "";
   // Credentials are sent only to a service whose certificate is verified.
   const options = (): ConnectionOptions => ({
@@ -156,13 +156,7 @@ export function openConnection(endpoint: Endpoint, certificate?: Text): Connecti
       ? { ...retried, why: `it requires credentials, and its certificate can't be verified (${retried.why})` }
       : retried;
   };
-  const askTimed: Connection["ask"] = async (request, limits) => {
-    const start = performance.now();
-    const result = await ask(request, limits);
-    state.seconds = (performance.now() - start) / 1000;
-    return result;
-  };
-  return Object.assign(state, { ask: askTimed, close: (): void => agent.destroy() });
+  return Object.assign(state, { ask, close: (): void => agent.destroy() });
 }
 
 /** The certificates that a server presents, starting with its own. They aren't verified, and nothing is sent afterward. */

@@ -67,8 +67,9 @@ async function sendRequest(
   const { sends, gets, milliseconds } = request;
   const [certificate, ...untried] = certificates;
   const connection = service.connectOnHost?.(endpoint) ?? openConnection(endpoint, certificate);
+  const wait = AbortSignal.timeout(minSeconds * 1000);
   const response = await connection.ask(sends, { milliseconds, bytes: maxResponseBytes.usual });
-  const hasWaited = connection.seconds >= minSeconds;
+  const hasWaited = connection.seconds === undefined ? wait.aborted : connection.seconds >= minSeconds;
   connection.close();
 
   // A server that requires SASL commits the session, rejects the next request, and may then reset the connection.

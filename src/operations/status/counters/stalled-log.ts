@@ -27,7 +27,7 @@ export interface LogProbe {
 export async function isLogStalled(first: Sample["values"], probe: LogProbe, seconds = stallSeconds): Promise<boolean> {
   if (first.logQueued === undefined || first.logDequeued === undefined) return false;
   if (first.logQueued <= first.logDequeued) return false;
-  const deadline = performance.now() + 1000 * seconds;
+  const deadline = AbortSignal.timeout(1000 * seconds);
   let hasWritten = false;
   let pauses = 0;
   for (;;) {
@@ -35,7 +35,7 @@ export async function isLogStalled(first: Sample["values"], probe: LogProbe, sec
     if (logQueued === undefined || logDequeued === undefined) return pauses >= 5;
     if (logDequeued !== first.logDequeued) return false;
     if (logQueued > first.logQueued) {
-      if (performance.now() > deadline) return true;
+      if (deadline.aborted) return true;
       await pause(200);
       pauses++;
     } else if (hasWritten) {

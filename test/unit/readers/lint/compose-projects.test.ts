@@ -150,7 +150,7 @@ test("masks a password in a rejected item", async () => {
 
 test.each([
   ["networks: [back], ", "networks:\n  back:\n"],
-  ["volumes: ['data:/data'], ", "volumes:\n  data:\n"],
+  ["volumes: ['logs:/logs'], ", "volumes:\n  logs:\n"],
 ])("an overlay without services can declare what %j refers to", async (keys, overlay) => {
   const files = { "compose.yaml": ensemble([1, 2, 3], keys), "compose.prod.yaml": overlay };
   for (const operand of [".", "compose.yaml"])

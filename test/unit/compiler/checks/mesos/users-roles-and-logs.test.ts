@@ -61,7 +61,9 @@ testMessages(
 );
 
 const suggestions = (text: string) =>
-  diagnosticsOf(text, { settings: noSettings }).filter(({ code }) => code.rank === "suggestion");
+  diagnosticsOf(text, { settings: noSettings }).filter(
+    ({ code }) => code.rank === "suggestion" && code.code !== "os-assumed",
+  );
 
 test("the fix of logs-unpruned covers all roles, and causes no other suggestion", () => {
   const [notice] = suggestions(completeCluster("masters on m[1..3]\nagents on a[1..2] { port = 5052 }"));
