@@ -17,7 +17,7 @@ export default declareRoleCheck({
 
 mesosc judges only by the names. If the nodes belong to the role, list them in the selector instead of using the wildcard.`,
   bad: `
-node m[1..3] at 10.0.0.[1..3]
+node m[1..3]    at 10.0.0.[1..3]
 node mail[1..2] at 10.0.2.[1..2]
 ensemble main on m*
                  ^^ also matches mail1 and mail2`,
