@@ -39,7 +39,7 @@ export interface Image {
   /** How that limit spells a mebibyte. */
   readonly megabyteSuffix: string;
   /** The packaging whose libraries the image has, if it has more than the daemon's own. */
-  readonly libraries: string | undefined;
+  readonly libraries?: string | undefined;
   /** If the image is that of a product that bundles the daemon: its newest tag, and the daemon's version in it. */
   readonly newestBundle: { readonly image: string; readonly version: string } | undefined;
 }
