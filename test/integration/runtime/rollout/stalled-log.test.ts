@@ -21,7 +21,7 @@ describe.skipIf(lacks("linux"))("the check for a stalled transaction log", () =>
   test.each(stalledLogCases)("judges $name", async ({ responses, isStalled, writes }) => {
     const folder = temporaryFolder({ ...Object.fromEntries(responses.entries()), writes: "" });
     const parts = ["lib/requests.sh", "rollout/stalled-log.sh"].map(hostPartPath);
-    const { stdout, stderr } = await runAsync("bash", ["-uc", script, "bash", folder, ...parts]);
+    const { stdout, stderr } = await runAsync("bash", ["--norc", "-uc", script, "bash", folder, ...parts]);
     expect(stdout + stderr).toBe(`${isStalled}\n${writes}\n`);
   });
 });
