@@ -24,6 +24,8 @@ export interface LastRun {
   readonly ageSeconds: number;
   /** Why it failed, without a final period. */
   readonly error: string | undefined;
+  /** Whether it failed because the server wasn't running or serving at the time. */
+  readonly wasUnavailable: boolean;
 }
 
 /** Nothing is known about the service's backups. */
@@ -68,6 +70,9 @@ export function parseBlock(text: string): Block {
   return new Map(entries.toReversed());
 }
 
+/** The messages of `explain_silence` in the backup script. The scripts that hosts already have record no code for them. */
+const outage = /^\S+ is not (?:running|serving clients) \(/;
+
 function lastRunIn(head: Block, now: number): LastRun | undefined {
   const [result, error] = [head.get("last_result"), head.get("last_error")];
   const ageSeconds = secondsSince(head.get("last_run"), now);
@@ -76,6 +81,7 @@ function lastRunIn(head: Block, now: number): LastRun | undefined {
     ageSeconds,
     result: result === "ok" || result === "running" ? result : "failed",
     error: error === undefined ? undefined : withoutPeriod(error),
+    wasUnavailable: outage.test(error ?? ""),
   };
 }
 

@@ -24,18 +24,15 @@ export function collectedBackups(node: string, files: NodeFiles): CollectedBacku
   return (service) => listings.get(service) ?? { unknown: "the host has no backup script" };
 }
 
-/** The messages of `explain_silence` in the backup script. They describe the server at the time, and deployed scripts have no codes. */
-const outage = /^\S+ is not (?:running|serving clients) \(/;
-
 /** A later archive supersedes a failure that only an outage has caused. Other causes, such as `after`, can affect the schedule alone. */
 function currentFailure(
   listing: BackupListing,
   node: string,
 ): { readonly ago: string; readonly error: string } | undefined {
   if (listing.lastRun?.result !== "failed") return undefined;
-  const { ageSeconds, error = "no reason was recorded" } = listing.lastRun;
+  const { ageSeconds, wasUnavailable, error = "no reason was recorded" } = listing.lastRun;
   const ago = formatAgo(Math.max(0, ageSeconds));
-  if (!outage.test(error)) return { ago, error };
+  if (!wasUnavailable) return { ago, error };
   if ((lastBackup(listing)?.ageSeconds ?? Infinity) < ageSeconds) return undefined;
   const command = `mesosc backups --take --node ${node}`;
   return { ago, error: `the server was unavailable at the time; once it is healthy, run \`${command}\`` };

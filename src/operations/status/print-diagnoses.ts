@@ -15,10 +15,24 @@ import { wrapRow } from "../../support/wrap.ts";
 
 type Rows = Readonly<Record<string, string | null>>;
 
+/** In the order of printing, so that causes precede their consequences. The peers of an unexplained failure may have logged its cause. */
+const kinds = ["failing", "waiting", "crashing", "logging", "unexplained", "recovered", "quiet"] as const;
+type Kind = (typeof kinds)[number];
+
+/** Follows the names of the nodes in the title. */
+const suffixes: Readonly<Record<Kind, string>> = {
+  failing: "",
+  waiting: "",
+  crashing: ", running, but crashing repeatedly",
+  logging: ", running, but logging errors",
+  unexplained: "",
+  recovered: ", past crash, healthy again",
+  quiet: ", past errors, no longer logged",
+};
+
 interface Paragraph {
   readonly status: ServiceStatus;
-  /** Follows the names of the nodes in the title. */
-  readonly state: string;
+  readonly kind: Kind;
   /** Services with the same key share a paragraph. */
   readonly key: string;
   readonly rows: Rows;
@@ -31,29 +45,20 @@ export function diagnosisParagraphs(
   palette: Palette,
   width: number,
 ): readonly string[] {
-  const found = services.flatMap(paragraphsOf).filter(({ state }) => pastStates.includes(state) === (time === "past"));
-  const alike = groupBy(found, ({ status, state, key }) => [status.service.desired.name, state, key].join("\n"));
-  const inOrder = [...alike.values()].toSorted(([left], [right]) => orderOf(left) - orderOf(right));
+  const isPast = ({ kind }: Paragraph): boolean => kind === "recovered" || kind === "quiet";
+  const found = services.flatMap(paragraphsOf).filter((each) => isPast(each) === (time === "past"));
+  const alike = groupBy(found, ({ status, kind, key }) => [status.service.desired.name, kind, key].join("\n"));
+  const inOrder = [...alike.values()].toSorted(
+    ([left], [right]) => kinds.indexOf(left.kind) - kinds.indexOf(right.kind),
+  );
   return inOrder.map((same) => {
-    const [{ status, state, rows }] = same;
+    const [{ status, kind, rows }] = same;
     const nodes = joinNames(same.map((each) => each.status.service.node.name));
     const lines = Object.entries(rows).flatMap(([name, text]) =>
       text === null ? [] : wrapRow(`  ${name.padEnd(7)} `, visible(text), width),
     );
-    return [palette.strong(`${status.service.desired.name} on ${nodes}${state}:`), ...lines].join("\n");
+    return [palette.strong(`${status.service.desired.name} on ${nodes}${suffixes[kind]}:`), ...lines].join("\n");
   });
-}
-
-const [failing, crashing, logging] = ["", ", running, but crashing repeatedly", ", running, but logging errors"];
-const [recovered, quiet] = [", past crash, healthy again", ", past errors, no longer logged"];
-const pastStates = [recovered, quiet];
-
-/** Causes precede their consequences. A service that only waits for others has no remedy of its own. */
-function orderOf({ state, rows }: Paragraph): number {
-  const isWaiting = state === failing && rows["remedy"] === null && rows["ended"] === null;
-  // Its peers may have logged the cause.
-  if (state === failing && rows["cause"] === "unknown" && rows["ended"] === null) return 2.5;
-  return isWaiting ? 0.5 : [failing, crashing, logging, recovered, quiet].indexOf(state);
 }
 
 function paragraphsOf(status: ServiceStatus): readonly Paragraph[] {
@@ -62,17 +67,25 @@ function paragraphsOf(status: ServiceStatus): readonly Paragraph[] {
   const { cause, remedy, ended, error, logged } = diagnosis;
   const log = `on ${service.node.name}: ${diagnosis.log}`;
   const found: Paragraph[] = [];
-  const state = diagnosis.isPast ? recovered : isHealthy(status) === true ? crashing : failing;
+  const isFailing = !diagnosis.isPast && isHealthy(status) !== true;
   if (cause !== null) {
     const key = [cause, remedy, ended?.how, cause === "unknown" ? withoutNumbers(error) : ""].join("\n");
-    found.push({ status, state, key, rows: failureRows(diagnosis, state === failing, log) });
+    found.push({ status, kind: kindOf(diagnosis, isFailing), key, rows: failureRows(diagnosis, isFailing, log) });
   }
-  if (logged !== undefined && (cause === null || state !== failing || logged.isPast)) {
+  if (logged !== undefined && (cause === null || !isFailing || logged.isPast)) {
     const key = logged.cause === "unknown" ? withoutNumbers(logged.line) : logged.cause;
     const rows = { ...loggedRows(logged), cause: logged.cause, remedy: logged.remedy && `${logged.remedy}.`, log };
-    found.push({ status, state: logged.isPast ? quiet : logging, key, rows });
+    found.push({ status, kind: logged.isPast ? "quiet" : "logging", key, rows });
   }
   return found;
+}
+
+function kindOf({ isPast, ended, cause, remedy }: Diagnosis, isFailing: boolean): Kind {
+  if (!isFailing) return isPast ? "recovered" : "crashing";
+  if (ended !== null) return "failing";
+  if (cause === "unknown") return "unexplained";
+  // A service that only waits for others has no remedy of its own.
+  return remedy === null ? "waiting" : "failing";
 }
 
 const withoutNumbers = (line: string | null): string => line?.replaceAll(/\d+/g, "") ?? "";
