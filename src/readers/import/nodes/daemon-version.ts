@@ -1,4 +1,7 @@
 // Detects the installed version of a daemon, and maps it to a supported version.
+//
+// A daemon's `target` is mesosc's data about it, and its `layout` is the set of paths at which it is installed. The collector is
+// the script that records a running host's processes and packages under /mesosc.
 import { compareVersions, entryForVersion, type Version } from "../../../compiler/catalog/version.ts";
 import type { Launch } from "../../../compiler/model/launch.ts";
 import { productVersions } from "../../../compiler/targets/facts/product-versions.ts";
@@ -15,6 +18,8 @@ import { lacksSuffixOf } from "../../records/version-suffix.ts";
 /**
  * Takes the version from the most reliable source. `installed` is the version that is recorded for the service, or else that of
  * its package. `platformVersion` is the version that the operating system ships.
+ *
+ * For a service that runs `/opt/zookeeper-3.8.4/bin/zkServer.sh`, the result is `3.8.4` if only that path has a version.
  */
 export function detectVersion(
   daemon: DaemonArguments,
@@ -115,6 +120,7 @@ export function findVersionIfPackaged(daemon: DaemonArguments, files: NodeFiles)
 const packagePrefix = /^\/usr(?!\/local)/;
 const packageDirectory = /^\/usr\/(?:s?bin|lib|share)\//;
 
+/** `prefix` is where a tarball is unpacked. `launch` has the paths of an installation that matches no known packaging. */
 function runsFromPackage({ launch, prefix = "/usr" }: DaemonArguments): boolean {
   if (launch === undefined) return packagePrefix.test(prefix);
   return listCodePaths(launch).some((path) => packageDirectory.test(path));
@@ -137,7 +143,7 @@ const readInstalledPackages = memoize((files: NodeFiles): ReadonlyMap<string, st
 
 const versionInTag = /^v?(\d+(?:\.\d+)*)/;
 
-/** The tag of the daemon's image, if the version is only the newest one that a tag such as `3.4` can refer to. */
+/** Returns `3.4` for the image `zookeeper:3.4`, whose patch version is a guess unless the running daemon shows it. */
 export function findMovingTag(daemon: DaemonArguments, files: NodeFiles): string | undefined {
   const { container } = daemon;
   if (container === undefined || findVersionInUse(daemon, files) !== undefined) return undefined;
@@ -149,8 +155,8 @@ export function findMovingTag(daemon: DaemonArguments, files: NodeFiles): string
 const versionWithSuffix = /^(\d+(?:\.\d+)*)(?:-\d+(?:\.\d+){0,2})?/;
 
 /**
- * The version that a package version such as `1.4.1-2.0.1` starts with, if a cluster file can name it. Otherwise, the next
- * supported one.
+ * Converts an installed version to one that a cluster file accepts. Mesos `1.4.1-2.0.1.ubuntu1604` becomes `1.4.1`. An
+ * unsupported version becomes the next supported one, or else the newest: ZooKeeper `3.3.0` becomes `3.4.5`.
  */
 export const closestVersion = memoizeByText((target: DaemonTarget, version): Version | undefined => {
   if (version === "") return undefined;
@@ -164,6 +170,7 @@ export const closestVersion = memoizeByText((target: DaemonTarget, version): Ver
 
 const sortVersions = memoize(({ releases }: DaemonTarget) => [...releases].sort(compareVersions));
 
+/** True for `3.8.0-11+deb12u2` and `3.8.0`. */
 export function isVersionOf(version: string, supported: Version): boolean {
   return (
     version === supported ||

@@ -15,7 +15,10 @@ export function isReachableFrom({ localNames }: ImportedNode, host: string): boo
   return isReachable(host) && localNames?.has(host.toLowerCase()) !== true;
 }
 
-/** Debian maps a host's own name to a loopback address, and that name still identifies the host if no other host does so. */
+/**
+ * Sets `localNames` to the names that several nodes map to a loopback address, as with `127.0.0.1 zookeeper` in each /etc/hosts.
+ * Such a name identifies no node. Debian's `127.0.1.1 z1` appears on only one node, so `z1` isn't a local name.
+ */
 export function withLocalNames(nodes: readonly ImportedNode[]): readonly ImportedNode[] {
   const uses = groupBy(
     nodes.flatMap((node) => [...loopbackNamesOf(node)].filter(isReachable)),
@@ -38,6 +41,7 @@ export const loopbackNamesOf = memoize(({ hostsFile = "" }: ImportedNode): Reado
   const lines = hostsFile.toLowerCase().replaceAll(/#.*/g, "");
   // Searching for these lines is faster than parsing a file that lists thousands of hosts.
   for (const { 0: line, index } of lines.matchAll(/^[\t ]*(?:127\.|0\.0\.0\.0\s|::1\s).*/gm)) {
+    // A name on an earlier line is already mapped. The substring test below avoids splitting those lines for most names.
     const earlier = lines.slice(0, index);
     for (const name of line.trim().split(/\s+/).slice(1))
       if (!earlier.includes(name) || !earlier.split(/\s+/).includes(name)) names.add(name);

@@ -1,4 +1,11 @@
 // Maps the host names and addresses in the configuration to nodes: first the certain matches, then the likely ones.
+//
+// Here, a host is a name or an address as a file spells it, and a member is a daemon with its node. A `ServerName` records how
+// one node refers to a ZooKeeper server: `{ listedBy: "z1", host: "z2.example.com", server: "z2" }`.
+//
+// Suppose that only the files of z1 and z2 are imported, and that both list the servers z1.example.com to z3.example.com.
+// `certainHosts` maps the first two names to their nodes, and creates the absent node z3 for the third. If a master's URL has
+// z1.example.com, z2.example.com and zk-c, `likelyHosts` maps zk-c to z3, the only server that is left.
 import type { HostName } from "../../records/compare-values.ts";
 import { deriveNodeName, isAddress, isReachable, isReachableFrom, shortName, zkServersIn } from "./host-names.ts";
 import { nodeWithoutFiles, type ImportedNode } from "./imported-node.ts";
@@ -126,7 +133,10 @@ export function settledHosts(likely: Hosts, local: readonly KnownHost[], differi
   return hosts;
 }
 
-/** Finds the names for a server that appear in only a minority of its ensemble's `zoo.cfg` files. */
+/**
+ * Finds the names for a server that appear in only a minority of its ensemble's `zoo.cfg` files, such as 192.0.2.22 in one file
+ * when the other two have 192.0.2.2. A name that `certain` maps to the server doesn't count.
+ */
 function differingNames(names: readonly ServerName[], certain: Hosts): readonly ServerName[] {
   const differing: ServerName[] = [];
   for (const [server, all] of groupBy(names, (name) => name.server)) {

@@ -1,4 +1,17 @@
 // Reads a node from its files: facts about the host, and the daemons on it.
+//
+// The files come from a backup, from a compile, or from the collector, a script that copies a running host's configuration and
+// records its processes under /mesosc. A target is mesosc's data about a daemon, and a platform is a supported operating system.
+//
+// Suppose that `zk.service` on the node z1 runs /opt/zookeeper-3.8.4/bin/zkServer.sh, and that its zoo.cfg has
+// `server.1=z1.example.com:2888:3888`. `readNode` uses the first three files below. The others run once all nodes are read.
+//
+//     node-facts.ts       reads /etc/os-release and /mesosc/addresses     debian12, 192.0.2.1
+//     daemon-version.ts   finds the version, here in the path             3.8.4
+//     predecessor.ts      finds what runs the daemon now                  { kind: "service", name: "zk" }
+//     identify-hosts.ts   maps names and addresses to nodes               z1.example.com → z1, 192.0.2.1 → z1
+//     node-addresses.ts   chooses one of them for each node               192.0.2.1
+//     running-names.ts    prefers the name in the server lists            z1.example.com
 import { locateExpansionErrors } from "../../hosts/expansion-limit.ts";
 import { createNodeFiles, nameOf, type FileStore, type NodeFiles } from "../../hosts/files/node-files.ts";
 import type { DaemonArguments } from "../../hosts/daemon-arguments.ts";
@@ -147,7 +160,7 @@ function readSource(source: NodeSource, targets: Targets): ImportedNode {
   };
 }
 
-/** `installed` is the version of the daemon's package, if known. */
+/** Adds the version, and the other facts of an `ImportedDaemon`. `installed` is the version of the daemon's package, if known. */
 function withVersion(
   daemon: DaemonArguments,
   installed: string | undefined,
@@ -157,10 +170,11 @@ function withVersion(
   const platformVersion = platform?.packages?.[daemon.target.program];
   const stated = detectVersion(daemon, files, installed, platformVersion);
   const version = closestVersion(daemon.target, stated ?? "");
-  const isKnown = stated === undefined || version === undefined || isVersionOf(stated, version);
+  // ZooKeeper 3.3.0 is unsupported, so its `version` is 3.4.5 and its `unknownVersion` is 3.3.0.
+  const isAsStated = stated === undefined || version === undefined || isVersionOf(stated, version);
   return {
     ...withImpliedOptions({ ...withVendorProperties(daemon, version), version }, files),
-    unknownVersion: isKnown ? findMovingTag(daemon, files) : stated,
+    unknownVersion: isAsStated ? findMovingTag(daemon, files) : stated,
     hasPlatformVersion: version === platformVersion,
     hostJava: javaVersionIn(files),
     lines: linesOfUnknown(daemon, version, files),
@@ -179,6 +193,7 @@ export function startLocationOf({ definedIn, service }: ImportedDaemon): string 
   return definedIn ?? `service ${service}`;
 }
 
+/** Lists the lines with settings that a cluster file can't express. Entries with a `question` are reported elsewhere. */
 function unusedSettings(daemons: readonly ImportedDaemon[], files: NodeFiles): readonly Unread[] {
   const unread: Unread[] = [];
   const untracked = files.untracked();
@@ -221,8 +236,10 @@ function* unsupportedProcesses(files: NodeFiles, { daemons }: Targets): Iterable
     } = java;
     for (const target of daemons.values()) {
       const [generic] = genericLayoutsOf(target);
+      // The generic layout describes a daemon that is installed at any path. A process that matches it can be imported.
       if (generic === undefined || candidateFor(generic, running, commands) !== undefined) continue;
       const classes = new Map(Object.entries(generic.layout.launch?.unsupportedClasses ?? {}));
+      // A command without a main class is `java -jar`.
       const ofJar = isJarOf(jar, target) ? `${nameOf(jar)} has arguments other than a configuration file` : undefined;
       const why = mainClass === undefined ? ofJar : classes.get(mainClass);
       if (why === undefined) continue;

@@ -57,6 +57,10 @@ export interface ServerMatch {
 /**
  * Matches the unrecognized hosts in a ZooKeeper URL with the ensemble's servers that the URL doesn't name, as when `zoo.cfg` has
  * names and `zk` has addresses. `hasAddress` returns whether a node's address is known.
+ *
+ * `used` has the URL's hosts, with node names for the recognized ones, and `ensembles` has the nodes of each ensemble. With the
+ * ensemble z1, z2, z3, the hosts z1, z2, 192.0.2.3 give the pair `["192.0.2.3", "z3"]`. Three unrecognized addresses are paired
+ * in order, and the match is only assumed.
  */
 export function matchServers(
   used: readonly string[],
@@ -65,12 +69,12 @@ export function matchServers(
 ): ServerMatch | undefined {
   const unknown = used.filter((host) => !ensembles.some((servers) => servers.includes(host)));
   if (unknown.length === 0) return undefined;
-  const named = ensembles.find((servers) => servers.some((server) => used.includes(server)));
-  const ensemble = ensembles.length === 1 ? ensembles[0] : named;
+  const mentionedEnsemble = ensembles.find((servers) => servers.some((server) => used.includes(server)));
+  const ensemble = ensembles.length === 1 ? ensembles[0] : mentionedEnsemble;
   const unnamed = ensemble?.filter((server) => !used.includes(server)) ?? [];
   if (unnamed.length !== unknown.length) return undefined;
 
-  const isAssumed = named === undefined || unnamed.length > 1;
+  const isAssumed = mentionedEnsemble === undefined || unnamed.length > 1;
   if (isAssumed && !unknown.every(isReachable)) return undefined;
   // A node with a known address is unlikely to have a second one that no other node uses.
   const hasNewAddress = unknown.some((host) => isAddress(host) && isReachable(host));

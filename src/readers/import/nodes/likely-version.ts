@@ -12,7 +12,7 @@ import { productVersions } from "../../../compiler/targets/facts/product-version
 import { defaultPlatform } from "../../../compiler/targets/defaults.ts";
 import type { ImportedDaemon } from "./imported-node.ts";
 
-/** The newest of the plausible versions. */
+/** The newest of the plausible versions. `mastersVersion` is the Mesos version with which the daemons must be compatible. */
 export function likelyVersion(daemons: readonly ImportedDaemon[], mastersVersion?: Version): Version {
   return plausibleVersions(daemons, mastersVersion).at(-1) ?? daemons[0]?.target.defaultRelease ?? "";
 }
@@ -20,6 +20,8 @@ export function likelyVersion(daemons: readonly ImportedDaemon[], mastersVersion
 /**
  * The versions that fit the daemons of one program best, from the oldest to the newest. Each step chooses among the results
  * of the previous one, so the strongest evidence comes first.
+ *
+ * For example, a zoo.cfg that sets `metricsProvider.className` leaves ZooKeeper 3.6.0 and later, which have that option.
  */
 export function plausibleVersions(daemons: readonly ImportedDaemon[], mastersVersion?: Version): readonly Version[] {
   const target = daemons[0]?.target;
@@ -78,7 +80,7 @@ function preferReadableServerLines(
 
 /**
  * The name of the latest platform among those that fit the daemons best. `unsupportedSystem` is the hosts' operating system
- * if mesosc has no platform for it, such as `ubuntu 15.04`.
+ * if mesosc has no platform for it, such as `ubuntu 15.04`, for which the result is `ubuntu16.04` if the daemons fit.
  */
 export function likelyPlatform(
   daemons: readonly ImportedDaemon[],
@@ -97,6 +99,7 @@ export function likelyPlatform(
   return (closest.at(-1) ?? defaultPlatform(platforms)).name;
 }
 
+/** Whether the platform has the daemon's init system, its paths and, for a system package, its version. */
 export function canRun({ inits, family, packages }: Platform, daemon: ImportedDaemon): boolean {
   const { target, init, layout, version } = daemon;
   const hasInit = init === undefined || init === "other" || Object.hasOwn(inits, init);

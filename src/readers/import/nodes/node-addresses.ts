@@ -5,7 +5,10 @@ import type { ImportedNode } from "./imported-node.ts";
 import type { Hosts } from "./known-hosts.ts";
 import type { ServerName } from "../roles/server-ids.ts";
 
-/** Virtual machines can all have the same address on one network, where none of them is reachable from the others. */
+/**
+ * Removes the addresses that several nodes have, as virtual machines behind NAT do. If z1 has 10.0.2.15 and 192.0.2.1, and z2
+ * has 10.0.2.15 too, the address of z1 becomes 192.0.2.1.
+ */
 export function withoutSharedAddresses(nodes: readonly ImportedNode[]): readonly ImportedNode[] {
   const seen = new Set<string>();
   const shared = new Set<string | undefined>();
@@ -29,7 +32,10 @@ interface NamesOfServers {
   readonly doubtful: readonly ServerName[];
 }
 
-/** Prefers an address to a host name, because it is more likely to be reachable. */
+/**
+ * Sets each node's `address`. `hosts` maps every known name and address to its node. Of z1.example.com and 192.0.2.1, the
+ * address wins, because it is more likely to be reachable.
+ */
 export function withBestAddresses(
   nodes: readonly ImportedNode[],
   hosts: Hosts,

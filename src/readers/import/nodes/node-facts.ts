@@ -1,4 +1,5 @@
 // Reads facts about a host from its files: its operating system, its addresses, and its daemons' reported state.
+// The files under /mesosc come from the collector, the script that records them on a running host.
 import { listServers } from "../../../compiler/record/server-line.ts";
 import type { Platform, Targets } from "../../../compiler/targets/target.ts";
 import { isObject, parseJson } from "../../../support/json.ts";
@@ -11,7 +12,7 @@ import { parseEnvironmentFile } from "../../hosts/syntax/environment-file.ts";
 import { platformNamed } from "../../../compiler/targets/newer-platform.ts";
 import { toTexts } from "../../hosts/syntax/traced.ts";
 
-/** Returns undefined if the files don't name the operating system, or if it is unsupported. */
+/** The supported platform, such as `centos7`. Undefined if the files don't name the operating system, or if it is unsupported. */
 export function platformIn(files: NodeFiles, { platforms }: Targets): Platform | undefined {
   const known = platformsBySystem(platforms);
   for (const [id, version] of systemsIn(files)) {
@@ -25,7 +26,8 @@ export function platformIn(files: NodeFiles, { platforms }: Targets): Platform |
 }
 
 const platformsBySystem = memoize((platforms: Targets["platforms"]): ReadonlyMap<string, Platform> => {
-  // A platform takes precedence over its aliases.
+  // `systems` lists a platform's other names, such as `ol7` for `centos7`. Later entries win, so a platform's own name takes
+  // precedence, and then the first platform that lists the name.
   const others = [...platforms.values()].reverse();
   return new Map([
     ...others.flatMap((each) => (each.systems ?? []).map((name) => [name, each] as const)),
@@ -35,7 +37,7 @@ const platformsBySystem = memoize((platforms: Targets["platforms"]): ReadonlyMap
 
 type System = readonly [id: string, version: string];
 
-/** The names and versions in the operating system's release files, most reliable first. */
+/** The names and versions in the operating system's release files, most reliable first: `[["CentOS", "7"]]`. */
 export const systemsIn = memoizeFiles((files): readonly System[] => {
   const readVariables = (text: string): ReadonlyMap<string, string> => toTexts(parseEnvironmentFile({ text }));
   const release = readVariables(files.read("/etc/os-release") ?? files.read("/usr/lib/os-release") ?? "");
@@ -66,7 +68,7 @@ export function javaVersionIn(files: NodeFiles): number | undefined {
   return major === undefined ? undefined : Number(major);
 }
 
-/** The host's addresses, as listed by the collector. */
+/** The host's addresses, from the collector's lines such as `eth0 192.0.2.1`. */
 export function addressesIn(files: NodeFiles): readonly string[] {
   return [...(files.read("/mesosc/addresses") ?? "").matchAll(/^\S+ (\S+)/gm)].map(([, text = ""]) => text);
 }

@@ -1,4 +1,6 @@
-// Short selectors and patterns for the nodes of an imported cluster.
+// Abbreviates lists of nodes for an imported cluster file. A selector is such a list, as in `m*, a[1..2]`.
+//
+// In a cluster of m1 to m3 and a1 to a3, that is the selector for m1, m2, m3, a1 and a2. Each family (`m`, `a`) gets one term.
 import { groupBy } from "../../../support/group-by.ts";
 import { collapseRanges } from "../../../compiler/link/names/collapse-ranges.ts";
 
@@ -24,11 +26,13 @@ export function createSelector(all: readonly string[]): Selector {
   // `m*` would also select `metrics1`.
   const ambiguous = new Set(sorted.filter((family, index) => sorted[index + 1]?.startsWith(family)));
   return (names) =>
-    [...groupBy(names, familyOf)].map(([family, own]) => {
+    [...groupBy(names, familyOf)].map(([family, selected]) => {
       const nodes = families.get(family) ?? [];
-      const isOpen = names.length > 1 && family !== own[0] && nodes.length === own.length && !ambiguous.has(family);
+      const isNumbered = family !== selected[0];
+      const isWholeFamily = nodes.length === selected.length;
+      const isOpen = names.length > 1 && isNumbered && isWholeFamily && !ambiguous.has(family);
       if (isOpen) return { text: `${family}*`, nodes, isOpen };
-      return { text: collapseRows(own.map((name) => [name])).join(", "), nodes: own, isOpen };
+      return { text: collapseRows(selected.map((name) => [name])).join(", "), nodes: selected, isOpen };
     });
 }
 
@@ -37,7 +41,10 @@ function familyOf(name: string): string {
   return /^\D+(?=\d)/.exec(name)?.[0] ?? name;
 }
 
-/** Like `collapseRanges`, but also joins rows across gaps: `a[1..16,18..40]` with `10.0.1.[1..16,18..40]`. */
+/**
+ * Merges rows whose numbers advance together, even across gaps. The rows `["a1", "192.0.2.1"]` and so on for a1, a2, a3 and a5
+ * become the single row `["a[1..3,5]", "192.0.2.[1..3,5]"]`.
+ */
 export function collapseRows(rows: readonly (readonly string[])[]): readonly (readonly string[])[] {
   const joined: (readonly string[])[] = [];
   for (const row of collapseRanges(rows)) {

@@ -1,4 +1,8 @@
 // Determines what runs an imported daemon, so that the first rollout can hand the daemon over to the generated service.
+//
+// That is the daemon's predecessor. For a ZooKeeper in the unit `zk.service`, it is `{ kind: "service", name: "zk" }`. If
+// /etc/rc.local starts the daemon, it is `{ kind: "process", bootFiles: ["/etc/rc.local"] }`, plus the main class and the
+// configuration file on the command line. The collector is the script that records a host's processes under /mesosc.
 import type { Predecessor } from "../../../compiler/record/record.ts";
 import type { Platform } from "../../../compiler/targets/target.ts";
 import type { DaemonArguments } from "../../hosts/daemon-arguments.ts";
@@ -19,6 +23,7 @@ export function predecessorOf(
   const launcher = launcherOf(daemon, files, platform);
   if (launcher === undefined) return undefined;
   const words = daemon.process === undefined || daemon.container !== undefined ? [] : wordsIn(daemon.process, files);
+  // The init system `other` stands for runit, supervisord, rc.local, cron, and a container's restart policy.
   const startFile =
     daemon.init === "other" && launcher.kind !== "service" && !isOnlyProcess(daemon) ? daemon.definedIn : undefined;
   const composeFiles = runningProcesses(hostFiles).find(({ file }) => file === daemon.runsAs)?.inspected?.composeFiles;
@@ -42,17 +47,21 @@ function launcherOf(daemon: DaemonArguments, files: NodeFiles, platform: Platfor
     process === undefined || container !== undefined
       ? undefined
       : (processFact(process, "services", files) ?? ownJobOf(process, files));
-  const alone: Launcher = { kind: container === undefined ? "process" : "container" };
+  const noService: Launcher = { kind: container === undefined ? "process" : "container" };
+  // No file defines a service that is only started by name, as with `service zookeeper start` in rc.local.
   if (init === "other")
-    return supervisorOf(daemon, files) ?? (definedIn === undefined ? { kind: "service", name: service } : alone);
+    return supervisorOf(daemon, files) ?? (definedIn === undefined ? { kind: "service", name: service } : noService);
+  // `launcherService` matches units such as sshd and cron, which start processes on behalf of others.
   if (unit !== undefined && !launcherService.test(unit)) return { kind: "service", name: unit };
-  if (isOnlyProcess(daemon) || launcherService.test(service)) return alone;
-  // The service may be defined, although somebody has started its daemon manually.
-  const isOutside = unit !== undefined || (container === undefined && showsUnits(daemon, files, platform));
-  if (isOutside && service === daemon.layout.service.name) return alone;
+  if (isOnlyProcess(daemon) || launcherService.test(service)) return noService;
+  // The service may be defined, although somebody has started its daemon manually. The process is then in a unit such as
+  // sshd, or in none.
+  const runsOutsideService = unit !== undefined || (container === undefined && showsUnits(daemon, files, platform));
+  if (runsOutsideService && service === daemon.layout.service.name) return noService;
   return definedIn === undefined && init === undefined ? undefined : { kind: "service", name: service };
 }
 
+/** Whether the daemon was found only in the collector's records, such as `/mesosc/processes/7`, and no file starts it. */
 function isOnlyProcess({ definedIn }: DaemonArguments): boolean {
   return definedIn?.startsWith("/mesosc/") === true;
 }
@@ -83,13 +92,14 @@ function entryPointIn(words: readonly string[]): string | undefined {
   return word === undefined ? undefined : nameOf(word);
 }
 
+/** The last word of the command line, if options were read from that file, as in `java … QuorumPeerMain /etc/zoo.cfg`. */
 function configurationIn(words: readonly string[], { options }: DaemonArguments): string | undefined {
   const last = words.at(-1);
   return [...options.values()].some(({ file }) => file === last) ? last : undefined;
 }
 
 /** Commands that start other things too. */
-const shared = /^(?:start|java|env|docker|mesos-init-wrapper)$/;
+const sharedCommand = /^(?:start|java|env|docker|mesos-init-wrapper)$/;
 
 /** `rc.local` and the crontabs, if they start the daemon at boot or as a watchdog. */
 function startEntries({ target }: DaemonArguments, files: NodeFiles): readonly string[] {
@@ -102,7 +112,8 @@ function startEntries({ target }: DaemonArguments, files: NodeFiles): readonly s
   ];
   // cron ignores files such as `zookeeper.bak`.
   const paths = all.filter((path) => !/^\/etc\/cron\.d\/.*[^\w-]/.test(path));
-  const isStart = (word: string): boolean => !shared.test(nameOf(word)) && commandNames(target).includes(nameOf(word));
+  const isStart = (word: string): boolean =>
+    !sharedCommand.test(nameOf(word)) && commandNames(target).includes(nameOf(word));
   const startsDaemon = (line: string): boolean =>
     !/^\s*#|\bstatus\b/.test(line) && line.split(/[\s;&|]+/).some(isStart);
   return paths.filter((path) => files.read(path)?.split("\n").some(startsDaemon) === true);

@@ -1,4 +1,11 @@
 // Keeps the names and addresses at which daemons reach the ZooKeeper servers. Certificates and Kerberos principals depend on them.
+//
+// A cluster file gives each node one address, from which mesosc derives all server lists and URLs. Suppose that the node z1 has
+// the address 192.0.2.1, but every zoo.cfg lists it as z1.example.com. `withRunningNames` changes the address to that name.
+// If a Mesos master uses `zk://192.0.2.1:2181,…/mesos`, it also adds `main-by-address`, an alias of the ensemble `main` with
+// those addresses, so that the URL stays the same.
+//
+// `cluster.hostName` maps a name or an address to its node. `cluster.differingNames` has the names that are probably mistakes.
 import { splitZkUrl } from "../../../compiler/catalog/zk-url.ts";
 import { joinNames } from "../../../compiler/link/names/collapse-ranges.ts";
 import { groupBy } from "../../../support/group-by.ts";
@@ -39,7 +46,7 @@ function membersOf({ roles }: ImportedCluster): readonly ImportedMember[] {
   return roles.flatMap(({ members }) => members);
 }
 
-/** The hosts in server lists, except those that another question covers. */
+/** The hosts in the `server.N` lines, except local names and likely mistakes. */
 function listedServers(cluster: ImportedCluster): readonly Mention[] {
   const doubtful = new Set(cluster.differingNames.map(({ listedBy, host }) => `${listedBy} ${host}`));
   return membersOfKind(membersOf(cluster), "ensemble")
@@ -111,11 +118,12 @@ function replacedInClients(cluster: ImportedCluster): NamedCluster["replacedHost
   return replaced;
 }
 
+/** Returns one alias for each distinct list of servers in a ZooKeeper URL that mesosc wouldn't derive from the nodes. */
 function aliasesIn(cluster: ImportedCluster, replaced: NamedCluster["replacedHosts"]): readonly ExternalEnsemble[] {
   const { roles, external, hostName } = cluster;
   const addressOf = addressLookup(cluster);
   const members = membersOf(cluster);
-  // mesosc derives URLs from these addresses too.
+  // If a server sets `clientPortAddress`, mesosc can derive a URL with that address too.
   const bound = new Set(members.map(({ daemon }) => daemon.options.get("clientPortAddress")?.text));
   const lists = members.flatMap(({ daemon: { options } }) =>
     ["zk", "master"].map((option) => splitZkUrl(options.get(option)?.text)?.servers ?? []),
@@ -150,6 +158,7 @@ export function replacedNames(cluster: NamedCluster): readonly string[] {
   return [...new Set([...inContainers.map(({ host }) => host), ...cluster.replacedHosts.keys()])];
 }
 
+/** Asks about each change of a server list: "Can ZooKeeper's server list have 192.0.2.1 instead of z1.example.com?" */
 export function* aboutReplacedNames(cluster: ImportedCluster): Iterable<Question> {
   const nodes = new Map(cluster.nodes.map((node) => [node.name, node]));
   const hosts = new Set(replacedInServerLists(cluster).flatMap((each) => (existsOnHost(each) ? each.host : [])));
@@ -157,13 +166,14 @@ export function* aboutReplacedNames(cluster: ImportedCluster): Iterable<Question
     const node = nodes.get(cluster.hostName(host));
     return node !== undefined && loopbackNamesOf(node).has(host.toLowerCase());
   };
-  for (const [loopback, own] of groupBy(hosts, (host) => String(isLoopback(host)))) {
+  for (const [loopback, oldHosts] of groupBy(hosts, (host) => String(isLoopback(host)))) {
     const reason =
       loopback === "true"
         ? "On the server's own host, /etc/hosts maps the name to a loopback address"
         : "The server lists don't all use the same name";
+    const newHosts = [...new Set(oldHosts.map(addressLookup(cluster)))];
     yield {
-      text: `Can ZooKeeper's server list have ${joinNames([...new Set(own.map(addressLookup(cluster)))])} instead of ${joinNames(own)}? ${reason}. Assumed that it can.`,
+      text: `Can ZooKeeper's server list have ${joinNames(newHosts)} instead of ${joinNames(oldHosts)}? ${reason}. Assumed that it can.`,
       help: "If certificates or Kerberos require a name, make it resolve to the host's address everywhere, and declare the node `at` that name.",
     };
   }
