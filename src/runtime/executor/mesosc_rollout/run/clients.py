@@ -1,4 +1,21 @@
-"""What a run reports about the declared clients, and the history that `mesosc plan` needs to protect clients."""
+"""What a run reports about the declared clients, and the history that `mesosc plan` needs to protect clients.
+
+A client is an application that uses the cluster, such as Solr. mesosc can't reconfigure it, so the plan lists the changes
+that the operator has to make. Each `PlannedClientChange` has these fields, in which steps count from 1, and 0 means none:
+
+    blocks    the step that cuts the client off unless it has changed
+    stop      the step after which the run pauses for the change
+    confirm   when the operator must confirm the change: at the "start", "later" (after some steps), or never ("")
+    reminder  the text to print when the steps are complete
+
+For a change with `confirm="start"` and `blocks=1`, `blocker` returns this request until the operator adds the flag:
+
+    Client solr must change before step 1, or it is cut off. Authenticate as solr.
+    When that is done, add --set clients_updated=solr
+
+A step without `hosts` is already complete. `step.clients` is set if the run pauses after the step, and `step.presumes_clients`
+if the clients must have changed before it. Both say what clients can do then: "clients can connect with and without TLS".
+"""
 
 from __future__ import annotations
 
@@ -38,7 +55,7 @@ def has_reached_stop(run: Run) -> bool:
 
 
 def were_awaited(run: Run) -> bool:
-    """Whether an earlier run with this goal has paused for the clients.
+    """Whether an earlier run with the same configuration has paused for the clients.
 
     Its summary said that running again confirms their update.
     """
@@ -47,7 +64,7 @@ def were_awaited(run: Run) -> bool:
 
 
 def confirmed(run: Run) -> str:
-    """The confirmed changes to clients, for the history.
+    """Digests of the confirmed changes to clients, separated by spaces, for the hosts' history.
 
     A confirmation doesn't count if it precedes the pause for that change, because the client can't have been changed yet.
     """
@@ -76,13 +93,16 @@ def _key(change: PlannedClientChange) -> str:
 
 
 def _missed_stop(run: Run, index: int) -> str:
-    """The request to update the clients if the servers have reached a pause for clients, but no run has paused there."""
+    """The request to update the clients before a step, if no run has paused for them.
+
+    For example, an earlier run completed the step before the pause, but was killed before it printed the request.
+    """
     step, group = run.step(index), run.plan.group(run.step(index).group)
     earlier = [each for each in run.rollout.steps[:index] if each.group == step.group]
-    choices = [each.presumes_clients for each in (*earlier, step)]
-    choices += [each.clients for each in earlier if not each.hosts]
+    client_options = [each.presumes_clients for each in (*earlier, step)]
+    client_options += [each.clients for each in earlier if not each.hosts]
     has_own_request = any(each["confirm"] and each["blocks"] == index + 1 for each in run.plan.client_changes)
-    if not any(choices) or not step.hosts or has_own_request or were_awaited(run):
+    if not any(client_options) or not step.hosts or has_own_request or were_awaited(run):
         return ""
     record = run.project.record(group.members[0], step.service) if group.members else None
     declared = record.service.get("clients") if record else None
@@ -91,7 +111,7 @@ def _missed_stop(run: Run, index: int) -> str:
     if "all" in given or set(names) <= set(given):
         return ""
     return (
-        f"Now {next(filter(None, choices))}, but the next step ends that. Give the clients the settings that "
+        f"Now {next(filter(None, client_options))}, but the next step ends that. Give the clients the settings that "
         f"`mesosc client-config` prints. When that is done, add {offer('clients_updated', *names)}"
     )
 
@@ -145,7 +165,8 @@ def citations(run: Run, omitted: str = "") -> list[str]:
     """How messages refer to each step of `mesosc plan`.
 
     The playbook uses the plan's numbers, but a review numbers the remaining steps itself. `omitted` is the wording for
-    a step that the review doesn't list.
+    a step that the review doesn't list. If the plan has the steps A and B, and only B remains, the result after a review
+    is `['the step "A"', "step 1"]`.
     """
     outline = run.plan.outline
     shown = (planned_numbers(run).get() or ()) if run.scope.has_review else range(1, len(outline) + 1)

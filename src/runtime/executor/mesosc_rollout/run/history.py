@@ -1,4 +1,13 @@
-"""Records each deployment on the hosts, and refuses a rollout from a stale checkout."""
+"""Records each deployment on the hosts, and refuses a rollout from a stale checkout.
+
+A checkout is the operator's copy of the cluster file and the state file. It is stale if it lacks a change that a colleague has
+deployed. To detect that, each host stores a line for each deployment, whose `goal` is a digest of the deployed configuration.
+
+`inspect` compares the checkout with the hosts' latest line, `begin` prepares this run's line, and `final_line` adds the outcome.
+After a rollout that has restarted only z1, the line has the format version, the cluster, the run's token, and then:
+
+    paused {"number":1,"by":"ops@build1","goal":"0e23efd8cc2dfedc",…,"remaining":"restart zookeeper on z2 and z3"}
+"""
 
 from __future__ import annotations
 
@@ -21,17 +30,17 @@ _standings: RunTable[Standing] = RunTable("standing")
 
 
 class Standing(NamedTuple):
-    """How this checkout relates to the hosts' latest deployment.
-
-    `Verdict` in staleness.py describes the fields with the same names.
-    """
+    """How this checkout relates to the hosts' latest deployment."""
 
     own: Deployment = Deployment()
+    """The deployment of this run."""
     latest: Deployment | None = None
     seen: str = ""
+    """The goal of the latest deployment that the checkout is known to include."""
     lacking: tuple[Deployment, ...] = ()
+    """The deployments that the checkout isn't known to include."""
     reverts: str = ""
-    """Only set for a rollout. A restore or a maintenance continues with a stale checkout."""
+    """The refusal of a rollout that would revert a change. A restore or a maintenance continues with a stale checkout."""
     warnings: tuple[str, ...] = ()
     stale: str = ""
     """The first message for a stale checkout."""
@@ -51,6 +60,7 @@ def former_hosts(run: Run) -> list[str]:
 
 
 def adopts_former_hosts(run: Run) -> bool:
+    """Whether the operator's `adopt` covers all those nodes, so that their earlier cluster is disregarded."""
     names = set(run.options.names("adopt"))
     return bool(names) and ("all" in names or names.issuperset(former_hosts(run)))
 
@@ -64,6 +74,7 @@ def staleness(run: Run) -> Staleness:
 
 
 def inspect(run: Run) -> None:
+    """Computes and stores the `Standing`. The run inherits the client advice and the new voters of an unfinished deployment."""
     found, owner = staleness(run), run.cluster.ownership.owner
     # A run with a review doesn't check the sources, because the operator sees the compiled steps before approving them.
     if not run.scope.has_review:
@@ -166,6 +177,7 @@ def inherited_advice(run: Run) -> list[str]:
 
 
 def seen(run: Run) -> str:
+    """The goal that the state file records as included in this checkout: this run's goal, if the run has had an effect."""
     own, before = run.deployment.get(), standing(run).seen
     # A restore doesn't show which deployment the cluster file is based on, so the previous value stays.
     if own is None or own.adds_nothing or (own.retains and before == UNKNOWN):
@@ -199,12 +211,17 @@ def _lines(deployments: Sequence[Deployment]) -> str:
 
 
 def _joining(run: Run, steps: Sequence[Step]) -> str:
+    """The voters that these steps or an unfinished deployment add, as `SERVICE@ADDRESS` separated by spaces."""
     joins = [(step, host) for step in steps if step.kind.grows for host in run.plan.group(step.group).voters]
     added = {f"{step.service}@{run.plan.address(host)}" for step, host in joins if host in step.hosts}
     return " ".join(sorted(added.union(standing(run).own.joining.split())))
 
 
 def _has_effect(run: Run) -> bool:
+    """Whether the run counts as a deployment. It doesn't if it has only taken backups, or was rolled back completely.
+
+    A successful run without steps counts if it updates the hosts' stored facts, or completes an unfinished deployment.
+    """
     for index, step in enumerate(run.rollout.steps):
         if step.kind.done_when != "backed_up" and run.in_effect(index):
             return True

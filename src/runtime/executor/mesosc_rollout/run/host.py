@@ -1,4 +1,11 @@
-"""The commands that the executor runs on a host."""
+"""The commands that the executor runs on a host. Each method calls one of the project's shell scripts, and parses its output.
+
+For example, `probe("zookeeper")` on z1 runs `z1/.services/zookeeper.sh probe zookeeper`, and turns the output
+`report zookeeper status leading` into a `Report` with the status "leading".
+
+The lock keeps other runs off the host. A command that disrupts a service also needs a permit, which the safety check in
+decisions/gate.py issues for a limited time. A bundle is a set of node-level files, such as a firewall.
+"""
 
 from __future__ import annotations
 
@@ -51,6 +58,7 @@ class Host:
         own = self.run.controller.read(f"{self.name}/.services/gather").decode() if self._has_files else ""
         with_preflight = with_preflight and self._has_files
         stopping = sorted({step.service for step in plan.steps if step.kind.shrinks})
+        # `gather` takes five arguments for each service. `left` asks whether a service that the plan removes is still here.
         words = [word for service in stopping for word in (service, "left", "", "", "")] + shlex.split(own)
         variables = {**self._common(), "replaces": replaces, "with_preflight": str(with_preflight)}
         variables["is_review"] = str(self.run.scope.is_review)
@@ -93,7 +101,7 @@ class Host:
         return parse_report(service, reply.lines, now) or Report("unreachable", now, unreadable)
 
     def roster(self, *lists: str) -> Roster | NoRoster:
-        """Fetches the leading master's roster through this host's master. The lists are `agents`, `frameworks` and `tasks`."""
+        """Fetches the leading Mesos master's lists of `agents`, `frameworks` or `tasks`, through this host's master."""
         command = Command(self.script(self.run.plan.masters.service), ("roster", *lists), seconds=COMMAND_SECONDS)
         try:
             # The labels and the container settings of a task may have secrets.
@@ -132,7 +140,11 @@ class Host:
             self.note_logged(service, self.call(service, "errors_since_change").lines)
 
     def note_logged(self, service: str, lines: Sequence[str]) -> list[str]:
-        """Stores the logged errors in a command's output for the summary, and returns the messages for the operator."""
+        """Stores the logged errors in a command's output for the summary, and returns the messages for the operator.
+
+        For `["logged boom", "report zookeeper log journalctl", "failed"]`, it stores "boom" with the command that shows the log,
+        and returns `["failed"]`. Once a run has stored errors, it keeps those.
+        """
         for command in words_after(f"report {service} log", lines) if self.run.logged_errors.get() is None else ():
             logged = [mask_passwords(line) for line in words_after("logged", lines)]
             errors = LoggedErrors(host=self.name, service=service, lines=logged, command=command)
@@ -159,13 +171,14 @@ class Host:
         return self.run_locked(Command(self.script(service), words, variables or {}, COMMAND_SECONDS + wait))
 
     def checked(self, reply: Reply, failure: str) -> Sequence[str]:
+        """The output of a command. Raises RolloutError, with `failure` as its title, if the command has failed."""
         if reply.status != 0:
             title = f"{failure} on {self.name} (exit status {reply.status}):"
             raise RolloutError("\n".join([title, *reply.lines[-20:]]))
         return reply.lines
 
     def script(self, service: str, files: str = "") -> str:
-        """The path of the script for a service or a bundle.
+        """The path of the script for a service or a bundle. `files` selects an intermediate phase, such as `round1/`.
 
         The project has no script for one that leaves the host. The shared script then uses the facts that are stored on the host.
         """
@@ -184,10 +197,12 @@ class Host:
 
     @property
     def _retained(self) -> list[str]:
+        """The services that this rollout removes from the host, but whose votes it may need until then."""
         groups = self.run.plan.groups if self.run.scope.operation == "rollout" else ()
         return [group.service for group in groups if self.name in self.run.plan.voting_leavers(group)]
 
     def _with_retained(self, facts: Facts) -> Facts:
+        """Adds a probe of each service in `_retained`. It probes nothing if another run has the lock."""
         unchecked = self.run.options.names("unchecked")
         services = [each for each in self._retained if each in facts.records and each not in unchecked]
         if not services or facts.lock:
@@ -200,7 +215,9 @@ class Host:
             return facts
         own = [each for each in self.run.plan.groups if self.name in each.voters]
         new = [each for each in own if facts.files.get(each.service) == "new"]
+        # `before` has the members according to the state file. A joining host may have data from an earlier membership.
         returning = [each for each in new if self.name not in each.before and (facts.ended or not each.before)]
+        # A member without its files was reinstalled, for example.
         unrecorded = [each for each in new if self.name in each.before]
         return replace(
             facts,
@@ -215,6 +232,7 @@ class Host:
         return glob.escape(f"{bundle.settings['to']}/{prefix}") + "-*.tar" if bundle and not group.is_registrar else ""
 
     def _with_drift(self, facts: Facts) -> Facts:
+        """Adds the differences of the files that were edited on the host."""
         bundles = [name for name, each in facts.bundles.items() if each.state == "drifted"]
         drift: list[FileDrift] = []
         for subject in sorted([*facts.drifted, *bundles]):

@@ -1,4 +1,14 @@
-"""Keeps a run from starting a second ensemble, or second masters, on hosts that the cluster has left."""
+"""Keeps a run from starting a second ensemble, or second masters, on hosts that the cluster has left.
+
+Suppose that a colleague has moved the ensemble `main` from z1, z2 and z3 to 192.0.2.4, and an old checkout still declares it
+on the former hosts. These report ZooKeeper as removed (`ended`), and still list the addresses of the cluster's hosts.
+
+    successors             returns the addresses that this run doesn't cover: ["192.0.2.4"]
+    read_successor         gathers the facts of one such host
+    require_no_successor   raises "z1, z2 and z3 left main, which runs on 192.0.2.4 now, so this run would start a second …"
+
+An `owner` is a cluster's name with its ID, which distinguishes it from `namesakes`: other clusters with the same name.
+"""
 
 from __future__ import annotations
 
@@ -56,7 +66,9 @@ def require_no_successor(run: Run) -> None:
 
 
 def _may_run_elsewhere(run: Run, group: Group) -> bool:
+    """Whether the group may have moved, although no successor reports it. The successors may be unreachable."""
     cluster, service = run.cluster, group.service
+    # A successor has recorded a last quorum, so the whole group was removed there.
     if any(each.ended.get(service) for each in _successors(run).all().values()):
         return False
     # The state file already has the group on hosts that are unreachable now, and other checks cover those hosts.
@@ -68,6 +80,7 @@ def _may_run_elsewhere(run: Run, group: Group) -> bool:
 
 
 def warnings(run: Run) -> list[str]:
+    """Warns instead of refusing if the hosts have left a cluster with this name that may be unrelated."""
     vacated = _vacated(run, run.cluster.ownership)
     found = history.staleness(run) if vacated else None
     if found is None or found.owner or not found.namesakes:

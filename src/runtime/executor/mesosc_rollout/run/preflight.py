@@ -1,4 +1,14 @@
-"""Decides which preflight findings stop a run: those of a service that it is about to start, or a firewall that it changes."""
+"""Decides which preflight findings stop a run: those of a service that it is about to start, or a firewall that it changes.
+
+Preflight tests a host's requirements, such as free ports and disk space, and each failed test is a finding. Suppose that a
+rollout restarts ZooKeeper on z1, z2 and z3, and z3 has the error `disk-full`:
+
+    all servers are healthy            the finding blocks, and `refusal` begins with "Preflight failed on z3:"
+    z1 is down                         the run begins, because it may repair z1, and `require_ready` stops it at z3
+    --set ignore_preflight=disk-full   the finding is only a warning
+
+A full restart stops all members of a group at once. The install command is the operator's own command to install a service.
+"""
 
 from __future__ import annotations
 
@@ -75,27 +85,31 @@ class Preflight:
         return any(is_firewall(each.bundle) and each.action in ("install", "update") for each in self.rollout.bundles)
 
     def _verdict(self, host: str, results: Results, finding: Finding) -> Verdict:
+        """A finding that concerns no service that this run starts is only a warning, unless it is about a firewall."""
         if results.missing and self._awaits_software(host, finding):
             return "installed"
+        # The new firewall rules would shut out an address that is connected now.
         if finding.cuts_clients:
             return "warns" if _is_ignored(self.run, host, finding) else "blocks"
         # Connections that predate a first firewall can survive it, so no health check would reveal an undeclared address.
         if finding.blocks_firewall and self._changes_firewall and not _is_ignored(self.run, host, finding):
             return "blocks"
-        own = {index: step for index, step in self._steps.items() if host in step.host_set}
-        starts = [index for index, step in own.items() if finding.service in ("", step.service)]
+        host_steps = {index: step for index, step in self._steps.items() if host in step.host_set}
+        starts = [index for index, step in host_steps.items() if finding.service in ("", step.service)]
         if not starts:
+            # A finding that affects a framework's tasks counts if the run starts that framework on any host.
             starts = [index for index, step in self._steps.items() if step.hosts and step.service == finding.framework]
         if not starts:
             return "warns"
         # One package can bring the software of another service, such as Java.
-        upcoming = [step for index, step in own.items() if index <= starts[0] and index not in results.installed]
+        upcoming = [step for index, step in host_steps.items() if index <= starts[0] and index not in results.installed]
         will_install = any(step.service in results.installable and step.installs_on(host) for step in upcoming)
         if finding.may_change_by_installing and will_install:
             return "deferred"
         return "blocks" if finding.is_error and not _is_ignored(self.run, host, finding) else "warns"
 
     def _awaits_software(self, host: str, finding: Finding) -> bool:
+        """Whether software that the run installs before it starts the finding's service may correct the finding."""
         planned = software.additions(self.run, self.rollout, host)
         for step in [step for step in self._steps.values() if host in step.host_set]:
             planned += software.replacements(self.run, step, host)
@@ -103,8 +117,8 @@ class Preflight:
                 break
         if finding in planned:
             return True
-        # The compiler lists the effects of all software, except for a daemon's packages and install command, which may
-        # correct any error.
+        # An error that other software corrects is itself in `planned`. Only a daemon's packages and install command have
+        # effects that the compiler can't list, so they may correct any error.
         may_follow = any(map(software.is_daemon, planned)) if finding.is_error else bool(planned)
         return finding.may_change_by_installing and may_follow
 
@@ -131,15 +145,16 @@ class Preflight:
         return any(self._errors(step, host) for host, each in serving.items() if each is not False)
 
     def _serving(self, step: Step) -> dict[str, bool | None]:
+        """Whether the service is healthy, for each selected host of the step that was probed; None if that is unknown."""
         hosts = [host for host in step.hosts if host in self.rollout.selected]
         reports = {host: self.run.cluster.probed(host, step.service) for host in hosts}
         return {host: report.is_serving for host, report in reports.items() if report}
 
 
 def record(task: Task, results: Results) -> None:
-    """Stores a host's results with the services that have an install command.
+    """Stores a host's results, and notes which services have an install command and which software is missing.
 
-    Only the host's own tasks can read that variable.
+    The install command is a variable of the host, which only the host's own tasks can read.
     """
     installable = {each.service for each in task.run.plan.groups if task.host_options.install_command(each.service)}
     missing = tuple(
@@ -174,6 +189,7 @@ def partition(run: Run, voters: Sequence[str]) -> list[str]:
     def is_blocked(host: str, peer: str) -> bool:
         return (host, peer) in blocked or (host, run.plan.address(peer)) in blocked
 
+    # For each voter: the number of voters, including itself, with which it has a connection in at least one direction.
     votes = [sum(not (is_blocked(host, peer) and is_blocked(peer, host)) for peer in reached) for host in reached]
     if not blocked or 2 * max(votes) > len(voters):
         return []
@@ -192,7 +208,10 @@ def add_findings(run: Run, found: Iterable[tuple[str, Finding]]) -> None:
 
 
 def check_again(task: Task, attempted: Sequence[Finding], *, is_in_step: bool) -> None:
-    """Runs preflight again after an installation."""
+    """Runs preflight again after installing the software for the `attempted` findings.
+
+    If one of them persists, it gets a different remedy, and its software isn't installed again.
+    """
     before = task.run.preflight.get(task.host.name) or Results(())
     findings = task.host.preflight().findings
     missing = tuple(each for each in before.missing if each in findings and each not in attempted)

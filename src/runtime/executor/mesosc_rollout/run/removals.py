@@ -1,4 +1,15 @@
-"""Removals that abandon data: the name that confirms each, how the members stop, and where the data stays."""
+"""Handles removals that abandon data, because no member with that data remains.
+
+Removing one ZooKeeper server abandons nothing, but removing the whole ensemble `main` does. The operator confirms that by
+typing the name `main`, which the plan has in `step.abandons`. For an ensemble on z1, z2 and z3:
+
+    consents            "The data of main on z1, z2 and z3 is abandoned: no member that has it remains."
+    stopping_together   ["z1", "z2", "z3"]
+    last_quorum         "2"
+
+The data stays on the disks, and `describe` lists its directories for the summary. Leftover services are those that the hosts
+still have, although neither the cluster file nor a planned step mentions them.
+"""
 
 from __future__ import annotations
 
@@ -32,17 +43,17 @@ _kept: RunTable[tuple[str, str]] = RunTable("kept-data")
 def consents(run: Run, steps: Sequence[Step], step: Step) -> list[Consent]:
     """The consents for data that the step abandons.
 
-    A resync needs none, because the gate requires that a majority has all writes.
+    Replacing one member's data (a resync) needs none, because it is only permitted if a majority has all writes.
     """
     hosts = by_key((name, host) for host in step.hosts for name in _abandoned(run, step, host).values())
     reasons = {
         name: f"The data of {name} on {listed(each)} is abandoned: no member that has it remains."
         for name, each in hosts.items()
     }
-    # An empty start needs the consent too, because the old members' stop may be left for a later run, or their hosts
-    # may be unreachable.
-    is_empty = step.hosts and step.joins and step.wait == "together" and not step.returning
-    for stop in steps if is_empty else ():
+    # Starting a new group without the old group's data needs the consent too, because the old members' stop may be left
+    # for a later run, or their hosts may be unreachable.
+    starts_empty = step.hosts and step.joins and step.wait == "together" and not step.returning
+    for stop in steps if starts_empty else ():
         former = (*stop.hosts, *stop.unreachable)
         if stop.abandons and stop.kind.shrinks and stop.service == step.service and former:
             reasons[stop.abandons] = f"{step.service} starts without the data of {stop.abandons} on {listed(former)}."
@@ -70,7 +81,7 @@ def stopping_together(run: Run, step: Step) -> list[str]:
 
 
 def await_batch(task: Task, *, is_leader: bool) -> None:
-    """Delays a stop until all hosts that stop together have passed the gate, which takes a different time on each host."""
+    """Delays a stop until all hosts that stop together have passed the safety check, whose duration differs by host."""
     run, host = task.run, task.host.name
     count = min(len(run.scope.batch), run.scope.forks)
     if count < 2 or not _abandoned(run, run.step(task.step), host):
@@ -95,13 +106,14 @@ def backed_up_at_stop(run: Run, step: Step, host: str) -> list[str]:
 
 
 def last_quorum(run: Run, step: Step, host: str, *, is_stray: bool) -> str:
-    """The quorum that the host records for decisions/returning_data.py.
+    """The quorum that a removed host records, for decisions/returning_data.py to read if the host is declared again.
 
     It is 0 if other members keep the data, and empty if it is unknown whether the whole group is removed.
     """
     if step.abandons:
         quorum = step.quorums.get(run.plan.node(host), 0)
-        # A stray server records 0, because after its stop nothing else shows that its data isn't the ensemble's.
+        # A stray server is a standalone one that a package has started on a reinstalled host. It records 0, because after
+        # its stop nothing else shows that its data isn't the ensemble's.
         return "0" if is_stray and quorum > 1 else str(quorum)
     return "0" if run.plan.group(step.group).voters and not _abandoned(run, step, host) else ""
 
@@ -127,6 +139,7 @@ def _abandoned(run: Run, step: Step, host: str) -> dict[str, str]:
     """The services whose data the step abandons on the host, each with the name that confirms the loss."""
     if not step.kind.shrinks:
         return {}
+    # A step with a number comes from the plan. For any other step, the host's records show which services have data.
     if step.number:
         return {step.service: step.abandons} if step.abandons else {}
     facts = run.cluster.facts_of(host)

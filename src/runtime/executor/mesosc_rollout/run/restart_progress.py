@@ -1,4 +1,12 @@
-"""How far a restart has come on each host. The hosts record that, so any checkout can resume it."""
+"""How far `mesosc restart` has come on each host. The hosts record that, so any checkout can resume it.
+
+A host's `Mark` has the restart's key and ID, and the latest phase: `begun`, `running` and `ran` around the operator's command,
+`rebooting`, `done` after the host's health check, or `closed` after all hosts are done. At the time 2000, `inspect` returns:
+
+    no marks                                        Progress(key, id=2000, is_resumed=False)
+    `done`, from the same command with ID 1000      Progress(key, id=1000, is_resumed=True)
+    `closed`, from the same command with ID 1000    Progress(key, id=2000, is_resumed=False)
+"""
 
 from __future__ import annotations
 
@@ -37,7 +45,7 @@ def current(run: Run) -> Progress:
 
 
 def variables(run: Run, service: str = "") -> dict[str, str]:
-    """The variables for a `Command` that records a phase."""
+    """The variables for a `Command` that records a phase: `{"progress": "KEY.SERVICE ID TIME"}`."""
     progress = current(run)
     return {"progress": f"{progress.key}.{service} {progress.id} {int(run.controller.now())}"}
 
@@ -71,4 +79,5 @@ def has_rebooted(run: Run, host: str, phase: str = "rebooting") -> bool:
     """Whether the host has rebooted in this phase of an earlier run."""
     facts = run.cluster.facts_of(host)
     mark = current(run).mark(facts)
-    return mark.phase == phase and mark.boot != facts.machine.rpartition(" ")[2]
+    current_boot_id = facts.machine.rpartition(" ")[2]
+    return mark.phase == phase and mark.boot != current_boot_id

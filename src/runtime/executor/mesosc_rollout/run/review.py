@@ -1,4 +1,14 @@
-"""Everything that a run will do, as one ordered list, and the consents that it requires. Both drivers print this list."""
+"""The review: everything that a run will do, as one ordered list, and the consents that it requires.
+
+`mesosc apply` shows this list for approval (`event`), and the playbook prints it (`lines`). A consent is the operator's
+agreement to downtime, to data loss, or to reverting a colleague's change. For a changed ZooKeeper option:
+
+    entries(run)          [Entry("restart", "zookeeper", ("z1", "z2", "z3"), "zookeeper: rolling restart of …", index=0)]
+    lines(run, "To do")   ["To do: step 1 of 1: zookeeper: rolling restart of z[1..3], leader last"]
+    find(run, 0)          (1, "zookeeper")
+
+A bundle is a set of node-level files, such as a firewall. Early bundle changes open ports before the services' steps.
+"""
 
 from __future__ import annotations
 
@@ -36,12 +46,14 @@ class Entry:
     index: int | None = None
     """The index in the steps of the rollout or of the restore; None for node-level files."""
     brief: str = ""
+    """For node-level files: a short form of `text`, with only the verb and the hosts."""
 
 
 StepKey = Union[int, BundleChange, Entry, None]
 
 
 def entries(run: Run, action: str = "", subject: str = "") -> Sequence[Entry]:
+    """The list that `record` has stored, optionally filtered by action and subject."""
     return [each for each in _entries(run).get() or () if action in ("", each.action) and subject in ("", each.subject)]
 
 
@@ -51,7 +63,7 @@ def is_final(run: Run) -> bool:
 
 
 def record(run: Run, steps: Sequence[Entry]) -> None:
-    """Adds the missing software and the node-level files to the steps for services."""
+    """Stores the list: missing software, ports to open, the given steps for services, and then the other node-level files."""
     early = [*_software_entries(run), *_bundle_entries(run, is_early=True)]
     _entries(run).put([*early, *steps, *_bundle_entries(run, is_early=False)])
     clients.planned_numbers(run).put([_planned_number(run, entry) for entry in entries(run)])
@@ -84,7 +96,12 @@ def unlocked_hosts(run: Run) -> tuple[str, ...]:
 
 
 def service_entries(run: Run) -> list[Entry]:
+    """An entry for each step that some host still has to take.
+
+    The run pauses where it must wait for clients, or for hosts that --limit leaves out. The entries after a pause have no hosts.
+    """
     result = []
+    # No step can begin if --limit leaves out a host whose firewall has ports to open.
     is_paused = len(_selected(run, run.unopened_hosts)) < len(run.unopened_hosts)
     for index, step in [(index, step) for index, step in enumerate(run.rollout.steps) if step.hosts]:
         is_paused = is_paused or bool(clients.awaited(run, index))
@@ -92,6 +109,7 @@ def service_entries(run: Run) -> list[Entry]:
         details = (*_postponed(step.hosts, hosts), *_effects(run, step, hosts))
         required = (*_consents(run, step), *removals.consents(run, run.rollout.steps, step)) if hosts else ()
         action = step.action if step.host_set.isdisjoint(step.resync) else "restart"
+        # The step without a service removes leftovers: services that the cluster file no longer declares.
         result.append(Entry(action, step.service or "leftovers", hosts, step.text, details, required, index))
         is_paused = is_paused or bool(step.clients) or hosts != step.hosts
     return result
@@ -137,33 +155,40 @@ def lines(run: Run, label: str) -> list[str]:
 
 
 def health_lines(run: Run, latest: Mapping[tuple[str, str], Report] | None = None) -> list[str]:
-    """`zookeeper: 2 of 3 healthy; z1 is the leader; z3 is stopped`"""
+    """A line for each group, such as `zookeeper: 2 of 3 healthy; z1 is the leader; z3 is stopped`.
+
+    `latest` replaces the cluster model's health reports, and is keyed by host and service.
+    """
     if not latest and history.standing(run).stale:
         # The cluster file may not have the current members.
         return []
     result, health = [], latest or run.cluster.reports
     for group in run.plan.groups:
         members, leaving = list(group.members), run.plan.host(group.retained)
+        # A server that is being replaced counts as a member while the plan needs its vote.
         if run.scope.is_review and (leaving, group.service) in health:
             members.append(leaving)
         reports = {host: health[host, group.service] for host in members if (host, group.service) in health}
         halted = [host for host, each in reports.items() if each.is_out_of_service]
         notable = [f"{listed(halted)} {'are' if halted[1:] else 'is'} out of service"] if halted else []
         others = {host: each for host, each in reports.items() if not each.is_out_of_service}
-        alone = standalone_members(reports) if group.is_ensemble else []
-        notable += [others[host].describe(host, is_standalone=True) for host in alone if host in others]
-        others = {host: each for host, each in others.items() if host not in alone}
+        standalone = standalone_members(reports) if group.is_ensemble else []
+        notable += [others[host].describe(host, is_standalone=True) for host in standalone if host in others]
+        others = {host: each for host, each in others.items() if host not in standalone}
         notable += [each.describe(host) for host, each in others.items() if each.status != "working"]
-        count = sum(each.is_serving is True for each in others.values())
+        healthy = sum(each.is_serving is True for each in others.values())
+        # Members that this rollout adds to an existing group aren't counted as unhealthy.
         added = set(group.members).difference(group.before, reports) if group.before and not latest else set()
         new = [host for host in group.members if host in added]
         notes = [*notable[:5], *([f"not deployed yet: {listed(new)}"] if new else [])]
         if reports:
-            result.append("; ".join([f"{run.plan.title(group)}: {count} of {len(members) - len(new)} healthy", *notes]))
+            summary = f"{run.plan.title(group)}: {healthy} of {len(members) - len(new)} healthy"
+            result.append("; ".join([summary, *notes]))
     return result
 
 
 def consents(run: Run) -> list[Consent]:
+    """The consents of all entries, preceded by the consent to revert if the checkout lacks a colleague's change."""
     reverts = history.standing(run).reverts if entries(run) else ""
     own = [consent for entry in entries(run) for consent in entry.consents]
     return [Consent(kind="revert", reason=reverts), *own] if reverts else own
@@ -250,7 +275,8 @@ def _postponed(planned: Sequence[str], hosts: Sequence[str]) -> tuple[str, ...]:
 def _effects(run: Run, step: Step, hosts: Sequence[str]) -> Iterator[str]:
     """The details that the review lists below the text of a step."""
     planned = {run.plan.host(node) for node in step.nodes}
-    if hosts and (step.leftovers or (step.number and planned != set(step.hosts))):
+    differs_from_plan = bool(step.number) and planned != set(step.hosts)
+    if hosts and (step.leftovers or differs_from_plan):
         yield f"this run: {listed(hosts)}"
     yield from install_lines(run, step, hosts)
     if saving := [host for host in hosts if run.saves_log(step, host)]:
@@ -275,6 +301,7 @@ def install_lines(run: Run, step: Step, hosts: Sequence[str]) -> list[str]:
 
 
 def _consents(run: Run, step: Step) -> Iterator[Consent]:
+    """The consent to downtime, if the step takes a service down. Adding members or ending an outage requires none."""
     group = run.plan.group(step.group)
     # Observers restart together while the voters keep serving.
     spares_voters = bool(group.voters) and set(group.voters).isdisjoint(step.hosts)

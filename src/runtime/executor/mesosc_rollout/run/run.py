@@ -1,4 +1,12 @@
-"""The state of one run, which all its tasks share."""
+"""The state of one run, which all its tasks share.
+
+Each task gets a new `Run`, so the state is kept in tables of a shared store. The survey, which compares the plan with the
+hosts, stores the remaining steps as `run.rollout`. If step 0 restarts z1, z2 and z3, and z1 has finished, `run.done(0)` has
+an entry for z1, and `run.remaining(0)` is `["z2", "z3"]`.
+
+A bundle is a set of node-level files, such as a firewall. The gate is the safety check before a host is disrupted.
+__init__.py has the other terms.
+"""
 
 from __future__ import annotations
 
@@ -144,7 +152,7 @@ class Run:
         self.final_health: Table[Mapping[str, Report]] = Table(store, "final-health")
         """After a failed step: each host's reports, by service."""
         self.roster: Table[Roster] = Table(store, "roster")
-        """The leading master's roster at the latest checkpoint."""
+        """The agents, frameworks and tasks that the leading Mesos master listed at the latest health check."""
         self.warnings: Table[str] = Table(store, "warnings")
         self.failures: Table[Failure] = Table(store, "failures")
         self.answered: Table[bool] = Table(store, "answered")
@@ -166,7 +174,7 @@ class Run:
         """Set if `done` may be incomplete: after a lost connection, or in a restore."""
         self.deployment: Table[Deployment] = Table(store, "deployment")
         self.resumed: Table[Deployment] = Table(store, "resumed")
-        """The hosts' latest deployment, if it has the same goal."""
+        """The hosts' latest deployment, if it deployed the same configuration as this run."""
 
     def within(self, scope: Scope) -> Run:
         return Run(self.project, self.store, self.controller, self.holder, scope)
@@ -191,6 +199,7 @@ class Run:
 
     @property
     def has_succeeded(self) -> bool:
+        """Whether the survey is complete and nothing has failed so far. Steps may remain."""
         return self.survey.get() is not None and not self.has_failed
 
     @property
@@ -207,14 +216,18 @@ class Run:
         return {"all", service}.isdisjoint(self.scope.tags) and not services.isdisjoint(self.scope.tags)
 
     def is_tagged(self, rollout: Rollout, *names: str) -> bool:
-        """Whether --tags selects one of these services or bundles."""
+        """Whether --tags selects one of these services or bundles.
+
+        Tags that name no service or bundle belong to an importing playbook, and exclude nothing.
+        """
         tags, plan = set(self.scope.tags), self.plan
         if tags & {"all", *names}:
             return True
         if all(map(self.skips, names)):
             return False
         bundles = {str(each.service["name"]) for host in plan.nodes for each in self.project.bundles(host).values()}
-        return not tags & {*bundles, *(each.name for each in rollout.bundles)}
+        selects_other_bundle = bool(tags & {*bundles, *(each.name for each in rollout.bundles)})
+        return not selects_other_bundle
 
     def polls(self, seconds: float) -> Iterator[float]:
         """Yields the elapsed time, at growing intervals. The last poll begins after the deadline."""
@@ -283,7 +296,7 @@ class Run:
         """The step that rolls back the hosts that the failed step has changed, the unhealthy ones first.
 
         Only a rolling restart can be rolled back safely. Healthy agents keep the change, because one failure is weak
-        evidence about the others.
+        evidence about the others. If z1 and then z2 were restarted, and z2 is unhealthy, the hosts are `("z2", "z1")`.
         """
         index = self.failed_step()
         if index is None or not _is_reversible(self.step(index)):
@@ -317,5 +330,6 @@ class RunTable(Generic[Value]):
 
 
 def _is_reversible(step: Step) -> bool:
+    """Whether the step restarts one host or batch at a time, with the same members and the same software."""
     has_other_members = step.changes_membership or step.keeps_leader
     return step.kind.restarts_in_place and step.wait == "each" and not has_other_members and not step.installs

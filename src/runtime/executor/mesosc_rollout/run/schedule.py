@@ -1,4 +1,11 @@
-"""Decides when a step can run, and in which order its hosts take it."""
+"""Decides when a step can run, and in which order its hosts take it.
+
+`index` is a step's position in `run.rollout.steps`. For a rolling restart of z1, z2 and z3 with the leader z2, `hosts_for`
+returns `["z1", "z3", "z2"]`, and `batches` yields them one at a time. Twenty agents restart in batches of 1, 2, 2, and so on.
+
+A turn is one batch taking a step, and is named after the batch's first host. A resync replaces a member's data with a copy from
+the other members. The drivers replace placeholders such as `[[again]]` with their own commands.
+"""
 
 from __future__ import annotations
 
@@ -57,6 +64,7 @@ def batch_sizes(run: Run, index: int) -> list[int | str]:
     if run.survey.get() is None:
         return [1]
     step = run.step(index)
+    # A step with a `source` copies that member's data to its other hosts.
     if step.wait == "together" or step.source:
         return ["100%"]
     if together := removals.stopping_together(run, step):
@@ -80,18 +88,21 @@ def batches(run: Run, index: int, hosts: tuple[str, ...]) -> Iterator[tuple[str,
 
 
 def can_stop_before(run: Run, index: int) -> bool:
-    """Whether the run can end before the next batch of a step: no rollback is due, and no service awaits a later step."""
+    """Whether the run can end before the next batch of a step: no rollback is due, and no service awaits a later step.
+
+    For example, once a step has stopped an ensemble, the run has to continue until a later step has started it again.
+    """
     if index == ROLLBACK:
         return False
-    waiting = set()
+    groups_down = set()
     for earlier, step in enumerate(run.rollout.steps[: index + 1]):
         if not step.kind.disrupts or not run.done(earlier).names():
             continue
         if not step.ends_healthy:
-            waiting.add(step.group)
+            groups_down.add(step.group)
         elif not run.remaining(earlier):
-            waiting.discard(step.group)
-    return not waiting
+            groups_down.discard(step.group)
+    return not groups_down
 
 
 def waits_for(run: Run, index: int) -> str:

@@ -1,4 +1,12 @@
-"""Decides when a run installs the software that preflight has found missing: before all steps, or behind the gate."""
+"""Decides when a run installs the software that preflight has found missing: before all steps, or during a step.
+
+Suppose that z1 already runs a service, and preflight's findings say that it lacks Java and the ZooKeeper package:
+
+    additions      default-jre-headless   can't disturb a service, so it is installed before the first step
+    replacements   zookeeper              can disturb one, so it is installed in the step that starts ZooKeeper on z1
+
+In a step, the host first needs a permit from the gate, which checks that the cluster can do without the host.
+"""
 
 from __future__ import annotations
 
@@ -47,11 +55,12 @@ def is_daemon(finding: Finding) -> bool:
 
 
 def of(findings: Iterable[Finding]) -> list[Software]:
+    """The software that corrects these findings, without duplicates."""
     return distinct(each.installs for each in findings if each.installs is not None)
 
 
 def describe(findings: Sequence[Finding]) -> str:
-    """Omits the text of a command, which can contain a password."""
+    """The names of the software, separated by commas. Omits the text of a command, which can contain a password."""
     software = of(findings)
     daemons = [each["daemon"] for each in software if "daemon" in each]
     names = [
@@ -91,5 +100,7 @@ def _needs_permit(run: Run, host: str, finding: Finding) -> bool:
     if not is_daemon(finding):
         return False
     facts = run.cluster.facts_of(host)
+    # `facts.owners` has the services that the host reports. The plan may list further ones, from the state file or an import.
     is_deployed = any(host in group.before for group in run.plan.groups) or host in run.plan.imported
-    return bool(facts.unreachable or facts.owners) or is_deployed or any(map(_is_upgrade, _missing(run, host)))
+    may_have_services = bool(facts.unreachable or facts.owners) or is_deployed
+    return may_have_services or any(map(_is_upgrade, _missing(run, host)))

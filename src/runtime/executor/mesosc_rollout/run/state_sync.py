@@ -1,4 +1,15 @@
-"""Keeps the state file in sync with the hosts. Only a completed action or a successful run removes a record from it."""
+"""Keeps the state file in sync with the hosts. Only a completed action or a successful run removes a record from it.
+
+The state file, `out.deployed`, has a record for each service and bundle (node-level files) on each host. `mesosc plan` compares
+it with the cluster file. If a rollout changes `maxClientCnxns` from 100 to 200, and has restarted only z1, `save` writes 200
+into the record of z1, and leaves 100 in those of z2 and z3. A record can have these marks:
+
+    "files": "drifted"    the host's files were edited or are missing, so the next plan restarts the service
+    "ended": DATE         the service was removed; the plan ignores the record, but a restore can still find the host
+    "unreached": DATE     the host was removed from the cluster while it was unreachable
+
+An imported service predates mesosc. Its record names the `predecessor`, which is the service that ran it.
+"""
 
 from __future__ import annotations
 
@@ -17,7 +28,7 @@ write_error: RunTable[str] = RunTable("state-file-error")
 
 
 def save(run: Run, *, prune: bool = False) -> None:
-    """Records the gathered facts and the completed steps."""
+    """Records the gathered facts and the completed steps. `prune`, after a successful run, also drops obsolete records."""
     if run.scope.maintenance:
         return
     state = run.project.read_state()
@@ -77,6 +88,7 @@ def _keep(state: State, records: list[Record]) -> None:
 
 
 def _add_facts(state: State, run: Run) -> None:
+    """Copies the records that the hosts report, except those of another cluster's services (`foreign`)."""
     ownership = run.cluster.ownership
     foreign = set(ownership.foreign)
     cloned = {each.host for each in clones(run.plan, run.cluster.facts)}
@@ -84,6 +96,7 @@ def _add_facts(state: State, run: Run) -> None:
         if host in cloned:
             # Its records describe another node.
             continue
+        # This is a former address of a node, whose records belong under its current address.
         if host in ownership.aliases:
             _mark_ended(state, host, {record.name for record in state})
             continue
@@ -97,6 +110,7 @@ def _add_facts(state: State, run: Run) -> None:
         for record in records.values():
             if record is not None:
                 _put(state, run, host, record)
+        # `new` means that the host has none of the service's files.
         for service in [service for service, files in found.files.items() if files == "new"]:
             _mark_files_missing(state, run.plan.address(host), service)
         _add_bundles(state, run, host, found)
@@ -156,6 +170,7 @@ def _add_steps(state: State, run: Run) -> None:
             record = run.project.record(host, step.service, step.files) if step.kind.starts else None
             if record is not None:
                 _put(state, run, host, record)
+            # The step has changed a leaving server. The cluster file no longer declares it, so the step has its record.
             if step.record:
                 _put(state, run, host, Record.parse(step.record))
             if step.joins and step.wait != "together" and host in run.plan.group(step.group).voters:
@@ -168,8 +183,9 @@ def _mark_unreached(state: State, run: Run, *, is_complete: bool) -> None:
     A voter counts as removed once its groups have continued without it, even if the run fails afterward.
     """
     steps = [(index, step) for index, step in enumerate(run.rollout.steps) if step.changes_membership]
-    taken = {step.group: i for i, step in steps if step.kind.starts and step.hosts and not run.remaining(i)}
-    passed = by_key((host, i < taken.get(step.group, 0)) for i, step in steps for host in step.unreachable)
+    last_finished = {step.group: i for i, step in steps if step.kind.starts and step.hosts and not run.remaining(i)}
+    # For each unreachable host and each step that it missed: whether its group has finished a later step.
+    passed = by_key((host, i < last_finished.get(step.group, 0)) for i, step in steps for host in step.unreachable)
     present = {*run.plan.nodes, *run.plan.nodes.values(), *run.cluster.facts}
     for record in [each for each in state if each.address not in present and "unreached" not in each.fields]:
         if is_complete or all(passed.get(record.address, [False])):
@@ -189,6 +205,7 @@ def _mark_left_out(state: State, run: Run) -> None:
 
 
 def _prune(state: State, run: Run) -> None:
+    """Drops the records of removed services, of other clusters, and of removed hosts that the operator has declared gone."""
     plan, facts, foreign = run.plan, run.cluster.facts, set(run.cluster.ownership.foreign)
     hosts = {address: name for name, address in plan.nodes.items()}
     is_complete = not run.has_work_left

@@ -1,4 +1,10 @@
-"""What `mesosc stop` means for other runs: they skip a stopped service, unless they remove it or replace its data."""
+"""What `mesosc stop` means for other runs: they skip a stopped service, unless they remove it or replace its data (a resync).
+
+A host's health report says in `stop` who stopped the service, and when. If ZooKeeper was stopped on z3, `skip` reduces a
+restart of z1, z2 and z3 to z1 and z2, and warns:
+
+    zookeeper on z3 was stopped by USER on TIME. Skipped until you run `mesosc start zookeeper z3`.
+"""
 
 from __future__ import annotations
 
@@ -13,6 +19,7 @@ from .run import Run
 
 
 def members(run: Run, group: Group) -> list[str]:
+    """The hosts of the group on which `mesosc stop` has stopped the service."""
     return [host for host in group.members if run.cluster.report(host, group.service).stop]
 
 
@@ -51,6 +58,7 @@ def skip(run: Run, planned: Sequence[Step]) -> tuple[list[Step], list[str]]:
                     f"{' '.join(describe(run, service, skipped))} A membership change requires all members that stay. "
                     f"Run {start_command(service, skipped)}, or remove the node from the cluster file. Then [[recompile]]."
                 )
+            # Restarts omit the stopped hosts. Backups, which disrupt nothing, and removals, which shrink the group, keep them.
             if step.kind.disrupts and not step.kind.shrinks:
                 steps[index] = replace(
                     step,
