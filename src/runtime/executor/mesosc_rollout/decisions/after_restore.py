@@ -1,6 +1,7 @@
 """The effects of a restore on ordinary rollouts.
 
-A rollout refuses to run during a restore, and resyncs the members that missed one.
+A rollout refuses to run during a restore, and resyncs the members that missed one. To resync a member is to move its
+data aside, so that it copies the data from the others. A restore is identified by its epoch, which grows with each restore.
 """
 
 from __future__ import annotations
@@ -15,11 +16,13 @@ from ..cluster.data_order import DataOrder
 def require_finished_restores(cluster: Cluster) -> None:
     """Refuses a rollout while a restore is unfinished.
 
+    For example, if a restore was interrupted after it replaced the data on z2: "A restore of zookeeper is unfinished on z2, …".
     Once the restore has ended on another host, a rollout may repair a server that the restore has started, or remove any server.
     """
     facts, foreign = cluster.facts, cluster.ownership.foreign
     restores = {(host, service): each for host in facts for service, each in facts[host].restores.items()}
     roles = {(host, group.service): group.role for group in cluster.plan.groups for host in group.members}
+    # "undone" and "finished" are the last two phases of a restore. Foreign services belong to another cluster.
     ended = {key: each.epoch for key, each in restores.items() if each.has_reached("undone") and key not in foreign}
 
     def has_ended(key: tuple[str, str]) -> bool:
@@ -31,6 +34,7 @@ def require_finished_restores(cluster: Cluster) -> None:
         return any(ended[each] >= restores[key].epoch for each in peers)
 
     unfinished = [key for key, each in restores.items() if each.is_unfinished and not has_ended(key)]
+    # A restore has stopped these services, and still keeps them from starting.
     held = [(host, service) for host, service in roles if host in facts and service in facts[host].held]
     for host, service in [*unfinished, *held]:
         if (host, service) not in foreign:
@@ -43,8 +47,11 @@ def require_finished_restores(cluster: Cluster) -> None:
 def mark_late_members(cluster: Cluster) -> None:
     """Marks the members that missed a restore.
 
-    Their old settings are discarded together with their data. The rollout therefore treats those settings as drift, not
-    as a membership or a version to change from.
+    If z1 and z2 have restored data, and z3 was down and has the old data, z3's facts get `missed_restore = {"zookeeper"}`, and
+    its files count as "changed". The rollout then resyncs z3.
+
+    Such members' old settings are discarded together with their data. The rollout therefore treats those settings as
+    drift, not as a membership or a version to change from.
     """
     for group in [group for group in cluster.plan.groups if group.voters]:
         service, order = group.service, cluster.data_order(group)
@@ -58,8 +65,8 @@ def mark_late_members(cluster: Cluster) -> None:
                 records={**facts.records, **({service: record.with_drift()} if record else {})},
                 pending={name: each for name, each in facts.pending.items() if name != service},
             )
-            # A member that has caught up isn't marked as drifted. Its resync then follows the start of new servers,
-            # which it may need as sources.
+            # A member that has caught up, by receiving the restored data from the leader, isn't marked as drifted. Its
+            # resync then follows the start of new servers, which it may need as sources.
             can_wait = member.host in order.caught_up and member.files == "same"
             cluster.amend(member.host, facts if can_wait else marked)
 

@@ -1,6 +1,15 @@
 """Decides which hosts take a backup before a risky change, and when a rerun keeps the backup of an earlier run.
 
 A configuration doesn't show whether it was backed up, so the hosts list their backups until the rollout is complete.
+
+For an upgrade of z1, z2 and z3, `BackupSurvey.result` gives the plan's backup step the three hosts, each with the reason
+"upgrade". If that run is interrupted, the next one depends on how far it got:
+
+    no server was upgraded    a new backup is taken, because it includes the later writes
+    z1 was upgraded           the backup step gets no hosts, because only the first backup is from before the upgrade
+
+To tell these apart, each backup stores its `origin`: digests of the members' configurations when it was ordered. `plan.change`
+identifies the change that a backup belongs to. `step.abandons` marks a removal after which no member has the data.
 """
 
 from __future__ import annotations
@@ -40,11 +49,12 @@ class BackupOrder:
 
 @dataclass(frozen=True)
 class BackupSurvey:
-    """Adds the backups to the steps that `Survey` has determined."""
+    """Adds the backups to the steps that remain, which `Survey` in remaining_steps.py has determined."""
 
     cluster: Cluster
     steps: Sequence[Step]
     selected: Sequence[str]
+    """The hosts that --limit includes."""
     now: float
 
     def result(self) -> tuple[list[Step], BackupOrder]:
@@ -88,6 +98,7 @@ class BackupSurvey:
         return {(host, masters.service): risk for host in hosts if risk}
 
     def _risk_to(self, ensemble: Group) -> str:
+        """The first risk among the groups whose risky changes begin with a backup of this ensemble; empty if there is none."""
         return next(filter(None, (self._risk_of(self.cluster.plan.group(name)) for name in ensemble.protects)), "")
 
     def _risk_of(self, group: Group) -> str:
@@ -135,6 +146,7 @@ class BackupSurvey:
         if may_be_wiped or not members <= self.cluster.facts.keys():
             # A member that was reachable for the backup may have taken the change before it was lost.
             return None if self._state == origin else newest
+        # A digest that the origin lacks is a change since the backup.
         return None if self._state <= origin else newest
 
     @cached_property
@@ -160,8 +172,10 @@ class BackupSurvey:
         resynced = {host for each in self.steps if each.group == group.name for host in each.resync}
         members = [each for each in self._installed(group, step.nodes) if each.host not in resynced]
         serving = self._serving(group)
-        able = [each for each in members if (each.host in serving if serving else each.data_report.data == "present")]
-        hosts = [each.host for each in able if not _is_skipped(self.cluster, each.host)]
+        eligible = [
+            each for each in members if (each.host in serving if serving else each.data_report.data == "present")
+        ]
+        hosts = [each.host for each in eligible if not _is_skipped(self.cluster, each.host)]
         if not hosts:
             raise RolloutError(
                 f"This change begins with a backup of {step.service}, but none of {listed(step.nodes)} can take it: "
@@ -189,6 +203,7 @@ def _is_skipped(cluster: Cluster, host: str) -> bool:
 
 
 def _changes(member: Member) -> list[str]:
+    """The names of the settings that the rollout changes on this member. "release" is the daemon's version."""
     planned = member.planned
     if planned is None or member.files == "new":
         return ["all settings"]

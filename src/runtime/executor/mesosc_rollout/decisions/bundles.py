@@ -1,4 +1,9 @@
-"""Determines which bundles of node-level files a run has to deliver or remove."""
+"""Determines which bundles of node-level files a run has to deliver or remove.
+
+A bundle is a set of files that changes without restarting a service, such as a firewall or the backup script. If z2 has an
+outdated backup script, `bundle_changes` returns `BundleChange("z2", "bundle@zookeeper-backup", "update", "zookeeper")`. The
+action is "repair" instead if the files were edited on the host.
+"""
 
 from __future__ import annotations
 

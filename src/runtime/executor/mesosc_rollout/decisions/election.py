@@ -1,7 +1,12 @@
-"""Adapts the election that precedes a lower quorum of the masters to the hosts.
+"""Adapts the election that precedes a lower quorum of the Mesos masters to the hosts.
 
-`stopAndElect` in src/operations/plan/steps/stage-steps.ts explains that step. It leaves no trace on the hosts, so each run repeats it
-until a master has the lower quorum, or until the removals that follow it have ended the old quorum.
+A master can miss a write to the registry (the masters' replicated state), so a smaller quorum might lack that write. But each new
+leader writes the whole registry to a quorum. The plan therefore forces an election while the old quorum still applies:
+
+    from 5 masters to 3    stop m4 and m5; restart the leader among m1, m2 and m3; restart all three with the lower quorum
+
+The election leaves no trace on the hosts, so each run repeats it until a master has the lower quorum, or until the removals that
+follow it have ended the old quorum. `stopAndElect` in src/operations/plan/steps/stage-steps.ts plans these steps.
 """
 
 from __future__ import annotations
@@ -19,7 +24,7 @@ from ..inputs.plan import Step
 
 
 class Election:
-    """The step with this index. `resync` has the masters whose logs the run discards."""
+    """`steps[index]` is the election, and its `quorum` is the old one. `resync` has the masters whose logs the run discards."""
 
     def __init__(self, cluster: Cluster, steps: Sequence[Step], index: int, resync: Collection[str]) -> None:
         self.cluster, self.plan, self.group = cluster, cluster.plan, cluster.plan.masters
@@ -29,9 +34,14 @@ class Election:
         self.later = [place for place in own if place > index]
 
     def applied(self) -> list[Step]:
-        """The steps, with the hosts that take part. Raises RolloutError if the election is due, but has to wait."""
+        """The steps, with the hosts that take part. Raises RolloutError if the election is due, but has to wait.
+
+        In the example above, m1, m2 and m3 take part. If m3 can't be reached, the run is refused, because m3 may have
+        writes that the others lack. An election without hosts is skipped.
+        """
         steps, step = self.steps, self.step
         steps[self.index] = replace(step, hosts=())
+        # The index of the restart that deploys the lower quorum.
         lowering = next((place for place in self.later if steps[place].kind.starts), None)
         if lowering is None or not self._is_due(lowering):
             return steps
@@ -67,10 +77,11 @@ class Election:
         """Whether no master has begun to take the lower quorum. A full restart of stopped masters restores their logs."""
         cluster, service, step = self.cluster, self.group.service, self.steps[lowering]
         members = cluster.members(self.group, cluster.reached.intersection(self.group.members))
-        lower = max(quorum_in(cluster.project.record(host, service, step.files)) for host in self.group.members)
-        lowered = [each for each in members if lower in map(quorum_in, each.possible_records)]
+        lower_quorum = max(quorum_in(cluster.project.record(host, service, step.files)) for host in self.group.members)
+        lowered = [each for each in members if lower_quorum in map(quorum_in, each.possible_records)]
         stops = [self.steps[place] for place in (*self.earlier, *self.later) if place < lowering]
-        # Before the removals, that record is from before an interrupted growth, and a running master may have the higher quorum.
+        # While removals remain, a record with the lower quorum is left over from an interrupted growth. A master that is
+        # running may then have the higher quorum, so only a stopped one counts.
         has_leavers = any(each.kind.shrinks and each.hosts for each in stops)
         has_begun = any(not has_leavers or each.report.status in NOT_RUNNING for each in lowered)
         is_down = all(each.report.status in NOT_RUNNING for each in members if each.has_joined)
@@ -89,8 +100,13 @@ class Election:
             )
 
     def _with_healthy_leavers_last(self) -> list[str]:
-        """The hosts of the step. If it needs a leaving master that is down, that master trades places with a healthy one."""
+        """The hosts of the step. If it needs a leaving master that is down, that master trades places with a healthy one.
+
+        From 3 masters to 1, the plan stops m2, elects among m1 and m3, and stops m3. If m3 is down, this method rewrites the
+        two stops in `self.steps`, so that m3 leaves first, and returns m1 and m2.
+        """
         steps, hosts = self.steps, [self.plan.host(node) for node in self.step.nodes]
+        # A step that was planned without a state file has no number, and already has its hosts.
         if not self.step.number:
             return list(self.step.hosts)
         places = [*self.earlier[-1:], self.later[0]]
@@ -101,6 +117,7 @@ class Election:
         leaving = [self.plan.host(node) for node in (*early.nodes, *late.nodes)]
         healthy = self.cluster.serving(self.group.service, (*early.hosts, *late.hosts))
         pending = {*_pending(early), *_pending(late)}
+        # Masters that are removed or have lost their log come first, then the unhealthy ones, and then the healthy ones.
         order = sorted(leaving, key=lambda host: (host in pending and not self._has_lost_log(host), host in healthy))
         first, last = order[: len(early.nodes)], order[len(early.nodes) :]
         if set(last) != set(leaving[len(first) :]):

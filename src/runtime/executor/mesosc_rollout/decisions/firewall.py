@@ -2,6 +2,17 @@
 
 In between, a host admits both the deployed and the new connections. This only depends on the hosts' facts, so no state
 file is needed.
+
+Suppose that z4 (192.0.2.4) replaces z3 (192.0.2.3). `FirewallSurvey.staged` turns the changes of the firewall's files, which are
+a "bundle" (bundles.py), into these:
+
+    host      before the steps    after the steps
+    z1, z2    update              close
+    z4        install             close
+    z3        open                remove
+
+The first column also loads temporary rules, which admit all four servers to port 2888. `close` drops those rules, so that only
+192.0.2.1, .2 and .4 remain.
 """
 
 from __future__ import annotations
@@ -53,6 +64,7 @@ class FirewallSurvey:
         }
         members = {host for group in self.plan.groups for host in group.members}
         self.unrestricted = members - {host for host, _ in self.planned}
+        """The members for which the cluster file declares no firewall."""
         reached = {key: rules for key, rules in self.planned.items() if key[0] in facts}
         self.is_in_transition = any(step.hosts for step in steps) and reached != self.deployed
         joining = [host for step in steps if step.kind.grows for host in step.hosts]
@@ -61,11 +73,15 @@ class FirewallSurvey:
         # address since, so their rules take precedence.
         on_nodes = union(*(rules for (host, _), rules in self.deployed.items() if host in self.plan.nodes))
         self.everywhere = union({**union(*self.deployed.values()), **on_nodes}, *self.planned.values())
+        """Each rule by name, with the sources that it has or will have on any host."""
         departed = [host for host in leaving if host not in self.plan.nodes]
         self.shut_out = {host for host in departed if on_nodes and not may_admit(on_nodes, host)}
+        """The leaving hosts that the nodes have already blocked. The temporary rules don't admit them again."""
         meeting = [host for host in leaving if host not in self.shut_out]
         # Joining and leaving hosts only connect to each other during the rollout, so no deployed or planned rule may list them all.
-        self.replaced = from_addresses(map(self.plan.address, [*joining, *meeting] if joining and meeting else []))
+        self.joiners_and_leavers = from_addresses(
+            map(self.plan.address, [*joining, *meeting] if joining and meeting else [])
+        )
         self.leaving = {*leaving, *ownership.departed} - ownership.aliases
         # A service that restarts without an owner was either deployed by other means, or its host was reinstalled. The
         # difference only matters for a first firewall: if other hosts have one, their rules list everyone who connects
@@ -73,6 +89,7 @@ class FirewallSurvey:
         restarting = [host for step in steps if step.kind.restarts_in_place for host in step.hosts]
         unowned = [] if self.deployed else [host for host in restarting if leaving or self._may_be_serving(host)]
         self.in_use = {*(host for host, _ in ownership.own), *unowned, *(step.source for step in steps)}
+        """The hosts that may have connections during the steps."""
 
     def cut_connections(self, changes: Sequence[BundleChange]) -> Iterator[tuple[str, Finding]]:
         """Reports the connected clients that a host's new rules don't admit.
@@ -111,12 +128,14 @@ class FirewallSurvey:
         return result
 
     def _stages(self, host: str, bundle: str, change: BundleChange | None) -> Iterator[BundleChange]:
+        """The early and the late change of one firewall. `change` is None if its files are already as planned."""
         deployed, planned = self.deployed.get((host, bundle)), self.planned.get((host, bundle))
         # A member without a firewall in the cluster file may admit everything during the steps, so its old firewall is
         # removed first.
         if change and host in self.unrestricted:
             yield replace(change, is_early=True, blocks_steps=True)
             return
+        # These hosts get no early change. A first firewall on a host that is in use could cut connections that the steps need.
         if change and (host in self.shut_out or (deployed is None and host in self.in_use)):
             yield change
             return
@@ -124,6 +143,7 @@ class FirewallSurvey:
         has_temporary = deployed is not None and self.facts[host].bundles[bundle].temporary_rules is not None
         text = temporary_file(bundle[len(BUNDLE) :], rules) if rules != planned or has_temporary else ""
         opening = BundleChange(host, bundle, "open", "", is_early=True, blocks_steps=rules != deployed, rules=text)
+        # An installation or update is delivered early, together with the temporary rules. A removal waits until the end.
         if change and planned is not None:
             yield replace(opening, action=change.action)
         elif opening.blocks_steps:
@@ -141,7 +161,8 @@ class FirewallSurvey:
         if not self.is_in_transition:
             return rules
         return {
-            name: rule | Rule(sources=self.everywhere[name].sources) | self.replaced for name, rule in rules.items()
+            name: rule | Rule(sources=self.everywhere[name].sources) | self.joiners_and_leavers
+            for name, rule in rules.items()
         }
 
 

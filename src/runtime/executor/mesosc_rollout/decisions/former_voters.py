@@ -1,4 +1,13 @@
-"""Voters that have left their group, and are declared again while the state file still has their records."""
+"""Handles voters that have left their group, and are declared again while the state file still has their records.
+
+Suppose that z3 was removed from the ensemble while it was unreachable. Its record (its configuration) stays in the state file,
+marked `unreached`. If the cluster file then declares z3 again, the plan treats it as a member that never left.
+
+    z3 still has the service, or can't be reached    `require_removed` refuses, because z3 may vote with outdated data
+    z3 was reinstalled                               `mark_reinstalled` adds the removal to its facts: `ended = {"zookeeper": 0}`
+
+"Registrar" means the Mesos masters. They have no list of their peers, so only their `quorum` setting shows how many they are.
+"""
 
 from __future__ import annotations
 
@@ -24,6 +33,7 @@ def require_removed(cluster: Cluster, state: State) -> None:
         left = {each.address for each in records if "unreached" in each.fields}
         # A colleague's state file lacks the mark `unreached`. In that case, the removal shows as too many masters for their quorum.
         peers = _peers(cluster, group) if group.is_registrar else []
+        # For example, a quorum of 2 is a majority of at most three masters, so a fourth one must have been removed.
         if any(0 < 2 * quorum_in(each) <= len(peers) for each in peers):
             left.update(each.address for each in records if _has_left(cluster, each))
         hosts = [host for host in group.voters if cluster.plan.address(host) in left]
@@ -74,6 +84,7 @@ def _is_uncounted(record: Record, peers: list[Record], wiped: int) -> bool:
 
     That is the case if the masters' quorum is too small to include it, or if a server doesn't list it.
     """
+    # With two deployed masters and one wiped, a quorum of 2 includes the wiped one. With three deployed masters, it doesn't.
     if quorum_in(record):
         return any(2 * wiped < 2 * quorum_in(peer) <= len(peers) + wiped for peer in peers)
     names = {record.address, record.fields["node"], record.server_address(record.server_key)}
@@ -89,6 +100,8 @@ def _has_left(cluster: Cluster, record: Record) -> bool:
         return True
     owner = cluster.ownership.owner
     others = [each for host, each in cluster.facts.items() if cluster.plan.address(host) != record.address]
+    # Each host stores the addresses of its cluster (`owner`): `hosts` after the last complete rollout, and `intended` during
+    # an unfinished one. `named` omits departed hosts, which are listed without a node name.
     witnesses = [each for each in others if owner in each.hosts and owner in each.owners.values()]
     if record.fields["node"] == record.address:
         lists = [each.hosts[owner].union(each.intended.get(owner, ())) for each in witnesses]

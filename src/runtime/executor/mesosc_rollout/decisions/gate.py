@@ -1,7 +1,26 @@
 """The gate that every disruptive action passes: stopping or restarting a service, moving its data, installing its package.
 
-Each rule returns the reason for refusing the action, or None. Rules rely only on facts that are known and fresh.
+Suppose that a rolling restart of z1, z2 and z3 has reached z2. The caller probes (health-checks) the three hosts, and passes the
+reports to `permit` as a `Turn`. If all are healthy, the result is a `Permit` for 45 seconds. If z3 is stopped, it raises:
+
+    Before zookeeper changes on z2, 2 of the other members must be healthy, but z3 is stopped. [[Start zookeeper=z3]], and …
+
+Each of the `RULES` returns the reason for refusing the action, or None. Rules rely only on facts that are known and fresh.
 A refusal only has advice for a single fault. For anything else, the summary has a general message (stages/member_table.py).
+`[[…]]` is a placeholder for a command or a flag. The rules read these values:
+
+    step.needs_count   how many of the hosts in `step.needs_of` must be healthy, besides the one that changes
+    step.wait          when a host must be healthy again: before the next host ("each"), with its batch ("together"),
+                       or only in a later step ("later")
+    step.files         the interim configuration that the step deploys; "" for the final one
+    step.kind          the action's traits: it adds members (`grows`), removes them (`shrinks`), or is a rollback (`undoes`),
+                       a `mesosc stop` (`halts`) or a `mesosc start` (`resumes`)
+    step.resync        the hosts whose data is moved aside, and copied from the other members. They start empty (`is_fresh`).
+    report.status      "working" is a healthy follower, "sole" a standalone server, "starting" runs but isn't ready,
+                       "restarting" has exited, and "refused" rejects the probe's credentials
+    report.is_serving  True, False, or None if the health is unknown
+    report.data_id     a label that is stored with the data. Members with different IDs have different histories.
+    is_registrar       whether the group is the Mesos masters
 """
 
 from __future__ import annotations
@@ -42,6 +61,7 @@ class Permit:
     status: str
     """The state of the service on the permitted host."""
     is_stray: bool = False
+    """Whether the host runs a standalone server whose data has no ID, as a package starts on a reinstalled host."""
     expiry: str = ""
     """The likely cause and its remedy if the service doesn't become healthy. Empty unless a peer's certificate has expired."""
     probed_id: str = ""
@@ -84,16 +104,21 @@ class Turn:
     lost_leavers: Sequence[str]
     """The nodes that the plan removes in this or a later step, but whose hosts are down or were wiped."""
     departed: Sequence[str]
+    """The addresses of hosts that have left the cluster file, and may still have its services."""
     imported: Sequence[str]
+    """The voters that were deployed by other means, and that mesosc hasn't taken over yet."""
     planned_quorum: int
     """For masters: the `quorum` setting in the files that this step deploys."""
     present: Membership
+    """Who votes at this moment. `group.voters` are the voters after the whole plan."""
     in_place: Mapping[str, Sequence[Record]]
     """The configurations that each probed member may be running with. Empty unless a change of one of them was interrupted."""
     owner: str
+    """The cluster's name and ID."""
     first_data_id: str
     """The ID that the group's data gets if no probe shows one."""
     forks: int
+    """How many hosts the run can change at the same time."""
     timeout: int
     now: float
 
@@ -118,8 +143,8 @@ class Turn:
         return all(self.report(host).status == "starting" for host in hosts)
 
     def may_lead(self, host: str) -> bool:
-        known = [each for each, report in self.reports.items() if report.is_leader]
-        return host in known if known else self.report(host).is_serving is None
+        leaders = [each for each, report in self.reports.items() if report.is_leader]
+        return host in leaders if leaders else self.report(host).is_serving is None
 
     def holds_history(self, host: str) -> bool:
         """Whether the host is expected to have the group's data.
@@ -136,6 +161,11 @@ class Turn:
 
     @property
     def order(self) -> DataOrder:
+        """Ranks the members' data as current, older (from before a restore) or foreign.
+
+        Its `replaceable` hosts are known to have the wrong data. Its `late` hosts have missed a restore, and its `caught_up`
+        hosts have received the restored data from the leader since, but still have their old ID.
+        """
         return DataOrder(self.owner, self.group, {h: each for h, each in self.reports.items() if self.holds_history(h)})
 
     @property
@@ -216,6 +246,7 @@ def lock_is_held(turn: Turn) -> str | None:
 
 
 def hosts_are_ready(turn: Turn) -> str | None:
+    """Refuses a host that is unreachable or busy, and a rolling restart of a member that rejects the health check."""
     service = turn.step.service
     for host in turn.hosts:
         report = turn.report(host)
@@ -267,6 +298,7 @@ def no_empty_majority(turn: Turn) -> str | None:
     """Members without data must not be able to elect a leader, if another member has data."""
     step, group = turn.step, turn.group
     synced = {*turn.previous, *turn.all_copies.caught_up}
+    # A resync empties the host, so a healthy quorum must remain among the voters that keep their data.
     for host in [host for host in turn.hosts if host in step.resync]:
         waiting = [each for each in step.resync if each == host or each not in synced]
         sources = [each for each in turn.joined_voters if each not in waiting]
@@ -303,6 +335,8 @@ def members_share_one_history(turn: Turn) -> str | None:
     than the previous probe did.
     """
     service, holders = turn.step.service, turn.order.reports
+    # A stranded host waits for a quorum as a voter, although no other server lists it as one. It may leave despite a
+    # member's wrong data, and `current_data_remains` checks that the right data stays.
     removes_unlisted = turn.step.kind.shrinks and set(turn.hosts) <= set(turn.present.stranded)
     if not turn.group.voters or (removes_unlisted and _with_wrong_data(turn)):
         return None
@@ -317,6 +351,7 @@ def members_share_one_history(turn: Turn) -> str | None:
             f"If both remain leaders, each has its own data. {advice}"
         )
     positions = [(host, each.position) for host, each in turn.probes if each.position and turn.holds_history(host)]
+    # Data without an ID, such as imported data, can't be compared by ID. These cases refuse it if it may be foreign.
     for host, report in holders.items():
         if report.data != "present" or report.data_id:
             continue
@@ -431,6 +466,7 @@ def _missing_leavers(turn: Turn) -> str | None:
     if absent:
         advice = turn.present.advice(turn.group) if down else "Repair it, and [[again]]."
         return f"{turn.describe(absent)}, and this step can't end without its vote. {advice}"
+    # The remaining cases concern leaving masters whose hosts are down or were wiped.
     if turn.step.joins and 0 < len(turn.present.voters) <= len(turn.lost_leavers):
         return f"The masters have no quorum without {listed(turn.lost_leavers)}. If none can return, [[restore_log]]."
     if stops and turn.lost_leavers:
@@ -444,7 +480,12 @@ def _missing_leavers(turn: Turn) -> str | None:
 
 
 def quorum_remains(turn: Turn) -> str | None:
+    """Refuses to disrupt a host unless enough other members are healthy, as in the example at the top of this file.
+
+    Steps that leave the service stopped, and full restarts without a membership change, are exempt: their downtime is planned.
+    """
     step, group = turn.step, turn.group
+    # The survey found the group down, so the operator wasn't asked to consent to downtime.
     if step.ends_outage and turn.healthy(group.voters):
         return (
             f"{step.service} has recovered since the plan was shown, so a full restart would cause downtime. [[Again]]."
@@ -454,6 +495,7 @@ def quorum_remains(turn: Turn) -> str | None:
     for host in turn.hosts:
         healthy = turn.healthy(step.needs_of, without=host)
         if turn.report(host).is_leader:
+            # These voters no longer list the leaving leader, so they can't become ready until it steps down.
             healthy += [each for each in step.shut_out if turn.report(each).status == "starting"]
         if len(healthy) >= step.needs_count or _is_expendable(turn, host) or _rolls_back_leaderless_masters(turn):
             continue
@@ -484,6 +526,7 @@ def _needed_vote(turn: Turn) -> str | None:
     """
     step = turn.step
     has_downtime = not step.ends_healthy or step.may_end_quorum or step.needs_count < turn.group.quorum
+    # A `step_down` only restarts the host if it is the leader.
     stops = [host for host in turn.healthy(turn.hosts) if step.kind.task != "step_down" or turn.may_lead(host)]
     if not turn.in_place or has_downtime or not stops:
         return None
@@ -560,6 +603,7 @@ def downtime_will_end(turn: Turn) -> str | None:
     step, group = turn.step, turn.group
     if turn.excluded:
         return f"This step takes {step.service} down until {listed(turn.excluded)} has changed too. Run it without [[limit]]."
+    # Checks the hosts of the later steps now, as if it were their turn, so that they aren't refused during the downtime.
     upcoming = replace(turn, step=replace(step, action="start", joins=True), hosts=tuple(turn.upcoming))
     for rule in (hosts_are_ready, port_is_owned, data_is_in_place):
         if refusal := rule(upcoming):
@@ -665,6 +709,7 @@ def _deposed_leader(turn: Turn) -> str | None:
     A member with a later epoch shows that there has been an election, and the usual cause is the failure of the previous leader.
     """
     healthy = turn.healthy(turn.step.needs_of)
+    # The upper 32 bits of a ZooKeeper transaction ID are the epoch, which each election increases.
     epochs = {host: (turn.report(host).position or 0) >> 32 for host in healthy}
     others = [host for host in healthy if host not in turn.hosts]
     deposed = [host for host in others if turn.report(host).is_leader and 0 < epochs[host] < max(epochs.values())]
@@ -702,7 +747,7 @@ FORESEEABLE = (
 
 
 def relapse(host: str, then: Report | None, now: Report) -> str | None:
-    """Why a service that was healthy after its restart doesn't count as healthy now."""
+    """Why a service that was healthy after its restart doesn't count as healthy now, such as "z3 is stopped"; None if it does."""
     if now.intruder:
         return f"on {host}, {now.intruder}, which is not part of the service"
     if not now.is_serving:
@@ -791,6 +836,7 @@ def _rolls_back_leaderless_masters(turn: Turn) -> bool:
 def _is_expendable(turn: Turn, host: str) -> bool:
     """Whether the host is known to serve no clients, so that disrupting it can't cause any downtime."""
     step, group, report = turn.step, turn.group, turn.report(host)
+    # No other server lists this one as a voter, so no quorum depends on it.
     if host in turn.present.stranded and host not in group.voters:
         return True
     if step.kind.shrinks:

@@ -1,4 +1,9 @@
-"""Refuses a membership change that replaces a lost majority of an ensemble, which may have had the last writes."""
+"""Refuses a membership change that replaces a lost majority of an ensemble, which may have had the last writes.
+
+Suppose that z4 replaces z3, which can't be reached, and that z2 has lost its data. A write that only z2 and z3 had acknowledged
+is missing on z1, so the rollout stops with "zookeeper has lost its majority …", and advises a restore. If z2 has its data, the
+rollout continues.
+"""
 
 from __future__ import annotations
 
@@ -25,11 +30,18 @@ def require_old_majority(cluster: Cluster, steps: Sequence[Step], unrecorded: Se
         stops = [step for step in own if step.kind.shrinks and step.changes_membership]
         joining = [host for step in own if step.joins for host in step.hosts]
         hosts = [host for host in (*group.members, *(host for step in stops for host in step.hosts)) if host in facts]
-        peers = {host: _deployed_voters(cluster.member(group, host).record) for host in hosts if host not in joining}
-        reports = {host: each for host in peers if peers[host] and (each := facts[host].reports.get(group.service))}
+        voters_listed_by = {
+            host: _deployed_voters(cluster.member(group, host).record) for host in hosts if host not in joining
+        }
+        reports = {
+            host: each
+            for host in voters_listed_by
+            if voters_listed_by[host] and (each := facts[host].reports.get(group.service))
+        }
         # Unlike a member whose first start was interrupted, a reinstalled host has no record of any rollout.
         blank = [host for host in joining if cluster.ownership.owner not in {*facts[host].hosts, *facts[host].intended}]
-        addresses = {address for each in peers.values() for address in each}
+        addresses = {address for each in voters_listed_by.values() for address in each}
+        # The lost voters: unreachable leaving hosts, reinstalled hosts that are still listed, and members without usable data.
         lost = [
             *(host for step in stops for host in step.unreachable),
             *unrecorded,
@@ -38,7 +50,10 @@ def require_old_majority(cluster: Cluster, steps: Sequence[Step], unrecorded: Se
         ]
         survivors = [host for host in reports if host not in lost]
         # A minority of the voters may have missed an acknowledged write.
-        is_minority = len(survivors) < len(lost) and any(2 * len(survivors) < len(peers[host]) for host in survivors)
+        is_minority = len(survivors) < len(lost) and any(
+            2 * len(survivors) < len(voters_listed_by[host]) for host in survivors
+        )
+        # If a survivor is serving clients, the ensemble still has a quorum.
         if is_minority and not lost_majority.is_served(reports, lost):
             raise RolloutError(
                 f"{group.service} has lost its majority with {listed(lost)}. A membership change would continue with the "

@@ -1,4 +1,15 @@
-"""Determines which hosts still have to take which step. plan.json defines the steps and their order."""
+"""Determines which hosts still have to take which step. plan.json defines the steps and their order.
+
+If the plan restarts z1, z2 and z3, and z1 already has the new settings, `Survey.steps` returns that step with the `hosts` z2 and
+z3. A finished step stays in the list without hosts, and `Step("stop")` is such an empty step that only fills a position.
+
+A host's progress comes from its record, the configuration that it reports. Some changes pass through interim configurations,
+called phases, which `Step.files` names ("" is the final one). A pending record is what an interrupted change was deploying.
+A resync replaces a member's data with a copy from the others.
+
+A plan that was compiled without a state file (`not plan.is_known`) has no steps. Instead, `Group.in_advance` has a template for
+each number of joining and leaving hosts, and `_unplanned` fills in the one that matches.
+"""
 
 from __future__ import annotations
 
@@ -30,6 +41,7 @@ class Survey:
         self.progress = progress_of(cluster)
         members = {(host, group.service) for group in self.plan.groups for host in group.members}
         self.unwanted = [each for each in self.ownership.own if each not in members]
+        """The hosts and services that this cluster has deployed, but no longer declares."""
 
     def steps(self, state: State) -> list[Step]:
         """A step for each step of rollout.yml: the steps of the plan, spare steps for each group, and one that removes
@@ -42,10 +54,12 @@ class Survey:
             steps = self._with_repairs(steps, group)
             self._require_interrupted_hosts(steps, group)
             busy = {host for step in steps if step.service == group.service for host in step.hosts}
-            count = len(steps) + max(len(each) for each in group.in_advance.values())
+            # rollout.yml has a fixed number of steps, so each group's spare steps are padded to its longest template.
+            padded_length = len(steps) + max(len(each) for each in group.in_advance.values())
             steps = ReturningData(self.cluster, group).applied_to([*steps, *self._unplanned(group, busy)])
-            steps += [Step("stop")] * (count - len(steps))
+            steps += [Step("stop")] * (padded_length - len(steps))
         steps = master_logs.counting_leavers(self._with_restored_logs(steps), self.plan.masters)
+        # Only the election before a lower quorum of the masters has a `quorum`.
         for index in [index for index, step in enumerate(steps) if step.quorum]:
             steps = Election(self.cluster, steps, index, self._to_resync(self.plan.masters)).applied()
         steps = [self._as_requested(steps, index) for index in range(len(steps))]
@@ -83,16 +97,16 @@ class Survey:
         service, group = step.service, self.plan.group(step.group)
         phase = [*group.files, ""].index(step.files) + 1
 
-        def all_but_one_have_left(peers: Sequence[str]) -> bool:
+        def all_but_one_are_past_phase(peers: Sequence[str]) -> bool:
             return sum(self._phase(host, service) <= phase for host in peers) <= 1
 
         # A host that was down skips the phases that all other hosts have completed. That doesn't apply to a membership
         # change, which waits for every member.
-        if not step.changes_membership and len(hosts) > 1 and all_but_one_have_left(hosts):
+        if not step.changes_membership and len(hosts) > 1 and all_but_one_are_past_phase(hosts):
             return []
         # If all peers are past this phase anyway, the host must have taken the step, and has been reinstalled since.
         peers = self._peers_in_step(group, hosts)
-        if len(peers) > 2 and all_but_one_have_left(peers):
+        if len(peers) > 2 and all_but_one_are_past_phase(peers):
             return []
         # The source of a copy only gets its new files after the copy, so its progress shows that the copy is complete.
         if step.source and self._phase(step.source, service) >= phase:
@@ -113,6 +127,7 @@ class Survey:
         return list({*joined, *hosts}) if group.is_ensemble and may_be_wiped else group.members
 
     def _phase(self, host: str, service: str) -> int:
+        """How many of the group's configurations the host has completed: 0 before the first, and 1 more for each phase."""
         return self.progress[host, service].phase if (host, service) in self.progress else 0
 
     def _to_restart(self, group: Group) -> list[str]:
@@ -192,7 +207,9 @@ class Survey:
                 f"The members of {service} change, and {listed(unreachable)} can't be reached. Without a state file, it is "
                 "unknown which members have the data. Repair the connection, or remove the node from the cluster file."
             )
+        # The key "1 0" means that one voter joins and no host leaves. A group without voters has one template, "any".
         steps = group.in_advance.get(f"{len(joining)} {len(leaving)}", group.in_advance.get("any"))
+        # A change of a watched setting needs more than a restart, so no template covers it.
         watched = {host: {*group.watched, *group.watched_on.get(host, ())} for host in todo}
         changes = {host: self.progress[host, service].changes for host in todo}
         is_watched = any(watched[host].intersection(changes[host]) for host in todo)
@@ -318,7 +335,10 @@ def _with_resync_text(step: Step) -> Step:
 
 
 def _with_hosts(step: Step, group: Group, parts: Mapping[str, Sequence[str]], todo: Sequence[str]) -> Step:
-    """Replaces the placeholders in a step that was planned in advance."""
+    """Replaces the placeholders in a step that was planned in advance.
+
+    Such a step's `nodes` are keys of `parts`. If `parts["leaving"]` is `["z3"]`, "stop {leaving}" becomes "stop z3".
+    """
     hosts = [host for part in step.nodes for host in parts[part] if host in todo or not step.kind.restarts_in_place]
     needed = [host for part in step.needs_of for host in parts[part] if host in group.voters or not group.voters]
     text = step.text_for_one if len(hosts) == 1 else step.text

@@ -1,6 +1,14 @@
 """Falls back to a full restart if the hosts don't allow replacing a ZooKeeper server without downtime.
 
-See succession.ts and overlap.ts in src/operations/plan/strategy.
+Suppose that z4 replaces z3, beside z1 and z2. The plan has one of two strategies (succession.ts and overlap.ts in
+src/operations/plan/strategy):
+
+- z4 takes over the server ID of z3: stop z3, start z4, and restart z1 and z2 one at a time. If z3 can't be reached,
+  `with_fallbacks` changes that to: restart z1 and z2 together, and start z4.
+- z4 has a new ID: z3 is "retained" as a fourth voter until the others have their final list. If z3 isn't healthy,
+  `Overlap` changes that to: stop z3, restart z1 and z2 together, and start z4.
+
+A record is a server's configuration, and its `voters` are the `server.N` lines. A step without hosts is skipped.
 """
 
 from __future__ import annotations
@@ -64,17 +72,17 @@ class Overlap:
         return result
 
     @property
-    def _host(self) -> str:
+    def _leaver(self) -> str:
         return self.cluster.plan.host(self.group.retained)
 
     @cached_property
-    def _final(self) -> Voters:
+    def _final_voters(self) -> Voters:
         record = self.cluster.member(self.group, self.group.voters[0]).planned
         return record.voters if record else {}
 
     def _usable_record(self) -> Record | None:
         """The record of the leaving server, if it is known to serve the ensemble's data."""
-        service, facts = self.group.service, self.cluster.facts_of(self._host)
+        service, facts = self.group.service, self.cluster.facts_of(self._leaver)
         report = facts.retained.get(service)
         if report is None or not report.is_serving or report.status == "sole" or report.intruder:
             return None
@@ -87,29 +95,34 @@ class Overlap:
 
         Besides the list of all four voters, only one list may be in use: either the old list or the final one.
         """
-        four = {**self._final, leaving.server_key: leaving.voters.get(leaving.server_key)}
+        four = {**self._final_voters, leaving.server_key: leaving.voters.get(leaving.server_key)}
         old = {name: each for name, each in four.items() if name != self.group.added_line.partition("=")[0]}
         voters = self.cluster.members(self.group, self.cluster.reached.intersection(self.group.voters))
         lists = [leaving.voters, *(each.voters for voter in voters for each in voter.possible_records)]
-        return any(all(each in (four, other) for each in lists) for other in (old, self._final))
+        return any(all(each in (four, other) for each in lists) for other in (old, self._final_voters))
 
     def _with_leaver(self, steps: Sequence[Step], record: Record) -> list[Step]:
-        extended = record.with_service(options={**record.options, **self._final})
+        """Gives the leaving server the steps that it still has to take. `record` is its configuration.
+
+        A step of the interim phase, which has `files`, is due while the server's list lacks the new voter. `extend` adds that
+        line. The other step makes the server give up any leadership, and is due while other servers still have to restart.
+        """
+        extended = record.with_service(options={**record.options, **self._final_voters})
         lacks_new_voter = extended != record
         has_restarts = any(step.hosts for step in steps if step.kind.starts)
         voters = self.cluster.members(self.group, self.group.voters)
         shut_out = tuple(
-            each.host for each in voters if any(own.voters == self._final for own in each.possible_records)
+            each.host for each in voters if any(own.voters == self._final_voters for own in each.possible_records)
         )
 
         def surveyed(step: Step) -> Step:
-            step = replace(step, retained=self._host, needs_of=tuple(map(self.cluster.plan.host, step.needs_of)))
+            step = replace(step, retained=self._leaver, needs_of=tuple(map(self.cluster.plan.host, step.needs_of)))
             if step.kind.starts:
                 return step
             is_in_phase = bool(step.files)
             is_due = lacks_new_voter if is_in_phase else has_restarts
             line = extended.line if step.kind.task == "extend" else ""
-            return replace(step, hosts=(self._host,) if is_due else (), record=line, shut_out=shut_out)
+            return replace(step, hosts=(self._leaver,) if is_due else (), record=line, shut_out=shut_out)
 
         return [step if step.kind.shrinks else surveyed(step) for step in steps]
 

@@ -2,6 +2,15 @@
 
 Each acknowledged write is on a quorum of the former voters. So the first election is safe if only former voters with their data
 take part, and if it needs at least as many votes as before. All other members join afterward, without data.
+
+Suppose that an ensemble on z1, z2 and z3 was removed, and is declared again. The plan starts all three together.
+
+    z1 and z2 still have their data    start z1 and z2 together, and then start z3 empty
+    only z1 has its data               refused: "its data is only on z1, and an election needs 2 votes"
+
+`facts.unused_data` is a probe of the data that is left on a host. `facts.ended` has the quorum that the group had when it was
+removed from that host: 0 if other members kept running, and None if that is unknown. Copies with the same data ID share one
+history, and an epoch counts ZooKeeper's elections, so a higher one is newer.
 """
 
 from __future__ import annotations
@@ -44,6 +53,7 @@ class ReturningData:
             return steps
         if problem:
             raise RolloutError(self._refusal(problem))
+        # The voters are taken out of the planned starts. Those with data get the first start, and the others the next free step.
         result = list(steps)
         for index in own:
             observers = tuple(host for host in steps[index].hosts if host not in group.voters)
@@ -66,6 +76,7 @@ class ReturningData:
             if service in facts.unused_data and facts.ended.get(service, 0) != 0 and host not in self._deployed
         }
         order, ids = self._order({**copies, **self._deployed}), {each.data_id for each in self._deployed.values()}
+        # The kept copies whose ID no deployed voter has, unless they are known to be foreign.
         rivals = [
             host
             for host, each in copies.items()
@@ -73,14 +84,16 @@ class ReturningData:
         ]
         if not self._deployed or not rivals:
             return
+        # Without a restore, the deployed data wins if it is in service and the rivals are no quorum. After a restore, it
+        # has to be the restored data.
         if not order.restore_epoch:
-            is_decided = self._is_in_service and len(rivals) < self.group.quorum
+            may_keep_deployed = self._is_in_service and len(rivals) < self.group.quorum
         elif order.current_id not in ids:
-            is_decided = False
+            may_keep_deployed = False
         else:
             # `_problem` requires a quorum of the restored copies.
-            is_decided = self._is_in_service or bool(self._former)
-        if not is_decided:
+            may_keep_deployed = self._is_in_service or bool(self._former)
+        if not may_keep_deployed:
             role, members, deployed = self.group.role, self.group.members, listed(self._deployed)
             leaving = [host for host, name in self.cluster.ownership.own if name == service and host not in members]
             rejoin = f"To compare the data on {listed(leaving)} too, [[former_hosts]].\n" if leaving else ""
@@ -172,8 +185,10 @@ class ReturningData:
         """
         order = self._order(self._copies)
         counts = Counter(order.ids.values())
-        quorums = {self.cluster.facts[host].ended.get(self.group.service) for host in self._former}
-        prevailing = {name for name, count in counts.items() if count >= self.group.quorum and len(quorums) == 1}
+        removal_quorums = {self.cluster.facts[host].ended.get(self.group.service) for host in self._former}
+        prevailing = {
+            name for name, count in counts.items() if count >= self.group.quorum and len(removal_quorums) == 1
+        }
         older = {order.ids.get(host) for host in order.hosts("older")}
         return {name for name in prevailing if name not in older} or set(counts)
 
