@@ -114,7 +114,7 @@ function missingSecrets(linked: Linked, { needsSecrets, settings, host }: Option
   return areRequired && host.withholdsSecrets !== true ? linked.missingSecrets.map(({ diagnostic }) => diagnostic) : [];
 }
 
-/** Informational messages would distract from the errors. */
+/** Notices would distract from the errors. */
 export function hideInformationIfErrors(diagnostics: readonly Diagnostic[]): readonly Diagnostic[] {
   return diagnostics.some(isError) ? diagnostics.filter(({ code }) => code.severity !== "information") : diagnostics;
 }

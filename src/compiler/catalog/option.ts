@@ -129,7 +129,7 @@ export interface Comparison extends VersionRange {
   readonly of?: RoleKind;
   /** The consequence of violating the constraint. By default, the daemon does not start. */
   readonly otherwise?: NonEmptyString;
-  /** Reports a violated limit that has `otherwise` as information instead of a warning. */
+  /** Reports a violated limit that has `otherwise` as a notice instead of a warning. */
   readonly severity?: "information";
   /** `be-among`: every item must be in the other list or in `or`. */
   readonly must: "equal" | "not-exceed" | "exceed" | "be-among";
@@ -175,7 +175,7 @@ export interface Caveat extends Conditional {
 
 /** A case in which a setting is ineffective or risky. */
 export interface Caution extends Caveat {
-  /** Reports the case as information instead of a warning, because a correct cluster file can have it. */
+  /** Reports the case as a notice instead of a warning, because a correct cluster file can have it. */
   readonly severity?: "information";
 }
 

@@ -31,7 +31,7 @@ export interface Finding extends Words {
   readonly rank?: Rank | undefined;
   /**
    * Set if the cluster file asks for the reported state with a setting. Existing pipelines rely on such a setting to pass,
-   * so the finding stays information even if mesosc.json raises the severity of its code.
+   * so the finding stays a notice even if mesosc.json raises the severity of its code.
    */
   readonly isExplicit?: boolean;
   readonly fix?: Fix | undefined;

@@ -18,7 +18,7 @@ export const allowUnused = declare<{ readonly code: string; readonly why: "no-fi
   title: "unused allow comment",
   why: `An allow comment that remains after its problem is fixed would hide the next occurrence without review. A comment applies to its own line or, if it is on a line by itself, to the next line. Errors that would prevent the cluster from running, such as unknown names or missing options, cannot be allowed.
 
-A comment also becomes unused when a new version of mesosc corrects a check, which must not fail your pipeline. In a cluster file, the message is therefore only informational, unless the comment is for a check of the number of servers, masters or instances, such as \`masters-single\`. To make it a warning for every code, set its severity in mesosc.json.`,
+A comment also becomes unused when a new version of mesosc corrects a check, which must not fail your pipeline. In a cluster file, the message is therefore only a notice, unless the comment is for a check of the number of servers, masters or instances, such as \`masters-single\`. To make it a warning for every code, set its severity in mesosc.json.`,
   bad: `
 masters on m[1..3]  # mesosc: allow masters-single a laptop
                     ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ unused`,

@@ -32,7 +32,7 @@ export function summarize({ errors, warnings, information, allowedErrors }: Coun
   const parts = [
     ...(errors > 0 ? [pluralize(errors, "error")] : []),
     ...(warnings > 0 ? [pluralize(warnings, "warning")] : []),
-    ...(information > 0 ? [`${information} informational`] : []),
+    ...(information > 0 ? [pluralize(information, "notice")] : []),
     ...(allowedErrors > 0 ? [pluralize(allowedErrors, "allowed error")] : []),
   ];
   return parts.length === 0 ? "no findings" : parts.join(", ");

@@ -1,4 +1,4 @@
-// Ranks informational diagnostics (notices) by harm, and selects those that the commands other than `check` show.
+// Ranks notices (diagnostics with the severity `information`) by harm, and selects those that the commands other than `check` show.
 import { groupBy } from "../../support/group-by.ts";
 import { reword, type Diagnostic, type Rank, type Words } from "./code.ts";
 import { sortDiagnostics } from "./sort.ts";

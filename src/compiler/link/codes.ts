@@ -849,7 +849,7 @@ export const settingMisplaced = declare<Words>({
   title: "setting in a block that accepts any key",
   why: `A node's block, and the sections \`attributes\`, \`resources\`, \`environment\` and \`users\`, accept names of your choice. A setting that is written there by mistake becomes a label, an attribute, a resource, a variable or a user, and the daemon keeps its default. For example, the label \`cpus\` doesn't limit what an agent offers.
 
-The name may be intentional, so this message is only informational. It isn't shown if the real setting has the same value, or if a value refers to the label.`,
+The name may be intentional, so this message is only a notice. It isn't shown if the real setting has the same value, or if a value refers to the label.`,
   bad: `
 agents on m[1..3] { attributes { work_dir = "/data/mesos" } }
                                  ^^^^^^^^ a setting of agents
@@ -864,7 +864,7 @@ export const settingOverridden = declare<Words>({
   title: "setting that is overridden for every service",
   why: `A version in a role's block takes precedence over one in a node's block, which takes precedence over the cluster block. If every service has an inner value, the outer one has no effect: after you raise it to install a security fix, the hosts keep running the old version.
 
-The same order applies to \`packaging\`, \`init\`, \`user\` and \`prefix\`. For these settings, and for a version that node blocks or \`on\` blocks override, as in a staged upgrade, the message is only informational. It isn't shown if the values are equal, or if they are in different files.`,
+The same order applies to \`packaging\`, \`init\`, \`user\` and \`prefix\`. For these settings, and for a version that node blocks or \`on\` blocks override, as in a staged upgrade, the message is only a notice. It isn't shown if the values are equal, or if they are in different files.`,
   bad: `
 cluster c { versions { zookeeper = 3.8.7 } }
                        ^^^^^^^^^ no service uses this value

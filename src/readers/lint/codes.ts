@@ -122,7 +122,7 @@ export const dataNotPersisted = declare<Words>({
 
 Docker and containerd mount an anonymous volume at each \`VOLUME\` of an image, even inside a volume of yours. A new pod, or \`docker compose down\` followed by \`up\`, replaces that volume with an empty one. So mount the data directories themselves, and not their parent. A new volume starts empty too: if the server has already run, stop it and copy its files with \`docker cp\` first.
 
-A single server without volumes isn't reported, and an ensemble without volumes in one Compose project gets only an informational message.`,
+A single server without volumes isn't reported, and an ensemble without volumes in one Compose project gets only a notice.`,
   bad: {
     "compose.yaml": `
 ${service}
@@ -138,7 +138,7 @@ export const endpointUnavailable = declare<Words>({
   code: "endpoint-unavailable",
   severity: "warning",
   title: "published port or health check that misses the server",
-  why: `Docker and Kubernetes forward a port whether or not anything listens on it, so the mistake shows only when a client's connection is closed. In \`2182:2181\`, the second number is the container's port, which must be one of the server's. If the client port is published too, a port without a recognizable purpose gets only an informational message.
+  why: `Docker and Kubernetes forward a port whether or not anything listens on it, so the mistake shows only when a client's connection is closed. In \`2182:2181\`, the second number is the container's port, which must be one of the server's. If the client port is published too, a port without a recognizable purpose gets only a notice.
 
 A health check with a wrong port fails even if the server is healthy, so the services that wait for it never start, and Kubernetes restarts the pod. The same happens if the check expects an answer to a four-letter word that \`4lw.commands.whitelist\` lacks. A check that ignores the answer passes instead, but tests only that the port is open. \`srvr\` is always enabled, and its answer has \`Mode\` once the server accepts clients.
 

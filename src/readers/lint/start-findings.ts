@@ -48,7 +48,7 @@ function* unreadServices(subject: Subject): Iterable<Diagnostic> {
   }
 }
 
-/** Only information, because a host that has the image already, or a mirror, still starts it. */
+/** Only a notice, because a host that has the image already, or a mirror, still starts it. */
 function* movedImage(subject: Subject): Iterable<Diagnostic> {
   const { names = [], moved } = imageOf(subject.daemon) ?? {};
   const { registry, name, tag } = parseImage(subject.host.container?.facts?.image ?? "");

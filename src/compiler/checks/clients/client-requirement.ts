@@ -17,7 +17,7 @@ export default declareCheck({
   // Only a cluster file declares clients.
   existingFiles: false,
   title: "ensemble setting that a client requires",
-  why: `Some products depend on settings of the servers. For example, Solr's admin UI reports the ensemble as broken unless the servers allow the commands \`conf\`, \`mntr\` and \`ruok\`. A limit that is lower than the product recommends is only reported as information. \`mesosc init --for PRODUCT\` writes these settings.
+  why: `Some products depend on settings of the servers. For example, Solr's admin UI reports the ensemble as broken unless the servers allow the commands \`conf\`, \`mntr\` and \`ruok\`. A limit that is lower than the product recommends gets only a notice. \`mesosc init --for PRODUCT\` writes these settings.
 
 mesosc adds the commands that a declared client requires, unless the cluster file sets the list itself. It doesn't raise limits, which depend on your load.`,
   bad: `

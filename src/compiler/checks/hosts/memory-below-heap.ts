@@ -16,7 +16,7 @@ export default declareRoleCheck({
   title: "memory limit below the heap size",
   why: `The JVM needs its heap, and several hundred megabytes for threads, classes and buffers. If the unit's limit is lower, the service starts normally, and the kernel kills it when the heap has grown. All servers of an ensemble hold the same data, so they reach the limit together. With \`LimitAS\` or \`LimitDATA\` below the heap, the JVM can't allocate it. Above \`MemoryHigh\`, the kernel slows the service down.
 
-The heap can also come from \`-Xmx\` in an option or a variable, or from the start script, which sets 1000 MB in ZooKeeper's tarball since 3.5.0. A limit below such a default is reported as information, because a small data set may never fill the heap.`,
+The heap can also come from \`-Xmx\` in an option or a variable, or from the start script, which sets 1000 MB in ZooKeeper's tarball since 3.5.0. A limit below such a default gets a notice, because a small data set may never fill the heap.`,
   bad: `
 ensemble main on m[1..3] { jvm { heap = 4GB }  service { MemoryMax = 4GB } }
                                                                      ^^^ the heap alone can use this`,

@@ -22,7 +22,7 @@ export default declareCheck({
 
 A port that is chosen at run time gets a warning, because no rule can restrict it. This applies to a framework whose \`LIBPROCESS_PORT\` is 0 or \`unset\`, and to the task ports of an agent that reads \`resources\` from a file on its host.
 
-With a custom init system that doesn't use init scripts, mesosc can't load the rules at boot. An informational message shows the command that you have to run then.`,
+With a custom init system that doesn't use init scripts, mesosc can't load the rules at boot. A notice shows the command that you have to run then.`,
   complete: true,
   bad: `
 cluster prod { os = ubuntu16.04  firewall = nftables }

@@ -22,7 +22,7 @@ export default declareRoleCheck({
 
 Similarly, Java and its start scripts split JVM options at whitespace, so the rest of a password becomes another option.
 
-This is an error if the secret contains such a character. If it doesn't, or if the secret is missing, the message for a command is only informational.`,
+This is an error if the secret contains such a character. If it doesn't, or if the secret is missing, the message for a command is only a notice.`,
   bad: `
 let password = secret("env:PASSWORD")
 ensemble main on m[1..3] {

@@ -36,7 +36,7 @@ Java uses the last occurrence of an option, which may come from the start script
 
 A system property has no effect if the daemon reads the option only from its configuration, or under a different name, or if the daemon can't parse its value. With \`-Dquorum.auth.enableSasl=true\`, ZooKeeper still admits servers without credentials.
 
-ZooKeeper's start script reads \`JMXAUTH\` and \`JMXSSL\` only if \`JMXPORT\` is set, and then ignores \`JMXLOCALONLY\`. Cases that a correct file can have, such as the port of a disabled admin server, are reported as information.`,
+ZooKeeper's start script reads \`JMXAUTH\` and \`JMXSSL\` only if \`JMXPORT\` is set, and then ignores \`JMXLOCALONLY\`. Cases that a correct file can have, such as the port of a disabled admin server, get a notice.`,
   bad: `
 cluster c { os = centos7 }
 framework chronos on m[1..2] { mail_server = "mail.example.com:25" }

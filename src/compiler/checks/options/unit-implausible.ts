@@ -17,7 +17,7 @@ export default declareCheck({
   title: "implausible unit",
   why: `A duration or size without a unit is in the unit that the daemon uses for that option, which differs from option to option. \`tickTime = 2\` is two milliseconds, \`preAllocSize = 67108864\` is 64 GB, and \`heap = 4\` is four megabytes. The daemon accepts such values, and then times out or runs out of space.
 
-mesosc warns if a number is far from the option's usual value, and would be closer to it in another unit. It also warns about \`ms\` and \`B\` where a letter seems to be wrong, and about \`m\` where the usual value is a month or longer. For other long durations, minutes may be intended, so the message is only informational.`,
+mesosc warns if a number is far from the option's usual value, and would be closer to it in another unit. It also warns about \`ms\` and \`B\` where a letter seems to be wrong, and about \`m\` where the usual value is a month or longer. For other long durations, minutes may be intended, so the message is only a notice.`,
   bad: `
 ensemble main on m[1..3] { cnxTimeout = 5 }
                                         ^ did you mean \`5s\`?`,

@@ -1,4 +1,4 @@
-// Prints diagnostics for terminals. Errors and warnings have a frame with source lines and help; information takes one line.
+// Prints diagnostics for terminals. Errors and warnings have a frame with source lines and help; a notice takes one line.
 import { groupBy } from "../../../support/group-by.ts";
 import { memoize } from "../../../support/memoize.ts";
 import { position } from "../../text/line-column.ts";

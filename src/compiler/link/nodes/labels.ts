@@ -99,7 +99,7 @@ function guessMeaning(key: string, { declared, daemons, domainsInUse }: Context)
 /** How many further labels with the same key a diagnostic points to. */
 const maxRelated = 3;
 
-/** Reports at most one warning and one informational message for a key, because thousands of nodes can have the same label. */
+/** Reports at most one warning and one notice for a key, because thousands of nodes can have the same label. */
 function reportIneffective(labels: readonly Label[], guesses: Guesses, context: Context): void {
   let hasReportedGuess = false;
   for (const [index, label] of labels.entries()) {

@@ -43,7 +43,7 @@ export function describeMembership(
   { roles }: Declared,
 ): Misplaced | undefined {
   if (intent === "observer") return describeObserver(key, owner, roles);
-  // These words may describe something else about a host, so the message is only informational.
+  // These words may describe something else about a host, so the message is only a notice.
   const suspect = (effect: string, help: string): Misplaced => ({
     ...onlyLabel(key, effect),
     help,

@@ -17,7 +17,7 @@ interface Listing {
   readonly line: ServerLine;
 }
 
-/** This is only information, because such files are usually variants, such as `dev/zoo.cfg` and `prod/zoo.cfg`. */
+/** This is only a notice, because such files are usually variants, such as `dev/zoo.cfg` and `prod/zoo.cfg`. */
 export function* reportSplitEnsembles(
   ensembles: readonly PlainEnsemble[],
   sourceOf: Subject["sourceOf"],

@@ -145,7 +145,7 @@ describe("in text", () => {
     expect(notices.split("\n")).toHaveLength(7);
     for (const line of notices.split("\n"))
       expect(line).toMatch(/^information\[[a-z-]+\]: .* \(cluster.mesos:\d+:\d+\)$/);
-    expect(summary).toBe("1 warning, 7 informational; for details, run `mesosc explain CODE FILE`\n");
+    expect(summary).toBe("1 warning, 7 notices; for details, run `mesosc explain CODE FILE`\n");
   });
 
   test("`explain` shows the source line and the help for a cluster file", async () => {

@@ -69,7 +69,7 @@ describe("every known key in every block", () => {
     );
     const body = keys.map((key) => `${key} = 7\n`).join("");
     const source = clusterWith({ [block]: section === undefined ? body : `${section} {\n${body}}` });
-    // Informational messages are hidden while a file has errors, and `environment` is examined by a check.
+    // Notices are hidden while a file has errors, and `environment` is examined by a check.
     const diagnostics = section === "environment" ? diagnosticsOf(source) : linkText(source).diagnostics;
     const explained = diagnostics.filter((each) =>
       /belongs in|write `|use `|set `|option of `masters`|did you mean `to`/.test(fullText(inWords(each))),

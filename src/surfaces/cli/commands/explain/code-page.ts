@@ -103,5 +103,5 @@ export function listOfCodes(all: readonly (PageCode & { readonly layer: string }
       .map(({ code, severity, title }) => `  ${palette[severity](letters[severity])} ${code.padEnd(column)}  ${title}`);
     return `${palette.strong(heading)}\n${lines.join("\n")}\n`;
   });
-  return `${sections.join("\n")}\nE = error, W = warning, I = information\n\nRun \`mesosc explain CODE\` for details, or \`mesosc explain DAEMON\` for the options\nof a daemon.\n`;
+  return `${sections.join("\n")}\nE = error, W = warning, I = information (a notice)\n\nRun \`mesosc explain CODE\` for details, or \`mesosc explain DAEMON\` for the options\nof a daemon.\n`;
 }

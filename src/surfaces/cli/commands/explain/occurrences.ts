@@ -1,4 +1,4 @@
-// Shows where the user's files have a diagnostic, with the source lines and the help that `check` omits for information.
+// Shows where the user's files have a diagnostic, with the source lines and the help that `check` omits for a notice.
 import type { Diagnostic } from "../../../../compiler/diagnostics/code.ts";
 import { collectSecrets, printDiagnostic } from "../../../../compiler/diagnostics/formats/text.ts";
 import { sortDiagnostics } from "../../../../compiler/diagnostics/sort.ts";

@@ -14,7 +14,7 @@ test("prints one command per diagnostic, and a summary", () => {
       "::error file=cluster.mesos,line=1,endLine=1,col=3,endColumn=5,title=sample-code::one%0Amust be 2%0Ahelp: none",
       "::notice file=cluster.mesos,line=2,endLine=2,col=1,endColumn=1,title=sample-code::three",
       "::warning file=cluster.mesos,line=2,endLine=2,col=5,endColumn=5,title=sample-code::two",
-      "1 error, 1 warning, 1 informational",
+      "1 error, 1 warning, 1 notice",
       "",
     ].join("\n"),
   );
