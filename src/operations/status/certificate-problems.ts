@@ -4,7 +4,12 @@ import { diagnose } from "../../compiler/diagnostics/code.ts";
 import { formatList } from "../../compiler/diagnostics/wording.ts";
 import { certificateDiffers, certificateExpired, certificateExpiring, certificateUnknown } from "./codes.ts";
 import { groupBy } from "../../support/group-by.ts";
-import { isKnownCertificate, type KnownCertificate, type PresentedCertificate } from "./presented-certificates.ts";
+import {
+  expiryOf,
+  isKnownCertificate,
+  type KnownCertificate,
+  type PresentedCertificate,
+} from "./presented-certificates.ts";
 import { hasVoters } from "../plan/strategy/membership.ts";
 import type { LiveService } from "./service.ts";
 import { isHealthy, type ClusterStatus, type Problem } from "./status.ts";
@@ -51,19 +56,19 @@ function* findFaults(
     if (remedy !== undefined) yield { code: certificateUnknown, predicate: `is unknown: ${unknown}`, remedy };
     return;
   }
-  const { leaf, earliest, expires, isInSync } = certificate;
-  const subject = earliest === leaf ? "certificate" : "CA certificate";
-  const [date, remedy] = [formatDay(expires), remedyFor(certificate, service, expires < now)];
+  const { leaf, expires, isInSync } = certificate;
+  const subject = expires === expiryOf(leaf) ? "certificate" : "CA certificate";
+  const [date, remedy] = [formatDay(expires), remedyFor(certificate, service, now)];
   if (expires < now) yield { code: certificateExpired, subject, predicate: `expired on ${date}`, remedy };
   else if (expires < due) yield { code: certificateExpiring, subject, predicate: `expires on ${date}`, remedy };
   if (isInSync === false) yield { code: certificateDiffers, predicate: "differs from the issued one", remedy };
 }
 
-function remedyFor(certificate: KnownCertificate, { member, desired }: LiveService, hasExpired: boolean): string {
-  const { at, isInSync, leaf, earliest } = certificate;
+function remedyFor(certificate: KnownCertificate, { member, desired }: LiveService, now: number): string {
+  const { at, isInSync, expires, caExpires } = certificate;
   // A restarted voter couldn't rejoin peers whose certificates have expired, so `apply` refuses a rolling restart.
-  const needsFullRestart = hasExpired && hasVoters(member.role.kind);
-  const hasExpiredCa = hasExpired && earliest !== leaf && at.store.isManaged;
+  const needsFullRestart = expires < now && hasVoters(member.role.kind);
+  const hasExpiredCa = caExpires < now && at.store.isManaged;
   const apply = needsFullRestart ? `mesosc apply --set full_restart=${desired.name} --allow downtime` : "mesosc apply";
   if (hasExpiredCa) {
     const issue = isInSync === false ? "" : "run `mesosc certs --new-ca`, ";

@@ -13,10 +13,10 @@ import type { LiveService } from "./service.ts";
 export interface KnownCertificate {
   readonly at: TlsPort;
   readonly leaf: Certificate;
-  /** The certificate of the chain that expires first. */
-  readonly earliest: Certificate;
-  /** In milliseconds since 1970. */
+  /** The earliest expiry in the chain, in milliseconds since 1970. */
   readonly expires: number;
+  /** The same without the leaf. Infinity if no CA certificate is available. */
+  readonly caExpires: number;
   /** Whether the cluster file has the same certificate; undefined if mesosc doesn't have that file. */
   readonly isInSync: boolean | undefined;
 }
@@ -43,17 +43,18 @@ function fromChain(
   const [leaf, last] = [chain[0], chain.at(-1)];
   if (leaf === undefined || last === undefined) return undefined;
   // A CA certificate can be renewed with the same key.
-  const roots = byExpiry(authorities.filter((each) => last.checkIssued(each) && last.verify(each.publicKey)));
-  const [earliest = leaf] = byExpiry([...chain, ...roots.slice(-1)]);
+  const roots = authorities.filter((each) => last.checkIssued(each) && last.verify(each.publicKey));
+  const rootExpires = roots.length === 0 ? Infinity : Math.max(...roots.map(expiryOf));
+  const caExpires = Math.min(rootExpires, ...chain.slice(1).map(expiryOf));
   const { content = "", isManaged } = at.store;
   const pem = isManaged && !isKnown(content) ? (issuedChain?.(node.name) ?? "") : content;
   const desired = ifKnown(() => readPem(pem).certificates[0]);
   const isInSync = desired && desired.fingerprint256 === leaf.fingerprint256;
-  return { at, leaf, earliest, expires: Date.parse(earliest.validTo), isInSync };
+  return { at, leaf, expires: Math.min(expiryOf(leaf), caExpires), caExpires, isInSync };
 }
 
-function byExpiry(certificates: readonly Certificate[]): readonly Certificate[] {
-  return certificates.toSorted((left, right) => Date.parse(left.validTo) - Date.parse(right.validTo));
+export function expiryOf({ validTo }: Certificate): number {
+  return Date.parse(validTo);
 }
 
 const useSsh = "use `--ssh`";

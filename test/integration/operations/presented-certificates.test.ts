@@ -98,6 +98,22 @@ masters on m1 { port = PORT  tls = true  credentials = [{ principal: "ops", secr
   },
 );
 
+test.skipIf(lacks("openssl"))("the remedy replaces an expired CA, although the certificate expired first", async () => {
+  const folder = certified(9);
+  const renew = "x509 -req -in request.pem -CA ca.pem -CAkey ca.key -days 5 -out cert.pem";
+  execFileSync("openssl", renew.split(" "), { cwd: folder, stdio: "pipe" });
+  const roles = `ensemble main { servers = ["127.0.0.1:1"] }\nmasters on m1 { port = PORT  tls = true }`;
+  const now = Date.now();
+  const clock = vi.spyOn(Date, "now").mockReturnValue(now + 6 * 86_400_000);
+  onTestFinished(() => clock.mockRestore());
+  const apply = "`mesosc apply --set full_restart=mesos-master --allow downtime";
+  expect((await statusOf(presenting(folder), folder, roles)).results).toContain(`\`mesosc certs\`, then ${apply}\``);
+  clock.mockReturnValue(now + 10 * 86_400_000);
+  const { results } = await statusOf(presenting(folder), folder, roles);
+  expect(results).toContain("run `mesosc certs --new-ca`");
+  expect(results).toContain(`${apply} --set clients_updated=all\``);
+});
+
 test.skipIf(lacks("openssl"))("a certificate that can't be read is unknown", async () => {
   const roles = masters.replace(tls, `${tls}  LIBPROCESS_SSL_SUPPORT_DOWNGRADE = true`);
   const { results, exitCode } = await statusOf(createHttp(master), certified(90), roles);
