@@ -180,7 +180,8 @@ for (const includesCa of [false, true]) {
       assert.include(await outputOf(checkout, "mesosc plan"), "full_restart=zookeeper");
       updateClient(run);
       await assertRefuses(run, withTls, run.servers, updated);
-      assert.include(run.rollouts.at(-1)?.output, "mesosc certs");
+      assert.match(unwrapped(run.rollouts.at(-1)?.output ?? ""), /has expired\. To recover, .*full_restart=zookeeper/);
+      assert.notInclude(run.rollouts.at(-1)?.output, "unchecked");
       await outputOf(checkout, `${apply} --yes --ssh-config "$SSH_CONFIG"`);
       await assertComplete(run);
     },

@@ -255,12 +255,12 @@ def hosts_are_ready(turn: Turn) -> str | None:
         is_member = turn.step.drains or not turn.step.is_fresh(host)
         is_rolling = turn.step.kind.starts and is_member and not turn.step.is_full_restart
         if report.status == "refused" and is_rolling:
-            return (
-                f"{service} on {report.describe(host)}, so its health is unknown. "
+            advice = _describe_expiry(turn, host) or (
                 f"If its certificates have expired, {RENEW}. Then [[recompile]], to "
                 f"restart all members at once with {flag('full_restart', service)}. "
                 f"To restart it without health checks, add {offer('unchecked', service)}"
             )
+            return f"{service} on {report.describe(host)}, so its health is unknown. {advice}"
     return None
 
 
