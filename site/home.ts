@@ -8,12 +8,16 @@ import { daemons } from "./reference.ts";
 const install = `npm ci
 npm install -g --prefix ~/.local "$(npm pack --silent)"`;
 
+const threeServers = `cluster zk { os = debian13 }
+node zk[1..3] at 10.0.0.[11..13]
+ensemble main on zk*`;
+
 export async function home(): Promise<Page> {
   const options = daemons.reduce((sum, daemon) => sum + daemon.options.size, 0);
   const versions = new Map(daemons.map(({ program, releases: all }) => [program, all.length]));
   const count = [...versions.values()].reduce((sum, each) => sum + each, 0);
   const summary =
-    "mesosc checks one short file for odd quorums (an odd number of voters), unique IDs and consistent ZooKeeper URLs. It then generates each host's configuration, with systemd units, upstart jobs or SysV init scripts.";
+    "mesosc checks one short file, and generates each host's configuration, with systemd units, upstart jobs or SysV init scripts.";
   return {
     path: "index.html",
     title: "mesosc: a compiler for ZooKeeper and Mesos clusters",
@@ -21,6 +25,11 @@ export async function home(): Promise<Page> {
     isWide: true,
     html: `<div class="hero"><h1>A compiler for ZooKeeper and Mesos clusters</h1>
 <p class="lead">${summary}</p></div>
+<div class="first-steps">
+<section><h2><a href="guides/reference-output.html">Three ZooKeeper servers from three lines</a></h2>${codeBlock(threeServers, "mesos")}</section>
+<section><h2><a href="guides/existing-files.html">Check the files that you already have</a></h2>${codeBlock("mesosc check zoo.cfg", "sh")}
+<p>It also reads Compose files and Kubernetes manifests.</p></section>
+</div>
 ${await playground("home")}
 <ul class="points">
 <li><h2>Catch mistakes before you deploy</h2><p>${codes.size} diagnostics report mistakes that cause outages, such as a quorum that isn't a majority, an option that your version doesn't support, or a port conflict. <a href="diagnostics/index.html">All diagnostics</a></p></li>

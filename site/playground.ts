@@ -59,7 +59,7 @@ function mistakesBar(text: string): string {
     const position = text.indexOf(correct) + wrong.length;
     return `<button type="button" disabled aria-pressed="false" data-mistake="${edited}" data-position="${position}">${name}</button>`;
   });
-  return `<div class="bar"><b>Edit the file, or try a mistake:</b>${buttons.join("")}</div>`;
+  return `<div class="bar"><b>Edit this Mesos cluster, or try a mistake:</b>${buttons.join("")}</div>`;
 }
 
 const nextSteps = `<p class="next"><a class="primary" href="guides/tutorial.html">Start the tutorial</a> <a class="open" href="#install">Install</a> <a class="open" data-link href="playground.html">Open in the playground</a></p>`;

@@ -231,14 +231,17 @@ describe.skipIf(lacks("chromium"))("the website", () => {
     expect((await textsOf(".side a")).slice(0, 5)).toContain("Language");
   });
 
-  it.each([1280, 390])("shows a generated file and each mistake on its first screen, at %i pixels", async (width) => {
+  it.each([1280, 390])("shows ZooKeeper and each mistake on its first screen, at %i pixels", async (width) => {
     const height = 800;
     const page = await open("index.html", (blank) => blank.setViewportSize({ width, height }));
     const topOf = async (selector: string): Promise<number> =>
       (await page.locator(selector).boundingBox())?.y ?? Infinity;
     await page.waitForSelector("[data-ready]");
     expect(await page.locator("[data-files] pre").innerText()).toContain("server.1=10.0.0.11");
-    expect(await topOf("[data-files] pre code")).toBeLessThan(height - 50);
+    expect(await topOf("pre:has-text('ensemble main on zk*')")).toBeLessThan(height / 2);
+    expect(await topOf("pre:has-text('mesosc check zoo.cfg')")).toBeLessThan(height / 2);
+    // On a phone, the generated files are below the editor.
+    if (width > 390) expect(await topOf("[data-files] pre code")).toBeLessThan(height - 50);
     const mistakes = { "Even quorum": "masters-even", "Duplicate ID": "myid-duplicate", "Wrong URL": "zk-mismatch" };
     for (const [name, code] of Object.entries(mistakes)) {
       await page.getByRole("button", { name }).click();

@@ -69,10 +69,10 @@ framework chronos on z3 {
 
 export const readmeVersions = { ...contractVersions, mesos: clusterdVersion };
 
-/** The README's first cluster, with the addresses and the number of agents of the scenarios. */
+/** The README's Mesos cluster, with the addresses and the number of agents of the scenarios. */
 export function readmeCluster(): string {
   const readme = readFileSync(join(import.meta.dirname, "../../../README.md"), "utf8");
-  const [, source = ""] = /```mesos\n([^]*?)```/.exec(readme) ?? [];
+  const [, source = ""] = /```mesos\n(# file: cluster\.mesos\n[^]*?)```/.exec(readme) ?? [];
   assert.ok(source.includes(`mesos = ${readmeVersions.mesos}`));
   return source
     .replaceAll(/ *#.*/g, "")
