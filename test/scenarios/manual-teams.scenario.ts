@@ -26,8 +26,8 @@ manualScenario("the manual: a team, and its deploy jobs", {}, async (reader) => 
   await run(`mesosc certs; mesosc apply
 git config --global user.name Operator; git config --global user.email operator@lab.test
 git config --global init.defaultBranch main; git config --global push.autoSetupRemote true
-git init --quiet --bare ~/origin; git init --quiet; git remote add origin ~/origin
-echo out/ >.gitignore; git add .gitignore`);
+git init --quiet --bare ~/origin; git init --quiet; git remote add origin ~/origin`);
+  await follow("docs/teams.md#what-to-commit", terminal);
   variables["SECRETS_PASSPHRASE"] = "correct horse";
   await follow("docs/teams.md#share-the-secrets", terminal);
   await follow("docs/production.md#connect-your-application", terminal);

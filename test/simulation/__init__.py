@@ -1,1 +1,1 @@
-"""Runs the playbook's Python against simulated hosts. docs/internals/development.md describes what that covers."""
+"""Runs the playbook's Python against simulated hosts. README.md describes what that covers."""

@@ -1,4 +1,4 @@
-"""Names the moments at which a fault can happen. docs/internals/development.md has the grammar.
+"""Names the moments at which a fault can happen. README.md has the grammar.
 
 A name depends only on the run, the phase and the command that it is about, so other commands can come and go.
 """

@@ -1,4 +1,4 @@
-// Scenarios in which the simulation has found a bug. docs/internals/development.md explains their moments.
+// Scenarios in which the simulation has found a bug. README.md explains their moments.
 // Each of them has to reach its end. Don't add one whose only problem is a dead end after several faults.
 
 interface Regression {

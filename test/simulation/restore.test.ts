@@ -1,4 +1,4 @@
-// Runs `mesosc restore` and the real executor against simulated hosts, with faults. docs/internals/development.md explains `SIMULATE`.
+// Runs `mesosc restore` and the real executor against simulated hosts, with faults. README.md explains `SIMULATE`.
 import { describe, expect, test } from "vitest";
 import { temporaryFolder } from "../helpers/folder.ts";
 import { seed } from "../helpers/fuzz.ts";

@@ -1,4 +1,4 @@
-// The samples of simulated rollouts. docs/internals/development.md explains `SIMULATE`.
+// The samples of simulated rollouts. README.md explains `SIMULATE`.
 import { expect } from "vitest";
 import { temporaryFolder } from "../helpers/folder.ts";
 import { seed } from "../helpers/fuzz.ts";

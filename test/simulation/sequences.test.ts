@@ -1,4 +1,4 @@
-// Runs sequences of operations that a host can miss. docs/internals/development.md explains `SIMULATE`.
+// Runs sequences of operations that a host can miss. README.md explains `SIMULATE`.
 import { describe, expect, test } from "vitest";
 import { temporaryFolder } from "../helpers/folder.ts";
 import { seed } from "../helpers/fuzz.ts";

@@ -102,6 +102,7 @@ test.each([
   "bench/README.md",
   "bench/build.md",
   "bench/operations.md",
+  "test/simulation/README.md",
   ...manualPages,
 ])("the links of %s work", (page) => {
   const links = [...read(page).matchAll(/\]\((?!https?:)([^)#]*)#?([^)]*)\)/g)];
