@@ -1,7 +1,9 @@
 // Finds the members that would get the service or the state of a different role.
+import { memoize } from "../../../support/memoize.ts";
 import { membersOf, membersOn, type Cluster, type Member, type Role } from "../../model/cluster.ts";
 import { stateDirectoriesOf } from "../../model/state-directories.ts";
-import type { ClusterRecord, ServiceRecord } from "../../record/record.ts";
+import type { ClusterRecord, RecordValue, ServiceRecord } from "../../record/record.ts";
+import { isServerList, optionValue } from "../../record/value.ts";
 import { movedStates, previousService, previousServices, takenStates, type StateLocation } from "./previous.ts";
 
 export interface Takeover {
@@ -19,6 +21,15 @@ export interface Takeover {
 
 /** `previous` must have the current names of the roles, so that a rename is no takeover. */
 export function findTakeovers(cluster: Cluster, previous: ClusterRecord): readonly Takeover[] {
+  return cachedTakeovers(cluster)(previous);
+}
+
+/** Two checks read them. */
+const cachedTakeovers = memoize((cluster: Cluster) =>
+  memoize((previous: ClusterRecord) => listTakeovers(cluster, previous)),
+);
+
+function listTakeovers(cluster: Cluster, previous: ClusterRecord): readonly Takeover[] {
   const takeovers: Takeover[] = [];
   for (const member of membersOf(cluster.roles)) {
     const neighbors = membersOn(cluster, member.node);
@@ -79,9 +90,25 @@ function fromOtherNodes(
       const own = previousService(member, previous);
       const hasMoved = own === undefined || movedStates(member, own).length > 0;
       const state = takenStates(member, taken).find(({ option }) => member.role.target.statePaths.includes(option));
-      if (member !== owner && hasMoved && state !== undefined)
+      if (member !== owner && hasMoved && state !== undefined && mayShareEnsemble(member, owner, taken))
         takeovers.push({ member, own, taken, owner, takesService: false, state });
     }
   }
   return takeovers;
+}
+
+/** Whether the member uses a ZooKeeper server of the owner. The owner's new servers count too, because addresses can change. */
+function mayShareEnsemble(member: Member, owner: Member, taken: ServiceRecord): boolean {
+  const serversIn = (valueOf: (option: string) => RecordValue | undefined): readonly string[] =>
+    [...member.role.target.options.values()].flatMap(({ name, type }) => {
+      const value = type === "zk" || type === "zk-hosts" ? valueOf(name) : undefined;
+      return isServerList(value) ? value.servers : [];
+    });
+  // An unused option has a default such as localhost:2181.
+  const serversOf = (each: Member): readonly string[] =>
+    serversIn((option) => (each.settings.has(option) ? optionValue(each, option) : undefined));
+  const [own, current] = [serversOf(member), serversOf(owner)];
+  const former = serversIn((option) => taken.options[option]);
+  const isKnown = own.length > 0 && former.length > 0;
+  return !isKnown || own.some((server) => former.includes(server) || current.includes(server));
 }

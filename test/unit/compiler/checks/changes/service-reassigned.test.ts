@@ -209,6 +209,21 @@ test.each<readonly [...Edit, directory: string]>([
   expect(help("state-moved", cluster(...after), given)).toContain(`set \`dataDir = "${directory}"\` again`);
 });
 
+test.each(["marathon", "chronos"])("a path of %s is only taken within its ensemble", (framework) => {
+  const roles = [main, kafka, "masters on z[1..3] { zk = main/mesos }", qa];
+  const owner = (path: string): string => `framework ${framework} as web on z[1..2] { zk = ${path} }`;
+  const found = (path: string) =>
+    messages(
+      code,
+      cluster(...roles, owner("main/new"), `framework ${framework} as batch on z[3..4] { zk = ${path} }`),
+      {
+        previous: cluster(...roles, owner("main/web")),
+      },
+    );
+  expect(found("main/web")).toHaveLength(1);
+  expect(found("kafka/web")).toEqual([]);
+});
+
 test("a new file under a glob is refused until it is allowed", async () => {
   const folder = temporaryFolder({ "cluster.mesos": cluster('include "roles/*.mesos"'), "roles/main.mesos": main });
   const run = () => mesosc(["compile", "cluster.mesos", "-o", "out"], { folder });
