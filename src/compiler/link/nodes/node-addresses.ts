@@ -6,6 +6,7 @@ import type { Report } from "../../catalog/value-type.ts";
 import { maxNodes } from "../../../support/limits.ts";
 import { memoize } from "../../../support/memoize.ts";
 import { diagnose, replaceText, type Diagnostic } from "../../diagnostics/code.ts";
+import { existingFilesAt } from "../../diagnostics/spell.ts";
 import { formatList } from "../../diagnostics/wording.ts";
 import { excerpt } from "../../syntax/problem.ts";
 import type { NodeSyntax } from "../../syntax/syntax.ts";
@@ -205,6 +206,9 @@ export function readAddress(address: AddressText, report: Report): Address | typ
   const { text, span } = address;
   const reading = classifyAddress(text);
   if ("kind" in reading) return { kind: reading.kind, ...address };
+  // Daemons resolve `zk1.example.com.`, but mesosc couldn't put such a name into a certificate.
+  const isAbsoluteName = text.endsWith(".") && isDnsName(text.slice(0, -1)) && !/(?:^|\.)\d+\.$/.test(text);
+  if (isAbsoluteName && existingFilesAt(span) !== undefined) return { kind: "name", ...address };
   const hint = hints[reading.fault];
   const found = text === "" ? "an empty string" : `\`${text}\``;
   const data = { key: "at", expected: "an IP address or host name", found, ...(hint === undefined ? {} : { hint }) };

@@ -161,3 +161,10 @@ test("import keeps the line after a comment that ends with a backslash", async (
   const folder = temporaryFolder({ "zoo.cfg": `# was C:\\zk\\\nmaxClientCnxns=77\n${zooCfg()}` });
   expect((await mesosc(["import", "zoo.cfg"], { folder })).results).toMatch(/maxClientCnxns += 77/);
 });
+
+test("a host name may end with a dot, but an IP address may not", async () => {
+  const messagesFor = (host: string) =>
+    messagesOf({ "zoo.cfg": zooCfg(["1", "2", "3"].map((id) => host.replace("N", id))) });
+  expect(await messagesFor("zN.example.com.")).toEqual([]);
+  expect(await messagesFor("10.0.0.N.")).not.toEqual([]);
+});

@@ -86,6 +86,16 @@ test.each<[string, ServiceJson["heapBytes"]]>([
   expect((await exportCluster({ source: { text } })).services[0]?.heapBytes).toBe(bytes);
 });
 
+test("the heap includes the fallback of a package's start script", async () => {
+  const text = `cluster c { os = centos7  versions { mesos = 1.4.1  chronos = 2.4.0 } }
+node z at 10.0.0.1
+ensemble main on z
+masters on z
+framework chronos on z`;
+  const { services } = await exportCluster({ source: { text } });
+  expect(services.find(({ name }) => name === "chronos")?.heapBytes).toBe(512 * 2 ** 20);
+});
+
 test("the export of every golden case matches the schema", async () => {
   for (const { name, files, given } of goldenCaseInputs().filter((each) => /shape|every-option/.test(each.name))) {
     if (Object.keys(files).length === 0) continue;
