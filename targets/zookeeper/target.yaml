@@ -1043,6 +1043,7 @@ images:
     names: [zookeeper]
     until: 3.4.14
     command: [/zookeeper/bin/zkServer.sh, start-foreground]
+    startCommand: /docker-entrypoint.sh zkServer.sh start-foreground
     environment:
       ZOOCFGDIR: /conf
       ZOO_CONF_DIR: /conf
@@ -1099,6 +1100,7 @@ images:
     followsReleases: true
     latestSeries: "3.9"
     command: [/zookeeper/bin/zkServer.sh, start-foreground]
+    startCommand: /docker-entrypoint.sh zkServer.sh start-foreground
     environment:
       ZOOCFGDIR: /conf
       ZOO_CONF_DIR: /conf
@@ -1240,6 +1242,7 @@ images:
       - { since: 7.9.0, release: 3.8.4 }
       - { since: 7.9.7, release: 3.8.6 }
     command: [/usr/bin/zookeeper-server-start, /etc/kafka/zookeeper.properties]
+    startCommand: /etc/confluent/docker/run
     lists:
       ZOOKEEPER_SERVERS: { separators: ;, line: "server.{number}={value}", keepsEmptyValues: true }
       ZOOKEEPER_GROUPS: { separators: ;, line: "group.{number}={value}" }
@@ -1363,6 +1366,7 @@ images:
     names: [bitnami/zookeeper, bitnamilegacy/zookeeper]
     until: 3.4.14
     command: *bitnami-command
+    startCommand: /opt/bitnami/scripts/zookeeper/entrypoint.sh /opt/bitnami/scripts/zookeeper/run.sh
     environment:
       ALLOW_ANONYMOUS_LOGIN: "no"
       BITNAMI_DEBUG: "false"
@@ -1407,6 +1411,7 @@ images:
     followsReleases: true
     latestSeries: "3.9"
     command: *bitnami-command
+    startCommand: /opt/bitnami/scripts/zookeeper/entrypoint.sh /opt/bitnami/scripts/zookeeper/run.sh
     environment:
       ALLOW_ANONYMOUS_LOGIN: "no"
       BITNAMI_DEBUG: "false"

@@ -105,6 +105,8 @@ export interface ImageFacts extends VersionRange, TagFacts {
    * appended.
    */
   readonly command: NonEmpty<SingleLine>;
+  /** The image's entry point with its default arguments, for advice on writing a pod's `command`, which replaces both. */
+  readonly startCommand?: SingleLine;
   /** The default arguments, used if none follow the image name. */
   readonly arguments?: NonEmpty<SingleLine>;
   /** Boolean variables. `true`, `yes` and `1` become `true` in `writes`; any other value is treated as unset. */

@@ -108,13 +108,6 @@ function findIdProblem(
   return { message, label: "not in the server list", help: "give the list a line with each pod's ID" };
 }
 
-/** The entry point and the arguments of each image, both of which `command` replaces. */
-const startCommands: Readonly<Record<string, string>> = {
-  zookeeper: "/docker-entrypoint.sh zkServer.sh start-foreground",
-  "confluentinc/cp-zookeeper": "/etc/confluent/docker/run",
-  "bitnami/zookeeper": "/opt/bitnami/scripts/zookeeper/entrypoint.sh /opt/bitnami/scripts/zookeeper/run.sh",
-};
-
 function suggestDistinctIds({ kind, count, server, firstOrdinal }: ServerWorkload): string {
   const splitWorkload = "declare one workload with `replicas: 1` and a literal ID for each server";
   // Only the pods of a StatefulSet have an ordinal in their names.
@@ -122,7 +115,7 @@ function suggestDistinctIds({ kind, count, server, firstOrdinal }: ServerWorkloa
   const [variable] = variablesFor(server.daemon, "myid");
   const offset = (server.isListKnown ? (server.lines[0]?.id ?? 1) : 1) - firstOrdinal;
   const sum = `$((\${HOSTNAME##*-} ${offset < 0 ? "-" : "+"} ${Math.abs(offset)}))`;
-  const start = startCommands[imageOf(server.daemon)?.names[0] ?? ""];
+  const start = imageOf(server.daemon)?.startCommand;
   if (variable !== undefined && start !== undefined) {
     const command = `command: [bash, -c, 'export ${variable}=${sum}; exec ${start}']`;
     return `derive the ID from the pod's name: \`${command}\`\nor ${splitWorkload}`;
