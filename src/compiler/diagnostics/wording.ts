@@ -1,10 +1,10 @@
 // Phrases that many messages share: lists, suggestions and plurals.
 
 /** `a`, `a and b`, `a, b and c`; `a, b, c and 97 more` if there are more than five. */
-export function formatList(names: readonly string[]): string {
+export function formatList(names: readonly string[], conjunction: "and" | "or" = "and"): string {
   const shown = names.length > 5 ? names.slice(0, 3) : names.slice(0, -1);
   const last = names.length > 5 ? `${names.length - 3} more` : (names.at(-1) ?? "");
-  return shown.length === 0 ? last : `${shown.join(", ")} and ${last}`;
+  return shown.length === 0 ? last : `${shown.join(", ")} ${conjunction} ${last}`;
 }
 
 /** `did you mean …?` if a similar name is known, else `otherwise`. */

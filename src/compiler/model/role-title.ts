@@ -14,8 +14,9 @@ export function roleTitle(
 }
 
 /** `masters need`, `agents gpu need`, `framework batch needs`. `verb` is the plural form. */
-export function roleWithVerb(title: string, verb: string): string {
-  return /^(?:masters|agents)\b/.test(title) ? `${title} ${verb}` : `${title} ${singular(verb)}`;
+export function roleWithVerb(role: Parameters<typeof roleTitle>[0], verb: string): string {
+  const isPlural = role.kind === "masters" || role.kind === "agents";
+  return `${roleTitle(role)} ${isPlural ? verb : singular(verb)}`;
 }
 
 function singular(verb: string): string {

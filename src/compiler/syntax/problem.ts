@@ -11,6 +11,8 @@ export interface Problem extends Words {
   readonly looseKey?: string;
   /** Set if the text is several values without brackets or quotes. The option's type decides which it needs. */
   readonly isBareValues?: true;
+  /** Set if the message states its own line number. */
+  readonly namesLine?: true;
 }
 
 /** `what` is `` `=` `` or `a value`, for example; `after` is the text before it. */
@@ -26,7 +28,7 @@ const bracketed: Readonly<Record<Closer, string>> = { "}": "block", "]": "list",
 /** `line` is the line of the opening bracket. */
 export function unclosed(closer: Closer, line: number): Problem {
   const message = `missing \`${closer}\` for the ${bracketed[closer]} opened on line ${line}`;
-  return { message, label: `expected \`${closer}\`` };
+  return { message, label: `expected \`${closer}\``, namesLine: true };
 }
 
 export function unopened(closer: string): Problem {

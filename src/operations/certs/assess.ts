@@ -17,6 +17,8 @@ export interface Assessment {
   readonly state: CertificateState;
   /** Continues "the certificate …". */
   readonly reason?: string;
+  /** Set if the reason is only the certificate's own expiry date, and not that of a CA. */
+  readonly isOwnExpiry?: boolean;
 }
 
 export function expiryOf(chain: Certificates): number {
@@ -86,8 +88,9 @@ export function assessDates(path: Certificates, { now, renewBeforeSeconds }: Pol
   const expiry = expiryOf(path);
   const first = path.find((each) => expiryOf([each]) === expiry);
   if (first === undefined || expiry - now > renewBeforeSeconds * 1000) return { state: "valid" };
-  if (expiry <= now) return describe("expired", first, "expired on", first.validTo);
-  return describe("expiring", first, "expires on", first.validTo);
+  const isOwnExpiry = first === path[0];
+  if (expiry <= now) return { ...describe("expired", first, "expired on", first.validTo), isOwnExpiry };
+  return { ...describe("expiring", first, "expires on", first.validTo), isOwnExpiry };
 }
 
 /** `path` comes from `buildPath`, and is empty if there is no certificate. */

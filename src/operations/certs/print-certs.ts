@@ -7,13 +7,18 @@ import { alignColumns } from "../../compiler/text/columns.ts";
 import type { CertificateJson, CertsJson } from "./certs-json.ts";
 import { rejected } from "./codes.ts";
 import { TRUST } from "./layout.ts";
+import type { CertificateRow, CertsReport } from "./report.ts";
 
 /** Whether `--check` fails because of this certificate. A CA's dates are reported as a problem instead. */
 export function needsAction({ kind, state, pkcs12 }: CertificateJson): boolean {
   return kind !== "ca" && ((state !== "valid" && state !== "unused") || pkcs12?.state === "outdated");
 }
 
-export function printCertificates({ certificates }: CertsJson, now: number, palette: Palette): string {
+export function certsJson(report: CertsReport): CertsJson {
+  return { ...report, certificates: report.certificates.map(({ isOwnExpiry: _isOwnExpiry, ...json }) => json) };
+}
+
+export function printCertificates({ certificates }: CertsReport, now: number, palette: Palette): string {
   if (certificates.length === 0) return "";
   const rows = certificates.map((each) => {
     const { file, expires } = each;
@@ -34,12 +39,12 @@ function timeLeft(milliseconds: number): string {
   return hours < 48 ? `${Math.round(hours)}h` : `${Math.round(hours / 24)}d`;
 }
 
-function statusOf({ state, action, reason, request, pkcs12 }: CertificateJson): string {
+function statusOf({ state, action, reason, isOwnExpiry, request, pkcs12 }: CertificateRow): string {
   const done = action === "requested" ? null : action;
   const stateText = state === "unused" ? "no longer needed" : state.replaceAll("-", " ");
   const words = [done, done !== null && state === "valid" ? null : stateText].filter((word) => word !== null);
   // The expiry has its own column.
-  const detail = reason === null || reason.startsWith("expire") ? "" : `: ${reason}`;
+  const detail = reason === null || isOwnExpiry === true ? "" : `: ${reason}`;
   return [
     words.join(", ") + detail,
     ...(request === null ? [] : [action === "requested" ? "request written" : "request pending"]),

@@ -2,12 +2,19 @@
 import { certificateFiles } from "../../compiler/model/tls/certificates.ts";
 import { formatSubject } from "../../support/subject.ts";
 import { tryTo } from "../../support/try-to.ts";
-import { assess, assessDates, expiryOf, namesIn, shortName, type Certificates } from "./assess.ts";
+import { assess, assessDates, expiryOf, namesIn, shortName, type Certificates, type Assessment } from "./assess.ts";
 import type { CertificateJson, CertsJson } from "./certs-json.ts";
 import { issuedFiles, pathOf, readChain, type Entry, type Inventory } from "./inventory.ts";
 import { companionsOf } from "./layout.ts";
 
-export function reportOf(inventory: Inventory, check: boolean): CertsJson {
+/** The JSON report, and what only the text needs. */
+export interface CertsReport extends CertsJson {
+  readonly certificates: readonly CertificateRow[];
+}
+
+export type CertificateRow = CertificateJson & Pick<Assessment, "isOwnExpiry">;
+
+export function reportOf(inventory: Inventory, check: boolean): CertsReport {
   const { cluster, directory, policy, entries, archive = null, problems, strayKeys } = inventory;
   const changed = check ? "outdated" : "written";
   return {
@@ -56,11 +63,11 @@ function caRows({ trusted, added = [], policy, directory, entries }: Inventory):
   });
 }
 
-function entryRow(entry: Entry, inventory: Inventory): CertificateJson {
+function entryRow(entry: Entry, inventory: Inventory): CertificateRow {
   const { directory, trusted, policy } = inventory;
   const { kind, name, file } = entry.required;
   const path = pathOf(entry, inventory);
-  const { state, reason } = assess(entry.required, path, trusted, policy);
+  const { state, reason, isOwnExpiry = false } = assess(entry.required, path, trusted, policy);
   const { request } = companionsOf(file);
   const { replaced } = entry;
   return {
@@ -69,6 +76,7 @@ function entryRow(entry: Entry, inventory: Inventory): CertificateJson {
       replaced === undefined || replaced.subject === path[0]?.subject ? null : formatSubject(replaced.subject),
     action: entry.action ?? null,
     reason: entry.reason === undefined ? (reason ?? null) : `the old certificate ${entry.reason}`,
+    isOwnExpiry: isOwnExpiry && entry.reason === undefined,
     request: policy.issuer === "external" && directory.has(request) ? request : null,
     pkcs12: entry.stores ?? null,
   };

@@ -9,7 +9,6 @@ import type { Cluster } from "../../compiler/model/cluster.ts";
 import { decodeText, withoutMark } from "../../compiler/text/decode.ts";
 import { acceptCertificates, type DeliveredFile } from "./accept.ts";
 import { assessDates, type Certificates } from "./assess.ts";
-import type { CertsJson } from "./certs-json.ts";
 import { caDates, damaged, interrupted } from "./codes.ts";
 import { CertificateDirectory } from "./directory.ts";
 import { findExposedKeys, rejectOutputDirectory } from "./exposure.ts";
@@ -17,7 +16,7 @@ import { chainPem, readChain, readEntry, updateClientTrust, type Entry, type Inv
 import { issueCertificates, type IssueOptions } from "./issue.ts";
 import { companionsOf } from "./layout.ts";
 import { restoreDeployed, type DeployedFile } from "./restore-deployed.ts";
-import { reportOf } from "./report.ts";
+import { reportOf, type CertsReport } from "./report.ts";
 import { writeRequests } from "./requests.ts";
 import type { Subject } from "./x509.ts";
 import { randomBytes } from "node:crypto";
@@ -40,7 +39,7 @@ export interface CertsOptions extends IssueOptions {
 }
 
 /** Throws `OutputError` or a system error if the directory can't be used. */
-export async function runCerts(cluster: Cluster, options: CertsOptions): Promise<CertsJson> {
+export async function runCerts(cluster: Cluster, options: CertsOptions): Promise<CertsReport> {
   const directory = new CertificateDirectory(cluster.certificates.root, options.shown, cluster.certificates.keys?.root);
   rejectOutputDirectory(directory, options.output);
   const required = requiredCertificates(cluster);

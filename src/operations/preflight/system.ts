@@ -44,7 +44,7 @@ export function systemRequirements(node: Node, services: readonly ServiceContext
 /** A small data set may never fill the start script's default heap, so that doesn't count. */
 function configuredMegabytes(member: Member): number {
   const heap = heapOf(member);
-  return heap?.source === undefined ? 0 : heap.bytes / 2 ** 20;
+  return heap?.key === undefined ? 0 : heap.bytes / 2 ** 20;
 }
 
 function memoryRequirement(members: readonly Member[]): readonly Requirement[] {

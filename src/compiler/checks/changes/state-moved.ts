@@ -97,7 +97,7 @@ function lostWording(role: Role, nodes: string, option: string, from: string, bl
       ? "allow the change so that the rollout drains and replaces the agent"
       : "move the state while the service is stopped";
   return {
-    message: `${roleWithVerb(roleTitle(role), "start")} without state on ${nodes}: the state is still in ${from}`,
+    message: `${roleWithVerb(role, "start")} without state on ${nodes}: the state is still in ${from}`,
     help:
       from.startsWith("/") && role.target.stateDirectories.includes(option)
         ? advise`${advice}, or set ${assignment(role, option, JSON.stringify(from))} again${block}`

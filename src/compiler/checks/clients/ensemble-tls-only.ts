@@ -30,7 +30,7 @@ ensemble main on m[1..3] {
     const plain = writtenSettings(ensemble.members, "clientPort").find(({ setting }) => setting.text === "0");
     if (plain === undefined) return;
     const clients = cluster.roles.filter((role) => role !== ensemble && usesEnsemble(role, ensemble, cluster));
-    const [first] = clients.map(roleTitle);
+    const [first] = clients;
     if (first === undefined) return;
     yield {
       span: plain.span,

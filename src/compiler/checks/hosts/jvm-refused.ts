@@ -10,6 +10,7 @@ import {
   findRejectedArgument,
 } from "../../model/java/java-options.ts";
 import {
+  describeSource,
   effectiveAssignments,
   jvmCommandLine,
   membersWithJvmOptions,
@@ -96,8 +97,8 @@ interface Conflict extends Pick<Finding, "label" | "help"> {
   readonly other?: JvmAssignment;
 }
 
-function describe({ word, span, source }: JvmAssignment): string {
-  return span === undefined ? `${word} from ${source}` : word;
+function describe(option: JvmAssignment): string {
+  return option.span === undefined ? `${option.word} from ${describeSource(option)}` : option.word;
 }
 
 /** Every Java version requires a heap of at least this size. */
@@ -128,7 +129,7 @@ function initialHeapTooLarge(effective: Assignments, { role }: Member): Conflict
   const help =
     other.span === undefined
       ? advise`set ${assignment(role, ["jvm", "heap"], heap)}, or remove \`${name}\``
-      : `increase ${other.source === "`options`" || existingFilesAt(role) ? "`-Xmx`" : other.source}, or remove \`${name}\``;
+      : `increase ${other.key === "options" || existingFilesAt(role) ? "`-Xmx`" : describeSource(other)}, or remove \`${name}\``;
   return { option, reason: "which is more than", other, label: "larger than the heap", help };
 }
 

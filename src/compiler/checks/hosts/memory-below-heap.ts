@@ -31,9 +31,8 @@ ensemble main on m[1..3] { jvm { heap = 4GB }  service { MemoryMax = 4GB } }
       const limit = limits.find(({ text }) => (parseSize(`${text.split(":")[0]}B`) ?? Infinity) <= heap.bytes);
       if (limit?.valueSpan === undefined) continue;
       const { name } = limit.option;
-      const isDefault = heap.source === undefined;
-      const origin =
-        isDefault || heap.source === "`heap`" || existingFilesAt(member.role) ? "" : ` from ${heap.source}`;
+      const isDefault = heap.key === undefined;
+      const origin = isDefault || heap.key === "heap" || existingFilesAt(member.role) ? "" : ` from \`${heap.key}\``;
       // A small data set may never fill the default heap, but the JVM reserves its address space at startup.
       const canWork = name === "MemoryHigh" || (isDefault && name !== "LimitAS");
       const image = existingFilesAt(limit.valueSpan)?.image;
@@ -76,13 +75,13 @@ function limitsOf(member: Member): readonly Setting[] {
   return [hardLimit, "LimitAS", "LimitDATA", "MemoryHigh"].flatMap((name) => effectiveDirective(member, name) ?? []);
 }
 
-function helpFor(member: Member, name: string, { bytes, source }: Heap): Help {
+function helpFor(member: Member, name: string, { bytes, key }: Heap): Help {
   const { role } = member;
   if (!name.startsWith("Memory"))
     return advise`${removal(role, ["service", name], "it")}, and limit the memory with \`MemoryMax\`: the JVM reserves much more than it uses`;
   const raise = advise`set ${assignment(role, ["service", name], `${enoughMegabytes(bytes)}MB`)}`;
-  if (source !== undefined && source !== "`heap`" && !existingFilesAt(role))
-    return advise`${raise}, or reduce the heap in ${source}`;
+  if (key !== undefined && key !== "heap" && !existingFilesAt(role))
+    return advise`${raise}, or reduce the heap in \`${key}\``;
   // The `jvm` section can't be combined with a variable such as `JVMFLAGS`.
   if (scriptVariableOf(member) !== undefined) return raise;
   return advise`${raise}, or reduce the heap with ${spell(role, ["jvm", "heap"])}`;

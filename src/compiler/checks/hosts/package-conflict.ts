@@ -36,7 +36,7 @@ agents on m[1..3] { packaging = apache }
         span,
         nodes,
         message: `${one} and ${other} on ${formatList(nodes)} share a package, but require ${packageOf(first)} and ${packageOf(second)}`,
-        label: `${roleWithVerb(one, "use")} ${packageOf(first)}`,
+        label: `${roleWithVerb(first.role, "use")} ${packageOf(first)}`,
         help: "use the same package for both, or run one of them from a tarball",
       };
     }

@@ -65,7 +65,7 @@ framework marathon on m[1..2]
           continue;
         }
         const reasons = [...new Set(members.flatMap((agent) => reasonFor(agent, master, instance) ?? []))];
-        const explanation = `all agents ${formatList(reasons).replaceAll(" and ", " or ")}`;
+        const explanation = `all agents ${formatList(reasons, "or")}`;
         const finding = {
           span: framework.span,
           message: `${roleTitle(framework)} would get no offers, because ${explanation}`,

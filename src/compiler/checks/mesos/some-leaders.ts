@@ -7,6 +7,6 @@ import type { Finding } from "../check.ts";
 /** Limits a finding to the `affected` members of a role. The cluster works under the other leaders, so it is a warning. */
 export function whileLeading(affected: readonly Member[], { members }: Role, finding: Finding): Finding {
   if (affected.length === members.length) return finding;
-  const nodes = formatList(nodeNames(affected)).replace(" and ", " or ");
+  const nodes = formatList(nodeNames(affected), "or");
   return { ...finding, severity: "warning", message: `while ${nodes} is the leader, ${finding.message}` };
 }

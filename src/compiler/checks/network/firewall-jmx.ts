@@ -68,7 +68,7 @@ function findingsFor(member: Member): readonly Finding[] {
     return isOpen ? [{ ...found, span: registry.span, message, label: "only the registry's port" }] : [];
   }
   if (!hasFirewall || localOnly?.value !== "false") return [];
-  const isScript = localOnly.span === undefined || localOnly.source === "`JMXLOCALONLY`";
+  const isScript = localOnly.span === undefined || localOnly.key === "JMXLOCALONLY";
   if (!isScript) return [finding(`remove "${localOnly.word}"`)];
   const setting = assignment(member.role, ["environment", "JMXLOCALONLY"], "true");
   return [finding(advise`set ${setting}; the next rollout then restarts the servers`, localOnlyFix(member))];

@@ -2,6 +2,7 @@
 import { advise, assignment } from "../../diagnostics/advice.ts";
 import {
   assignmentsIn,
+  describeSource,
   effectiveAssignments,
   jvmCommandLine,
   membersWithJvmOptions,
@@ -106,9 +107,9 @@ function* overriddenJvmOptions(member: Member): Generator<Finding> {
     if (winner.name === option.name && winner.value === option.value) continue;
     // The value of a system property may be confidential.
     const [name = "", other] = [option, winner].map((each) => (each.name.startsWith("-D") ? each.name : each.word));
-    const cause = winner.source === option.source ? `a later ${other}` : `${other} from ${winner.source}`;
+    const cause = winner.key === option.key ? `a later ${other}` : `${other} from ${describeSource(winner)}`;
     const subject =
-      option.source === "`options`" || existingFilesAt(option.span) ? name : `${name} from ${option.source}`;
+      option.key === "options" || existingFilesAt(option.span) ? name : `${name} from ${describeSource(option)}`;
     yield { ...noEffect(option.span, subject, member, `${cause} takes precedence`), help: adviceFor(winner, member) };
   }
 }

@@ -98,7 +98,7 @@ function* sessionProblems(server: Member, ensemble: Ensemble, cluster: Cluster):
   const problemAt = (span: Span, asked: number | undefined, role: Role): readonly Finding[] => {
     if (asked === undefined || (shortest <= asked && asked <= longest)) return [];
     const [time, least, most] = [asked, shortest, longest].map(formatTime);
-    const client = roleWithVerb(roleTitle(role), "request");
+    const client = roleWithVerb(role, "request");
     return [
       {
         span,

@@ -16,6 +16,7 @@ import { createCascade, type Cascade } from "./cascade.ts";
 
 /** A role before it has members. */
 export interface RoleDraft extends Pick<Role, "name" | "span" | "target" | "instance"> {
+  readonly kind: RoleSyntax["kind"];
   /** `agents gpu`: for messages. */
   readonly title: string;
   readonly cascade: Cascade;
@@ -66,7 +67,7 @@ export function draftRole(
     occupancy.set(draft, daemons);
     if (instance === undefined) daemons.add(target);
   }
-  return { name, span: roleSpan(syntax), title, target, instance, cascade, nodes };
+  return { kind: syntax.kind, name, span: roleSpan(syntax), title, target, instance, cascade, nodes };
 }
 
 function reportConflicts(nodes: readonly SelectedNode[], role: string, { report }: LinkContext): void {

@@ -21,8 +21,9 @@ export function createZkDefaults(
   const candidates = [...ensembles.values()].filter(({ name }) => !aliases.has(name));
   let areMastersReported = declarations.masters !== undefined;
 
-  function reportMissingEnsemble({ title, span }: RoleDraft): void {
-    const message = `${roleWithVerb(title, "need")} ZooKeeper, but no ensemble is declared`;
+  function reportMissingEnsemble(role: RoleDraft): void {
+    const { span } = role;
+    const message = `${withVerb(role, "need")} ZooKeeper, but no ensemble is declared`;
     const help =
       'declare one with `ensemble main on NODES`, or use an external one: `ensemble main { servers = ["host:2181", …] }`';
     if (!isEnsembleReported) report(diagnose(ensembleMissing, span, { message, label: "no ensemble", help }));
@@ -40,7 +41,7 @@ export function createZkDefaults(
       if (only === undefined) reportMissingEnsemble(role);
       else if (others.length > 0) {
         const names = candidates.map(({ name }) => name);
-        const message = `${roleWithVerb(role.title, "do not specify")} which of the ${names.length} ensembles to use: ${names.join(", ")}`;
+        const message = `${withVerb(role, "do not specify")} which of the ${names.length} ensembles to use: ${names.join(", ")}`;
         const help = `select one, for example \`zk = ${only.name}/PATH\``;
         report(diagnose(ensembleMissing, role.span, { message, label: "ambiguous ensemble", help }));
       } else {
@@ -53,12 +54,12 @@ export function createZkDefaults(
     /** Returns `zk`, the masters' ZooKeeper URL, or reports that there are no masters. */
     ofMasters(role: RoleDraft, zk: ZkOrigin | undefined, masters: Masters | undefined): ZkOrigin | undefined {
       if (zk === undefined && masters?.members.some(({ unsetOptions }) => unsetOptions.has("zk")) === true) {
-        const message = `${roleWithVerb(role.title, "need")} the master's address, because the master doesn't use ZooKeeper`;
+        const message = `${withVerb(role, "need")} the master's address, because the master doesn't use ZooKeeper`;
         const help = "set `master` to the host and port of a master";
         report(diagnose(mastersMissing, role.span, { message, label: "requires `master`", help }));
       }
       if (declarations.masters !== undefined) return zk;
-      const message = `${roleWithVerb(role.title, "need")} masters, but none are declared`;
+      const message = `${withVerb(role, "need")} masters, but none are declared`;
       const help = "declare them with `masters on NODES`, or set `master = zk://…/mesos` to use an existing cluster";
       if (!areMastersReported) report(diagnose(mastersMissing, role.span, { message, label: "no masters", help }));
       areMastersReported = true;
@@ -72,4 +73,9 @@ export function createZkDefaults(
 function isSame(servers: KnownEnsemble["servers"], others: readonly HostPort[]): boolean {
   const format = (list: readonly HostPort[]) => list.map(({ host, port }) => `${host}:${port}`).join();
   return servers !== undefined && format(servers) === format(others);
+}
+
+/** Without its span, the role is named as it is declared, like its `title`. */
+function withVerb({ kind, name }: RoleDraft, verb: string): string {
+  return roleWithVerb({ kind, name }, verb);
 }

@@ -16,14 +16,20 @@ import { isWritten, settingSpan, wordSpan } from "../spans.ts";
 export interface JvmOption {
   /** A word that starts with a secret stands for any number of unknown options. */
   readonly word: Text;
-  /** For messages: `the start script`, or the name of a setting or variable in backticks. */
-  readonly source: string;
+  /** The setting or variable of the cluster file that the option comes from, such as `heap`, `options` or `JVMFLAGS`. */
+  readonly key: string | undefined;
   /** Undefined unless the cluster file sets the option. */
   readonly span: Span | undefined;
   /** For an option of the start script: the variable that changes it. */
   readonly variable?: string | undefined;
   /** The daemon's option that this is a system property for. */
   readonly option?: string;
+}
+
+/** Where the option comes from, for messages. */
+export function describeSource({ key, option }: JvmOption): string {
+  if (key !== undefined) return `\`${key}\``;
+  return option === undefined ? "the start script" : `mesosc's default for \`${option}\``;
 }
 
 /** The role's members whose JVMs get options from the cluster file. */
@@ -54,8 +60,8 @@ function sectionOptions(member: Member): readonly JvmOption[] {
   const [heap, options] = [jvm.get("heap"), jvm.get("options")];
   return jvmArguments(member).map((word, index) =>
     options === undefined || (index === 0 && heap !== undefined)
-      ? { word, source: "`heap`", span: settingSpan(heap, role) }
-      : { word, source: "`options`", span: wordSpan(options, role, String(word).replace(/=.*/s, "")) },
+      ? { word, key: "heap", span: settingSpan(heap, role) }
+      : { word, key: "options", span: wordSpan(options, role, String(word).replace(/=.*/s, "")) },
   );
 }
 
@@ -70,8 +76,8 @@ function settingProperties({ settings, role }: Member, from: "command-line" | "f
     if (property === undefined || isFromFile !== (from === "file") || !isKnown || !isPassed(setting)) return [];
     if (notProperties.includes(facts.name)) return [];
     const span = isWritten(setting) ? setting.valueSpan : undefined;
-    const source = span === undefined ? `mesosc's default for \`${name}\`` : `\`${name}\``;
-    return [{ word: `-D${property}=${setting.text}`, source, span, option: name }];
+    const key = span === undefined ? undefined : name;
+    return [{ word: `-D${property}=${setting.text}`, key, span, option: name }];
   });
 }
 
@@ -90,8 +96,8 @@ function scriptOptions({ options = [], variable }: ScriptJvmOptions, member: Mem
     const own = variableOf(member, name);
     const value = own?.text ?? layoutOf(member)?.service.environment?.[name ?? ""] ?? fallback;
     const word = withValue(option, value);
-    if (own === undefined) return { word, source: "the start script", span: undefined, variable: name };
-    return { word, source: `\`${own.name}\``, span: own.keySpan };
+    if (own === undefined) return { word, key: undefined, span: undefined, variable: name };
+    return { word, key: own.name, span: own.keySpan };
   });
 }
 
@@ -104,7 +110,7 @@ function withValue(option: string, value: Text): Text {
 function variableOptions(variable: EnvironmentVariable | undefined): readonly JvmOption[] {
   if (variable === undefined) return [];
   const { name, text, keySpan } = variable;
-  return wordsIn(text).map((word) => ({ word, source: `\`${name}\``, span: keySpan }));
+  return wordsIn(text).map((word) => ({ word, key: name, span: keySpan }));
 }
 
 /** The variable, such as `JVMFLAGS`, that the cluster file uses instead of the `jvm` section. */

@@ -11,8 +11,8 @@ import { hasKnownEffect, wordsIn } from "./jvm-words.ts";
 
 export interface Heap {
   readonly bytes: number;
-  /** The setting or variable, in backticks. Undefined for a default of the start script. */
-  readonly source: string | undefined;
+  /** The setting or variable that sets it. Undefined for a default of the start script. */
+  readonly key: string | undefined;
 }
 
 type HeapFlag = "MaxHeapSize" | "InitialHeapSize";
@@ -23,11 +23,11 @@ export function heapOf(member: Member, flag: HeapFlag = "MaxHeapSize"): Heap | u
   const fallback = usesFallback ? (layoutOf(member)?.fallbackJvmWords ?? []) : [];
   const options: readonly JvmOption[] = [
     ...jvmCommandLine(member),
-    ...fallback.map((word) => ({ word, source: "the start script", span: undefined })),
+    ...fallback.map((word) => ({ word, key: undefined, span: undefined })),
   ];
   const last = options.findLast(({ word }) => !hasKnownEffect(word) || findHeap([word], flag) !== undefined);
   const bytes = last && findHeap([last.word], flag);
-  return last && bytes !== undefined ? { bytes, source: last.span && last.source } : undefined;
+  return last && bytes !== undefined ? { bytes, key: last.key } : undefined;
 }
 
 /** In bytes: `-Xmx1g -XX:MaxHeapSize=2k` sets 2048, because Java uses the last option. */

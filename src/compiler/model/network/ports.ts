@@ -124,7 +124,7 @@ function literalProperty({ jvm }: Member, name: string): { text: string; span: S
 function effectiveProperty(member: Member, name: string): { text: string; span: Span | undefined } | undefined {
   if (member.jvm.size + member.environment.length === 0) return undefined;
   const found = effectiveAssignments(jvmCommandLine(member)).get(`-D${name}`);
-  const isListed = member.role.target.ports.some(({ setting }) => found?.source === `\`${setting}\``);
+  const isListed = member.role.target.ports.some(({ setting }) => found?.key !== undefined && found.key === setting);
   return found === undefined || isListed ? undefined : { text: found.value, span: found.span };
 }
 

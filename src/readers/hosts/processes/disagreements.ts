@@ -1,5 +1,6 @@
 // Finds where a daemon's start files disagree with its running process. The process wins, and each difference is a question.
 import { formatList } from "../../../compiler/diagnostics/wording.ts";
+import { hasServerId } from "../../../compiler/record/server-line.ts";
 import { isJava } from "../syntax/command-words.ts";
 import type { DaemonArguments, GivenOption, Unused } from "../daemon-arguments.ts";
 import { isReadByDaemon } from "./launcher-variables.ts";
@@ -8,16 +9,28 @@ import { environmentOfProcess, wordsIn } from "./process-facts.ts";
 import { readLimits } from "../init/service-limits.ts";
 import { isSameOption } from "../daemon-record.ts";
 
-/** `written` and `running` are undefined if the setting is missing. */
+/** Something other than an option or a variable. Its value is never secret. */
+interface Property {
+  /** As in a list: `the user`. */
+  readonly name: string;
+  /** As in a question: `user`. */
+  readonly noun: string;
+}
+
+export const property = (noun: string, name = `the ${noun}`): Property => ({ name, noun });
+
+/** `subject` is the name of an option or a variable, or else a property. `written` and `running` are undefined if it is missing. */
 export function disagreement(
   { target }: Pick<DaemonArguments, "target">,
-  name: string,
+  subject: string | Property,
   file: string,
   written: string | undefined,
   running: string | undefined,
 ): Unused {
+  const { name, noun } = typeof subject === "string" ? { name: subject, noun: subject } : subject;
   const isPublic = /^(?:integer|number|port|boolean|duration|size)$/.test(target.options.get(name)?.type ?? "");
-  const canShow = isPublic || target.stateDirectories.includes(name) || /^(?:server\b|open_files$|the )/.test(name);
+  const canShow =
+    typeof subject !== "string" || isPublic || target.stateDirectories.includes(name) || hasServerId(name);
   const inFile = canShow ? (written ?? "no value") : written === undefined ? "no value" : "a value";
   const other = written === undefined ? "a value" : "a different one";
   const inProcess = running === undefined ? "none" : canShow ? running : other;
@@ -26,7 +39,7 @@ export function disagreement(
     file,
     reason: `${file} has ${inFile}, but the running process has ${inProcess}. Imported what runs.`,
     question: {
-      ask: `Which ${name.replace(/^the /, "")} should ${target.title} use`,
+      ask: `Which ${noun} should ${target.title} use`,
       help: "If the file is right, make the same change in the cluster file.",
     },
   };
@@ -139,11 +152,17 @@ function* inService(service: DaemonArguments, running: DaemonArguments, files: N
     const isRaised =
       name === "open_files" && isJvm && service.init !== "systemd" && Number(value) > Number(written[name]);
     if (!isRaised)
-      yield disagreement(service, name === "open_files" ? name : `the ${name}`, file, written[name], value);
+      yield disagreement(
+        service,
+        name === "open_files" ? property(name, name) : property(name),
+        file,
+        written[name],
+        value,
+      );
   }
   // A script can switch from root to another user in ways that aren't recognized.
   if (!/^(?:root|\d+)$/.test(user) && running.user !== undefined && running.user !== user)
-    yield disagreement(service, "the user", file, user, running.user);
+    yield disagreement(service, property("user"), file, user, running.user);
   if (container !== undefined && running.container !== undefined && container.image !== running.container.image)
-    yield disagreement(service, "the image", file, container.image, running.container.image);
+    yield disagreement(service, property("image"), file, container.image, running.container.image);
 }

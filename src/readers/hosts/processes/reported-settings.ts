@@ -3,7 +3,7 @@ import { isIPv6 } from "../../../compiler/catalog/ip-address.ts";
 import { hasServerId, parseServerValue, withoutDefaultRole } from "../../../compiler/record/server-line.ts";
 import { isObject, parseJson } from "../../../support/json.ts";
 import type { DaemonArguments, GivenOption, Unused } from "../daemon-arguments.ts";
-import { disagreement } from "./disagreements.ts";
+import { disagreement, property } from "./disagreements.ts";
 import { nameOf, normalize, type NodeFiles } from "../files/node-files.ts";
 import { parseProperties } from "../syntax/properties.ts";
 
@@ -33,7 +33,7 @@ export function withReportedSettings<Daemon extends Configured>(daemon: Daemon, 
   // A standalone server reports the ID 0.
   const id = Number(reported.get("serverId") ?? 0) || daemon.id;
   if (daemon.id !== undefined && id !== daemon.id)
-    unused.push(disagreement(daemon, "server ID", "myid", String(daemon.id), String(id)));
+    unused.push(disagreement(daemon, property("server ID", "server ID"), "myid", String(daemon.id), String(id)));
   return { ...daemon, options, id, unused: [...daemon.unused, ...unused] };
 }
 

@@ -8,6 +8,7 @@ import {
   type TextEdit,
 } from "vscode-languageserver";
 import { describe } from "../../../compiler/diagnostics/describe.ts";
+import type { Problem } from "../../../compiler/syntax/problem.ts";
 import { formatRange } from "../../../formatter/format.ts";
 import { position } from "../../../compiler/text/line-column.ts";
 import { spanOf } from "../positions.ts";
@@ -37,8 +38,7 @@ function format(uri: string, range: Range | undefined, session: Session): TextEd
   }
   const [first] = formatted.diagnostics;
   const why = first === undefined ? "it cannot be parsed" : describe(first).message;
-  const line = first === undefined ? "" : `line ${position(source, first.span.start).line}`;
-  // Some messages already end with the line.
-  const where = line === "" || / line \d+$/.test(why) ? "" : ` in ${line}`;
+  const needsLine = first !== undefined && (first.data as Partial<Problem> | undefined)?.namesLine !== true;
+  const where = needsLine ? ` in line ${position(source, first.span.start).line}` : "";
   throw new ResponseError(LSPErrorCodes.RequestFailed, `cannot format the file: ${why}${where}`);
 }

@@ -1,6 +1,6 @@
 // How messages refer to roles.
 import { expect, test } from "vitest";
-import { roleWithVerb, roleTitle } from "../../../../src/compiler/model/role-title.ts";
+import { roleWithVerb } from "../../../../src/compiler/model/role-title.ts";
 
 test.each([
   ["masters", "masters", "masters need"],
@@ -8,12 +8,12 @@ test.each([
   ["agents", "gpu", "agents gpu need"],
   ["framework", "chronos", "framework chronos needs"],
 ])("%s %s: %s", (kind, name, text) => {
-  expect(roleWithVerb(roleTitle({ kind, name }), "need")).toBe(text);
+  expect(roleWithVerb({ kind, name }, "need")).toBe(text);
 });
 
 test("a negated verb agrees with the role", () => {
-  expect([roleWithVerb("masters", "do not say"), roleWithVerb("framework batch", "do not say")]).toEqual([
-    "masters do not say",
-    "framework batch does not say",
-  ]);
+  expect([
+    roleWithVerb({ kind: "masters", name: "masters" }, "do not say"),
+    roleWithVerb({ kind: "framework", name: "batch" }, "do not say"),
+  ]).toEqual(["masters do not say", "framework batch does not say"]);
 });

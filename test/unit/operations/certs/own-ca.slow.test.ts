@@ -103,6 +103,9 @@ test.each([
   const project = await issued();
   advanceDays(days);
   expect(await project.summary("--check")).toBe(`valid ${state} ${state} ${state}`);
+  // The table has a column for the date.
+  expect((await project.certs("--check")).results).not.toMatch(/expire[sd] on/);
+  expect((await project.json("--check")).certificates[1]).not.toHaveProperty("isOwnExpiry");
   expect(await project.summary()).toBe("valid renewed renewed renewed");
   expect(await project.summary()).toBe(allValid);
 });

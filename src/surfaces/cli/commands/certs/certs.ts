@@ -3,7 +3,7 @@ import { Option } from "commander";
 import { dirname, isAbsolute, relative, resolve } from "node:path";
 import { printProblems } from "../../../../compiler/emit/problem.ts";
 import { defaultOutputDirectory } from "../../../../compiler/workspace/workspace.ts";
-import { needsAction, printCertificates, printNextSteps } from "../../../../operations/certs/print-certs.ts";
+import { certsJson, needsAction, printCertificates, printNextSteps } from "../../../../operations/certs/print-certs.ts";
 import { analyzeWithoutCertificates, checkedOrReported } from "../../analyze-files.ts";
 import { readCertsFlags, splitClusterFile } from "./certs-flags.ts";
 import { withExamples, type CliCommand } from "../../command.ts";
@@ -71,7 +71,7 @@ export const certs: CliCommand = {
         if (done % 100 === 0) messages.write(`prepared ${done} of ${total}\n`);
       },
     });
-    if (single(flags, "format") === "json") results.write(`${JSON.stringify(report, undefined, 2)}\n`);
+    if (single(flags, "format") === "json") results.write(`${JSON.stringify(certsJson(report), undefined, 2)}\n`);
     else {
       results.write(printCertificates(report, now, results.palette));
       const problems = report.problems.map((each) => ({ ...each, help: each.help ?? undefined }));
