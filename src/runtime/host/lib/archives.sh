@@ -1,7 +1,12 @@
-# Recognizes files that a rollout has written, although they differ from the archive of a service that has them.
+# Recognizes files that differ from their service's archive, but aren't drift, because a rollout wrote them from another archive.
+#
+# /var/lib/mesosc/SERVICE.tar has the files that were last deployed for a service. SERVICE.next.tar has the new files while a
+# rollout updates the service's scripts without a restart (rollout/scripts.sh), and remains if that update is interrupted.
 
-# $1 is a path without its first slash. Services share libraries, even across clusters, and the last delivered version stays.
-# Other files can only be from an interrupted update of scripts.
+# Succeeds if the file on the disk is the same as in one of these archives. $1 is its path without the first slash.
+#
+#   etc/mesosc/lib/sysv.sh   any service's .tar, because services share the libraries, and the last one deployed overwrites them
+#   etc/init.d/zookeeper     any .next.tar, because an interrupted update may already have replaced the file
 is_delivered() (
   case $1 in etc/mesosc/lib/*) ending=.tar ;; *) ending=.next.tar ;; esac
   for stored in /var/lib/mesosc/*"$ending"; do

@@ -1,4 +1,8 @@
 # Tests of users, files and disks. Each comment has the test's arguments, then its outcomes besides `ok` and `unknown`.
+#
+# For example, `test_user zookeeper` reports `ok` or `missing`. From run.sh come `outcome WORD [DETAIL]`, which reports a result,
+# and `limited`, which runs a command with a timeout. After `become_exactly USER`, `user_test` runs `test` as that user.
+# A test that calls `needs_root`, or that reports nothing, is `unknown`.
 
 # user NAME: missing
 test_user() {
@@ -7,6 +11,9 @@ test_user() {
 }
 
 # login ID: taken NAME
+#
+# ID is the numeric user of a container image, which owns the service's data and keys. A user of the host with the same ID could
+# read those files. That is accepted if the user's shell prevents a login. getent exits with 2 if there is no such user.
 test_login() {
   local entry
   entry=$(limited getent passwd "$1") || [ $? = 2 ] || return
@@ -53,7 +60,8 @@ test_directory() {
   [ -d "$found" ] || { outcome not-directory "$found"; return; }
   if [ ! -w "$found" ] && is_read_only "$found"; then outcome read-only; return; fi
   become_exactly "$2" || return
-  # The requirement for the directory above covers the way there.
+  # This is for a subdirectory, such as /var/lib/zookeeper/version-2. Its parent may be closed to the user now, but root will
+  # give the parent to the user too. A separate call, with `root`, tests whether the user can reach the parent.
   if [ "$3" = root-if-empty ] && { [ "$found" != "$1" ] || is_empty "$1"; }; then outcome ok; return; fi
   above=$found
   [ "$found" != "$1" ] || above=${1%/?*}/
@@ -101,12 +109,21 @@ test_mount() {
   esac
 }
 
-# storage DIRECTORY [SERVICE LINE FORMER BELOW]: volatile REASON, unidentified REASON, or moves REASON if the data is now
-# on other storage. Only such a move can be an error, so only then does unidentified storage make the host unknown.
+# storage DIRECTORY [SERVICE LINE FORMER BELOW]: volatile REASON, unidentified REASON, moves REASON
 #
-# The data is in BELOW under the directory in that LINE of the service's stored `directories`, or else under FORMER.
+# Tests whether DIRECTORY survives a reboot. If it may not, the outcome depends on whether the rollout would move data there from
+# a directory that isn't known to be volatile:
+#
+#                              no such move (a warning)   such a move
+#   a reboot erases it         volatile                   moves (an error)
+#   its storage is not known   unidentified               unknown
+#
+# The optional arguments locate the current data. With `/dev/shm/zk/version-2 zookeeper 1 /var/lib/zookeeper /version-2`, the
+# current dataDir is line 1 of `directories` in zookeeper.facts, which the last rollout stored, or else /var/lib/zookeeper. If its
+# subdirectory version-2 has files on a disk, the result is `moves`, with the reason "/dev/shm is in memory (tmpfs)".
 test_storage() {
   local reason former stays=volatile moves=moves
+  # The status is 0 for volatile storage, 1 for persistent storage, and 2 if the storage can't be identified.
   reason=$(volatile_storage "$1")
   case $? in
     1) outcome ok; return ;;
@@ -142,7 +159,9 @@ test_space() {
 
 # backup_space TO PREFIX KEEP DATA_DIRECTORY...: short MESSAGE if a lower KEEP makes room, or else small MESSAGE
 #
-# The next archive is about as large as the last one. backup/take.sh has the rule, and first deletes the archives beyond KEEP.
+# Tests whether the next backup fits into the directory TO, after the oldest archives beyond KEEP are deleted. It is assumed to be
+# as large as the last one. Like backup/take.sh, this requires 1 MB more than that. On a file system that also has the service's
+# data, it requires twice the size and 256 MB, so that the data has room to grow.
 test_backup_space() {
   local sizes free needed directory existing shortage kept last=0
   [[ ! -d $1 || -r $1 ]] || { needs_root; return; }
@@ -162,7 +181,8 @@ test_backup_space() {
   if ((free < needed)); then outcome small "$shortage"; else outcome short "$shortage; it fits with keep = $kept"; fi
 }
 
-# Prints the sizes of the archives that have the history of the last one. See backup/history.sh.
+# Prints the sizes of the archives that have the same history as the last argument, which is the newest archive. A restore, or a
+# start without data, begins a new history. Archives from before it are never pruned, so they free no space (backup/history.sh).
 prunable_sizes() {
   local file current
   current=$(history_of "${!#}")

@@ -1,8 +1,15 @@
 # Tests whether the host's own firewall admits ports. A port counts as admitted if any rule could apply to it, whatever its source.
+#
+# From run.sh come `outcome WORD [DETAIL]`, which reports the result, `needs_root`, which reports `unknown`, and `limited`, which
+# runs a command with a timeout. `resolve` (network.sh) prints the IP address of a host name.
 
 # host_firewall ADDRESS PORT...: firewalld COMMAND, firewalld! COMMAND, ufw COMMAND, ufw! COMMAND
 #
-# A port is `2181/tcp` or `31000-32000/tcp`. If a blocked one ends with `!`, so does the outcome. The command opens all blocked ports.
+# Besides `ok` and `unknown`, the outcome is the firewall that blocks ports, and the command that opens them. A port is `2181/tcp`
+# or `31000-32000/tcp`. A final `!` marks a port that the service's peers need. If such a port is blocked, the outcome has the
+# mark too, and is an error on a new node. If ufw admits only SSH, `192.0.2.1 2181/tcp 2888/tcp!` has this result:
+#
+#   ufw! ufw allow 2181/tcp && ufw allow 2888/tcp
 test_host_firewall() {
   local name interface zone rules port verb mark="" command="" undecided=""
   if systemctl is-active --quiet firewalld; then name=firewalld
@@ -48,10 +55,31 @@ firewalld_rules() {
 }
 
 # Whether the rules on standard input admit $1, such as `2181/tcp`. A range counts as admitted if both of its ends are.
-# The first rule that matches decides. The status is 2 if that is a rule of ufw which denies the port to all sources.
+# The first rule that matches decides. $2 is the interface that has the node's address. The status is:
 #
-# $2 is the interface that has the node's address. If there is none, as behind NAT, or if no packet arrives on it, the status is 3
-# wherever a rule for one interface would change the result.
+#   0   admitted
+#   1   no rule admits the port
+#   2   a rule of ufw denies the port to all sources, so a new rule has to be inserted before it
+#   3   a rule for one interface would change the result, and the receiving interface is unknown: $2 is empty (as behind NAT),
+#       `lo` or a dummy interface. Such a rule `is_doubtful`.
+#
+# After BEGIN, each pattern of the awk program handles one kind of line, in this order:
+#
+#   1. any         Removes comments, log prefixes and rate limits, because `limit value="10/m"` resembles a port and a protocol.
+#   2. ufw         `2888/tcp on eth1  ALLOW IN  Anywhere` is skipped if $2 is a different interface. `eth+` is a wildcard.
+#   3. both        `target: ACCEPT`, `Status: inactive` and `Default: allow (incoming)` admit the ports that no rule matches.
+#   4. firewalld   `ports: 2181/tcp 2888/tcp` admits these ports, and `protocols: tcp` admits all.
+#   5. both        Skips a rule for a different protocol: `53/udp`, `-p udp`, `protocol="udp"`. XML's `</rule>` names no protocol.
+#   6. firewalld   A rich rule (`rule ... port port="2888" protocol="tcp" accept`), a service's `<port port="2888" .../>` or a
+#                  direct rule (`-p tcp --dport 2888 -j ACCEPT`). Without a port, the rule admits all ports, unless it is for
+#                  ICMP or for a service, whose ports `firewalld_rules` lists separately.
+#   7. ufw         The ports are the first word of `2888/tcp ALLOW IN ...`, and the second of `192.0.2.1 2888/tcp ALLOW IN ...`.
+#                  `Anywhere`, or an address alone, means all ports. LIMIT admits too. DENY and REJECT count only if they are
+#                  from `Anywhere`, and have no destination address.
+#
+# `apply` takes the ports of a rule, such as `22,2800:2900`, or nothing for all ports. For each end of $1 among them, it puts the
+# status in `found[end]`. A doubtful rule only sets `possible[end, 0]` if it admits, or `possible[end, 1]` if it denies. END then
+# tests for a doubtful rule that says the opposite of the status.
 admits() {
   awk -v port="$1" -v interface="$2" '
     function apply(list) {
