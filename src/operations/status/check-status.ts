@@ -1,4 +1,25 @@
 // Runs the steps of `status` in their order: collect, inspect, probe, explain and judge.
+//
+// Suppose that the kernel has killed z3, one of three ZooKeeper servers. `mesosc status --ssh` passes through these files:
+//
+//     read-hosts.ts       reads each host's files and processes   z3 has no ZooKeeper process
+//     inspect-hosts.ts    compares them with the cluster file     the problem `service-down` on z3: "it isn't running"
+//     probe-hosts.ts      sends the health checks                 z1 leads, and z2 follows
+//     explain-status.ts   reads how each service has ended        "killed by the kernel's OOM killer"
+//     allow-problems.ts   applies the `allow` comments            the problem remains open
+//
+// The result is a `ClusterStatus` (status.ts). print-status.ts prints it, and starts with the verdict from verdict.ts:
+//
+//     degraded: ensemble main is serving, but tolerates no more failures; z3 is down
+//
+//     probe       the requests to one service: its health check, and the queries for its version and settings
+//     collector   the script that copies a host's files and lists its processes (src/runtime/host/collect.sh)
+//     record      the configuration of one service, either desired or running
+//     report      a host's lines about its services' exits and logs, and about earlier runs of mesosc
+//     problem     a diagnostic about a service or the cluster. It is open unless a comment in the cluster file allows it.
+//     diagnosis   the cause of a service's failure, and its remedy
+//     trouble     similar warnings or errors that a service has logged in the last five minutes
+//     excess      a counter, such as the number of queued requests, that has reached its threshold
 import { setTimeout as pause } from "node:timers/promises";
 import type { CheckedCluster, Node } from "../../compiler/model/cluster.ts";
 import type { FileSyntax } from "../../compiler/syntax/syntax.ts";

@@ -276,9 +276,9 @@ export interface DifferenceData {
   readonly node: string;
   /** `gc_delay`, or `release`. */
   readonly name: string;
-  /** The running value; undefined if it isn't set. */
+  /** The running value; undefined if it isn't set. Of a list, only the items that `written` lacks, which may be none (`""`). */
   readonly running: string | undefined;
-  /** The value in the cluster file. */
+  /** The value in the cluster file, in the same form. */
   readonly written: string | undefined;
   /** The origin of `written` if the cluster file doesn't set it: `mesosc's default`. */
   readonly source?: string | undefined;
@@ -306,10 +306,12 @@ const times = { "until-restart": "until it restarts", "after-restart": "after a 
 function describeDifference(difference: Omit<DifferenceData, "service" | "node">): string {
   const { running, written, source } = difference;
   const name = difference.name === "release" ? "version" : difference.name;
+  // The values can't be shown: both are masked secrets, or both are unknown, as for a file that changed after the start.
   if (running === written) return `a different ${name}`;
   const expected = source === undefined ? (written ?? "") : `${written ?? ""} (${source})`;
   if (running === undefined)
     return source === undefined ? `no ${name}; the cluster file has ${expected}` : `no ${name}, instead of ${expected}`;
+  // The running list only lacks items: `attributes without zone:b`.
   if (running === "") return `${name} without ${expected}`;
   if (written === undefined || written === "") return `${name} ${running}, which isn't in the cluster file`;
   return `${name} ${running}, not ${expected}`;

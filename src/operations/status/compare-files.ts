@@ -1,4 +1,7 @@
 // Compares the files that were collected from a host with the files that mesosc generates for its services.
+//
+// A record is the configuration of one service. A library is a script in /etc/mesosc/lib that other scripts source (`isSourced`).
+// Files that the daemon rewrites while it runs (`rewrittenFiles`) are never compared.
 import { fileDigests, serviceFiles } from "../../compiler/emit/service-files.ts";
 import { isSourced } from "../../compiler/generate/library.ts";
 import { servicesOn } from "../../compiler/generate/node-drafts.ts";
@@ -13,9 +16,14 @@ import { stripArtifacts } from "../../readers/hosts/files/encoding.ts";
 import { inlineLibraries } from "../compat/plan/inlined-scripts.ts";
 
 /**
- * The `files` of each service's record: the digest of the generated files if the host has them. If the collection or the host's
- * own comparison is incomplete, the service is omitted and its files are unknown. `overridden` lists the services with drift, or that
- * an unmanaged file overrides.
+ * The `files` field of each service's record, which a plan compares with the digest of the generated files:
+ *
+ *     the host has the generated files    "7d17…_fd15…"   the digest of the service's files, and that of its libraries
+ *     only a library differs              "7d17…_other"   correcting that needs no restart
+ *     zoo.cfg differs                     "other"         `otherFiles`, which equals no digest
+ *
+ * If the collection or the host's own comparison is incomplete, the service is omitted and its files are unknown. `overridden`
+ * lists the services with drift, or that an unmanaged file overrides.
  */
 export function collectedDigests(
   cluster: CheckedCluster,
@@ -51,7 +59,13 @@ export interface DriftedFile {
   readonly isMissing: boolean;
 }
 
-/** Uses the host's own comparison with its last rollout, which also covers modes, secrets, and files that aren't collected. */
+/**
+ * Uses the host's own comparison with its last rollout, which also covers modes, secrets, and files that aren't collected.
+ * `SERVICE.files` lists the deployed paths, without the leading slash. `SERVICE.drift` is the output of `tar --compare`:
+ *
+ *     etc/zookeeper/conf/zoo.cfg: Contents differ                 the file was modified
+ *     tar: etc/zookeeper/conf/zoo.cfg: Warning: Cannot stat: …    the file is missing
+ */
 export function driftedOn(
   cluster: CheckedCluster,
   node: Node,
@@ -65,11 +79,13 @@ export function driftedOn(
     const [deployed, drift = []] = [lines("files"), lines("drift")];
     if (deployed === undefined) return [];
     return serviceFiles(tree, service).flatMap(({ path }) => {
-      // tar escapes other characters.
-      if (rewritten.includes(path) || isBootLink(path) || /[^ -~]|\\/.test(path)) return [];
+      // tar escapes backslashes and everything but printable ASCII, so its lines wouldn't match such a path.
+      const isEscapedByTar = /[^ -~]|\\/.test(path);
+      if (rewritten.includes(path) || isBootLink(path) || isEscapedByTar) return [];
       const name = path.slice(1);
-      // An older playbook removes the guard. Any other file that wasn't deployed may only spell out a default.
-      // Version 0.5 deployed no libraries.
+      // Of the files that the last rollout didn't deploy, only mesosc's own scripts count as missing: an older playbook removes
+      // the start guard. Libraries don't count, because mesosc 0.5 deployed none. Any other file may be unnecessary, because it
+      // only sets an option to its default, such as an agent's actual host name.
       const wasRemoved = isOwnScript(path) && !isSourced({ path }) && !deployed.includes(name);
       const isMissing = wasRemoved || drift.some((line) => line.startsWith(`tar: ${name}: `));
       const isModified = drift.some((line) => line.startsWith(`${name}: `));
@@ -84,7 +100,7 @@ export function uncomparedServices(tree: NodeTree, collected: NodeFiles): readon
   return names.filter((name) => /^failed$/m.test(collected.read(`/mesosc/deployed/${name}.drift`) ?? ""));
 }
 
-/** A file such as the start guard, which no comparison of settings covers. */
+/** A script of mesosc, which no comparison of settings covers. The start guard, for one, prevents a start without data. */
 export function isOwnScript(path: string): boolean {
   return path.startsWith("/etc/mesosc/");
 }

@@ -13,6 +13,13 @@ import { explainByCurrentLog, explainExit } from "./causes/logged-errors.ts";
 /** Older crashes of a healthy service aren't reported. */
 export const recentHours = 24;
 
+/**
+ * For a server that is down, and whose host reports `report zookeeper ended TIME oom`, the result has `crashes: 1` and the
+ * `cause` "the host, or the service's control group, ran out of memory". A healthy service without crashes has a null `cause`.
+ *
+ * `surroundings` has the statuses of the role's other members. `announced` has the periods in which mesosc itself has restarted
+ * or stopped services, which makes some exits expected.
+ */
 export function diagnoseService(
   status: ServiceStatus,
   surroundings: Surroundings,
@@ -20,7 +27,10 @@ export function diagnoseService(
   announced: Announcements,
 ): Diagnosis {
   const evidence = gatherEvidence(status, surroundings, report, announced);
+  // `situation` has the health and the uptime. `facts(KEYWORD)` returns the rest of each line `report SERVICE KEYWORD …`:
+  // `log` is the command that shows the log, and `deployed` is the time of the last rollout that changed the service's files.
   const { situation, facts, logged } = evidence;
+  // `exits` also has requested stops, and starts without a recorded end. `hasExited` is false for both.
   const recentExits = evidence.exits.filter(({ end }) => hasExited(end) && (end.ageSeconds ?? 0) < recentHours * 3600);
   const crashes = recentExits.filter(({ end }) => end.isCrash);
   const exit = situation.isWorking ? crashes.at(-1) : findFatalExit(evidence);
@@ -48,14 +58,19 @@ export function diagnoseService(
 function findFatalExit({ status, situation, exits }: Evidence): Exit | undefined {
   const last = exits.at(-1);
   if (last === undefined || status.probe.state === "down") return last;
+  // A process may be running. The exit then matters only if that process is just the next attempt to start.
   return hasExited(last.end) && isCrashLoop(last.end.ageSeconds, situation) ? last : undefined;
 }
 
 /** Whether mesosc has stopped the service, has removed it, or has never started it. */
 function isOutOfServiceOnPurpose({ status, facts, exits }: Evidence, report: HostReport): boolean {
+  // `stop` is set by `mesosc stop`, and `paused` by a rollout or a restore.
   const wasStopped = status.stop !== undefined || facts("paused").length > 0;
   if (wasStopped) return true;
-  const isAbsent = status.probe.state === "down" && status.next === undefined && facts("deployed").length === 0;
+  // `next` describes the service's next start, so it is undefined if no file on the host starts the service.
+  const startsAtBoot = status.next !== undefined;
+  const isAbsent = status.probe.state === "down" && !startsAtBoot && facts("deployed").length === 0;
+  // A rollout that removes a service leaves a marker, which the host reports as `fact ended SERVICE …`.
   const wasRemoved = report.after("fact", "ended", status.service.desired.name).length > 0;
   const hasNeverRun = exits.length === 0;
   return isAbsent && (wasRemoved || hasNeverRun);
@@ -90,7 +105,9 @@ function explainCrashes(evidence: Evidence, crashes: readonly Exit[], now: numbe
   const last = crashes.at(-1);
   if (last === undefined) return undefined;
   // A restart doesn't remove a cause outside the process: a signal, a lack of memory, or the failure of another service.
-  const canRecur = last.end.kind !== "status" || last.errors.some(isOutOfMemory) || last.byDesign !== undefined;
+  const wasKilled = last.end.kind !== "status";
+  const reactedToOtherService = last.byDesign !== undefined;
+  const canRecur = wasKilled || last.errors.some(isOutOfMemory) || reactedToOtherService;
   // A rollout since the crash may have removed any cause.
   const secondsSinceRollout = now - Number(evidence.facts("deployed")[0]);
   const wasRedeployed = secondsSinceRollout < (last.end.ageSeconds ?? 0);

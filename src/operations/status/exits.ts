@@ -1,4 +1,7 @@
-// Reads how the last runs of a service have ended, and distinguishes crashes from expected exits.
+// Reads how the last processes of a service have ended, and distinguishes crashes from expected exits.
+//
+// Mesos and its frameworks exit by design after an election, or in an outage of ZooKeeper or the masters. The daemon's catalog of
+// log messages marks those exits with `exitsAfter`, which is "election" or "outage".
 import { maskPasswords } from "../../support/plain-passwords.ts";
 import { exitByDesign, type KnownMessage } from "../logs/known-messages.ts";
 import type { HostReport } from "./host-report.ts";
@@ -13,43 +16,52 @@ const signalNames =
   `HUP INT QUIT ILL TRAP ABRT BUS FPE KILL USR1 SEGV USR2 PIPE ALRM TERM STKFLT CHLD CONT STOP TSTP TTIN TTOU URG
   XCPU XFSZ VTALRM PROF WINCH IO PWR SYS`.split(/\s+/);
 
-/** The end of a run, with its evidence. */
+/** The end of a process, with its evidence. */
 export interface Exit {
   readonly end: RunEnd;
   readonly status: number | undefined;
   /** The signal that has killed the process, such as `KILL`. Undefined for a stop, and for the kernel's OOM killer. */
   readonly signal: string | undefined;
-  /** The first errors of the run. */
+  /** The first errors that the process logged. */
   readonly errors: readonly string[];
   /** Set if the daemon has exited by design, which can still be part of a crash loop. */
   readonly byDesign: KnownMessage | undefined;
 }
 
-/** The runs of mesosc, and the names of the services that Mesos and its frameworks depend on. */
+/** What is needed to recognize the exits and errors that mesosc itself has caused. */
 export interface Announcements {
+  /** The periods in which a command such as `mesosc apply` has restarted or stopped services. */
   readonly disruptions: readonly Disruption[];
+  /** The services that Mesos and its frameworks depend on, such as `zookeeper` and `mesos-master`. */
   readonly foundations: readonly string[];
 }
 
 export const isOutOfMemory = (line: string): boolean => line.includes("OutOfMemoryError");
 
-/** Oldest first. */
+/**
+ * Oldest first. `end.isCrash` is false for a stop, for the status 0, and for these expected exits:
+ *
+ * - an exit by design while mesosc disrupts ZooKeeper or the masters, because that causes both elections and outages;
+ * - any other exit by design after an election, unless it is part of a crash loop;
+ * - SIGKILL while mesosc stops this service, under an init system other than systemd.
+ */
 export function exitsOf(status: ServiceStatus, report: HostReport, announced: Announcements): readonly Exit[] {
   const { desired } = status.service;
   const lines = report.after("report", desired.name, "ended");
   const exits = lines.map((line, index) => exitOf(line, lines.length - index, status, report));
-  const isDuringRunOn = (affected: readonly string[], { end }: Exit): boolean => {
+  const isDuringDisruptionOf = (affected: readonly string[], { end }: Exit): boolean => {
     const time = report.now - (end.ageSeconds ?? Number.NaN);
-    const runs = announced.disruptions.filter(({ from, until }) => from <= time && time <= until);
-    return runs.some(({ services }) => services?.some((name) => affected.includes(name)) ?? true);
+    const ongoing = announced.disruptions.filter(({ from, until }) => from <= time && time <= until);
+    // mesosc 0.7 and earlier didn't record `services`, so any service may have been affected.
+    return ongoing.some(({ services }) => services?.some((name) => affected.includes(name)) ?? true);
   };
-  const unannounced = exits.filter((exit) => exit.byDesign && !isDuringRunOn(announced.foundations, exit));
+  const notCausedByMesosc = exits.filter((exit) => exit.byDesign && !isDuringDisruptionOf(announced.foundations, exit));
   const isExpected = (exit: Exit): boolean => {
     // Only systemd records that it has killed a service that didn't stop in time.
     if (exit.byDesign === undefined)
-      return desired.init !== "systemd" && isPlainKill(exit) && isDuringRunOn([desired.name], exit);
-    if (!unannounced.includes(exit)) return true;
-    return exit.byDesign.facts.exitsAfter === "election" && !isInLoop(exit, unannounced);
+      return desired.init !== "systemd" && isPlainKill(exit) && isDuringDisruptionOf([desired.name], exit);
+    if (!notCausedByMesosc.includes(exit)) return true;
+    return exit.byDesign.facts.exitsAfter === "election" && !isInLoop(exit, notCausedByMesosc);
   };
   return exits.map((exit) => (isExpected(exit) ? { ...exit, end: { ...exit.end, isCrash: false } } : exit));
 }
@@ -68,7 +80,11 @@ function isInLoop(exit: Exit, exits: readonly Exit[]): boolean {
   });
 }
 
-/** See `list_ends` and `report_runs` in diagnose.sh. `number` counts from the last end. */
+/**
+ * `line` is a time in seconds since 1970 (0 if unknown) and an event: `1799999880 status 1`, `… signal 9`, `… signal KILL`,
+ * `… oom`, `… stopped` or `… started`. `number` is 1 for the latest line, and selects the log lines of that process in the
+ * report. See `list_ends` and `report_runs` in diagnose.sh.
+ */
 function exitOf(line: string, number: number, { service }: ServiceStatus, report: HostReport): Exit {
   const logged = (keyword: string): readonly string[] =>
     report.after("report", service.desired.name, keyword, String(number)).map((each) => maskPasswords(each));

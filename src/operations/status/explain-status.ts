@@ -10,7 +10,17 @@ import { disruptionsIn, historyIn, unfinishedIn } from "./runs.ts";
 import { servicesOf, type LiveService } from "./service.ts";
 import { isHealthy, withServices, type ClusterStatus, type ServiceStatus } from "./status.ts";
 
-/** `now` is in milliseconds since 1970. */
+/**
+ * Gives each service whose host has sent a report a `diagnosis`. For the line `report zookeeper ended TIME oom`, that has the
+ * cause "the host, or the service's control group, ran out of memory". The status also gets:
+ *
+ *     unreported   why a reachable host has sent no report, by node
+ *     unfinished   the locks and the interrupted runs of mesosc
+ *     membership   each host's `fact …` lines, which list its deployed services and last runs, and can reveal a stale checkout
+ *     history      the recorded runs, with `--history`
+ *
+ * `now` is in milliseconds since 1970.
+ */
 export function explainStatus(
   status: ClusterStatus,
   { reports, unreported, hasHistory }: HostReports,
@@ -18,7 +28,9 @@ export function explainStatus(
 ): ClusterStatus {
   const { cluster, services } = status;
   const entries = historyIn(reports, cluster.name);
-  // `status.services` may be limited to some nodes.
+  // An exit is no crash if mesosc has caused it: Marathon, for example, exits by design while a rollout restarts the masters. The
+  // diagnosis therefore gets the periods of such restarts (`disruptions`), and the services that others depend on
+  // (`foundations`). Those come from the cluster file, because `status.services` may be limited to some nodes.
   const foundations = servicesOf(cluster).flatMap(({ member: { role }, desired }) =>
     role.kind === "ensemble" || role.kind === "masters" ? desired.name : [],
   );
@@ -49,13 +61,16 @@ function withDiagnoses(
     const { node, member } = each.service;
     const report = reports.get(node.name);
     if (report === undefined || !isSelected(each)) return each;
+    // Agents are independent of each other, so the state of one explains nothing about another.
     const peers = member.role.kind === "agents" ? [] : listPeers(each, byRole.get(member.role) ?? []);
+    // One log message can have several causes. Facts such as "no member is the leader" decide between them.
     const observed = observePreconditions(each, peers, reports);
     const surroundings = { peers, observed, isUnregistered: unregistered.has(each.service) };
     return { ...each, diagnosis: diagnoseService(each, surroundings, report, announced) };
   });
 }
 
+/** The role's other members. Omits a server that the cluster file declares, but that the running ensemble doesn't list. */
 function listPeers(status: ServiceStatus, ofRole: readonly ServiceStatus[]): readonly ServiceStatus[] {
   const { nonMembers } = findRunningMembers(status.service.member.role, ofRole);
   return ofRole.filter((other) => other !== status && !nonMembers.includes(other));

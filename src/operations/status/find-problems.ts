@@ -33,25 +33,32 @@ export function roleProblems(
   };
 }
 
+/** The problems that the health check shows, such as `service-down` for a refused connection. Empty for a healthy service. */
 export function healthProblems({ service, probe }: ServiceStatus): readonly Diagnostic[] {
   const { node, desired, endpoint, member } = service;
   const names = { service: desired.name, node: node.name };
   const { state, why, remedy } = probe;
   const at = endpoint === undefined ? undefined : addressOf(endpoint);
+  // `strange` means that a different application responds on the service's port.
   if (state === "down" || state === "strange") return [diagnose(serviceDown, node.span, { ...names, at, why })];
   if (state === "unknown") return [diagnose(statusUnknown, node.span, { ...names, at, why, remedy })];
   const problems: Diagnostic[] = [];
+  // The service has responded, but isn't ready. With `at`, the message would say that it is unavailable at that address.
   if (state === "starting") problems.push(diagnose(serviceDown, node.span, { ...names, at: undefined, why }));
   for (const reason of probe.refused)
     problems.push(diagnose(statusUnknown, member.span, { ...names, why: reason, remedy }));
   return problems;
 }
 
+/** The problems that one service shows on its own, as opposed to `roleProblems`: its health, its TLS mode and its settings. */
 export function ownProblems(status: ServiceStatus): readonly Diagnostic[] {
   const { service, probe } = status;
   const { node, desired, endpoint, member } = service;
   const problems = [...healthProblems(status)];
+  // Unless the service itself has responded, there is nothing to compare.
   if (!isRecognized(probe)) return problems;
+  // `hasOtherTls`: it responded only with TLS although the cluster file has none, or the reverse. `tlsDifference`: it responded
+  // as expected, but differs in whether it accepts the other protocol too.
   const opposite = endpoint?.tls === undefined ? { running: "on", written: "off" } : { running: "off", written: "on" };
   const modes = probe.hasOtherTls ? opposite : status.tlsDifference;
   if (modes !== undefined) {
@@ -62,6 +69,16 @@ export function ownProblems(status: ServiceStatus): readonly Diagnostic[] {
   return [...problems, ...differencesIn(status)];
 }
 
+/**
+ * `changes` compares the running process with the cluster file. `next` does the same for the host's files, which take effect at
+ * the next start. If the cluster file has `tickTime` 2000:
+ *
+ *     process   files
+ *     3000      3000    "zookeeper on z1 runs with tickTime 3000, not 2000 …"
+ *     3000      2000    "until it restarts, zookeeper on z1 runs with tickTime 3000, not 2000 …"
+ *     2000      4000    "after a restart, zookeeper on z1 runs with tickTime 4000, not 2000 …"
+ *     3000      4000    both of the last two messages
+ */
 export function differencesIn({ service, changes, next = changes }: ServiceStatus): readonly Diagnostic[] {
   const found = changes.map((change) => difference(service, change, isIn(next, change) ? undefined : "until-restart"));
   for (const change of next) {
@@ -70,6 +87,7 @@ export function differencesIn({ service, changes, next = changes }: ServiceStatu
   return found;
 }
 
+/** Whether `changes` has the same setting with the same actual value (`before`). */
 function isIn(changes: readonly Change[], change: Change): boolean {
   return changes.some((other) => isSameSetting(other, change) && printed(other.before) === printed(change.before));
 }
@@ -117,6 +135,7 @@ function leaderProblems(role: Role, members: readonly ServiceStatus[]): readonly
 
 /** Whether the role's services report which of them is the leader. */
 export function reportsLeader({ target: { rollout, status } }: Role): boolean {
+  // Either the health check shows it, or one of the other requests (`asks`) has the leader among its facts (`tells`).
   return rollout.health?.leads !== undefined || status.asks.some(({ tells }) => tells.leader !== undefined);
 }
 
@@ -130,7 +149,10 @@ export function leadersOf(role: Role, members: readonly ServiceStatus[]): readon
   // The version has no endpoint that names the leader, or the service runs without elections.
   const isUnreported =
     rollout.health?.leads === undefined && responding.every(({ probe }) => probe.facts.leader === undefined);
+  // With `leaderServes = no`, a ZooKeeper leader leads silently: it responds like a server that is still starting.
   const mayHaveHiddenLeader = isUnreported || members.some(hasUnknownRole) || members.some(mayLeadSilently);
   if (leaders.length > 0) return leaders;
-  return mayHaveHiddenLeader || findRunningMembers(role, members).unlisted > 0 ? undefined : leaders;
+  if (mayHaveHiddenLeader) return undefined;
+  // The leader can also be a running member that the cluster file lacks, and that therefore wasn't probed.
+  return findRunningMembers(role, members).unlisted > 0 ? undefined : leaders;
 }

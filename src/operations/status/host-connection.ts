@@ -1,4 +1,15 @@
 // Sends the requests of a probe from the service's own host, through src/runtime/host/relay.sh.
+//
+// A request is an HTTP path (`/health`), a command (`srvr`), bytes in hexadecimal, or empty, which only tests the connection. The
+// relay writes the response to stdout, and these lines to stderr:
+//
+//     status 0              the exit status of the exchange
+//     connection accepted   or `refused` or `unknown`; only after a failure, and for an empty request
+//     reached 192.0.2.1     the service's IP address
+//     seconds 1             how long the exchange took
+//     problem TEXT          instead of all others, if the request can't be sent
+//
+// A failure with `skipsRest` makes the caller skip its remaining requests to the service.
 import { quoteShell } from "../../compiler/generate/quote/shell.ts";
 import { ifKnown, reveal } from "../../support/secret.ts";
 import {
@@ -44,6 +55,7 @@ export function openHostConnection(service: string, endpoint: Endpoint, relay: R
     state.hasConnected = true;
     state.reached ??= lineOf(output, "reached");
     state.wasChallenged ||= result.status === 401;
+    // Credentials are sent only after a 401 response: the request is repeated with them, and later requests have them too.
     if (result.status !== 401 || isAuthenticated || endpoint.credentials === "") return result;
     isAuthenticated = true;
     return ask(request, limits);
@@ -51,7 +63,12 @@ export function openHostConnection(service: string, endpoint: Endpoint, relay: R
   return Object.assign(state, { ask, close: (): void => undefined });
 }
 
-/** A missing secret is empty, because the host usually has it from the last rollout. */
+/**
+ * The shell code for one request: assignments such as `port=2181`, and then a call. For `srvr`, with limits of 10 s and 1000
+ * bytes, that is `relay '\x73\x72\x76\x72' anonymous 10 1001`. The extra byte reveals a response that is too large.
+ *
+ * A missing secret is passed as an empty string. The relay prefers the secrets that the last rollout has left on the host anyway.
+ */
 export function relayCall(
   service: string,
   { host, port, credentials, tls }: Endpoint,
@@ -88,13 +105,15 @@ async function resultOf(output: RelayOutput, request: string, limits: Limits): P
   if (status === undefined)
     return { why: lineOf(output, "problem") ?? "the probe on its host gave no result", skipsRest: true };
   if (body.length > limits.bytes) return tooLarge(limits);
+  // `openssl` prints this if the server rejects the handshake, which at least proves that a TLS server listens.
   const alert = /^.*(SSL alert number \d+)/.exec(body.toString("latin1", 0, 1000))?.[1];
   if (alert !== undefined)
     return { why: `it rejects the TLS handshake (${alert})`, skipsRest: true, isRejection: true, proves: "tls server" };
   if (body.length > 0 && request.startsWith("/")) return parseHttp(body, limits);
   if (status === timedOut) return { ...silent(limits), received: body };
-  if (body.length > 0 || (request === "" && connection === "accepted"))
-    return { status: 200, body, location: undefined };
+  const hasPassedConnectionTest = request === "" && connection === "accepted";
+  // Protocols other than HTTP have no status, so each success counts as 200.
+  if (body.length > 0 || hasPassedConnectionTest) return { status: 200, body, location: undefined };
   if (connection === "unknown") return { why: "no connection from its own host", skipsRest: true };
   return connection === "refused" ? refused : closed;
 }

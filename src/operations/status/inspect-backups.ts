@@ -1,4 +1,5 @@
 // Checks the scheduled backups of a server, with the listing that the collector took on its host.
+// The collector is the script that copies a host's files. It writes its own observations to the directory /mesosc of that copy.
 import { diagnose, type Diagnostic } from "../../compiler/diagnostics/code.ts";
 import { formatInterval, isOnlyVoter } from "../../compiler/model/backup.ts";
 import { backupFailed, backupOverdue, backupUnknown, backupUnverified, dataCorrupt } from "./codes.ts";
@@ -8,11 +9,12 @@ import { beforeChecks } from "../backup/backup-json.ts";
 import { isOverdue, lastBackup, parseListing, type BackupListing, type UnknownListing } from "../backup/listing.ts";
 import type { ServiceStatus } from "./status.ts";
 
-/** Returns undefined for a copy of the host's files, which has no listings, as it has no processes. */
+/** A service's archives and its last backup run. Undefined if the files are a plain copy, which the collector didn't make. */
 export type CollectedBackups = (service: string) => BackupListing | UnknownListing | undefined;
 
 export function collectedBackups(node: string, files: NodeFiles): CollectedBackups {
   if (!files.isDirectory("/mesosc")) return () => undefined;
+  // The collector writes this file whenever it runs as root, and only root can list the archives.
   if (files.read("/mesosc/bundles") === undefined)
     return () => ({ unknown: "the collector didn't run as root (use --sudo), or is from an older version of mesosc" });
   // The closure keeps only the listings, so the host's other files can be freed.
@@ -24,7 +26,10 @@ export function collectedBackups(node: string, files: NodeFiles): CollectedBacku
   return (service) => listings.get(service) ?? { unknown: "the host has no backup script" };
 }
 
-/** A later archive supersedes a failure that only an outage has caused. Other causes, such as `after`, can affect the schedule alone. */
+/**
+ * The failure of the last scheduled backup. If the server was only unavailable, a later archive, such as a manual one, ends it.
+ * Any other failure remains, because it may affect only the scheduled runs: the user's `after` command can fail, for example.
+ */
 function currentFailure(
   listing: BackupListing,
   node: string,
@@ -48,6 +53,8 @@ export function* backupProblems({ service, backups, hasLoggedCorruption }: Servi
     return;
   }
   const last = lastBackup(backups);
+  // If the server's own log shows the corruption, inspect-hosts.ts already reports `data-corrupt`. `beforeChecks` is the
+  // `loadProblem` of an archive whose script never checked whether ZooKeeper can load it, so no check has failed.
   if (backups.corruption !== undefined && !hasLoggedCorruption)
     yield diagnose(dataCorrupt, span, { ...names, why: backups.corruption, isOnlyVoter: isOnlyVoter(member) });
   else if (last?.loadProblem && last.loadProblem !== beforeChecks)

@@ -1,4 +1,8 @@
 // Compares the files of hosts with the cluster file, as `probeCluster` does for running services.
+//
+// A record is the configuration of one service. The hosts' files yield two: `record` is what the process runs with, and `next` is
+// what it would run with after a restart. If z1 runs with `tickTime=3000`, and the cluster file has 2000, the result has that
+// entry in the `changes` of z1's service, and the problem `service-differs`.
 import { diagnose, type Diagnostic } from "../../compiler/diagnostics/code.ts";
 import { groupBy } from "../../support/group-by.ts";
 import { backupOf, isOnlyVoter } from "../../compiler/model/backup.ts";
@@ -62,7 +66,10 @@ export function inspectHosts(
   return { cluster, services, problems, agents: undefined, from: "files" };
 }
 
-/** A problem counts for the bundle's service, or else for the first service of the node. */
+/**
+ * A bundle is a set of files that belongs to the node instead of a daemon, such as the backup script and its timer. A problem
+ * counts for the bundle's service, or else for the first service of the node.
+ */
 function* bundleProblems(
   cluster: Cluster,
   hosts: CollectedHosts["hosts"],
@@ -106,6 +113,8 @@ function inspectService(service: LiveService, files: HostFiles, hostName: HostNa
     compareServices(record, desired, target, hostName).changes;
 
   const running = recordIn(files.running);
+  // The host lacks the service, or wasn't collected. The status needs a record, so the desired one stands in, but its version
+  // (`release`) must not be shown as the running one. `problemsOf` or `uncollected` reports the absence.
   if (running === undefined) return { service, probe, record: desired, notKnown: ["release"], changes: [] };
   const starting = recordIn(files.starting);
   const unknown = [desired, running].flatMap((record) => listUnknownSettings(record, target));
@@ -173,6 +182,7 @@ function* problemsOf(status: ServiceStatus, host: CollectedHost): Iterable<Diagn
   } else if (status.stop !== undefined) {
     yield diagnose(serviceDown, member.span, { ...names, at: undefined, why: describeStop(status.stop) });
   } else if (status.probe.state === "down") {
+    // The start guard is a generated script that keeps a service from starting if its data is missing.
     const refusal = host.refusals.get(desired.name);
     const why =
       refusal === undefined ? "it isn't running" : `it isn't running, and its start guard refuses: ${refusal}`;
@@ -182,11 +192,14 @@ function* problemsOf(status: ServiceStatus, host: CollectedHost): Iterable<Diagn
     const why = "its log shows that it can't load the data";
     yield diagnose(dataCorrupt, member.span, { ...names, why, isOnlyVoter: isOnlyVoter(member), isDown: true });
   }
+  // A predecessor runs the daemon instead of the generated service: a unit with a different name, or a supervisor, for example.
   const { predecessor } = status.record;
   if (predecessor !== undefined)
     yield diagnose(serviceUnmanaged, member.span, { ...names, predecessor: describePredecessor(predecessor) });
-  const isUnlisted = status.record.init === "sysv" && host.unlisted.includes(desired.name);
-  if (status.next === undefined || isUnlisted) yield diagnose(serviceDisabled, member.span, names);
+  // A host that boots from insserv's list, /etc/init.d/.depend.start, skips the SysV scripts that aren't in it.
+  const isSkippedAtBoot = status.record.init === "sysv" && host.unlisted.includes(desired.name);
+  // Without `next`, no file on the host starts the service.
+  if (status.next === undefined || isSkippedAtBoot) yield diagnose(serviceDisabled, member.span, names);
   yield* differencesIn(status);
   for (const { service, path } of host.outdated) {
     if (service !== desired.name) continue;
@@ -194,6 +207,7 @@ function* problemsOf(status: ServiceStatus, host: CollectedHost): Iterable<Diagn
     const unknown = { running: undefined, written: undefined };
     yield diagnose(serviceDiffers, member.span, { ...names, name: path, ...unknown, when: "until-restart" });
   }
+  // These files take precedence over the generated ones, as a systemd drop-in that sets `LimitNOFILE` does.
   for (const { service, path, names: sets } of host.winning) {
     if (service === desired.name) yield diagnose(fileOverrides, member.span, { ...names, path, names: sets });
   }
@@ -201,7 +215,7 @@ function* problemsOf(status: ServiceStatus, host: CollectedHost): Iterable<Diagn
   if (status.stop === undefined) yield* backupProblems(status);
 }
 
-/** A difference in the settings explains a difference in the files, and may have an `allow` comment. */
+/** The files that have changed since the last rollout. */
 function* fileProblems(
   { service: { node, desired, member }, next }: ServiceStatus,
   host: CollectedHost,
@@ -210,8 +224,11 @@ function* fileProblems(
     const why = `tar couldn't compare its files with /var/lib/mesosc/${desired.name}.tar, the record of the last rollout`;
     yield diagnose(statusUnknown, member.span, { service: desired.name, node: node.name, why });
   }
+  // If a setting in the files differs, or the service is disabled (no `next`), that is reported already, and may have an `allow`
+  // comment. It explains the drift of any file except mesosc's own scripts in /etc/mesosc, such as the start guard.
+  const isExplained = next === undefined || next.length > 0;
   for (const { service, path, isMissing } of host.drifted) {
-    if (service !== desired.name || (next?.length !== 0 && !isOwnScript(path))) continue;
+    if (service !== desired.name || (isExplained && !isOwnScript(path))) continue;
     const problem = `${path} ${isMissing ? "is missing" : "was modified"}`;
     yield diagnose(fileDiffers, member.span, { service, node: node.name, problem });
   }

@@ -1,4 +1,12 @@
 // Finds the trouble that a service has logged: groups its recent warnings and errors, and looks the largest groups up.
+//
+// If a healthy server has logged "Too many connections from … - max is 60" 19 times in the last minute, `troubleOf` returns that
+// line, its count, and a cause that names `maxClientCnxns`. The cause comes from the daemon's catalog of messages, with these
+// marks:
+//
+//     inconclusive   the message is routine, and is never named as a cause
+//     alsoAfter      a "probe" of mesosc, or a normal "election", also causes the message
+//     general        the message leaves the reason to another one, as "Cannot open channel to …" does
 import { groupBy } from "../../support/group-by.ts";
 import { maskPasswords } from "../../support/plain-passwords.ts";
 import {
@@ -42,7 +50,7 @@ interface Group {
   readonly entries: readonly [LogEntry, ...LogEntry[]];
   readonly last: LogEntry;
   readonly known: KnownMessage | undefined;
-  /** Whether a healthy cluster also logs it, with another exception or none. */
+  /** Whether a healthy cluster logs the message too. The exception below it can still show a cause, which is then `known`. */
   readonly isRoutine: boolean;
   /** Whether a probe or an election may have caused it. */
   readonly isOccasional: boolean;
@@ -60,9 +68,10 @@ export function troubleOf(
 ): Trouble | undefined {
   const facts = (keyword: string): readonly string[] => report.after("report", desired.name, keyword);
   const started = report.now - (situation.uptimeSeconds ?? Infinity);
-  // The restarts of a run make the other services complain, and a run ends with a health check.
+  // A healthy service's errors during a rollout or a restart by mesosc don't count: restarts make the other services log errors.
   const isAnnounced = ({ time }: LogEntry): boolean =>
     disruptions.some(({ from, ended }) => from <= time && time <= ended);
+  // `recent` has the log lines. `written` is the time of the log's last write, from which their time zone is inferred.
   const entries = entriesIn(facts("recent"), Number(facts("written")[0]))
     .filter(({ time }) => time >= Math.max(started - 1, report.now - recentSeconds))
     .filter((entry) => !situation.isWorking || !isAnnounced(entry));
@@ -77,14 +86,13 @@ export function troubleOf(
       });
       const messages = messagesIn(last.lines, member.role.target);
       const isRoutine = messages.some(({ inconclusive }) => inconclusive);
-      const isOccasional = messages.some(
-        ({ alsoAfter }) => alsoAfter === "probe" || (alsoAfter && situation.isWorking),
-      );
-      const minEntries = isOccasional
-        ? frequentRepetitions
-        : messages.some(({ alsoAfter }) => alsoAfter)
-          ? repetitions
-          : 1;
+      const followsProbes = messages.some(({ alsoAfter }) => alsoAfter === "probe");
+      const followsElections = messages.some(({ alsoAfter }) => alsoAfter === "election");
+      // An election that has left the service unhealthy wasn't a normal one, so fewer of its messages suffice.
+      const isOccasional = followsProbes || (followsElections && situation.isWorking);
+      let minEntries = 1;
+      if (isOccasional) minEntries = frequentRepetitions;
+      else if (followsElections) minEntries = repetitions;
       const isPast = !isStillLogged(own, report.now, situation);
       return { entries: own, last, known, isRoutine, isOccasional, minEntries, isPast };
     })
@@ -95,6 +103,7 @@ export function troubleOf(
   return top && { known: top.known, logged: describeGroup(top, report.now) };
 }
 
+/** Whether a group is worth reporting although the service is healthy. `started` is the time at which its process started. */
 function troublesWorkingService(
   { entries, last, known, isRoutine }: Group,
   started: number,
@@ -103,7 +112,9 @@ function troublesWorkingService(
   const isRepeated = entries.length >= repetitions;
   // Mesos warns of everyday events, such as a declined offer that has expired.
   if (known === undefined) return isRepeated && (last.isError || !last.isGlog) && last.time > started + startupSeconds;
+  // A vague message, such as a failed connection, is probably just the consequence of the peer's failure.
   if (known.facts.general === true && situation.hasFailingPeer) return false;
+  // One routine entry can explain a peer's failure: only the leader logs why it has dropped a follower that can't join.
   if (isRepeated || (isRoutine && situation.hasStrugglingPeer)) return true;
   return !isRoutine && (last.isError || last.time > started + startupSeconds);
 }

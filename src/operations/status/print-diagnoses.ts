@@ -1,4 +1,13 @@
 // Prints what the hosts' reports add to the status: why services have failed, what to do, and the recorded runs.
+//
+// A service's diagnosis has two independent parts, each of which can become a paragraph:
+//
+// - Its failure or last crash. `cause` is null if there is nothing to explain, and "unknown" if no explanation was found. `ended`
+//   is how the process ended, `error` is its first error, and `isPast` means that the service has recovered.
+// - `logged`, a warning or error of the last five minutes, with its own `cause`. `logged.isPast` means that it is no longer
+//   logged.
+//
+// `log` is the command that shows the whole log.
 import type { Palette } from "../../compiler/diagnostics/palette.ts";
 import { visible } from "../../compiler/diagnostics/visible.ts";
 import { pluralize } from "../../compiler/diagnostics/wording.ts";
@@ -38,7 +47,15 @@ interface Paragraph {
   readonly rows: Rows;
 }
 
-/** A paragraph for each cause, with the details of the first service that has it. */
+/**
+ * A paragraph for each cause, with the details of the first service that has it:
+ *
+ *     zookeeper on z3:
+ *       ended   2m ago, exited with status 1
+ *       cause   unknown
+ *       remedy  Read its log.
+ *       log     on z3: journalctl -u zookeeper
+ */
 export function diagnosisParagraphs(
   services: readonly ServiceStatus[],
   time: "present" | "past",
@@ -72,7 +89,9 @@ function paragraphsOf(status: ServiceStatus): readonly Paragraph[] {
     const key = [cause, remedy, ended?.how, cause === "unknown" ? withoutNumbers(error) : ""].join("\n");
     found.push({ status, kind: kindOf(diagnosis, isFailing), key, rows: failureRows(diagnosis, isFailing, log) });
   }
-  if (logged !== undefined && (cause === null || !isFailing || logged.isPast)) {
+  // What a service logs while it is failing gets no second paragraph: it is the failure's evidence, or only a symptom.
+  const belongsToFailure = cause !== null && isFailing && logged?.isPast === false;
+  if (logged !== undefined && !belongsToFailure) {
     const key = logged.cause === "unknown" ? withoutNumbers(logged.line) : logged.cause;
     const rows = { ...loggedRows(logged), cause: logged.cause, remedy: logged.remedy && `${logged.remedy}.`, log };
     found.push({ status, kind: logged.isPast ? "quiet" : "logging", key, rows });
@@ -95,14 +114,19 @@ function failureRows(diagnosis: Diagnosis, isFailing: boolean, log: string): Row
   const age = ended?.ageSeconds ?? undefined;
   const when = age === undefined ? "" : `${formatAgo(age)}, `;
   const count = crashes > 1 ? `; ${pluralize(crashes, "crash", "crashes")} in ${recentHours} hours` : "";
+  // The logged entries replace `error` as the evidence for `cause`, unless they point to a different cause. They come from the
+  // running process, so they are no evidence for the way that an earlier one has ended.
+  const isFailingWithoutExit = isFailing && ended === null;
   const isEvidence =
-    isFailing && logged?.isPast === false && ended === null && (logged.cause === cause || logged.cause === "unknown");
+    isFailingWithoutExit && logged?.isPast === false && (logged.cause === cause || logged.cause === "unknown");
+  // After a stop, or while the service only waits for others, there is nothing to look for in its log.
+  const isLogUseful = ended?.isCrash === true || remedy !== null;
   return {
     ended: ended && when + ended.how + count,
     ...(isEvidence ? loggedRows(logged) : { error }),
     cause,
     remedy: remedy && `${remedy}.`,
-    log: ended?.isCrash === true || remedy !== null ? log : null,
+    log: isLogUseful ? log : null,
   };
 }
 

@@ -1,4 +1,16 @@
 // Prints the status of a cluster as text: the verdict, a row for each role, and the problems of each host.
+//
+//     degraded: ensemble main is serving, but tolerates no more failures; z3 is down
+//
+//     z[1..3]  zookeeper  3.8.0  leader z1  1 down
+//
+//     z3  zookeeper  it isn't running  cluster.mesos:3
+//
+//     1 of 3 services down
+//
+// `status.from` is the source: "programs" for probes of the running services, "files" for the hosts' files (`--from`), or "both"
+// (`--ssh`), which adds causes and remedies before the last line. A problem is open unless a comment allows it. An excess is a
+// problem about a counter that has reached its threshold, such as a backlog of requests. Excesses get paragraphs of their own.
 import { listUnknownSettings } from "../../readers/records/compare-settings.ts";
 import { describeNotCompared } from "../plan/changes/hidden-values.ts";
 import { groupBy } from "../../support/group-by.ts";
@@ -46,7 +58,7 @@ export function printStatus(status: ClusterStatus, palette: Palette, layout: Lay
       width,
     ),
     ...printExcesses(status, "present", palette, width),
-    ...(open.length > 0 && isBlank(status)
+    ...(open.length > 0 && areAllDisabled(status)
       ? [wrap(status.isStale === true ? updateFirst : applyFirst)]
       : explanations(status, palette, width)),
     ...(status.unfinished ?? []).map(({ message }) => wrap(visible(message))),
@@ -64,7 +76,9 @@ const applyFirst = "None of these services is enabled. If they are new, run `mes
 
 const updateFirst = "For advice on these problems, update this checkout, and run `mesosc status --ssh` again.";
 
-function isBlank({ from, services }: ClusterStatus): boolean {
+/** Whether the hosts look as they do before the first rollout. Only their files can show that. */
+function areAllDisabled({ from, services }: ClusterStatus): boolean {
+  // The service is down, no file starts it (`next`), `mesosc stop` hasn't stopped it, and its host's files were collected.
   const isDisabled = ({ probe, next, stop, collectionFailure }: ServiceStatus): boolean =>
     probe.state === "down" && (next ?? stop ?? collectionFailure) === undefined;
   return from !== "programs" && services.length > 0 && services.every(isDisabled);
@@ -80,7 +94,8 @@ function explanations(status: ClusterStatus, palette: Palette, width: number): r
       ? [wrap("To see why a service is unhealthy, or who has stopped it, run `mesosc status --ssh`.")]
       : [];
   }
-  // A comment can allow that a service is down.
+  // An unhealthy service is omitted if comments allow all its problems. A healthy one stays: it may be crashing or logging
+  // errors.
   const shown = status.services
     .filter((each) => failing.has(each) || isHealthy(each) === true)
     .toSorted((left, right) => causalRank(left) - causalRank(right));
@@ -123,6 +138,8 @@ function printRoles(status: ClusterStatus, palette: Palette, width: number): str
       .map((text, index) => [...names.map((name) => (index === 0 ? name : "")), text]),
   );
   const lines = aligned.every((line) => line.length <= width) ? aligned : wrapTable(stacked, width);
+  // Two kinds of conditions aren't colored as errors: `in sync …`, unless `; errors are being logged …` follows, and
+  // `1 unknown, allowed`. `conditionOfRole` in summarize.ts writes them.
   const faults = rows.map(({ condition }) => condition).filter((each) => !/^in sync[^;]*$|, allowed$/.test(each));
   const paint = (line: string): string => {
     const fault = faults.find((each) => line.endsWith(`  ${each}`));

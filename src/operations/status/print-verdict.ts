@@ -51,6 +51,8 @@ export function headline(verdict: Verdict, status: ClusterStatus): string {
       (each) => !isHealthy(each) || hasStalledWrite(each) || logsErrors(each) || keepsCrashing(each),
     ) === true;
   const open = openProblems(status);
+  // Counters at their thresholds, such as `backlog of requests on z1`. A "past" one may no longer apply, so it comes last, and
+  // never serves as the reason for the level.
   const ofCounters = listCounterClauses(open, "present");
   const needsReason = (level === "warning" || level === "degraded") && !namesReason && ofCounters.length === 0;
   const reasons = needsReason ? summaryClauses(status).slice(0, 1) : ofCounters;
@@ -62,6 +64,7 @@ function isUnchecked({ serving }: Verdict, { from }: ClusterStatus): boolean {
   return from === "files" && serving === null;
 }
 
+/** `isPartial` means that `--node` has left out an entire ensemble, or all masters. */
 function clusterSentence(verdict: Verdict, { cluster, services }: ClusterStatus): string {
   const { roles, serving, isPartial } = verdict;
   const subject = `cluster ${cluster.name}`;
@@ -75,6 +78,7 @@ function clusterSentence(verdict: Verdict, { cluster, services }: ClusterStatus)
     const isWhole = roles.every((each) => !hasQuorum(each.role) || failedIn(each).length === 0);
     return `${subject} is serving, ${toleranceClause(verdict, { isWhole, isPlural: false })}`;
   }
+  // The only fault that leaves `serving` unknown is a leader with too few healthy members for a quorum.
   const doubtful = roles.find(({ fault }) => fault !== undefined);
   if (doubtful !== undefined) return `${subject} may not be serving, because ${faultClause(doubtful)}`;
   if (!isPartial && roles.some(({ role }) => hasQuorum(role))) return `${subject} is not known to be serving`;
@@ -89,6 +93,7 @@ function subjectOf({ kind, name }: Role): string {
 function roleSentence(verdict: RoleVerdict, status: ClusterStatus): string {
   const { role, services, running } = verdict;
   const isAbsent = services.length === role.members.length && services.every(({ probe }) => probe.state === "down");
+  // `isLocated` is false if no member responds or is known to be deployed, so the role may have moved to other hosts.
   if (isAbsent && hasQuorum(role) && !running.isLocated) {
     const subject = `${subjectOf(role)} ${role.kind === "masters" ? "are" : "is"}`;
     return `${subject} not running on the hosts in the cluster file (${namesOf(services)})`;
@@ -122,7 +127,8 @@ function stateClause(verdict: RoleVerdict): string {
   const isWhole = failedIn(verdict).length === 0;
   if (serving === true) return `${subject} serving, ${toleranceClause(verdict, { isWhole, isPlural })}`;
   const wereAllChecked = services.length === role.members.length && running.unlisted === 0;
-  // The members that don't respond may have a quorum on the other side of a partition.
+  // A server that is `starting` has found no quorum. That suggests an outage, unless members went unchecked. It is no proof,
+  // hence "probably": the members that don't respond may have a quorum on the other side of a partition.
   const isWaiting = wereAllChecked && services.some(({ probe }) => probe.state === "starting" && !probe.isStandalone);
   return isWaiting && role.kind === "ensemble" ? `${subject} probably down` : `${subject} not known to be serving`;
 }
@@ -153,6 +159,7 @@ function toleranceClause(
   return `and ${verb} ${atLeast < atMost ? "at least " : ""}${pluralize(atLeast, failure)}`;
 }
 
+/** The voters that have failed. A server whose transaction log is stalled looks healthy, but can't acknowledge a write. */
 function failedIn({ services, running }: RoleVerdict): readonly ServiceStatus[] {
   return services.filter((each) => (isHealthy(each) === false || each.isLogStalled) && hasVote(each, running));
 }
@@ -181,7 +188,8 @@ function memberClauses(verdict: RoleVerdict, { from }: ClusterStatus): readonly 
   const notReady = isCauseKnown ? [] : failed.filter((each) => !down.includes(each) && !standalone.includes(each));
   const unknown = from === "files" ? [] : services.filter((each) => isHealthy(each) === undefined);
   const unselected = role.members.length - verdict.services.length;
-  // The number of masters is only inferred.
+  // `unlisted` counts the running members that the cluster file lacks. ZooKeeper lists its servers, but the number of masters is
+  // only estimated from their quorum, so it isn't printed.
   const unlisted = role.kind === "ensemble" ? running.unlisted : 0;
   return [
     ...clause(standalone, "runs standalone", "run standalone"),

@@ -16,7 +16,13 @@ import { withSilentLeaders } from "./silent-leader.ts";
 import { withServices, type ClusterStatus, type Problem, type ServiceStatus } from "./status.ts";
 import { withUnreachedHosts, type Unreached } from "./unreached-hosts.ts";
 
-/** `relays` omits the hosts that couldn't be collected. Stopped services are already reported. */
+/**
+ * `inspected` comes from the files alone, so the health of its running services is unknown. The result has their health, such as
+ * `{ state: "working", leads: true }`, and `from: "both"`, which stands for files and probes.
+ *
+ * A relay runs a request on its host over SSH. `relays` omits the hosts that couldn't be collected. `unreached` names those that
+ * SSH didn't reach: their peers are asked about them, or else they are probed from here, unless they are behind a jump host.
+ */
 export async function probeHosts(
   inspected: ClusterStatus,
   relays: ReadonlyMap<Node, Relay>,
@@ -25,16 +31,20 @@ export async function probeHosts(
 ): Promise<ClusterStatus> {
   const slots = new Slots(maxConcurrency);
   const probe = (service: LiveService): Promise<ProbeResult> => {
-    // The files have all settings.
-    const asks = service.member.role.target.status.asks.filter(({ tells }) => Object.keys(tells).join() !== "options");
-    return slots.run(() => probeService(service, milliseconds, asks));
+    // Each query lists in `tells` the facts that it yields. One that only yields `options` is skipped, since the files have
+    // those.
+    const { asks } = service.member.role.target.status;
+    const queries = asks.filter(({ tells }) => Object.keys(tells).join() !== "options");
+    return slots.run(() => probeService(service, milliseconds, queries));
   };
   const probeOnHost = async (status: ServiceStatus): Promise<ServiceStatus> => {
     const { node, desired, endpoint } = status.service;
     const relay = relays.get(node);
+    // A service without a port has no `endpoint`. A stopped service is already reported.
     if (relay === undefined || endpoint === undefined || status.probe.state === "down") return status;
     const service: LiveService = {
       ...status.service,
+      // The relay authenticates with the service's own certificate on the host.
       clientCertificates: [],
       connectOnHost: (at) => openHostConnection(desired.name, at, relay),
     };
@@ -42,12 +52,15 @@ export async function probeHosts(
   };
   const onHosts = await Promise.all(inspected.services.map(probeOnHost));
   const probed = await withUnreachedHosts(onHosts, unreached, relays, probe, milliseconds);
+  // Some leaders don't report that they lead. ZooKeeper's with `leaderServes = no` is inferred from the other servers, and a
+  // framework's from its registration with the masters.
   const services = withRegisteredLeaders(withSilentLeaders(probed));
 
   const problems: Problem[] = [];
   for (const status of services) {
     if (status.collectionFailure !== undefined) problems.push({ status, diagnostic: uncollected(status) });
     else if (status.service.connectOnHost !== undefined) {
+      // `changes` now has at most the version. Without `next`, the differences in the files aren't reported a second time.
       const found = [...healthProblems(status), ...differencesIn({ ...status, next: undefined })];
       problems.push(...found.map((diagnostic) => ({ status, diagnostic })));
     }
@@ -59,9 +72,14 @@ export async function probeHosts(
   return { cluster, from: "both", services, problems, agents };
 }
 
-/** No package or JAR file shows the version of a container. `changes` omits those in the files, which are reported already. */
+/**
+ * Takes the version (`release`) from the probe if the files don't show it, as for a container, which has no package or JAR file.
+ * The result's `changes` has only a difference in that version, such as 3.9.2 instead of 3.9.3. The differences in the files are
+ * dropped, because `inspected.problems` has them already.
+ */
 function withReportedVersion(status: ServiceStatus): ServiceStatus {
   const { service, probe } = status;
+  // Without reported options, this record is the desired one with the reported version, so nothing else can differ.
   const reported = buildRunningRecord(service, { ...probe, options: [] });
   if (!status.notKnown.includes("release") || reported.notKnown.includes("release")) return { ...status, changes: [] };
   const { changes } = compareServices(reported.record, service.desired, service.member.role.target, (host) => host);

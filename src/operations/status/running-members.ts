@@ -1,4 +1,8 @@
 // Determines the members that a role runs with. They differ from the cluster file's in a stale checkout, or after an aborted change.
+//
+// If the cluster file declares z[1..5], but z4 and z5 are down, and the healthy servers list only z[1..3], the configurations
+// have three seats, and z4 and z5 are `nonMembers`. In the reverse case, they have five seats, and `unlisted` is 2.
+// A witness is a service whose own settings (its `record`) are trusted to show the members.
 import { normalHost } from "../../compiler/checks/inherited/compare-with-base.ts";
 import type { Ensemble, EnsembleServer, Masters, Member, Role } from "../../compiler/model/cluster.ts";
 import { derivationOf } from "../../compiler/model/clients/zk-uses.ts";
@@ -11,7 +15,7 @@ import { faultToleranceOf, toleratedAmong, toleratedByVotes } from "./fault-tole
 import { isAt } from "./service.ts";
 import { isHealthy, isResponding, type ServiceStatus } from "./status.ts";
 
-/** A place in the running configuration. */
+/** One member in the running configuration, such as a `server.N` line of ZooKeeper. */
 export interface Seat {
   readonly id: number | undefined;
   /** Undefined if the cluster file lacks it, so that it wasn't checked. */
@@ -31,7 +35,7 @@ export interface RunningMembers {
   readonly configurations: readonly Configuration[];
   /** False if nothing shows that the role is still on the hosts of the cluster file. */
   readonly isLocated: boolean;
-  /** The services of the cluster file that no configuration has. */
+  /** The services of the cluster file that no configuration has, and whose failure is thus no loss. Never a healthy one. */
   readonly nonMembers: readonly ServiceStatus[];
   /** The number of members that the cluster file lacks. */
   readonly unlisted: number;
@@ -50,17 +54,22 @@ export function findRunningMembers(role: Role, services: readonly ServiceStatus[
   return {
     configurations,
     isLocated: witnesses.length > 0,
+    // `isHealthy` is undefined if the health is unknown, as after a timeout.
     nonMembers: services.filter((each) => !seated.has(each.service.member) && isHealthy(each) !== true),
     unlisted: Math.max(...configurations.map(({ seats }) => seats.filter(({ member }) => !member).length)),
   };
 }
 
-/** A standalone server may be all that a membership change has left of the ensemble. */
+/**
+ * Whether the service shows that the role is on this host, although the service may be unhealthy. A standalone server doesn't: a
+ * membership change may have left it behind, while the ensemble runs elsewhere.
+ */
 function isOnItsHost(status: ServiceStatus): boolean {
   const { probe } = status;
   return probe.isStandalone !== true && (isResponding(status) || probe.state === "starting" || isDeployed(status));
 }
 
+/** Whether the host's files start the service (they then yield `next`), or show that `mesosc stop` has stopped it. */
 function isDeployed({ next, stop }: ServiceStatus): boolean {
   return next !== undefined || stop !== undefined;
 }
@@ -94,6 +103,7 @@ function readServerList(
   { record, notKnown }: ServiceStatus,
   services: readonly ServiceStatus[],
 ): Configuration | undefined {
+  // For the options in `notKnown`, which the server didn't report, the record only repeats the cluster file.
   const options = Object.entries(record.options).filter(([name]) => !notKnown.includes(name));
   const lines = options.flatMap(([name, address]) =>
     hasServerId(name) && isAddress(address) ? { id: parseServerId(name), address } : [],
@@ -138,14 +148,18 @@ function inferMasters(
   const size = isAsDeclared ? masters.members.length : 2 * quorum - 1;
   const isLedFromOutside = hasUnlistedLeader(masters, witness, services);
 
-  // Without its files, a master that is down counts as a former member only if the others show that the members differ.
+  // A master that is down may be a former member. If its host's files were collected, they decide. Otherwise, it is a former
+  // member only if the masters are complete without it, or if their leader isn't in the cluster file.
   const mayBeReplaced = services.filter(isHealthy).length >= size || isLedFromOutside;
-  const isFormer = (status: ServiceStatus): boolean =>
-    status.probe.state === "down" && (status.drifted === undefined ? mayBeReplaced : !isDeployed(status));
+  const isFormer = (status: ServiceStatus): boolean => {
+    const hasCollectedFiles = status.drifted !== undefined;
+    return status.probe.state === "down" && (hasCollectedFiles ? !isDeployed(status) : mayBeReplaced);
+  };
   const former = new Set(services.filter(isFormer).map(({ service }) => service.member));
   const listed = masters.members.filter((member) => !former.has(member)).map(seatMember);
   const unlisted = Math.max(size - listed.length, Number(isLedFromOutside));
   const others = Array.from({ length: unlisted }, () => ({ id: undefined, member: undefined, isVoter: true }));
+  // The two differ only if the cluster file sets its own `quorum`. One below the majority doesn't count as more fault tolerance.
   const needed = Math.max(quorum, majority(size));
   return { seats: [...listed, ...others], countTolerated: (voters) => voters.length - needed };
 }

@@ -157,7 +157,7 @@ export interface Problem {
 
 export interface ClusterStatus {
   readonly cluster: Cluster;
-  /** The source of the status: probes of the running services, the files of their hosts, or both. */
+  /** `programs`: probes of the running services. `files`: the files of their hosts (`--from`). `both`: `--ssh`. */
   readonly from: "programs" | "files" | "both";
   /** In the order of the nodes. */
   readonly services: readonly ServiceStatus[];

@@ -1,4 +1,7 @@
 // Counts the services of a role, or of the cluster, by their condition.
+//
+// A problem is open unless a comment in the cluster file allows it. An advisory is a problem that doesn't affect the exit code:
+// either a certificate that expires soon or can't be read, or a warning about a counter, such as a nearly full heap.
 import { describe } from "../../compiler/diagnostics/describe.ts";
 import { visible } from "../../compiler/diagnostics/visible.ts";
 import { pluralize } from "../../compiler/diagnostics/wording.ts";
@@ -48,6 +51,7 @@ function reportsSettings({ service, probe }: ServiceStatus): boolean {
 
 function inSync(services: readonly ServiceStatus[], from: ClusterStatus["from"]): string {
   const gaps: string[] = [];
+  // `programs` means that the services were only probed, so the settings that they don't report weren't read from files either.
   if (from === "programs" && !services.every(reportsSettings)) gaps.push("not all settings reported");
   const { length } = services.filter((status) => isHealthy(status) === undefined);
   if (length > 0) gaps.push(length === services.length ? "health not checked" : `health of ${length} not checked`);
@@ -140,15 +144,20 @@ function countProblems(status: ClusterStatus): string {
   return parts.join(", ");
 }
 
+/** The start of the last line of `status`: `1 of 3 services down`, or `all 3 services are in sync`. */
 export function summarySentence(status: ClusterStatus): string {
   const { services, from } = status;
   const all = pluralize(services.length, "service");
   return countProblems(status) || `${services.length === 1 ? `${all} is` : `all ${all} are`} ${inSync(services, from)}`;
 }
 
-/** The findings that don't affect the exit code. */
+/**
+ * The findings that don't affect the exit code, such as `errors are being logged on z1`. A counter's clause looks like
+ * `nearly full heap on z1`, and a "past" one ends with `, possibly in the past`.
+ */
 export function summaryNotes(status: ClusterStatus): readonly string[] {
   const advisories = openProblems(status).filter(isAdvisory);
+  // `readExcess` is defined for the advisories about counters, and all others are about certificates.
   const warnings = advisories.filter((each) => readExcess(each) === undefined).length;
   const crashing = status.services.filter(keepsCrashing).length;
   return [
@@ -161,7 +170,7 @@ export function summaryNotes(status: ClusterStatus): readonly string[] {
   ];
 }
 
-/** All findings, with the most important one first. */
+/** All findings, with the most important one first: `["1 of 3 services down"]`. Empty if there are none. */
 export function summaryClauses(status: ClusterStatus): readonly string[] {
   // Clients can suffer from what a service logs, but rarely from drift.
   const isAnyUnhealthy = status.services.some((each) => isHealthy(each) === false);
@@ -169,7 +178,10 @@ export function summaryClauses(status: ClusterStatus): readonly string[] {
   return [...new Set([...first, countProblems(status), ...summaryNotes(status)])].filter((clause) => clause !== "");
 }
 
-/** Each service counts once, under the first of these that applies. */
+/**
+ * Each service counts once, under the first of these that applies. The summary is coarser than the row of a role: it counts
+ * "diverged", "not registered" and "disabled" as "out of sync".
+ */
 const summaryConditions: readonly Condition[] = [
   "down",
   "stopped",

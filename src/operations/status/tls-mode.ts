@@ -13,7 +13,14 @@ export interface TlsDifference {
   readonly written: TlsMode;
 }
 
-/** Undefined if the mode is in sync, or unknown. `hasOtherTls` covers a service that doesn't answer with the expected protocol. */
+/**
+ * Compares the mode of a master or an agent with the cluster file's (`written`). If that requires TLS, but the service also
+ * answers in plaintext, the result is `{ running: "optional", written: "required" }`. Undefined if the mode is in sync, or
+ * unknown.
+ *
+ * `probe` has used the expected protocol. If the service answered only with the other one, `probe.hasOtherTls` is set, and
+ * find-problems.ts reports that instead.
+ */
 export async function tlsDifference(
   { member, endpoint }: LiveService,
   probe: ProbeResult,
@@ -26,15 +33,18 @@ export async function tlsDifference(
     const isOpen = await answersPlaintext(endpoint, healthOf(member)?.request ?? "/", milliseconds);
     return isOpen ? { running: "optional", written: "required" } : undefined;
   }
+  // The endpoint has TLS only if the cluster file requires it. So if TLS is enabled here, it is optional.
   const isEnabled = findEnabled(member.environment, tlsVariablesOf(member)) !== undefined;
   // Nothing depends on an agent's leftover TLS, which isn't worth a handshake with each of them.
   if (!isEnabled && kind === "agents") return undefined;
   const result = await requestChain(endpoint, undefined, milliseconds);
-  if ("why" in result && result.proves !== "tls server")
-    return isEnabled && !result.skipsRest && result.proves === undefined
-      ? { running: "off", written: "optional" }
-      : undefined;
-  return isEnabled ? undefined : { running: "optional", written: "off" };
+  // A server that rejects the handshake with a TLS alert speaks TLS too.
+  const speaksTls = !("why" in result) || result.proves === "tls server";
+  if (speaksTls) return isEnabled ? undefined : { running: "optional", written: "off" };
+  // A plaintext server closes the connection, or answers without TLS. A timeout or a missing route (`skipsRest`) shows nothing
+  // about the mode, and neither does a refused connection (`proves: "no listener"`).
+  const isPlaintextOnly = !result.skipsRest && result.proves === undefined;
+  return isEnabled && isPlaintextOnly ? { running: "off", written: "optional" } : undefined;
 }
 
 async function answersPlaintext(endpoint: Endpoint, page: string, milliseconds: number): Promise<boolean> {

@@ -30,25 +30,36 @@ export interface CertificateStore {
   readonly span: Span;
 }
 
+/**
+ * For a master m1 with `tls = true`, one entry: `{ host: "192.0.2.1", port: 5050, reach: "clients", store }`, whose store has the
+ * path `certs/c/nodes/m1.pem` and is managed. Empty for a member without TLS.
+ *
+ * The daemon's target describes the candidates in two places: `status.tlsPorts`, and the TLS settings of its health check. Both
+ * refer to a port and a certificate by the name of the option or variable that sets it. A port's `key` is that name.
+ */
 export const tlsPortsOf = memoize((member: Member): readonly TlsPort[] => {
   const { status, rollout } = member.role.target;
   const ports = portsOf(member);
-  const ofHealthCheck = tlsVariablesOf(member).map((facts) => ({
-    port: facts.port ?? rollout.health?.port ?? ports[0]?.key ?? "",
-    certificate: facts.certificate ?? facts.key ?? "",
-    ...(facts.if === undefined ? {} : { if: facts.if }),
+  const healthCheckTls = tlsVariablesOf(member);
+  const ofHealthCheck = healthCheckTls.map((tls) => ({
+    // Without a separate port for TLS, it is the health check's usual port, which defaults to the daemon's first.
+    port: tls.port ?? rollout.health?.port ?? ports[0]?.key ?? "",
+    // Without a separate certificate, the key's file has both.
+    certificate: tls.certificate ?? tls.key ?? "",
+    ...(tls.if === undefined ? {} : { if: tls.if }),
   }));
-  const enabled = [...(status.tlsPorts ?? []), ...ofHealthCheck].filter((facts) => isEnabled(facts, member));
+  const enabled = [...(status.tlsPorts ?? []), ...ofHealthCheck].filter((candidate) => isEnabled(candidate, member));
   return ports.flatMap((own): readonly TlsPort[] => {
-    const facts = enabled.find(({ port }) => port === own.key);
-    if (facts === undefined) return [];
+    const tlsPort = enabled.find(({ port }) => port === own.key);
+    if (tlsPort === undefined) return [];
     const host = withoutBrackets(hostOf(own));
     const isLocal = isLoopback(host) && !isLoopback(nodeHost(member));
     const reach = ["peers", "mesos"].includes(own.facts.serves ?? "") ? "cluster" : "clients";
-    return [{ host, port: own.port, reach: isLocal ? "host" : reach, store: storeOf(member, facts.certificate) }];
+    return [{ host, port: own.port, reach: isLocal ? "host" : reach, store: storeOf(member, tlsPort.certificate) }];
   });
 });
 
+/** `applies` tests the conditions on the version and the options. `if` names an environment variable that must be on. */
 function isEnabled(facts: TlsPortFacts, member: Member): boolean {
   return (
     applies(facts, member) &&
@@ -56,11 +67,15 @@ function isEnabled(facts: TlsPortFacts, member: Member): boolean {
   );
 }
 
+/** `certificate` is the name of the option or variable with the certificate's file. */
 function storeOf(member: Member, certificate: string): CertificateStore {
   const setting = settingOf(member, certificate);
   const variable = member.environment.find(({ name }) => name === certificate);
   const origin = (setting ?? variable)?.origin;
+  // The feature is `tls = true` in the cluster file. It derives this setting, and points it to a file from `mesosc certs`. A
+  // value that the user has written takes precedence, and isn't managed.
   const feature = origin?.kind === "derived" ? featureOf(member, "tls") : undefined;
+  // Marathon's keystore is built on the host from PEM files, so its certificate is the one in the setting that it is built from.
   const built = member.role.target.features["tls"]?.keystore;
   if (feature !== undefined && built?.option === certificate) return storeOf(member, built.certificate);
   const span = origin?.kind === "written" ? origin.span : (feature ?? member).span;

@@ -1,4 +1,7 @@
 // Decides whether each role and the cluster serve, and how many more failures they tolerate.
+//
+// With one of three ZooKeeper servers down, the verdict is `{ level: "degraded", serving: true }`, and tolerates 0 more failures.
+// It counts the members that a role runs with, which can differ from those in the cluster file (running-members.ts).
 import type { Role } from "../../compiler/model/cluster.ts";
 import { serviceUnregistered } from "./codes.ts";
 import { groupBy } from "../../support/group-by.ts";
@@ -38,7 +41,10 @@ export interface RoleVerdict extends Availability {
 }
 
 export interface Verdict extends Availability {
-  /** status-json.ts describes the levels. */
+  /**
+   * The first that applies. `down`: a role isn't serving. `unknown`: an ensemble or the masters may not be. `degraded`: a service
+   * is unhealthy or overloaded, or writes through it time out. `warning`: there is any other finding.
+   */
   readonly level: "down" | "unknown" | "degraded" | "warning" | "ok";
   /** Each role precedes those that depend on it. Omits agents, external ensembles, and roles that weren't checked. */
   readonly roles: readonly RoleVerdict[];
@@ -78,10 +84,13 @@ function levelOf(roles: readonly RoleVerdict[], status: ClusterStatus): Verdict[
   const { services, unfinished = [] } = status;
   if (roles.some(({ serving }) => serving === false)) return "down";
   if (roles.some(({ role, serving, fault }) => hasQuorum(role) && serving === null && !fault)) return "unknown";
+  // A server that the cluster file declares, but that the running ensemble doesn't list, degrades nothing by being down.
   const nonMembers = new Set(roles.flatMap(({ running }) => running.nonMembers));
   if (services.some((each) => isHealthy(each) === false && !nonMembers.has(each)) || roles.some(({ fault }) => fault))
     return "degraded";
-  if (openProblems(status).some((each) => readExcess(each) && !isAdvisory(each))) return "degraded";
+  // A counter has reached a threshold that is an error, such as a backlog of requests or constant garbage collection.
+  const hasCounterError = openProblems(status).some((each) => readExcess(each) && !isAdvisory(each));
+  if (hasCounterError) return "degraded";
   if (services.some(hasStalledWrite)) return "degraded";
   const hasWarning =
     openProblems(status).length > 0 ||
@@ -106,12 +115,12 @@ export function explainUnknownWrites({ serving, services }: RoleVerdict): readon
   return [...new Set(services.flatMap(({ write }) => write?.unknown ?? []))];
 }
 
-/** Whether the service is healthy between two crashes. */
+/** Whether the service is healthy between two crashes: it has a recent one (`ended`), and more are likely (not `isPast`). */
 export function keepsCrashing(status: ServiceStatus): boolean {
   return isHealthy(status) === true && Boolean(status.diagnosis?.ended) && status.diagnosis?.isPast === false;
 }
 
-/** Whether the service is logging errors, although it hasn't failed its health check. */
+/** Whether the service is still logging errors (not `isPast`), although it hasn't failed its health check. */
 export function logsErrors(status: ServiceStatus): boolean {
   return isHealthy(status) !== false && status.diagnosis?.logged?.isPast === false;
 }
@@ -119,15 +128,21 @@ export function logsErrors(status: ServiceStatus): boolean {
 function roleVerdict(role: Role, services: readonly ServiceStatus[], status: ClusterStatus): RoleVerdict {
   const running = findRunningMembers(role, services);
   const health = new Map(services.map((each) => [each.service.member, !each.isLogStalled && isHealthy(each)]));
+  // A seat is one member of a running configuration. Its health is unknown if the cluster file lacks that member.
   const isSeatHealthy = ({ member }: Seat): boolean | undefined => member && health.get(member);
+  // One number for each configuration, because the servers can disagree during a membership change. The number is negative if
+  // the counted voters are no quorum. `atLeast` assumes that the voters of unknown health have failed, and `atMost` that they
+  // haven't.
   const countTolerated = (counts: (voter: Seat) => boolean): readonly number[] =>
     running.configurations.map((each) =>
       each.countTolerated(each.seats.filter((seat) => seat.isVoter && counts(seat))),
     );
   const atLeast = Math.min(...countTolerated((voter) => isSeatHealthy(voter) === true));
   const atMost = Math.max(...countTolerated((voter) => isSeatHealthy(voter) !== false));
-  // Only the hosts' files show that a service was removed. If all ports are closed, an outage is far more likely.
-  const mayHaveMoved = hasQuorum(role) && !running.isLocated && status.from !== "programs";
+  // `isLocated` is false if no member responds or is known to be deployed. If the hosts' files confirm that, the role may be
+  // serving on other hosts. If only the ports were probed, an outage is far more likely.
+  const hasReadFiles = status.from !== "programs";
+  const mayHaveMoved = hasQuorum(role) && !running.isLocated && hasReadFiles;
   const { serving, fault } = servingOf(role, services, atMost >= 0 || mayHaveMoved, status);
   const tolerates =
     fault === "no writes" ? { atLeast: 0, atMost: 0 } : { atLeast: Math.max(0, atLeast), atMost: Math.max(0, atMost) };
@@ -147,6 +162,7 @@ function servingOf(
   const hasLeader = leaders.length > 0 || (role.kind === "ensemble" && services.some(isHealthy));
   if (!hasLeader) {
     if (!mayHaveQuorum) return { serving: false, fault: hasQuorum(role) ? "no quorum" : "no leader" };
+    // No leader has responded. `leadersOf` is empty only if there certainly is none, and undefined if one may have been missed.
     const isLeaderless = leadersOf(role, services)?.length === 0;
     return isLeaderless ? { serving: false, fault: "no leader" } : { serving: null, fault: undefined };
   }

@@ -1,4 +1,9 @@
 // Explains a failure by the errors in the service's log, and by the way that its process ended.
+//
+// The errors are looked up in the daemon's catalog of known messages, which has a cause and a remedy for each. `evidence.trouble`
+// is the most telling warning or error that the running process is still logging, and `trouble.known` is its entry in the
+// catalog. An `Explanation` looks like `{ error: null, cause: "unknown", remedy: "Read its log" }`, here for an exit without any
+// error.
 import type { Member } from "../../../compiler/model/cluster.ts";
 import { healthOf } from "../../../compiler/model/health.ts";
 import { firstKnownMessage, messagesIn, remedyIn, type KnownMessage } from "../../logs/known-messages.ts";
@@ -8,6 +13,7 @@ import { isStillRelevant } from "../past-trouble.ts";
 import type { RunEnd, ServiceStatus } from "../status.ts";
 import { isWarning, type Evidence, type Explanation } from "./evidence.ts";
 
+/** For a running, unhealthy process: tries its trouble, and then its first errors. Undefined if the catalog has neither. */
 export function explainByCurrentLog(evidence: Evidence): Explanation | undefined {
   return explainMessage(evidence.trouble?.known) ?? explainErrors(listRunErrors(evidence), evidence);
 }
@@ -20,6 +26,7 @@ export function explainExit(evidence: Evidence, exit: Exit | undefined): Explana
   const isRunning = ended === null && status.probe.state !== "down";
   return (
     explainStopOrOomKill(ended, status) ??
+    // The message with which a daemon exits on purpose, such as a master's "Lost leadership... committing suicide!".
     explainMessage(exit?.byDesign) ??
     explainErrors(errors, evidence, exit?.status) ??
     explainUnknownCause(ended, isRunning ? listCurrentErrors(trouble, errors) : errors, status)
@@ -41,7 +48,10 @@ function listErrorsBefore(exit: Exit | undefined, runErrors: readonly string[]):
 /** Such as `java.io.IOException: …`, which follows a log entry, and has no level of its own. */
 const exceptionLine = /^[\w.$]+Exception\b/;
 
-/** Without trouble, the exceptions of a running service belong to routine warnings. */
+/**
+ * The errors to quote for a running service: its trouble, if it has any. Otherwise, its warnings are routine or past, so the
+ * exceptions that follow them are omitted too.
+ */
 function listCurrentErrors(trouble: Trouble | undefined, errors: readonly string[]): readonly string[] {
   return trouble === undefined ? errors.filter((line) => !exceptionLine.test(line)) : [trouble.logged.line];
 }
@@ -67,9 +77,11 @@ function explainErrors(
     messagesIn([line], target).some(({ alsoAfter }) => alsoAfter === "probe");
   const relevant = errors.filter((line) => !mayBeCausedByProbe(line));
   const found = firstKnownMessage(relevant, target, { version: service.member.version, status: exitStatus, observed });
-  // The host has searched for this damage, and `explainByHost` has found none, so the data was replaced after the message.
-  const isRepaired =
-    probe.state === "down" && found?.facts.recovery !== undefined && showsCorruption(errors, service.member);
+  // Only the messages about damaged data have a `recovery`, which is a procedure that replaces the data.
+  const isAboutDamage = found?.facts.recovery !== undefined;
+  // While a service is down, its host searches the log for corruption since the data directory last changed. If that had found
+  // any, diagnosis.ts would have reported it without calling this file. So the data was replaced after this message.
+  const isRepaired = probe.state === "down" && isAboutDamage && showsCorruption(errors, service.member);
   return isRepaired ? undefined : explainMessage(found);
 }
 
@@ -87,7 +99,7 @@ function explainUnknownCause(
   [error]: readonly string[],
   { probe, service }: ServiceStatus,
 ): Explanation {
-  // A rejected health check is reported as a separate problem, with its own remedy.
+  // `closed` means that the service runs, but rejects the health check. That is a separate problem, with its own remedy.
   if (ended === null && probe.state === "closed") return { cause: null, remedy: null };
   const sentences = ["Read its log"];
   if (ended?.kind === "signal") sentences.push("`dmesg` shows whether the kernel has killed it");
