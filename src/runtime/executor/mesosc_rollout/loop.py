@@ -2,6 +2,16 @@
 
 A failed task doesn't raise an exception. The run records the failure, and skips all later phases except for the
 rollback and the release of the lock.
+
+    survey      compares the plan with the hosts, and determines the remaining steps
+    preflight   checks that a host has what its services require, such as Java
+    review      a first run that only lists the steps, as `entries`. A digest of that list is the second run's approval.
+    refusal     a failure before any change. It may offer a flag that resolves it, such as `--set resync=z2`.
+    gate        the safety check before a host is disrupted, such as that the other members are a healthy quorum
+    bundle      node-level files that belong to no daemon, such as a firewall
+
+`runner.perform` runs a task of tasks.py on a host. `runner.begin` reports progress for each host, or with `[""]` for no
+particular host. `runner.stops()` returns whether the operator has interrupted the run, and if so records that the run ends here.
 """
 
 from __future__ import annotations
@@ -63,19 +73,31 @@ def _survey(runner: Runner) -> None:
 
 
 def _may_look_ahead(run: Run) -> bool:
-    """Whether the summary will repeat the survey with an offer of the refusal, for which it needs the preflight results."""
+    """Whether the refusal offers a flag, which `advice.decisions` finds in its message.
+
+    The summary then repeats the survey as if the flag were set, to list any further refusals, and that requires preflight
+    results.
+    """
+    # The summary doesn't do that for a restore. In the other two cases, the survey has ended before it could use the hosts'
+    # facts.
     if run.scope.is_restore or not run.cluster.is_complete or any(each.lock for each in run.cluster.facts.values()):
         return False
     return bool(advice.decisions("\n".join(summary.failure_lines(run)), run.options))
 
 
 def _is_approved(runner: Runner) -> bool:
+    """Reports the steps, and returns whether the run continues. Raises RolloutError if they aren't the approved ones.
+
+    A review continues too, but the phases that change a host select no hosts for it.
+    """
     run = runner.run()
     if run.has_failed:
         return False
     if not review.entries(run):
+        # Without any steps, the list shows the remaining work: taking over a lock, and updating the records on the hosts.
         review.record_bookkeeping(run, [] if run.scope.maintenance else host_records.outdated_hosts(run))
     event = review.event(run)
+    # If a majority has lost its data, the steps can never run, so only the refusal is shown.
     if not run.rollout.has_lost_majority:
         runner.emit(event)
     if run.rollout.refusal:
@@ -202,7 +224,9 @@ def _update_bundles(runner: Runner, *, is_early: bool) -> None:
         result = runner.perform("open_ports" if is_early else "update_bundles", host, hosts)
         for change, action in actions:
             is_done = bool(runner.run().updated_bundles.get(change.key))
+            # The outcome stands alone, so "Opened ports in" becomes "opened ports".
             action.end(host, result, is_done=is_done, outcome=change.kind.past.lower().removesuffix(" in"))
 
+    # `runner.stops()` would make a restore fail, so only `_restore` calls it, and only until the first server has stopped.
     if hosts and (runner.scope.is_restore or not runner.stops()):
         runner.driver.in_parallel(update, hosts)

@@ -1,4 +1,9 @@
-"""The action `mesosc: { do: NAME }` runs one of the executor's tasks. `node` names the host if the task is delegated."""
+"""The action `mesosc: { do: NAME }` runs one of the executor's tasks.
+
+For example, `mesosc: { do: act, step: 0 }` makes the current host take the first step of the rollout. mesosc_rollout/tasks.py
+lists the names. `step` is the step's index, and `node` names the host if the task is delegated. The result is an ordinary
+Ansible result, such as `{"changed": True, "msg": [LINE, …]}`, or `{}` if an earlier failure has halted the run.
+"""
 
 from __future__ import annotations
 
@@ -28,9 +33,12 @@ class ActionModule(ActionBase):  # type: ignore[misc]
         node = str(arguments.get("node", variables["inventory_hostname"]))
         own, run = controller.of_host(node), current_run(controller)
         host = Host(run, node, AnsibleConnection(self, controller, node))
+        # inventory.yml sets `mesosc_inventory` to the name of its group, which shows if another inventory has the same node.
         task = Task(run, host, int(arguments.get("step", 0)), Options(own.variable), own.variable("mesosc_inventory"))
         result = perform(arguments["do"], task)
+        # The cause of a failure is only for the progress output of `mesosc apply`. The playbook shows it in its summary.
         result.pop("cause", "")
+        # Messages have placeholders for advice. Here, `[[again]]` becomes "run the playbook again".
         lines = [render(line, PLAYBOOK, run.options) for line in result.get("msg", ())]
         # As with `debug`, the message is shown without -v.
         return {**result, "msg": lines, "_ansible_verbose_always": True} if lines else {**result}

@@ -1,6 +1,20 @@
 """The state of the cluster during a run.
 
 Only this module decides who is a member, what is deployed, and which hosts are down.
+
+A group is the hosts that run one role's service, and its voters form the quorum. `group.before` has the members that already have
+the service according to the plan. Facts are what a host has reported at the start, and a report is the result of a health check.
+
+A record is the configuration of one service on one host. Suppose that a change from A to B was interrupted on z1, and the cluster
+file now has C. Its `Member` has these records:
+
+    planned    C   from the cluster file
+    expected   A   from the state file: what the plan starts from
+    recorded   A   from the host: its last complete change
+    pending    B   from the host: its interrupted change
+    shown      A   `recorded`, until this run deploys C
+    record     A   `shown`, with fallbacks for a host that has none. Use this one by default.
+    in_place       [A] or [B], whichever has the voters that are in z1's files; [A, B] if that is unknown
 """
 
 from __future__ import annotations
@@ -39,9 +53,11 @@ class Cluster:
         self._reports: Table[Reports] = Table(store, "reports")
 
     def complete(self, ownership: Ownership) -> None:
+        """Ends the gathering of facts. `ownership` says which hosts and services belong to this cluster."""
         self._ownership.put(ownership)
         for name in ("facts", "ownership"):
             vars(self).pop(name, None)
+        # `reports` covers the services that stay on a host, and `retained` the leaving ones whose votes the plan still needs.
         found = {host: {**each.retained, **each.reports} for host, each in self.facts.items()}
         self.note_reports({(host, service): each for host in found for service, each in found[host].items()})
 
@@ -75,7 +91,7 @@ class Cluster:
 
     @cached_property
     def facts(self) -> dict[str, Facts]:
-        """The facts of the hosts that have answered: first the nodes in the order of the cluster file, then the departed hosts."""
+        """The facts of the hosts that have answered: first the nodes in the order of the cluster file, then the removed hosts."""
         facts = self.gathered.all()
         return {
             host: facts[host] for host in [*self.plan.nodes, *facts] if host in facts and not facts[host].unreachable
@@ -83,6 +99,7 @@ class Cluster:
 
     @property
     def reached(self) -> frozenset[str]:
+        """The hosts that have answered, without former addresses that lead to a node."""
         return self.ownership.reached
 
     def facts_of(self, host: str) -> Facts:
@@ -128,6 +145,7 @@ class Cluster:
         return advice_without_quorum(group, self.voter_reports(group), self.ownership.departed, damaged)
 
     def data_order(self, group: Group) -> DataOrder:
+        """Classifies each member's data as current, older than a restore, foreign (from another history) or unknown."""
         reports = {host: self.report(host, group.service) for host in group.members}
         return DataOrder(self.ownership.owner, group, reports)
 
@@ -191,6 +209,8 @@ class Member:
             return "unknown" if self.files == "unknown" else "deployed"
         if self.host not in self.group.before or self.planned is None:
             return "new"
+        # The same daemon under another service name means that only the packaging differs. And only a rollout records a digest of
+        # the `files`, so a record without one comes from an import.
         former, program = self.expected, self.planned.service["program"]
         has_other_packaging = any(each.service["program"] == program for each in self.facts.records.values())
         return "imported" if has_other_packaging or (former and "files" not in former.service) else "wiped"
@@ -220,8 +240,9 @@ class Member:
 
     @property
     def in_place(self) -> list[Record]:
-        """The configuration that the member would start with, or each possible one if its files show no voters after an interruption."""
+        """The configuration that the member would start with, or both candidates if an interruption has left that unknown."""
         service = self.group.service
+        # After an interruption, `placed` has the record that matches the voters in the files. It has none if they show no voters.
         known = self.cluster.deployed.get(f"{self.host} {service}") or self.facts.placed.get(service)
         if not known and self.pending:
             return self.possible_records
@@ -243,8 +264,11 @@ class Member:
         """Whether an interrupted change may have left the member with a quorum that it can only reach if every planned voter is up."""
         if self.pending is None:
             return False
+        # Mesos masters have only a `quorum` setting. For example, it is 3 in the pending record, and three masters are planned.
         if self.group.is_registrar:
             return self.has_pending_membership and len(self.group.voters) <= votes_needed(self.pending)
+        # For example, the pending list has z1, z2 and z4, and the plan has z1, z2 and z3. Only z1 and z2 can supply the two
+        # votes.
         listed, planned = self.pending.voters.keys(), self.planned.voters.keys() if self.planned else set()
         return bool(listed - planned) and len(listed & planned) <= votes_needed(self.pending)
 

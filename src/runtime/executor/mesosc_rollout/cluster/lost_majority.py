@@ -1,4 +1,13 @@
-"""Recognizes an ensemble or masters that have lost the data of a majority. No rollout can repair that without risking writes."""
+"""Recognizes an ensemble or masters that have lost the data of a majority. No rollout can repair that without risking writes.
+
+If z2 and z3 of three ZooKeeper servers have lost their data, `certain_loss` returns "zookeeper has no usable data on z2 and z3,
+…".
+
+`reports` has each host's health check. Its `data` is "lost" if the data has disappeared since the last start, and "none" if there
+is no sign of any. `is_registrar` marks the Mesos masters, and `departed` has the addresses of hosts that have left the cluster
+file. `[[…]]` is a placeholder for advice (base/advice.py): `[[restore]]` becomes "run `mesosc restore`", and `[[restore_log]]`
+refers to `mesosc explain restore-masters`.
+"""
 
 from __future__ import annotations
 
@@ -41,10 +50,12 @@ def lost_logs(group: Group, reports: Mapping[str, Report], departed: Collection[
 def advice_without_quorum(
     group: Group, reports: Mapping[str, Report], departed: Collection[str], damaged: Collection[str] = ()
 ) -> str:
-    """The advice for a group without a quorum. Members that are only down or lack a mount are no reason to advise a restore.
+    """The advice for a group without a quorum. `damaged` lists further members whose data is unusable.
 
-    `damaged` lists further members whose data is unusable.
+    If z2 and z3 are stopped and have their data, or only lack a mount, the advice is to run `mesosc status --ssh`. If they can't
+    be reached, their data may be gone, so it is "If a majority of the servers has lost its data or its host for good, …".
     """
+    # These reports show nothing about the data: it couldn't be checked ("unknown"), or no data directory is set ("unused").
     unreadable = [host for host, each in reports.items() if not each.is_serving and each.data in ("unknown", "unused")]
     if not damaged and not without_data(reports) and 2 * len(unreadable) < len(reports):
         return f"To see why {group.service} has no quorum, run `mesosc status --ssh`."
@@ -54,11 +65,19 @@ def advice_without_quorum(
 
 
 def _restore_log(group: Group, departed: Collection[str]) -> str:
-    """Also names the departed hosts, because the manual restore of the masters' log doesn't search for copies as `mesosc restore` does."""
+    """The advice to restore the masters' log. `Former_logs` adds that a master's former host may have a log too.
+
+    It names those hosts because that manual procedure, unlike `mesosc restore`, doesn't search for copies.
+    """
     return "[[restore_log]]." + (f" {placeholder('Former_logs', group.service, *departed)}." if departed else "")
 
 
 def without_data(reports: Mapping[str, Report]) -> list[str]:
+    """The hosts whose data is missing, corrupt or not the group's.
+
+    mesosc stores an ID with the group's data. A stray is a standalone server without one, as a package starts on a reinstalled
+    host. Imported data has no ID either, so a stray only counts if another member has one.
+    """
     has_id = any(each.data_id for each in reports.values())
     return [
         host

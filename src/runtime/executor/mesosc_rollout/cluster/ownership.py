@@ -1,4 +1,15 @@
-"""Decides which hosts and services belong to this cluster."""
+"""Decides which hosts and services belong to this cluster.
+
+A host stores an owner with each service and each bundle (node-level files, such as a firewall): a cluster's name and ID, as in
+"prod 1a2b". By owner, it also stores host lists: the cluster's addresses after its last complete rollout (`Facts.hosts`), and in
+an unfinished one (`Facts.intended`). `Facts.ended` has the services that a rollout has removed from the host.
+
+`plan.nodes` and `plan.left` map node names to addresses, for the declared and the removed nodes. A `host` is the name of a
+declared node, and otherwise an address.
+
+Suppose that z3 at 192.0.2.3 is removed from the cluster file, and z1 and z2 stay. The address is `departed` while the state file
+or the host list of z1 or z2 has it. Once a rollout has deleted it from all of them, it is `removed`.
+"""
 
 from __future__ import annotations
 
@@ -24,11 +35,16 @@ class Ownership:
     own: tuple[tuple[str, str], ...]
     """The hosts and services that were rolled out for this cluster."""
     foreign: tuple[tuple[str, str], ...]
+    """The hosts and services that belong to another cluster."""
     departed: tuple[str, ...]
-    """The addresses of hosts that are not in the cluster file, and may still have its services, unless they are gone."""
+    """The addresses of hosts that are not in the cluster file, and may still have its services.
+
+    It omits those that the operator has declared permanently gone, with the variable `gone`.
+    """
     removed: frozenset[str]
     """The addresses of hosts that the plan removes, and that an earlier run has already cleaned up. They aren't contacted."""
     foreign_bundles: frozenset[tuple[str, str]] = frozenset()
+    """The hosts and bundles that belong to another cluster."""
 
 
 def ownership(
@@ -36,19 +52,25 @@ def ownership(
 ) -> Ownership:
     """Determines the ownership. `facts` has the hosts that were reached, and `recorded` has the addresses in the state file."""
     adopt, gone = options.names("adopt"), map(plan.host, options.names("gone"))
+    # `machine` is a unique ID, which is the same at all addresses of a host.
     machines = {each.machine for host, each in facts.items() if host in plan.nodes and each.machine}
     aliases = {host for host, each in facts.items() if host not in plan.nodes and each.machine in machines}
     owner = stored_owner(plan, facts) or f"{plan.cluster} {new_id}"
     listed = _listed_addresses(plan, facts, owner)
     # A successful run deletes a removed host from the nodes' host lists and from the state file. Its removal is only
     # certain if both sources are available.
-    is_known = bool(recorded) and any(owner in facts[host].hosts for host in plan.nodes if host in facts)
-    # A run connects to the hosts that the current nodes list. The list on a host that has left the cluster can be outdated.
+    can_confirm_removal = bool(recorded) and any(owner in facts[host].hosts for host in plan.nodes if host in facts)
+    # A run connects to the hosts that the current nodes list. The list on a host that has left the cluster can be outdated,
+    # so an address that only such a list has counts only if it has answered, or if its removal can't be confirmed.
     nodes = {host: each for host, each in facts.items() if host in plan.nodes}
-    contacted = {*_listed_addresses(plan, nodes, owner), *(each for each in listed if each in facts or not is_known)}
-    removed = {*plan.left.values()} - {*recorded, *contacted, *facts} if is_known else set()
+    contacted = {
+        *_listed_addresses(plan, nodes, owner),
+        *(address for address in listed if address in facts or not can_confirm_removal),
+    }
+    removed = {*plan.left.values()} - {*recorded, *contacted, *facts} if can_confirm_removal else set()
 
     def is_own(host: str, stored: str) -> bool:
+        # `stored` is the owner on the host. Early versions of mesosc stored none, so the host lists decide in that case.
         is_adopted = "all" in adopt or host in adopt
         return is_adopted or stored == owner or (stored == "" and plan.address(host) in listed)
 
@@ -78,6 +100,7 @@ class Clone(NamedTuple):
     original: str
 
     def describe(self) -> str:
+        """The refusal. `[[again]]` is a placeholder for "run `mesosc apply` again", or its equivalent for Ansible."""
         host, service, original = self
         return (
             f"{host} has the files and the server ID of {service} on {original}, so its disk is a copy of {original}'s. "
@@ -89,8 +112,8 @@ class Clone(NamedTuple):
 def clones(plan: Plan, facts: Mapping[str, Facts]) -> list[Clone]:
     """The nodes that have the record of another node's ZooKeeper server, although that node still has it too.
 
-    A host reports no record if it equals the planned one. After a disk has moved, or nodes have swapped their addresses,
-    only one host has each record.
+    A record is a service's configuration. If z4 has a copy of z1's disk, the result is `[Clone("z4", "zookeeper", "z1")]`.
+    After a disk has moved, or nodes have swapped their addresses, only one host has each record, so there is no clone.
     """
     nodes = {host: facts[host] for host in plan.nodes if host in facts}
     by_address = {plan.address(host): host for host in nodes}
@@ -100,6 +123,7 @@ def clones(plan: Plan, facts: Mapping[str, Facts]) -> list[Clone]:
             original = by_address.get(record.address, host)
             if original == host or "id" not in record.service or service not in nodes[original].owners:
                 continue
+            # A host omits a record that equals the planned one, so an original without a record still has its own.
             own = nodes[original].records.get(service, record)
             if (own.address, own.service.get("id")) == (record.address, record.service["id"]):
                 result.append(Clone(host, service, original))
@@ -126,9 +150,11 @@ def stored_owner(plan: Plan, facts: Mapping[str, Facts]) -> str:
     for owners in (
         [owner for each in nodes for owner in each.owners.values()],
         [owner for each in removed for owner in each.owners.values()],
+        # The first rollout has begun, but has deployed no service yet.
         [owner for each in nodes for owner in each.intended],
         [bundle.owner for each in (*nodes, *removed) for bundle in each.bundles.values()],
         # The first rollout of an imported cluster has paused before it took over any of these nodes.
+        # The list on a host with a removed service has to meet the stricter condition below.
         [owner for host, each in facts.items() if host in plan.imported and not each.ended for owner in each.hosts],
         # All services were removed, so only the host lists remain. A list with hosts that the plan doesn't have may
         # belong to a different cluster with the same name.
@@ -141,6 +167,7 @@ def stored_owner(plan: Plan, facts: Mapping[str, Facts]) -> str:
 
 
 def _listed_addresses(plan: Plan, facts: Mapping[str, Facts], owner: str) -> set[str]:
+    """The addresses in the host lists that these hosts store for the owner."""
     listed = {
         address for each in facts.values() for lists in (each.hosts, each.intended) for address in lists.get(owner, ())
     }

@@ -1,4 +1,15 @@
-"""Decides whether a checkout is stale, for every operation and for `mesosc status`. docs/reference/state.md lists the rules."""
+"""Decides whether a checkout is stale, for every operation and for `mesosc status`. docs/reference/state.md lists the rules.
+
+A checkout is an operator's copy of the cluster file and the state file. The hosts record each deployment with its Git commit and
+its goal, a digest of the whole configuration. The state file has the goal of the last deployment that it has `seen`.
+
+Suppose that a colleague has deployed the goal g2, while this state file has seen g1. Unless this cluster file also results in g2,
+or Git shows that it includes the colleague's commit, `verdict.stale` is "This checkout is stale: it lacks the last change (…).
+…".
+
+The deployments "in force" are those that a checkout has to include: the latest one, and after a restore also the earlier ones
+that the restore hasn't superseded. An owner is a cluster's name and ID, "prod 1a2b", which the history writes as "prod-1a2b".
+"""
 
 from __future__ import annotations
 
@@ -71,10 +82,11 @@ class Staleness:
 
     @cached_property
     def namesakes(self) -> list[str]:
-        """The clusters with this name in the hosts' histories, the most recently deployed first."""
+        """The owners with this cluster's name in the hosts' histories, the most recently deployed first."""
         found = sorted((each for host in self.facts.values() for each in host.deployments), key=lambda each: -each.time)
+        # Restarts and other maintenance have a separate history, "prod-1a2b.maintenance", and deploy nothing.
         names = [each.cluster.rpartition("-") for each in found if not each.cluster.endswith(MAINTENANCE)]
-        return list(dict.fromkeys(f"{name} {key}" for name, _, key in names if name == self.plan.cluster))
+        return list(dict.fromkeys(f"{name} {cluster_id}" for name, _, cluster_id in names if name == self.plan.cluster))
 
     @cached_property
     def verdict(self) -> Verdict:
@@ -87,8 +99,11 @@ class Staleness:
         lacking = tuple(each for each in latest.in_force if not self._includes(each))
         if not lacking:
             goals = [each.goal for each in latest.in_force]
+            # Equal goals can be written differently (see `is_same_goal`). If both the cluster file and the state file have the
+            # deployed goal, the state file keeps its own value, so that it doesn't change.
             is_deployed = is_same_goal(own.goal, goals[0]) and is_same_goal(self.base, goals[0])
             return Verdict(self.base if is_deployed else goals[0])
+        # A deployment is only known to be missing if the state file or Git can be compared with it. Otherwise, a warning remains.
         missed = next((each for each in lacking if self.base != UNKNOWN or (own.commit and each.commit)), None)
         if missed is None:
             warning = "Neither a state file nor Git shows whether this checkout includes the last change"
@@ -110,12 +125,17 @@ class Staleness:
         return self.state.seen or ("" if any("files" in each.service for each in self.state) else UNKNOWN)
 
     def _includes(self, other: Deployment) -> bool:
+        """Whether this checkout is known to include the deployment."""
         own, checkout = self.own, self.checkout
         if is_same_goal(own.goal, other.goal):
             return True
         has_git, has_seen = bool(own.commit and other.commit), is_same_goal(self.base, other.goal)
+        # The same operator has deployed it from this directory. That is enough, unless both the state file and Git have lost it.
         if own.checkout == other.checkout and (has_seen or not has_git or checkout.descends_from(other.commit)):
             return True
+        # The state file is enough, unless an earlier commit than the deployed one is checked out (`is_behind`). Otherwise, Git
+        # has to show everything (`contains`): the commit, the changes that were uncommitted then, and the same overrides, such as
+        # -D.
         return (has_seen and not checkout.is_behind(other.commit)) or checkout.contains(other)
 
     def _is_origin(self, owner: str) -> bool:
@@ -123,10 +143,12 @@ class Staleness:
 
         The name isn't enough, because clusters can share it.
         """
+        # `deployments` has only each cluster's latest one. A host with a removed service (`ended`) also reports all earlier ones.
         name = owner.replace(" ", "-")
         earlier = {each for host in self.facts.values() for each in host.earlier_deployments if each.cluster == name}
         if any(is_same_goal(goal, each.goal) for each in earlier for goal in (self.own.goal, self.base)):
             return True
+        # Only a rollout records `files`, so the state file has then seen a rollout of a service that was later removed there.
         removed = [(self.plan.address(host), service) for host, each in self.facts.items() for service in each.ended]
         if any(
             "files" in record.service for address, service in removed for record in self.state.find(address, service)
@@ -157,9 +179,9 @@ def digest(text: str) -> str:
 
 
 def _goal(records: Iterable[Record]) -> str:
-    """A digest of the records: `SETTINGS`, or `SETTINGS.KEY.SECRETS`.
+    """The goal of these records: the digest `SETTINGS`, or with secrets the three digests `SETTINGS.KEY.SECRETS`.
 
-    Digests of secrets are only comparable if they have the same key.
+    Secrets are hashed with a random key that can differ between checkouts, so SECRETS is only comparable if KEY is the same.
     """
     text = "\n".join(sorted(each.line for each in records))
     settings, secret = digest(_KEYED_DIGEST.sub("", text)), _KEYED_DIGEST.search(text)

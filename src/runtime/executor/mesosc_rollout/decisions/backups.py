@@ -10,6 +10,9 @@ For an upgrade of z1, z2 and z3, `BackupSurvey.result` gives the plan's backup s
 
 To tell these apart, each backup stores its `origin`: digests of the members' configurations when it was ordered. `plan.change`
 identifies the change that a backup belongs to. `step.abandons` marks a removal after which no member has the data.
+
+`plan.is_known` is false if the plan was compiled without a state file. Such a plan has a backup step just in case, and the risk
+is derived from the hosts' records (their configurations) instead.
 """
 
 from __future__ import annotations
@@ -82,10 +85,12 @@ class BackupSurvey:
             return replace(step, hosts=tuple(due))
         group = self.cluster.plan.group(step.group)
         risk = self._risk_to(group)
+        # Returning hosts start a removed ensemble again with the data that they kept, so it isn't in service for a backup.
         is_returning = any(each.returning for each in self.steps if each.group == group.name)
         if not risk or is_returning or self._is_kept(group):
             return step
         step = replace(step, hosts=tuple(self._hosts_for(step, group)))
+        # Without a state file, the planned text couldn't name the risk.
         if self.cluster.plan.is_known:
             return step
         return replace(step, text=f"{step.service}: back up {listed(step.hosts)} before the {RISKS[risk]}")
@@ -193,6 +198,9 @@ class BackupSurvey:
 
         An imported server counts unless it is known to be down, because the health check may not fit it. If it isn't
         healthy after all, its backup fails.
+
+        `report` is the health check of a deployed service. `data_report` falls back to the probe of a host without mesosc's
+        files.
         """
         members = [each for each in self._installed(group, group.members) if each.data_report.is_serving is not False]
         return [each.host for each in members if each.presence == "imported" or each.report.is_serving]
@@ -214,7 +222,13 @@ def _changes(member: Member) -> list[str]:
 
 
 def hosts_with_unused_backups(cluster: Cluster, step: Step) -> list[str]:
-    """The hosts that have archives of an ensemble which this step starts without data."""
+    """The hosts that have archives of an ensemble which this step starts without data.
+
+    For example, all servers were reinstalled, the step is "start z1, z2 and z3", and z1 still has backups. The result is ["z1"].
+    `unused_data` is the probe of a host on which the service isn't deployed yet.
+    """
+    # The ensemble has data in any other case: the step adds no new members, its hosts kept their data, it requires healthy
+    # members to copy from, or the state file has members (`before`).
     if not step.joins or step.returning or step.needs_count or cluster.plan.group(step.group).before:
         return []
     reports = {host: cluster.facts_of(host).unused_data.get(step.service) for host in step.hosts}

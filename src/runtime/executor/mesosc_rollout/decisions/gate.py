@@ -15,12 +15,15 @@ A refusal only has advice for a single fault. For anything else, the summary has
     step.files         the interim configuration that the step deploys; "" for the final one
     step.kind          the action's traits: it adds members (`grows`), removes them (`shrinks`), or is a rollback (`undoes`),
                        a `mesosc stop` (`halts`) or a `mesosc start` (`resumes`)
+    step.joins         the added members start without data. In a step that `grows` without it, they have a copy of the data.
+    step.source        in a `copy` step: the only existing master, whose data the new ones receive
     step.resync        the hosts whose data is moved aside, and copied from the other members. They start empty (`is_fresh`).
     report.status      "working" is a healthy follower, "sole" a standalone server, "starting" runs but isn't ready,
                        "restarting" has exited, and "refused" rejects the probe's credentials
     report.is_serving  True, False, or None if the health is unknown
     report.data_id     a label that is stored with the data. Members with different IDs have different histories.
     is_registrar       whether the group is the Mesos masters
+    present.advice()   "Postpone the rest of the membership change: in the cluster file, make z1,z2,z3 the only voters of …"
 """
 
 from __future__ import annotations
@@ -149,11 +152,12 @@ class Turn:
     def holds_history(self, host: str) -> bool:
         """Whether the host is expected to have the group's data.
 
-        Joining hosts and hosts whose data the step discards are not.
+        A joining host isn't, unless it starts now with a copy. Neither is a host that is resynced, or that this batch removes or
+        takes out of service, because its data then no longer takes part.
         """
-        is_discarded = host in self.batch and (self.step.kind.shrinks or self.step.kind.halts)
+        is_withdrawn = host in self.batch and (self.step.kind.shrinks or self.step.kind.halts)
         brings_copy = host in self.batch and self.step.kind.grows and not self.step.joins
-        return (brings_copy or host not in self.joining) and host not in self.step.resync and not is_discarded
+        return (brings_copy or host not in self.joining) and host not in self.step.resync and not is_withdrawn
 
     @property
     def joined_voters(self) -> list[str]:
@@ -401,12 +405,14 @@ def _advice_for_different_data(turn: Turn) -> str:
 
 def _awaiting_sources(turn: Turn) -> list[str]:
     """The members with wrong data whose resync has to wait for the hosts of this turn."""
+    # These hosts have missed a restore. One that this turn would start isn't excused, but one that already runs is.
     late = [host for host in turn.order.late if host not in turn.hosts or turn.report(host).status == "starting"]
     if turn.step.kind.resumes:
         # The stopped members have a later epoch, so the old data can't win an election.
         return late
     if turn.step.kind.grows and all(map(turn.step.is_fresh, turn.hosts)):
         # A new member without data gets a whole snapshot, so it never receives the old logs of a server that has caught up.
+        # `resync_follows` has the damaged members that a later step resyncs, because this join had already begun.
         return [host for host in late if host in turn.all_copies.caught_up] + [*turn.step.resync_follows]
     return []
 
@@ -439,6 +445,8 @@ def membership_change_reaches_all(turn: Turn) -> str | None:
         return f"{listed(turn.missing)} can't be reached, and a membership change requires all members."
     others = [host for host in turn.joined_voters if host not in turn.batch]
     absent = [host for host in others if turn.report(host).status == "stopped" or host in turn.damaged]
+    # A start that requires no healthy member, but has to end healthy, completes a quorum. The second voter of an ensemble does
+    # that.
     ends_downtime = step.wait == "together" or (step.kind.starts and step.ends_healthy and step.needs_count == 0)
     if absent and step.changes_membership and ends_downtime:
         problem = f"This step can't end without the vote of {listed(absent)}."
@@ -460,13 +468,16 @@ def _missing_leavers(turn: Turn) -> str | None:
     quorum = turn.planned_quorum if turn.step.kind.starts else turn.present.quorum
     remaining_votes = len(turn.present.voters) - len(absent) - len(stops)
     stops_only_unhealthy = bool(stops) and all(turn.report(host).is_serving is False for host in stops)
+    # Stopping a master that is down loses no vote. A removal is permanent, so the masters that remain, including the absent ones,
+    # must still be enough for a quorum.
     is_harmless = stops_only_unhealthy and (is_rolling or remaining_votes + len(absent) >= quorum)
     if remaining_votes >= quorum or not turn.step.ends_healthy or is_harmless:
         return None
     if absent:
         advice = turn.present.advice(turn.group) if down else "Repair it, and [[again]]."
         return f"{turn.describe(absent)}, and this step can't end without its vote. {advice}"
-    # The remaining cases concern leaving masters whose hosts are down or were wiped.
+    # The remaining cases concern leaving masters whose hosts are down or were wiped. If those are at least half of the masters,
+    # a new one has no quorum to copy its log from. In a first start, there are no masters yet.
     if turn.step.joins and 0 < len(turn.present.voters) <= len(turn.lost_leavers):
         return f"The masters have no quorum without {listed(turn.lost_leavers)}. If none can return, [[restore_log]]."
     if stops and turn.lost_leavers:
@@ -593,6 +604,8 @@ def retained_server_can_vote(turn: Turn) -> str | None:
             f"{step.retained} doesn't have the ensemble's data" if report.is_serving else report.describe(step.retained)
         )
         return f"{problem}, and this step needs its vote. Repair it, or [[recompile]] to continue with a full restart."
+    # "extend" restarts the leaving server with the new voter in its list. If it leads, that causes an election, after which it
+    # and the new server would each lack a vote. And a server with the final files no longer lists it, so can't follow it.
     if report.is_leader and (step.kind.task == "extend" or (step.kind.starts and not step.files)):
         return f"{step.retained} has become the leader of {step.service}, so a restarted server couldn't rejoin. [[Again]]."
     return None
@@ -608,6 +621,8 @@ def downtime_will_end(turn: Turn) -> str | None:
     for rule in (hosts_are_ready, port_is_owned, data_is_in_place):
         if refusal := rule(upcoming):
             return f"This step takes {step.service} down until {listed(turn.upcoming)} has started. {refusal}"
+    # The same for the existing members that have to restart. If no voter is healthy, the downtime has begun, and can't be
+    # avoided.
     if step.changes_membership and not step.ends_healthy and turn.healthy(group.voters):
         later = [*(step.hosts if step.kind.starts else ()), *turn.upcoming]
         members = tuple(host for host in later if host not in turn.joining)
@@ -779,11 +794,14 @@ def _advice_to_start(turn: Turn, hosts: Sequence[str]) -> list[str]:
     if stopped := [host for host in members if turn.report(host).status in ("stopped", "new")]:
         if turn.leaving and list(turn.order.ids) == stopped:
             # The stopped member has the only data with an ID, and the gate can't compare that with the data of the leaving hosts.
+            # It may be foreign, and starting the member could spread it.
             return [turn.present.advice(turn.group)]
         return [f"{placeholder('Start', turn.step.service, *stopped)}, and [[again]]."]
     is_waiting = any(turn.report(host).status in ("starting", "restarting", "paused") for host in hosts)
     if is_waiting and len(turn.present.voters) < turn.present.quorum and turn.step.joins and turn.group.is_registrar:
         return [f"Fewer than {turn.present.quorum} masters have a log. If no other can return, [[restore_log]]."]
+    # These servers list fewer voters than there are now. If they wait although a quorum is healthy, the leader may be a new
+    # voter.
     outdated = [host for host in hosts if host in turn.present.short_lists and turn.report(host).status == "starting"]
     if outdated and turn.step.joins and len(turn.healthy(turn.group.voters)) >= turn.present.quorum:
         return [f"The list of voters on {listed(outdated)} may lack the leader.", turn.present.advice(turn.group)]
@@ -841,6 +859,7 @@ def _is_expendable(turn: Turn, host: str) -> bool:
         return True
     if step.kind.shrinks:
         is_outsider = report.status == "sole" and len(turn.present.voters) > 1 and not group.is_registrar
+        # `waiting_observers` aren't ready, or haven't finished their first start. An observer has no vote.
         is_idle_observer = host in turn.present.waiting_observers and report.is_serving is False and not turn.damaged
         stays_down = report.status in NOT_RUNNING or (report.status == "restarting" and report.data == "lost")
         return stays_down or is_outsider or is_idle_observer or _has_ended_quorum(turn, host)
@@ -857,5 +876,6 @@ def _has_ended_quorum(turn: Turn, host: str) -> bool:
     That happens before the last server has left if the servers list a voter that never started.
     """
     step, were_healthy = turn.step, {name for name, each in turn.probes if each.is_serving}
+    # The step announces downtime, one of its hosts has already left, and each required member was healthy earlier in the step.
     has_begun = step.wait == "later" and not set(step.hosts) <= set(turn.leaving) and set(step.needs_of) <= were_healthy
     return has_begun and turn.are_waiting([host, *step.needs_of]) and not turn.damaged and not turn.group.is_registrar

@@ -1,4 +1,12 @@
-"""Infers each service's progress through the plan from the hosts' records, so that no run depends on an earlier one."""
+"""Infers each service's progress through the plan from the hosts' records, so that no run depends on an earlier one.
+
+A record is the configuration of one service on one host. A change can pass through interim configurations, called phases. With
+one phase, a host's progress is 0 with its old record, 1 with the phase's record, and 2 with the final one. Any other record is
+drift.
+
+`plan.is_known` is false if the plan was compiled without a state file, so that the old record is unknown. `[[Replan]]` is a
+placeholder for the advice to make a new plan.
+"""
 
 from __future__ import annotations
 
@@ -30,19 +38,24 @@ def progress_of(cluster: Cluster) -> dict[tuple[str, str], Progress]:
 
 def _progress(member: Member) -> Progress:
     project, group, host, facts = member.cluster.project, member.group, member.host, member.facts
+    # `group.files` has the directory of each phase, such as "round1/", and "" stands for the final configuration.
     service, phases = group.service, [*group.files, ""]
     deployed = facts.records.get(service)
     if deployed is None:
+        # A host omits its record if its files are the same as the final ones.
         if member.files == "same":
             return Progress(len(phases))
+        # The plan assumes that the host has the service (`before`), but the host has recorded its removal (`ended`).
         if host in group.before and service in facts.ended:
             raise RolloutError(f"Another rollout has removed {service} from {host}. [[Replan]].")
         return Progress(0)
     planned = [project.record(host, service, files) for files in phases]
-    # After an interrupted change, the service may run with either record.
+    # After an interrupted change, the service may run with either record, so the lower progress counts. But only the
+    # deployed record is checked for drift: a pending one that isn't in the plan just makes the host repeat all phases.
     reached = [_phase_of(each, planned) for each in (deployed, member.pending or deployed)]
     if reached[0] > 0:
         return Progress(min(reached))
+    # `expected` is the record that the plan starts from, or else the final one. It is None if the project has neither.
     changes = tuple(_drift(project, deployed, member.expected)) if member.expected else ("all settings",)
     if changes and project.plan.is_known:
         raise RolloutError(f"{service} on {host} has drifted from the plan: {', '.join(changes)}. [[Replan]].")
@@ -56,6 +69,7 @@ def _drift(project: Project, deployed: Record, expected: Record) -> list[str]:
     """
     if not differences(deployed, expected):
         return []
+    # `left` and `nodes` have the addresses of the removed and the declared nodes, by name.
     addresses = {**project.plan.left, **project.plan.nodes}
     return differences(deployed.with_hosts(addresses), expected.with_hosts(addresses))
 

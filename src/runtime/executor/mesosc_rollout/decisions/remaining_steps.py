@@ -9,6 +9,11 @@ A resync replaces a member's data with a copy from the others.
 
 A plan that was compiled without a state file (`not plan.is_known`) has no steps. Instead, `Group.in_advance` has a template for
 each number of joining and leaving hosts, and `_unplanned` fills in the one that matches.
+
+    step.wait      when a host must be healthy again: before the next host ("each"), with its batch ("together"), or "later"
+    step.kind      the action's traits: it adds members (`grows`), removes them (`shrinks`), or restarts existing ones
+    step.joins     the added members start without data. In a step that `grows` without it, they have a copy of the data.
+    group.before   the members that already have the service, according to the plan
 """
 
 from __future__ import annotations
@@ -49,6 +54,8 @@ class Survey:
         """
         steps = with_fallbacks([self._remaining(step) for step in self.plan.steps], self.cluster, state)
         for group in self.plan.groups:
+            # A retained server is leaving, but votes until its replacement is complete. If it can't, `Overlap` uses a full
+            # restart.
             if group.retained:
                 steps = Overlap(self.cluster, group).applied_to(steps, self._remaining)
             steps = self._with_repairs(steps, group)
@@ -58,6 +65,7 @@ class Survey:
             padded_length = len(steps) + max(len(each) for each in group.in_advance.values())
             steps = ReturningData(self.cluster, group).applied_to([*steps, *self._unplanned(group, busy)])
             steps += [Step("stop")] * (padded_length - len(steps))
+        # A new master copies its log from a quorum, so `counting_leavers` makes its start require the leaving masters too.
         steps = master_logs.counting_leavers(self._with_restored_logs(steps), self.plan.masters)
         # Only the election before a lower quorum of the masters has a `quorum`.
         for index in [index for index, step in enumerate(steps) if step.quorum]:
@@ -66,6 +74,10 @@ class Survey:
         return [*steps, self._leftovers(steps)]
 
     def _with_restored_logs(self, steps: list[Step]) -> list[Step]:
+        """Turns a membership change of stopped masters into one start of all of them, if the operator requests a full restart.
+
+        That request ends the manual restore of their replicated log (`mesosc explain restore-masters`).
+        """
         masters = self.plan.masters
         if masters.service not in self.options.names("full_restart"):
             return steps
@@ -94,6 +106,7 @@ class Survey:
         return [host for host in own if self._phase(host, step.service) == 0]
 
     def _to_change(self, step: Step, hosts: Sequence[str]) -> list[str]:
+        """The hosts that haven't reached the step's configuration; none if the rest of the group has already moved beyond it."""
         service, group = step.service, self.plan.group(step.group)
         phase = [*group.files, ""].index(step.files) + 1
 
@@ -101,10 +114,11 @@ class Survey:
             return sum(self._phase(host, service) <= phase for host in peers) <= 1
 
         # A host that was down skips the phases that all other hosts have completed. That doesn't apply to a membership
-        # change, which waits for every member.
+        # change, which waits for every member. A step with one host has no others to compare.
         if not step.changes_membership and len(hosts) > 1 and all_but_one_are_past_phase(hosts):
             return []
-        # If all peers are past this phase anyway, the host must have taken the step, and has been reinstalled since.
+        # Even in a membership change, two or more members can only be past this phase if the step was complete. The one member
+        # that seems to be behind has then been reinstalled since.
         peers = self._peers_in_step(group, hosts)
         if len(peers) > 2 and all_but_one_are_past_phase(peers):
             return []
@@ -119,8 +133,10 @@ class Survey:
     def _peers_in_step(self, group: Group, hosts: Sequence[str]) -> Sequence[str]:
         """The members whose progress shows whether a step has been taken.
 
-        If a server may have been reinstalled, servers that join later are omitted. Otherwise, all members count,
-        because the records of masters, and of old servers in a revert, also match later phases.
+        A record can match a later phase by coincidence: in a revert, an old server may still have the final list of voters, and
+        the same goes for the quorum of a master. By default, the members that have yet to join therefore count too, as evidence
+        that the step is still due. But if a ZooKeeper server may have been reinstalled, they are omitted, because that server
+        would otherwise get the files of a past phase.
         """
         joined = {each.host: each.presence for each in self.cluster.members(group, group.voters) if each.has_joined}
         may_be_wiped = "wiped" in joined.values() or not joined.keys() <= set(group.before)
@@ -164,7 +180,8 @@ class Survey:
         is_full = self._is_full_restart(first, steps)
         if first.files != "" or first.changes_membership:
             # A member may only be added to an intermediate step that it has already taken, unless that is the group's
-            # only remaining step.
+            # only remaining step. A full restart has to include every member. A rolling one only adds the resyncs, because the
+            # other members get their final files later.
             requested = self._to_restart(group) if is_full else self._to_resync(group)
             is_last = first.files == "" and len(own) == 1
             added = [host for host in requested if (host in first.nodes or is_last) and host not in first.hosts]
@@ -184,6 +201,8 @@ class Survey:
         planned = {host for step in own for host in (*step.hosts, *step.nodes)}
         for host in [host for host in group.voters if own and host in self.facts and host not in planned]:
             member = self.cluster.member(group, host)
+            # Only an ordinary rolling restart with the final files can run beside that voter. An interim configuration or a joint
+            # restart requires all voters to match, and in a membership change they must all count the same majority.
             has_other_majority = own[0].changes_membership and member.has_pending_membership
             if member.pending and (own[0].files or own[0].wait != "each" or has_other_majority):
                 raise RolloutError(

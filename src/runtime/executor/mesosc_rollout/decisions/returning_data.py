@@ -11,6 +11,10 @@ Suppose that an ensemble on z1, z2 and z3 was removed, and is declared again. Th
 `facts.unused_data` is a probe of the data that is left on a host. `facts.ended` has the quorum that the group had when it was
 removed from that host: 0 if other members kept running, and None if that is unknown. Copies with the same data ID share one
 history, and an epoch counts ZooKeeper's elections, so a higher one is newer.
+
+`DataOrder` picks the `current_id` among different IDs: that of the latest restore (whose epoch is `restore_epoch`), or else the
+ID that this cluster generates, or the majority's, or the leader's. A copy with another ID is "older" if the current data is from
+a restore, and otherwise "foreign". If no ID prevails, no copy is either. `[[…]]` is a placeholder for advice.
 """
 
 from __future__ import annotations
@@ -76,7 +80,7 @@ class ReturningData:
             if service in facts.unused_data and facts.ended.get(service, 0) != 0 and host not in self._deployed
         }
         order, ids = self._order({**copies, **self._deployed}), {each.data_id for each in self._deployed.values()}
-        # The kept copies whose ID no deployed voter has, unless they are known to be foreign.
+        # The kept copies whose ID no deployed voter has, unless they are known to be foreign. Their data may be the right one.
         rivals = [
             host
             for host, each in copies.items()
@@ -91,7 +95,8 @@ class ReturningData:
         elif order.current_id not in ids:
             may_keep_deployed = False
         else:
-            # `_problem` requires a quorum of the restored copies.
+            # `_former` only has voters with the deployed ID, which is the restored one. If there are any, `applied_to` goes on to
+            # `_problem`, which refuses unless the restored copies are a quorum.
             may_keep_deployed = self._is_in_service or bool(self._former)
         if not may_keep_deployed:
             role, members, deployed = self.group.role, self.group.members, listed(self._deployed)
@@ -107,6 +112,7 @@ class ReturningData:
         return DataOrder(self.cluster.ownership.owner, self.group, reports)
 
     def _first_start(self, planned: Step) -> Step:
+        """Starts the voters with data together, except those to which an interrupted run has already given their final files."""
         hosts = tuple(each.host for each in self.cluster.members(self.group, self._holders) if each.files != "same")
         is_as_planned = planned.wait == "together" and set(planned.hosts) == set(hosts)
         return replace(
@@ -185,6 +191,7 @@ class ReturningData:
         """
         order = self._order(self._copies)
         counts = Counter(order.ids.values())
+        # Hosts that were removed together have recorded the same quorum, so different values indicate separate removals.
         removal_quorums = {self.cluster.facts[host].ended.get(self.group.service) for host in self._former}
         prevailing = {
             name for name, count in counts.items() if count >= self.group.quorum and len(removal_quorums) == 1
@@ -222,6 +229,7 @@ class ReturningData:
         for host, report in self._former.items():
             if cause := report.why_unread(host):
                 return f"its data on {host} can't be checked: {cause}. Correct that, and [[again]]"
+            # A pending record shows that an interrupted run of mesosc has started the service.
             if report.status not in NOT_RUNNING and not self.cluster.member(self.group, host).pending:
                 return f"{service} was started on {host} without mesosc. Stop it, and [[again]]"
         if not self._copies:

@@ -2,6 +2,12 @@
 
 That output contains secrets, and any text that mesosc didn't write may be a secret too. The descriptions only include
 names and values that can't be secrets.
+
+Drift is a manual edit of a deployed file. Each line has three versions of one file, as `=` and Base64, or `-` if there is none:
+
+    drift public|private CHANGE_TIME FOUND DEPLOYED PLANNED /etc/zookeeper/conf/zoo.cfg
+
+If FOUND has `tickTime=3000`, and the other two have `tickTime=2000`, the `changes` are `("tickTime 3000 → 2000",)`.
 """
 
 from __future__ import annotations
@@ -25,7 +31,7 @@ _QUANTITY = re.compile(r"max|(?<![a-z])min|limit|time|interval|size|count|port|e
 @dataclass(frozen=True)
 class FileDrift:
     subject: str
-    """A service, or a bundle with its prefix."""
+    """A service, or a bundle of node-level files, such as `bundle@zookeeper-backup`."""
     path: str
     changes: tuple[str, ...]
     """How a rollout would change the manual edits. Empty if the cluster file has adopted them."""
@@ -61,6 +67,7 @@ def _changes(
 ) -> tuple[list[str], bool]:
     """The changes that can be shown, and whether there are others. `allowed` limits the names that are shown."""
     now, before, after = (_settings(path, text) for text in (found, deployed, planned))
+    # If no setting was edited, the edit is to comments, spacing or order, and has no name to show.
     changes, has_others = [], now == before and found != planned
     for name in {**before, **now}:
         if now.get(name) in (before.get(name), after.get(name)):
@@ -84,6 +91,7 @@ def _settings(path: str, text: str) -> dict[str, list[str]]:
         rest = " ".join(re.sub("[\"']", "", _FLAG.sub("", _JVM_SIZE.sub("", line))).split())
         if assignment := _ASSIGNMENT.fullmatch(rest):
             pairs.append((assignment[1], assignment[2]))
+        # Of `JVMFLAGS="-Xmx1g"`, only `JVMFLAGS=` is left once the flags are taken out. Such a rest is no further setting.
         elif not (pairs and rest.endswith("=")):
             # In a directory of options, the file name is the option, and the only line is its value.
             pairs.append((path.rpartition("/")[2] if len(lines) == 1 else "", rest))
@@ -93,6 +101,11 @@ def _settings(path: str, text: str) -> dict[str, list[str]]:
 
 
 def _shown(name: str, values: Sequence[str] | None, *, is_own: bool) -> str:
+    """The values, if they are plain numbers or Booleans that can't be a numeric password; otherwise "(not shown)".
+
+    The name has to be one that mesosc generates (`is_own`), or suggest a quantity, as `maxFoo` does. It also must not have a word
+    that is related to passwords, as `maxToken` has.
+    """
     if values is None:
         return "unset"
     is_harmless = (is_own or _QUANTITY.search(name)) and not RELATED_WORD.search(name)

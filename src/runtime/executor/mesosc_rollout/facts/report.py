@@ -1,4 +1,8 @@
-"""The result of probing one service on one host. host/rollout/probe.sh prints it."""
+"""The result of probing one service on one host. host/rollout/probe.sh prints it.
+
+The lines `report zookeeper status leading`, `report zookeeper data present` and `report zookeeper end` become
+`Report("leading", data="present")`. Its `describe("z1")` is "z1 is the leader".
+"""
 
 from __future__ import annotations
 
@@ -12,8 +16,10 @@ NOT_SERVING = (*NOT_RUNNING, "restarting", "starting")
 DESCRIPTIONS = {
     "working": "is healthy",
     "leading": "is the leader",
+    # It leads without the votes of others, as a standalone server does.
     "sole": "is the leader",
     "forwarding": "is a standby whose leader doesn't answer its requests",
+    # A `new` service was never deployed here. A `paused` one was stopped by a rollout or a restore, until it gets new files.
     "new": "is not running",
     "stopped": "is stopped",
     "paused": "is stopped",
@@ -41,13 +47,22 @@ class Report:
     position: int | None = None
     """The ID of the server's last transaction, read after the probe has committed a transaction of its own."""
     identity: str = ""
+    """The ID under which a Mesos agent has registered."""
     is_empty: bool = False
     """Whether the service is serving, and has no data that clients wrote."""
     data: str = "unknown"
-    """`present`, `unused` by this service, `none`, `lost`, `unmounted` or `unknown`."""
+    """The state of the data directory: `present`, `unmounted`, `unknown` if it can't be checked, or one of these:
+
+    lost     it had data at the last start, and is empty or missing now
+    none     it is empty or missing, and no start has recorded any data
+    unused   the service has no data directory
+    """
     data_detail: str = ""
+    """The affected path, or why the state of the data is unknown."""
     data_id: str = ""
+    """A label that is stored with the data. Members with different IDs have different histories."""
     has_archives: bool = False
+    """Whether the host has backups of the service. Only probed before its first start."""
     is_corrupt: bool = False
     """Whether the service is down, and has logged that it can't load its data.
 
@@ -58,7 +73,10 @@ class Report:
     epoch: int | None = None
     """The highest epoch in a ZooKeeper server's data; 0 without data, and None if it is unknown."""
     undo: str = ""
-    """Whether a restore that has started the server can be undone there; see `undo_state` in host/rollout/restore-undo.sh."""
+    """`possible` if a restore that has started the server can be undone there; otherwise `used`, `unkept` or `unknown`.
+
+    `undo_state` in host/rollout/restore-undo.sh explains those values.
+    """
     stop: str = ""
     """Who took the service out of service with `mesosc stop`, as `by USER on TIME (REASON)`; empty if nobody did."""
     intruder: str = ""
@@ -76,6 +94,7 @@ class Report:
     def is_serving(self) -> bool | None:
         """Whether the service is healthy; None if that is unknown."""
         if self.status in HEALTHY:
+            # A service that runs although it was taken out of service can't be relied on, but isn't down either.
             return None if self.stop else True
         return False if self.status in NOT_SERVING else None
 
@@ -89,6 +108,10 @@ class Report:
 
     @property
     def has_lost_data(self) -> bool:
+        """Whether a member lacks the data that it should have. A new member has none either, so callers have to exempt it.
+
+        An empty directory is fine for a service that is serving, and to which no client has written yet.
+        """
         return self.data == "lost" or (self.data == "none" and not self.is_empty)
 
     @property

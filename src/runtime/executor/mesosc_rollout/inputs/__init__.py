@@ -1,1 +1,18 @@
-"""The files on the controller: the plan, the records, the scripts and the state file."""
+"""The files on the controller: the plan, the records, the scripts and the state file.
+
+Suppose that a cluster file sets `maxClientCnxns = 200` for the ZooKeeper servers z1, z2 and z3, and is compiled to `out/`. That
+directory is the project, and `Project` in project.py is the way to most of these files:
+
+    plan.py         out/plan.json                   one step: restart z1, z2 and z3, while two others are healthy
+    records.py      out/z1/.services/records        z1's new configuration, with the value 200
+                    out/z1/.services/former         the configuration that the plan starts from, without it
+    scripts.py      out/z1/.services/zookeeper.sh   the script that probes and changes the service on z1
+    state_file.py   out.deployed                    the deployed configuration of all three, which the run updates
+    checkout.py     out/.mesosc.sources             the source files, to detect an edit since the compile
+
+    record       the configuration of one service or bundle on one host, as a line of JSON
+    bundle       node-level files that belong to no daemon, such as a firewall
+    group        the hosts that run one role's service, such as an ensemble
+    checkout     the operator's copy of the cluster file and the state file, usually in Git
+    deployment   one run in the hosts' history (deployment.py). Its goal is a digest of all its records.
+"""

@@ -1,4 +1,12 @@
-"""The files that the project was compiled from, and their place in Git. src/operations/output/sources.ts lists them."""
+"""The files that the project was compiled from, and their place in Git. src/operations/output/sources.ts lists them.
+
+The project is the output directory. Its file `.mesosc.sources` has these fields:
+
+    files       the `path` and the `digest` of each source, beginning with the cluster file
+    key         a digest of the random key in `.mesosc.key`, with which secrets are hashed so that they can't be guessed
+    overrides   the names that were set on the command line, with -D or --as
+    aliases     see `digest_aliases`
+"""
 
 from __future__ import annotations
 
@@ -54,6 +62,7 @@ class Checkout:
         changed = []
         for path, (expected, is_secret) in self._digests.items():
             content = _read(path)
+            # If the key is missing or has been replaced, the digest of a secret file can't be compared.
             if content is None or (is_secret and sha256(key).hexdigest() != self._key_digest):
                 continue
             if hmac.new(key if is_secret else b"", content, sha256).hexdigest() == expected:
@@ -82,6 +91,7 @@ class Checkout:
         return (self._git("hash-object", "--", *changed) or "unknown").split() if changed else []
 
     def descends_from(self, commit: str) -> bool:
+        """Whether the checked-out commit is this commit or a later one."""
         return self._is_ancestor(commit, self.commit)
 
     def is_behind(self, commit: str) -> bool:
@@ -116,9 +126,9 @@ class Checkout:
 
 
 def digest_aliases(project: Path) -> dict[str, str]:
-    """Maps digests with a lost key to the digests of the same files with the current key.
+    """Maps the digests of secrets in the hosts' records to the digests of the same secrets with the current `.mesosc.key`.
 
-    `mesosc certs --recover` finds them.
+    It is empty unless the previous key was lost, and `mesosc certs --recover` has read the secrets back from the hosts.
     """
     try:
         return dict(json.loads(_read(project / SOURCES) or "{}").get("aliases", {}))
@@ -127,9 +137,14 @@ def digest_aliases(project: Path) -> dict[str, str]:
 
 
 def _has_tokens(content: bytes, digest: str, lengths: list[int]) -> bool:
-    """Whether only comments and spacing differ from the compiled text. `tokensOf` in sources.ts defines the arguments."""
+    """Whether only comments and spacing differ from the compiled text. `tokensOf` in sources.ts computes the arguments.
+
+    `digest` covers the compiled tokens and their line breaks. `lengths` has each token's size in bytes, which is negative if the
+    token needs no space before it. `a = 1` has the lengths [1, 1, 1], and matches `a = 1 # note`, but not `a=1`.
+    """
     text = b"\n" + content.removeprefix(BOM_UTF8).replace(b"\r\n", b"\n") + b"\n"
     found, token, at = sha256(), b"", 0
+    # The last, empty token consumes the comments and spaces at the end.
     for length in [*lengths, 0]:
         match = GAP.match(text, at)
         gap = match[0] if match else b""

@@ -1,4 +1,14 @@
-"""The plan as the executor uses it: the contents of plan.json, and the progress of each step."""
+"""The plan as the executor uses it: the contents of plan.json, and the progress of each step.
+
+A rolling restart of three ZooKeeper servers has this step in plan.json, among other fields:
+
+    {"action": "restart", "group": "main zookeeper", "nodes": ["z1", "z2", "z3"], "wait": "each", "isWhole": false,
+     "needs": {"of": ["z1", "z2", "z3"], "count": 2}}
+
+`parse_plan` turns it into `Step("restart", …, needs_of=("z1", "z2", "z3"), needs_count=2)`. The survey, which compares the plan
+with the hosts before the first step, then sets `hosts` to the nodes that still need it. A group is the hosts that run one role's
+service. src/operations/deploy/plan-file.ts documents the fields of the generated base classes.
+"""
 
 from __future__ import annotations
 
@@ -19,7 +29,9 @@ class Step(PlannedStep):
     action: Action
     needs_of: tuple[str, ...] = ()
     needs_count: int = 0
+    """How many other hosts in `needs_of` must be healthy before a host takes the step."""
     changes_membership: bool = False
+    """Whether all nodes must be reachable, which a change of the voters requires. plan.json calls that `isWhole`."""
 
     # The survey fills in the fields below.
     hosts: tuple[str, ...] = ()
@@ -32,17 +44,18 @@ class Step(PlannedStep):
     returning: tuple[str, ...] = ()
     """The hosts that join with the data that they had before their removal."""
     data_id: str = ""
-    """The data ID of the returning hosts."""
+    """The label that is stored with the data of the returning hosts, and identifies its history."""
     retained: str = ""
-    """The leaving server whose vote the step needs."""
+    """The ZooKeeper server that is being replaced, but keeps running because the step needs its vote."""
     record: str = ""
-    """The retained server's record after the step, if the step changes it."""
+    """The retained server's configuration after the step, as a line of JSON, if the step changes it."""
     shut_out: tuple[str, ...] = ()
     """The voters that can't follow the retained server, because they no longer list it."""
     is_full_restart: bool = False
     ends_outage: bool = False
     """Whether the survey has found the group down, so that this full restart requires no consent to downtime."""
     may_end_quorum: bool = False
+    """Whether this rolling restart may cause brief downtime, because an interrupted change gave a voter another quorum."""
     leftovers: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
     """For the last step, which has no service: the services to remove, by host."""
 
@@ -57,12 +70,12 @@ class Step(PlannedStep):
 
     @property
     def connects_to_peers(self) -> bool:
-        """Whether the service has to open new connections to members that are running."""
+        """Whether the service has to open new connections to running members, as a retained server does when it restarts."""
         return self.kind.restarts_in_place or bool(self.retained) or self.kind.grows
 
     @property
     def ends_healthy(self) -> bool:
-        """Whether the plan promises a working service after the step."""
+        """Whether the plan promises a healthy service after the step. `wait` is "later" if that takes a further step."""
         return self.wait != "later" and not self.kind.leaves_stopped
 
     def describe(self, verb: str, hosts: str) -> str:
@@ -80,7 +93,9 @@ class Step(PlannedStep):
 @dataclass(frozen=True)
 class Group(PlannedGroup):
     in_advance: Mapping[str, tuple[Step, ...]] = field(default_factory=dict)
+    """Templates for unplanned steps, by the numbers of joining and leaving nodes, such as "1 0", or "any" without voters."""
     fallback: tuple[Step, ...] = ()
+    """The steps of a replacement if the leaving server, `retained`, can't keep voting until the end."""
     is_registrar: bool = False
     """Whether its members are the Mesos masters."""
 
@@ -90,6 +105,7 @@ class Group(PlannedGroup):
 
     @property
     def role(self) -> str:
+        """The role's name in the cluster file: `main` for the group `main zookeeper`."""
         return self.name.partition(" ")[0]
 
     @property
@@ -121,8 +137,12 @@ class Plan(PlanFile):
         return [group for group in self.groups if group.is_ensemble]
 
     def voting_leavers(self, group: Group) -> list[str]:
-        """The hosts of the leaving members whose votes a step may need, so that they get health checks."""
+        """The hosts of the leaving members whose votes a step may need, so that they get health checks.
+
+        The first is the group's retained server, or "" if it has none, which matches no host.
+        """
         own = [step for step in self.steps if step.group == group.name]
+        # Only the election before a lower quorum of the masters has a `quorum`. The leaving masters may have to take part in it.
         stops = [step for step in own if step.kind.shrinks] if any(step.quorum for step in own) else []
         return [self.host(node) for node in (group.retained, *(node for step in stops for node in step.nodes))]
 

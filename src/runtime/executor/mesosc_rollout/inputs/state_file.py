@@ -1,4 +1,12 @@
-"""Reads and writes the state file, `out.deployed`. src/compiler/record/state-file.ts accepts the same files."""
+"""Reads and writes the state file, `out.deployed`. src/compiler/record/state-file.ts accepts the same files.
+
+Each line is a record, the deployed configuration of one service on one host:
+
+    {"node":"z1","address":"192.0.2.1","service":{"name":"zookeeper","program":"zookeeper","release":"3.8.4"}}
+
+After `read`, `find("192.0.2.1", "zookeeper")` returns that record. A line of the kind "bundle" describes node-level files
+instead. `[[recompile]]` in a message is a placeholder for the advice to compile and deploy again.
+"""
 
 from __future__ import annotations
 
@@ -16,11 +24,13 @@ class State:
     """The records, in the order of their lines."""
 
     def __init__(self) -> None:
+        # By address and service name, and then by `Record.identity`, which adds the node name and the instance. One host can have
+        # several instances of a service if they are imported containers.
         self._records: dict[tuple[str, str], dict[tuple[object, ...], Record]] = {}
         self.seen = ""
-        """The goal of the latest deployment that the checkout includes; see `Verdict` in staleness.py.
+        """A digest of the configuration of the latest deployment that the operator's files include. The first line stores it.
 
-        The first line stores it.
+        staleness.py compares it with the hosts' history, to detect that a colleague has deployed since.
         """
 
     def __iter__(self) -> Iterator[Record]:
@@ -33,7 +43,7 @@ class State:
         self._records.setdefault((record.address, record.name), {})[record.identity] = record
 
     def replace(self, record: Record) -> None:
-        """Like `put`, but also replaces the records of the same service and host that have another node name."""
+        """Like `put`, but ignores the node name: a renamed node's record replaces its old one. Other instances stay."""
         known = self.find(record.address, record.name)
         records = [record if each.instance == record.instance else each for each in known]
         self._records[record.address, record.name] = {each.identity: each for each in [*records, record]}
