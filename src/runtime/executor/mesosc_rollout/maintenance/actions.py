@@ -1,4 +1,13 @@
-"""What a host does in its turn. host/rollout/maintenance.sh has the commands."""
+"""What a host does when `mesosc restart`, `stop` or `start` reaches it. host/rollout/maintenance.sh has the commands.
+
+turns.py calls these tasks. For `mesosc restart --run COMMAND --reboot`, a host with a Mesos agent goes through:
+
+    pass_gates, retire_agents, run_command, reboot_host, await_service (for each service), note_done
+
+Before it disrupts a service, a task passes the gate: the safety check in decisions/gate.py, which uses fresh health checks
+(probes). The gate raises RolloutError, or issues a permit that the host accepts for a short time. In messages, `[[again]]`
+and the like are placeholders for a command or a flag (base/advice.py).
+"""
 
 from __future__ import annotations
 
@@ -23,6 +32,7 @@ from .maintenance_survey import USE_REBOOT, drop_unrelated_findings, may_reboot
 
 
 def pass_gates(task: Task) -> None:
+    """Raises RolloutError unless every service on the host may stop now. It changes nothing."""
     _permit(task, _batches(task))
 
 
@@ -36,6 +46,7 @@ def retire_agents(task: Task) -> Result:
 
 
 def run_command(task: Task) -> Result:
+    """Runs the operator's --run command as root, and reports how long it took."""
     run, host = task.run, task.host
     permit, began, timeout = _permit(task, _batches(task)), run.controller.now(), run.options.count("run_timeout")
     variables, line = restart_progress.variables(run), run.maintenance["run"].encode()
@@ -59,11 +70,15 @@ def run_command(task: Task) -> Result:
 
 
 def reboot_host(task: Task) -> Result:
+    """Stops the host's services, reboots it, and waits until it reports a different boot ID."""
     run, host, batches = task.run, task.host, _batches(task)
     permit, began, timeout = _permit(task, batches), run.controller.now(), run.options.count("reboot_timeout")
+    # The steps are in the order in which the services start, so they stop in reverse.
     services = [each.step.service for each in reversed(batches)]
-    mark, boot = restart_progress.current(run).mark(run.cluster.facts_of(host.name)), permit.expires[0]
-    if mark.phase == "rebooting" and mark.boot != boot:
+    boot_id, _ = permit.expires
+    # The mark is the progress that the host has recorded for this restart, with its boot ID at that time.
+    mark = restart_progress.current(run).mark(run.cluster.facts_of(host.name))
+    if mark.phase == "rebooting" and mark.boot != boot_id:
         return {"changed": True, "msg": ["has rebooted at the request of an earlier run"]}
     # The shutdown may end the connection before the reply.
     with suppress(UnreachableError):
@@ -72,7 +87,8 @@ def reboot_host(task: Task) -> Result:
     state = ""
     for _ in run.polls(timeout - (run.controller.now() - began)):
         report = host.probe(services[0])
-        if report.clock[0] not in ("", boot):
+        # A host that can't be reached reports no boot ID.
+        if report.clock[0] not in ("", boot_id):
             return {"changed": True, "msg": [f"has rebooted after {run.controller.now() - began:.1f} s"]}
         state = "it still has the same boot ID" if report.is_reached else report.error
     raise RolloutError(
@@ -89,10 +105,12 @@ def await_service(task: Task) -> Result:
 
 
 def start_with(command: str, task: Task) -> Result:
+    """Starts a service with the host command "start_service" or "restart_service", and waits for it."""
     return _act(task, _start_command(task, command))
 
 
 def stop_service(task: Task) -> Result:
+    """Stops a service until `mesosc start`. The host stores `TIME USER REASON`, from `own`, this run's entry in the history."""
     run, own = task.run, history.standing(task.run).own
     stop = f"{datetime.fromtimestamp(own.time, timezone.utc):%Y-%m-%dT%H:%M:%SZ} {own.by} {run.maintenance['reason']}"
     words, seconds = ("stop_service", run.step(task.step).service), STOP_SECONDS + run.options.count("drain_timeout")
@@ -101,19 +119,22 @@ def stop_service(task: Task) -> Result:
 
 def note_begun(task: Task) -> None:
     """Every host records the ID of the restart, because the first one to reboot may stay down."""
+    # No service is named "*", so this doesn't overwrite the progress that the host has recorded in an earlier run.
     variables = restart_progress.variables(task.run, "*")
     _checked(task, task.host.call("", "note_progress", "begun", variables=variables))
 
 
 def note_done(task: Task) -> None:
+    """Records on the host that its service has restarted and is healthy, so that a resumed restart skips it."""
     run = task.run
-    service = "" if run.maintenance["run"] or run.maintenance["reboots"] else run.step(task.step).service
+    is_for_whole_host = run.maintenance["run"] or run.maintenance["reboots"]
+    service = "" if is_for_whole_host else run.step(task.step).service
     _checked(task, task.host.call("", "note_progress", "done", variables=restart_progress.variables(run, service)))
     run.controller.sleep(run.options.count("pause"))
 
 
 def _batches(task: Task) -> list[Batch]:
-    """A batch for each service on the host."""
+    """The gate's input for each service on the host. A `Batch` is the hosts that take one step together."""
     run = task.run
     return [
         Batch(run.within(replace(run.scope, hosts=step.hosts, batch=step.hosts)), index)
@@ -125,17 +146,22 @@ def _batches(task: Task) -> list[Batch]:
 def _permit(task: Task, batches: Sequence[Batch]) -> gate.Permit:
     """Passes the gate for every service on the host, and returns the first permit, which expires first.
 
-    All probes precede all verdicts, so that each verdict also checks that its facts are still fresh.
+    All services are probed before the gate decides on any, so that each decision also checks that its facts are still fresh.
     """
     host = task.host
     for batch in batches:
         preflight.require_ready(replace(task, step=batch.index))
+    # Voters that change at the same time were all probed before the first of them stopped.
     reports = [None if batch.is_probed_together else batch.probe(host) for batch in batches]
     permits = [batch.permit(host.name, own) for batch, own in zip(batches, reports)]
     return permits[0]
 
 
 def _start_command(task: Task, name: str) -> Command:
+    """The command waits up to `tries` seconds until the service is healthy ("works"), or only has a process ("runs").
+
+    With `identifies`, it also waits until a Mesos agent has received its ID from the masters.
+    """
     run, step = task.run, task.run.step(task.step)
     variables = {
         "tries": str(run.options.timeout),
@@ -148,6 +174,7 @@ def _start_command(task: Task, name: str) -> Command:
 def _act(task: Task, command: Command) -> Result:
     batch = Batch(task.run, task.step)
     permit = _permit(task, [batch])
+    # `mesosc stop` on a Mesos agent also ends its tasks, for which the host needs further variables.
     if batch.step.kind.halts and batch.group.registers:
         command = command.with_variables(**retirement(task, batch, permit))
     return _finish(task, task.run.controller.now(), _disrupt(task, permit, command))
@@ -175,5 +202,7 @@ def _finish(task: Task, began: float, reply: Reply) -> Result:
     if report is None:
         raise RolloutError("\n".join([f"{host} printed no report on {step.service}:", *reply.lines[-20:]]))
     run.done(task.step).put(Done(now, step.hosts[0], report, began=began), host)
-    subject = step.service if run.maintenance["run"] or run.maintenance["reboots"] else host
+    is_for_whole_host = run.maintenance["run"] or run.maintenance["reboots"]
+    subject = step.service if is_for_whole_host else host
+    # Clearing `report.stop` describes a service that `mesosc stop` has just stopped as "stopped", not "out of service".
     return {"changed": True, "msg": [f"{replace(report, stop='').describe(subject)} after {now - began:.1f} s"]}

@@ -1,4 +1,8 @@
-"""The end of a maintenance. It has deployed nothing, so neither the hosts' records nor the state file change."""
+"""The end of a maintenance, which is a run of `mesosc restart`, `stop` or `start`.
+
+It has deployed nothing, so neither the hosts' records nor the state file change. In messages, `[[again]]` is a placeholder for
+"run the same command again" (base/advice.py).
+"""
 
 from __future__ import annotations
 
@@ -13,22 +17,39 @@ from ..run.task import Task
 from ..stages.summary import Account, elapsed_seconds, failure_lines
 
 _closed: RunTable[bool] = RunTable("closed")
+"""Whether at least one host has recorded the end of the restart."""
 
 
 def close(task: Task) -> list[str]:
+    """Records on the host that a complete restart has ended, so that the next one begins anew instead of resuming.
+
+    The result is the arguments for releasing the lock. There are none, because only a deployment updates the list of hosts.
+    """
     run = task.run
     if _ends_restart(run):
         with suppress(UnreachableError):
             variables = restart_progress.variables(run)
+            # The command belongs to no service, so the first argument is empty.
             if task.host.call("", "note_progress", "closed", variables=variables).status == 0:
                 _closed(run).put(True)
     return []
 
 
 def describe(run: Run) -> Account:
+    """The summary. For a restart that was interrupted after z1, its lines are:
+
+        The restart was interrupted after 42 s.
+        Restarted zookeeper on z1.
+        Still to do: step 1 on z3 and z2.
+        To resume, [[again]].
+
+    The second line is also in `repeated`, because the progress output has already shown it.
+    """
     command = run.maintenance["command"]
     if run.scope.is_dry_run:
         return Account(review.lines(run, "Would do") or [f"Nothing to {command}."])
+    # Any one host's record is enough, so only now, after all hosts have tried `close`, can its absence fail the run.
+    # Without it, the next restart would resume this one, and skip all hosts as done.
     if _ends_restart(run) and not _closed(run).get():
         problem = "No host could record the end of the restart, so the next one would skip them. [[Again]]."
         run.fail("", RolloutError(problem), None)
@@ -64,6 +85,10 @@ def _progress_lines(run: Run) -> tuple[list[str], list[str]]:
 
 
 def _drained_lines(run: Run) -> list[str]:
+    """Names the agents that a restart with --run or --reboot has drained and shut down, but hasn't started again.
+
+    `mesosc stop` drains agents too, but its steps start nothing, and the agents are meant to stay down.
+    """
     lines = []
     for step in [step for step in run.rollout.steps if step.drains and step.kind.starts]:
         reports = {host: (run.final_health.get(host) or {}).get(step.service) for host in step.hosts}

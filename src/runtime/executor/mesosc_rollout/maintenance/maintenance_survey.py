@@ -1,4 +1,16 @@
-"""Determines the steps of `mesosc restart`, `stop` and `start`, and the consents that they require."""
+"""Determines the steps of `mesosc restart`, `stop` and `start`, and the consents that they require.
+
+For a healthy ensemble of z1, z2 and z3, `determine_steps` stores these steps in `run.survey`, and a line for each in the review,
+which is the list that the operator approves:
+
+    restart       "cycle" on z1, z2 and z3   "zookeeper: restart z1, z2 and z3; one at a time, leader last"
+    stop z3       "halt" on z3               "zookeeper: stop z3"
+    stop z2 z3    "halt" on z2 and z3        "zookeeper: stop z2 and z3", which requires consent to downtime
+
+A group is the hosts of one role's service, and `group.registers` identifies Mesos agents. The gate (decisions/gate.py)
+later checks the health of a group before each host is disrupted. `[[again]]` and the like are placeholders for commands
+(base/advice.py).
+"""
 
 from __future__ import annotations
 
@@ -61,7 +73,7 @@ def may_reboot(run: Run) -> bool:
 def _forecast(run: Run) -> list[str]:
     """The gate's refusal of the first step, for a review.
 
-    Skipped if a host has rebooted already, because that host needs no permit.
+    Skipped if a host has rebooted in an earlier run: that host goes first, and is only verified, without passing the gate.
     """
     first = {index: step for index, step in enumerate(run.rollout.steps) if step.number == 1}
     if not run.scope.is_review or any(restart_progress.has_rebooted(run, host) for host in run.plan.nodes):
@@ -100,6 +112,7 @@ class _Survey:
 
     def _stop(self, group: Group) -> None:
         reports = {host: self.cluster.report(host, group.service) for host in self._selected(group)}
+        # A report's `stop` is set after `mesosc stop`. A service that is down for another reason needs the step, to stay down.
         hosts = [host for host, each in reports.items() if not each.stop or each.status not in NOT_RUNNING]
         if not hosts:
             return
@@ -122,7 +135,9 @@ class _Survey:
                 advice = f"Consider running {start_command(group.service, halted)} first."
                 self.warnings.append(" ".join([*stopped.describe(self.run, group.service, halted), advice]))
         if not self._can_serve(group):
+            # With "later", the step doesn't end healthy, so no health check follows it.
             step = replace(step, wait="later")
+        # Agents can only be drained while the masters are healthy, and another agent remains for the tasks.
         if group.registers and step.ends_healthy:
             step, text = replace(step, drains=True), f"{group.service}: drain and stop {listed(hosts)}"
         elif group.registers:
@@ -154,6 +169,7 @@ class _Survey:
             self.warnings += stopped.skip_warnings(self.run, service, skipped)
             hosts = []
             for host in [host for host in group.members if host in selected and host not in skipped]:
+                # `mark` reads what the host has recorded in an earlier run of this restart.
                 if self.progress.mark(self.facts[host], "" if is_for_hosts else service).phase != "done":
                     hosts.append(host)
                 else:
@@ -172,6 +188,7 @@ class _Survey:
             text = f"{step.service}: restart {listed(step.hosts)}{self._order([step])}"
             self._add("restart", text, [step], self._downtimes([step]))
         if self.progress.is_resumed:
+            # The ID of a restart is the time at which it began.
             began = _format_time(self.progress.id)
             skips = f", and skips {listed(dict.fromkeys(finished))}" if finished else ""
             self.warnings.append(f"This resumes the restart of {began}{skips}. To start over, add --fresh.")
@@ -231,7 +248,11 @@ class _Survey:
         return losses
 
     def _step(self, action: Action, group: Group, hosts: Sequence[str]) -> Step:
-        """A step that requires a quorum of the other members, or all of them if the group is too small to spare one."""
+        """A step that requires a quorum of the other members, or all of them if the group is too small to spare one.
+
+        Before a host stops, `needs_count` other hosts from `needs_of` must be healthy: 2 for an ensemble of three, and none for
+        agents. `settles` gives them time to finish an election.
+        """
         halted = stopped.members(self.run, group)
         running = [] if group.is_batched else [host for host in group.members if host not in halted]
         peers = group.voters or tuple(running)
@@ -325,7 +346,8 @@ class _Survey:
             )
         deployed = [host for host, name in self.cluster.ownership.own if name == service]
         has_leavers = any(each.planned is None for each in self.cluster.members(group, deployed))
-        # Pending starts are harmless: if no other step is planned, the deployed voters already count those members.
+        # A step that only starts a member (`joins`) is ignored. If the deployed voters didn't count that member yet, the
+        # plan would also have a step that changes them.
         is_changing = any(each.changes_membership and not each.joins for each in plan.steps if each.group == group.name)
         if group.voters and (has_leavers or is_changing):
             raise RolloutError(
@@ -343,7 +365,10 @@ class _Survey:
         return [host for host in group.members if host in self.nodes and host in self.facts]
 
     def _is_complete(self, host: str, group: Group) -> bool:
-        """Whether a rollout has deployed the service, and no later one was interrupted."""
+        """Whether a rollout has deployed the service, and no later one was interrupted.
+
+        A "paused" service was stopped by a rollout, which has yet to start it with its new files.
+        """
         member = self.cluster.member(group, host)
         return group.service in member.facts.reports and member.pending is None and member.report.status != "paused"
 
@@ -353,6 +378,7 @@ class _Survey:
         If the service has pending changes, its scripts can't be compared. A missing history then identifies mesosc 0.5 or older.
         """
         facts = self.facts[host]
+        # A maintenance writes history under the cluster's name with a suffix. It deploys no scripts, so it doesn't count.
         has_history = any(not each.cluster.endswith(MAINTENANCE) for each in facts.deployments)
         return group.service in facts.old_scripts or (facts.files[group.service] != "same" and not has_history)
 

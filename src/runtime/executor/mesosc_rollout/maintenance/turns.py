@@ -1,4 +1,16 @@
-"""Takes the steps of a maintenance, one host or one batch of agents at a time. A health check follows each turn."""
+"""Takes the steps of `mesosc restart`, `stop` or `start` in turns of one host or one batch. A health check follows each turn.
+
+Each entry of the review, the numbered list that the operator has approved, has one step for each of its services. `Step.number`
+is the number of that entry, whereas an index is a position in `run.rollout.steps`. Each turn splits its hosts off into steps of
+their own. A restart of z1, z2 and z3, with the leader z2, has a single entry:
+
+    before the first turn    index 0: z1, z2, z3
+    first turn               index 0: z1    index 1: z2, z3
+    second turn              index 0: z1    index 1: z3    index 2: z2
+
+Tasks are named by strings, and are in actions.py. Each disruptive task passes the gate, a safety check that needs preparation:
+`Batch.gate_calls` only probes the health of the group, whereas `Batch.calls` also drains agents and reads the masters' clock.
+"""
 
 from __future__ import annotations
 
@@ -18,6 +30,10 @@ from ..steps.batch import Batch
 
 
 def take_all(runner: Runner, check_health: Callable[[Runner, int], None]) -> None:
+    """Takes all steps, until one fails or the operator interrupts the run.
+
+    Only a restart records its progress on the hosts. For a stop or a start, the state of the services shows what is left.
+    """
     if runner.scope.is_review:
         return
     if runner.run().maintenance["command"] == "restart":
@@ -26,6 +42,7 @@ def take_all(runner: Runner, check_health: Callable[[Runner, int], None]) -> Non
     check_health(runner, index)
     for number, entry in enumerate(review.entries(runner.run()), 1):
         sizes = _batch_sizes(runner.run(), index, entry)
+        # The steps end with an empty one, whose number is 0.
         while runner.run().step(index).number == number:
             if runner.run().has_failed or runner.stops():
                 return
@@ -35,8 +52,10 @@ def take_all(runner: Runner, check_health: Callable[[Runner, int], None]) -> Non
 
 
 def _batch_sizes(run: Run, index: int, entry: review.Entry) -> Iterator[int]:
+    """The number of hosts in each turn of an entry: all at once, a canary and then batches of agents, or one at a time."""
     step = run.step(index)
     groups = [run.plan.group(each.group) for each in run.rollout.steps if each.number == step.number]
+    # A start, or a stop that takes the group down anyway, has no quorum to preserve.
     if step.wait != "each" and not step.needs_count:
         yield len(entry.hosts)
     elif all(group.is_batched for group in groups):
@@ -52,11 +71,13 @@ def _next_turn(run: Run, index: int, sizes: Iterator[int]) -> range:
     steps = run.rollout.steps
     own = [each for each in steps[index:] if each.number == steps[index].number]
     hosts = list(dict.fromkeys(host for step in own for host in step.hosts))
+    # A host that has rebooted in an earlier run goes first, because it must be verified before another host is disrupted.
     rebooted = [host for host in hosts if restart_progress.has_rebooted(run, host)]
     batch = set(rebooted or sorted(hosts, key=partial(rank, run, own))[: next(sizes)])
     now = [replace(each, hosts=tuple(host for host in each.hosts if host in batch)) for each in own]
     later = [replace(each, hosts=tuple(host for host in each.hosts if host not in batch)) for each in own]
     split = [each for each in (*now, *later) if each.hosts]
+    # Each task reads its step from this table, by index.
     run.survey.put(replace(run.rollout, steps=(*steps[:index], *split, *steps[index + len(own) :])))
     return range(index, index + sum(bool(each.hosts) for each in now))
 
@@ -69,9 +90,11 @@ def rank(run: Run, steps: Sequence[Step], host: str) -> tuple[int, int, int, boo
     reports = [(step, run.cluster.report(host, step.service)) for step in steps if host in step.host_set]
     health = min({False: 0, None: 1, True: 2}[each.is_serving] for _, each in reports)
     led = [step for step, each in reports if each.is_leader and len(step.hosts) > 1]
-    # Among leaders, prefer one that leaves its roles with a single host, because such a role no longer constrains the order.
+    # A step has only the hosts that are still to do. If those are this host and one other, the role no longer constrains the
+    # order after this turn, so such a leader goes before other leaders.
     settled_roles = sum(len(step.hosts) == 2 for step, _ in reports) if led else 0
-    # The leading master goes last, because all agents and frameworks have to register again after an election of the masters.
+    # The leader of the Mesos masters (the registrar) goes last, because all agents and frameworks have to register again
+    # after an election of the masters.
     return health, len(led), -settled_roles, any(step.group == run.plan.registrar for step in led)
 
 
@@ -86,7 +109,8 @@ class _Turn:
         if self.entry.action in ("run", "reboot"):
             self._maintain_hosts()
         elif self.entry.action == "start":
-            # An agent may be running already, so an earlier registration counts too.
+            # `Batch.calls` would read the masters' clock, so that only later registrations count. But an agent may be
+            # running already, and wouldn't register again.
             self._act_on_services("start_service", Batch.gate_calls)
         else:
             self._act_on_services(f"{self.entry.action}_service", Batch.calls)
@@ -97,11 +121,13 @@ class _Turn:
             runner.on_each("note_done", self.hosts, self.first)
 
     def _maintain_hosts(self) -> None:
+        """The turn for --run or --reboot: drains the agents, runs the command, and then restarts the services or reboots."""
         run = self.runner.run()
         request, has_rebooted = run.maintenance, restart_progress.has_rebooted(run, self.hosts[0])
         if not has_rebooted:
             self._drain()
             phases = {host: restart_progress.current(run).mark(run.cluster.facts_of(host)).phase for host in self.hosts}
+            # The command is due if no earlier run has begun it on the host (""), or if it didn't succeed there ("running").
             due = tuple(host for host, phase in phases.items() if request["run"] and phase in ("", "running"))
             self._act("run_command", "run the command on", due, self._probe_all)
         if not request["reboots"]:
@@ -131,8 +157,10 @@ class _Turn:
             self._call(index, Batch.gate_calls)
 
     def _call(self, index: int, calls: Callable[[Batch], list[Call]]) -> None:
+        """Runs the preparation of a step. The step has only this turn's hosts, so they are both its `hosts` and its `batch`."""
         hosts = self.steps[index].hosts
-        self.runner.in_order(calls(Batch(self.runner.run(hosts, hosts), index)), hosts, hosts, index)
+        batch = Batch(self.runner.run(hosts, hosts), index)
+        self.runner.in_order(calls(batch), hosts, hosts, index)
 
     def _act_on_services(self, task: str, calls: Callable[[Batch], list[Call]]) -> None:
         for index, step in self.steps.items():

@@ -1,4 +1,12 @@
-"""Asks each Marathon of the cluster file about its apps. Only its own hosts have its credentials, so this runs there."""
+"""Asks each Marathon of the cluster file whether the apps that a drain has displaced are healthy again.
+
+A drain kills the tasks on an agent, and displaced.py records their apps. Only Marathon's own hosts have its credentials, so
+`calls` lists those hosts, and `await_apps` runs on them and stores an answer. The task that then queries the masters
+(steps/relocation.py) reads it with `take_answers`.
+
+Without an answer, `NoApps` has a reason that completes this warning: "It is unknown whether marathon considers web healthy after
+the drain, because …". In it, `[[variable unchecked]]` is a placeholder for the operator's flag that skips a service's checks.
+"""
 
 from __future__ import annotations
 
@@ -20,6 +28,7 @@ from .replacements import Wait, shortfall_of
 class Answer:
     apps: Apps
     proven: frozenset[str]
+    """The IDs of the healthy tasks that have run long enough to rule out a crash loop."""
 
 
 @dataclass(frozen=True)
@@ -33,7 +42,11 @@ class Answers:
         return next(found, NoApps("mesosc only asks the Marathons of the cluster file"))
 
     def covering(self, app: App, roster: Roster) -> Answer | NoApps:
-        """An app that Marathon doesn't list was deleted. If it still has tasks, Marathon may be hiding it instead."""
+        """The answer that applies to this app, or NoApps if only the masters' roster can show its health.
+
+        An app that Marathon doesn't list counts as deleted. But if the masters still list tasks of the app, Marathon's list
+        may be incomplete, so the answer isn't used.
+        """
         answer = self.of(app.framework)
         if isinstance(answer, Answer) and app.name not in answer.apps.wanted and app.select(roster.serving_tasks):
             return NoApps("it doesn't list them")
@@ -48,7 +61,11 @@ class Answers:
 
 
 def calls(run: Run, name: str) -> list[Call]:
-    """Every instance forwards requests to its leader, so the first one that answers is enough."""
+    """A call of the task `name` for each reachable host of a Marathon, such as `[Call("await_apps", "m1")]`.
+
+    Every instance forwards requests to its leader, so the first answer is enough, and later calls do nothing. Healthy hosts
+    go first.
+    """
     hosts = []
     for group in _marathons(run):
         reached = [host for host in group.members if host in run.cluster.reached]
@@ -63,10 +80,15 @@ def await_apps(task: Task, wait: Wait, agents: Collection[str]) -> None:
     """
     for group in _marathons(task.run):
         if task.host.name in group.members and not isinstance(_answers(task.run).get(group.registers_as), Answer):
+            # A `Wait` tracks the tasks that it has seen, so each Marathon gets its own copy.
             _answers(task.run).put(_await_group(task, group, replace(wait), agents), group.registers_as)
 
 
 def _await_group(task: Task, group: Group, wait: Wait, agents: Collection[str]) -> Answer | NoApps:
+    """Polls one Marathon until no app lacks tasks, and each task on `agents` has a health check result, or until `wait` expires.
+
+    `agents` has the IDs of the agents that are drained next. The result is Marathon's last answer, even if tasks are missing.
+    """
     apps: Apps | NoApps = NoApps("")
     own = [each for each in recorded(task.run) if matches_name(each.framework, group.registers_as)]
     # Marathon's own list of tasks doesn't name the framework.
@@ -78,9 +100,12 @@ def _await_group(task: Task, group: Group, wait: Wait, agents: Collection[str]) 
                 continue
             break
         affected = [each for each in apps.tasks if each.agent in agents]
+        # This updates `wait.proven`.
         wait.observe(apps.tasks)
+        # An app whose loss an earlier run has only warned about isn't due, unless the next drain kills more of its tasks.
         due = due_apps(own, affected)
         shortfalls = [shortfall_of(app, apps.wanted.get(app.name, 0), apps.tasks, wait.proven) for app in due]
+        # `lacks` excuses the tasks of hosts whose drain is still unfinished, because a task may be pinned to its host.
         wait.shortfalls = list(filter(wait.lacks, shortfalls))
         if not wait.shortfalls and all(each.health != "undecided" for each in affected):
             break

@@ -1,4 +1,13 @@
-"""What the leading master has to report before a step counts as complete."""
+"""What the leading Mesos master has to report before a step counts as complete. watch.py polls until it does.
+
+A roster is the leader's list of agents and frameworks. If it had Marathon and the agents on a1 and a2 before the masters were
+restarted, `goal_after` requires a leader, Marathon, and `agents={"A1": "a1", "A2": "a2"}`. For a roster without a2,
+`Goal.problems` returns "The leading master doesn't list the agents on a2. …", and `Goal.shortfall` returns "agents".
+
+A group is the hosts of one role's service. `group.registers` identifies agents, `group.registers_as` is the name of a framework,
+and only ZooKeeper and the masters have `voters`. `roster.time` is by the controller's clock, and `roster.clock` by the leader's.
+In messages, `[[again]]` and the like are placeholders for a command or a flag (base/advice.py).
+"""
 
 from __future__ import annotations
 
@@ -32,6 +41,7 @@ class Goal:
     before: Roster | None
     """The leader's latest roster from before the step."""
     patience: float = FAILOVER_SECONDS
+    """How many seconds the cluster gets to reach the goal."""
     stable: int = 0
     """How long the same master and the same schedulers have to lead."""
     requires_leader: bool = False
@@ -47,9 +57,11 @@ class Goal:
     changed_service: str = ""
 
     def without(self, ids: Collection[str]) -> Goal:
+        """The same goal without the agents that have these IDs."""
         return replace(self, agents={identity: host for identity, host in self.agents.items() if identity not in ids})
 
     def problems(self, roster: Roster) -> list[str]:
+        """A message for each framework, and one for the agents, that the roster lacks. Empty if the goal is reached."""
         problems = []
         for name in [group.service for group in self.frameworks if not _is_active(group, roster, self.before)]:
             # After an election in ZooKeeper, Chronos can lead without ever registering (seen with 3.0.2).
@@ -72,6 +84,7 @@ class Goal:
         return "agents" if lacks_only_agents else "other"
 
     def leaders(self, roster: Roster) -> list[object]:
+        """The leading master, and the set of the required frameworks' schedulers. An election changes this value."""
         names = [group.registers_as for group in self.frameworks]
         return [roster.leader, {each for each in roster.frameworks if any(map(each.has_name, names))}]
 
@@ -79,9 +92,10 @@ class Goal:
 def goal_after(run: Run, index: int | None, patience: float, *, is_last: bool) -> Goal:
     """The goal after the step with this index, if any. Everything that was healthy before the step has to recover."""
     step = None if index is None else run.step(index)
-    # If no master led before, removing one can't bring a leader back. No leader is required then, because the gate's
-    # refusal of the next step has better advice.
+    # A step that removes (`shrinks`) masters (the `registrar`) can't bring a leader back if none led before. No leader is
+    # required then, because the safety check of the next step refuses it with better advice.
     stays_leaderless = step and step.kind.shrinks and step.group == run.plan.registrar and run.roster.get() is None
+    # If the step isn't meant to end with a healthy service, `changed` is the empty group "", which adds no requirement.
     changed = run.plan.group(step.group if step and step.ends_healthy and not stays_leaderless else "")
     times = [] if index is None else [done.time for done in run.done(index).all().values()]
     required = _Requirements(run, changed, run.roster.get(), is_last, min(times, default=float("inf")))
@@ -89,7 +103,10 @@ def goal_after(run: Run, index: int | None, patience: float, *, is_last: bool) -
     if not frameworks and not required.leader():
         return Goal(required.before)
     agents, count = required.agents()
+    # A change of ZooKeeper, the masters or a framework can cause elections, so the leaders have to stay the same for a while.
     is_settling = required.affects_all or bool(changed.registers_as)
+    # A framework's deadline leaves time for a rollback before the masters give up on its tasks. Frameworks have no deadline
+    # while the masters fail over.
     deadlines = [group.deadline for group in frameworks if group.deadline and changed is not masters]
     return Goal(
         required.before,
@@ -127,6 +144,7 @@ def _without_dead_agents(task: Task, goal: Goal, roster: Roster) -> Goal:
         for identity, host in goal.agents.items()
         if identity in before and identity not in present and (present or host not in run.cluster.reached)
     }
+    # The key of an agent without a known endpoint is empty, and can't be tested.
     found = [missing[each] for each in task.host.unanswered(list(filter(None, missing))) if each in missing]
     for identity in found:
         _dead(run).put(roster.time, identity)
@@ -217,7 +235,8 @@ class _Requirements:
         if self.affects_all and all(map(self._can_register, groups)):
             agents, count = self._agents_before(groups)
         if self.is_last:
-            # An earlier run may have locked agents out. Their own health check only shows that they have found a master.
+            # An earlier run may have deployed settings with which the masters reject the agents. An agent's own health check
+            # only shows that it has found a master, so at the end of a run, the leader has to list all healthy agents.
             finished = [each for each in schedule.finished_groups(run) if each.registers and self._can_register(each)]
             # Without a leader, no agent passes that check, so the waiting ones count too.
             facts = map(run.cluster.facts_of, run.plan.masters.members)
@@ -226,24 +245,28 @@ class _Requirements:
         return agents, count
 
     def _agents_before(self, groups: Sequence[Group]) -> tuple[dict[str, str], int]:
-        """The agents that were registered before a step, and their number.
+        """The hosts of the agents that were registered before a step, by ID, and their number. Agents that were down are omitted.
 
-        If no settled leader listed them, the healthy agents count.
+        Healthy agents count instead if there is no earlier roster, or if they hadn't registered with a new leader yet
+        (`recovering`).
         """
         run, before = self.run, self.before
         healthy = _healthy_agents(run, groups, run.cluster.reached)
         if before is None:
             return healthy, len(healthy)
         services = {host: group.service for group in groups for host in group.members}
-        others = services.keys() - set(healthy.values())
+        unsure = services.keys() - set(healthy.values())
         agents = {identity: host for identity, host in healthy.items() if identity in before.recovering}
-        stored = {report.identity: host for host in others if (report := run.cluster.probed(host, services[host]))}
+        # The host of an agent that isn't known to be healthy is found by the ID that it has reported, or else by its address.
+        by_id = {report.identity: host for host in unsure if (report := run.cluster.probed(host, services[host]))}
         for identity, agent in before.agents.items():
-            own = (host for host in others if agent.runs_on(host, run.plan.address(host)))
-            host = healthy.get(identity) or stored.get(identity) or next(own, "")
-            if agent.is_present and not (host in others and self._was_down(host, services[host])):
+            by_address = (host for host in unsure if agent.runs_on(host, run.plan.address(host)))
+            host = healthy.get(identity) or by_id.get(identity) or next(by_address, "")
+            if agent.is_present and not (host in unsure and self._was_down(host, services[host])):
                 agents[identity] = host or agent.hostname
-        return agents, min(before.active_agents, max(len(healthy), before.active_agents - len(others)))
+        # Each unsure host may have had one of the active agents, so it is subtracted. But all healthy agents are required,
+        # up to the number that was active.
+        return agents, min(before.active_agents, max(len(healthy), before.active_agents - len(unsure)))
 
     def doubtful_hosts(self) -> frozenset[str]:
         run = self.run
@@ -300,6 +323,7 @@ def _is_active(group: Group, roster: Roster, before: Roster | None) -> bool:
     def is_listed(view: Roster) -> bool:
         return any(each.has_name(group.registers_as) for each in view.frameworks)
 
+    # As many frameworks must be hidden as before, and one more if this one was listed then, and has become hidden since.
     required = 1 if before is None else max(1, before.hidden_frameworks + is_listed(before))
     return is_listed(roster) or roster.hidden_frameworks >= required
 

@@ -1,4 +1,12 @@
-"""Names the work that a drain interrupts: jobs of Chronos, which aren't replaced, and apps that lose all their instances."""
+"""Names the work that a drain interrupts: jobs of Chronos, which aren't replaced, and apps that lose all their instances.
+
+A drain kills the tasks on a Mesos agent. The roster is the leading master's list of all tasks. Suppose that the agent runs one
+of two tasks of Marathon's `web`, the only task of `db`, and "ChronosTask:report". For those three tasks:
+
+    among          ["report"]
+    apps_of        App("marathon", "db", count=1) and App("marathon", "web", count=2)
+    stopped_apps   ["marathon db"]
+"""
 
 from __future__ import annotations
 
@@ -30,15 +38,20 @@ def is_instance(run: Run, framework: str, daemon: str) -> bool:
 
 
 def among(run: Run, tasks: Iterable[MesosTask]) -> list[str]:
+    """The names of the Chronos jobs among these tasks."""
     jobs = [each for each in tasks if is_instance(run, each.framework, "chronos")]
     return sorted({each.name.removeprefix("ChronosTask:") for each in jobs})
 
 
 def apps_of(run: Run, roster: Roster, tasks: Collection[MesosTask]) -> list[App]:
-    """The apps of those tasks that their frameworks replace, with the number of their healthy tasks."""
-    replaced = [each for each in tasks if not among(run, [each])]
-    named = {each for each in {task.framework for task in replaced} if _reuses_names(run, roster, each)}
-    keys = sorted({(each.framework, each.name if each.framework in named else "") for each in replaced})
+    """The apps of those tasks that their frameworks replace, with the number of their healthy tasks.
+
+    If a framework gives each task a unique name, all its tasks form one app, whose name is empty. The caller fills in `killed`.
+    """
+    non_jobs = [each for each in tasks if not among(run, [each])]
+    reusing_names = {each for each in {task.framework for task in non_jobs} if _reuses_names(run, roster, each)}
+    keys = sorted({(each.framework, each.name if each.framework in reusing_names else "") for each in non_jobs})
+    # The given tasks count too, because `serving_tasks` omits those on an agent whose drain has already begun.
     apps, healthy = [App(*key, count=0, killed={}, since=roster.clock) for key in keys], {*roster.serving_tasks, *tasks}
     return [replace(app, count=len(app.select(healthy))) for app in apps]
 
@@ -54,18 +67,21 @@ def _reuses_names(run: Run, roster: Roster, framework: str) -> bool:
 
 def stopped_apps(run: Run, roster: Roster, killed: Collection[MesosTask]) -> list[str]:
     """The apps that have no healthy task besides these."""
+    # A task that the masters hide has no framework, so its app is unknown.
     healthy = [each for each in killed if each.is_up and each.framework]
     return [str(app) for app in apps_of(run, roster, healthy) if app.count == len(app.select(healthy))]
 
 
 def calls(run: Run) -> list[Call]:
-    """The call that lists the running tasks for a review.
+    """The call that lists the running tasks on a healthy master, so that a dry run can warn about them.
 
-    It precedes the survey, so it depends on all planned steps, not the remaining ones.
+    It runs before the plan is compared with the hosts, so it has to consider all planned steps, even those that are already done.
     """
     plan, masters = run.plan, run.plan.masters
+    # If the deployed state isn't known, the plan doesn't list the steps, so any of them may drain.
     may_drain = bool(run.scope.maintenance) or not plan.is_known or any(step.drains for step in plan.steps)
-    if not (run.scope.is_dry_run and may_drain and any(each.registers for each in plan.groups)):
+    has_agents = any(each.registers for each in plan.groups)
+    if not (run.scope.is_dry_run and may_drain and has_agents):
         return []
     reports = {host: facts.reports.get(masters.service) for host, facts in run.cluster.gathered.all().items()}
     return [Call("list_tasks", host) for host, report in reports.items() if report and report.is_serving][:1]

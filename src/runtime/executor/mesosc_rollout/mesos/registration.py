@@ -1,6 +1,14 @@
 """Checks that the leading master lists the started agents.
 
 An agent's own health check passes as soon as it finds a master, even if that master refuses it.
+
+A step restarts agents in batches. A turn is one batch, and is named after its first host. With the master m1, the calls are:
+
+    calls_before_batch, turn "a1"    read_clock on m1
+    calls_before_batch, turn "a2"    await_registered on m1, which waits for a1, and read_clock on m1
+    calls_after_batch, no next turn  check_registered on m1, which waits for a2
+
+The roster is the leader's list of agents. `[[again]]` and `placeholder` stand for commands in messages (base/advice.py).
 """
 
 from __future__ import annotations
@@ -25,7 +33,10 @@ clock: RunTable[int] = RunTable("clock")
 
 
 def registrar_for(run: Run, step: Step) -> str:
-    """The master to query about the agents of this step; empty if there is none."""
+    """The master to query about the agents of this step; empty if there is none.
+
+    A step needs one if it drains agents, or if it starts agents (a group that `registers`) and isn't a rollback (`undoes`).
+    """
     is_start = run.plan.group(step.group).registers and step.kind.starts and not step.kind.undoes
     if not (is_start or step.drains) or step.service in run.options.names("unchecked"):
         return ""
@@ -35,6 +46,11 @@ def registrar_for(run: Run, step: Step) -> str:
 
 
 def calls_after_batch(run: Run, index: int, next_turn: str = "") -> list[Call]:
+    """The call that waits for the agents of the latest batch. `next_turn` is empty at the health check after the step.
+
+    That health check has the index of the next step, so tasks.py defines "check_registered" as `await_registered` for the
+    step before.
+    """
     registrar = registrar_for(run, run.step(index)) if run.step(index).kind.starts else ""
     if not registrar or not schedule.last_batch(run, index, next_turn):
         return []
@@ -47,12 +63,16 @@ def calls_before_batch(run: Run, index: int, turn: str) -> list[Call]:
 
 
 def list_agents(task: Task, index: int, consequence: str, *lists: str) -> Roster:
-    """Waits for a leader. `consequence` is the sentence that follows the reason for a failure."""
+    """Waits for a leader, and returns its roster with the agents and any other `lists`: "frameworks" or "tasks".
+
+    `consequence` is the sentence that follows the reason for a failure.
+    """
     roster: Roster | NoRoster = NoRoster("silent", "")
     for _ in task.run.polls(task.run.options.timeout):
         roster = task.host.roster("agents", *lists)
         if isinstance(roster, Roster) and not roster.agents_hidden:
             return roster
+        # Waiting doesn't help if a setting hides the agents, or if this master refuses the request or can't be reached.
         if isinstance(roster, Roster) or roster.is_lasting:
             break
     reason = roster.agents_hidden if isinstance(roster, Roster) else roster.message
@@ -65,8 +85,10 @@ def _recoveries(run: Run) -> list[str]:
     if group is None:
         return []
     reports, order = run.cluster.voter_reports(group), run.cluster.data_order(group)
-    # A log that was restored by hand may have no ID.
+    # Only members with the current data should be started, which the ID that mesosc stores with the data shows. If no member
+    # has an ID, as after the masters' replicated log was restored by hand, any data counts.
     current = order.hosts("current") if order.ids else [host for host in reports if reports[host].data == "present"]
+    # `stop` is set if the operator has stopped the service on purpose, with `mesosc stop`.
     stopped = [host for host, each in reports.items() if each.status == "stopped" and host in current and not each.stop]
     start = [f"{placeholder('Start', group.service, *stopped)}, and [[again]]."] if stopped else []
     return [*start, run.cluster.advice_without_quorum(group)]
@@ -78,16 +100,21 @@ def read_clock(task: Task) -> None:
 
 
 def await_registered(task: Task, index: int | None = None) -> None:
+    """Waits until the agents of the latest batch have registered since `read_clock`. Raises RolloutError at the deadline."""
     run, index = task.run, task.step if index is None else index
     step, since = run.step(index), clock(run).get() or 0
     finished = run.done(index).all()
     done = {host: finished[host] for host in schedule.last_batch(run, index)}
     absent, leader, deadline = list(done), "", _deadline(run, step, list(done.values()))
+    # `deadline` usually ends the loop. This limit applies if elections keep extending it. An agent may deliberately wait for
+    # `backoff` seconds before it registers.
     for _ in run.polls(2 * run.options.timeout + run.plan.group(step.group).backoff):
         roster = list_agents(task, index, "It is unknown whether the agents have registered.")
         absent = [host for host, each in done.items() if not _is_registered(each, roster, since)]
         verb = "doesn't list" if absent else "keeps losing"
-        if not absent and len(done) == len(finished) and run.remaining(index):
+        is_first_batch = len(done) == len(finished)
+        # If more hosts follow, the first batch is their canary.
+        if not absent and is_first_batch and run.remaining(index):
             absent = _relapsed(task, index, done, roster)
         if not absent:
             return

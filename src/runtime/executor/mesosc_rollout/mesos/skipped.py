@@ -1,6 +1,13 @@
 """Protects the agents and frameworks that still run, but that a rollout skips because it can't reach their hosts.
 
 The plan updates them before the masters or ZooKeeper stop accepting their previous settings, so a later step can lock them out.
+
+Suppose that a rollout restarts the agents a1 and a2, and then the masters, but can't reach a2. `find_registered` asks a master
+whether a2 is still registered. If so, `check` refuses the rollout, unless the operator has declared a2 `down` (powered off or
+disconnected). Otherwise, it only warns. `offer` and `[[again]]` stand for a flag and a command in messages (base/advice.py).
+
+A group is the hosts of one role's service. `group.registers` identifies agents, `group.registers_as` is the name of a framework,
+and only ZooKeeper and the masters have `voters`. `group.before` lists the members that are already deployed.
 """
 
 from __future__ import annotations
@@ -24,9 +31,9 @@ _in_use: RunTable[frozenset[str] | None] = RunTable("in-use")
 
 
 def calls(run: Run) -> list[Call]:
-    """The call that finds the skipped services in use.
+    """The call that finds the skipped services in use. A restore needs none, because only a rollout calls `check`.
 
-    It precedes the survey, so it depends on all planned steps, not the remaining ones.
+    It runs before the plan is compared with the hosts, so it has to consider all planned steps, even those that are already done.
     """
     facts, masters = run.cluster.gathered.all(), run.plan.masters
     if run.scope.is_restore or not _candidates(run):
@@ -44,6 +51,7 @@ def find_registered(task: Task) -> None:
         roster = task.host.roster("agents", "frameworks")
         if isinstance(roster, Roster) and not roster.agents_hidden:
             _in_use(run).put(_hosts_in_use(task, roster))
+        # Waiting doesn't help if a setting hides the agents, or if this master refuses the request or can't be reached.
         if not isinstance(roster, NoRoster) or roster.is_lasting:
             break
 
@@ -66,24 +74,31 @@ def check(run: Run, steps: Sequence[Step]) -> list[str]:
 
 
 def _threats(run: Run, steps: Sequence[Step]) -> dict[str, Step]:
-    """For each skipped agent and framework, the last step that may depend on its new settings."""
+    """For each skipped agent and framework, the last step that may depend on its new settings, by host.
+
+    `step.nodes` is what the plan lists, and `step.hosts` has the reachable hosts that still have to take the step.
+    """
     plan, reached, found = run.plan, run.cluster.facts, {}
     disruptive = [(index, step) for index, step in enumerate(steps) if step.hosts and step.kind.disrupts]
     of_voters = [(index, step) for index, step in disruptive if plan.group(step.group).voters]
     masters = [reached[host] for host in plan.masters.before if host in reached]
     owner = stored_owner(plan, reached)
+    # Each host stores the addresses of all hosts of its cluster, under the cluster's name and ID (`owner`).
     known = {address for each in masters for address in each.hosts.get(owner, ())}
     is_unfinished = (latest := history.latest_of(run, owner)) is not None and latest.outcome != "finished"
     for index, step in enumerate(steps):
+        # Usually, only a later step of the voters is a threat. An earlier one counts too if the change may disconnect services,
+        # or if this step adds (`grows`) hosts that may already be running, because an earlier rollout is unfinished.
         group, is_unordered = plan.group(step.group), plan.may_disconnect or (step.kind.grows and is_unfinished)
         later = [each for position, each in of_voters if position > index or is_unordered]
         if later and (group.registers or group.registers_as) and step.kind.starts:
             # The plan treats a host as new if the state file lacks it. If the masters' hosts list it, it may be running
             # nevertheless.
             unrecorded = [host for host in sorted({*group.members} - {*group.before}) if plan.address(host) in known]
+            # A host that really is new runs nothing that could be locked out.
             hosts = unrecorded if step.kind.grows else [*step.nodes, *unrecorded]
             found.update({host: later[-1] for host in hosts if host not in reached})
-    # The firewalls of skipped hosts don't admit a new master.
+    # The firewalls of skipped hosts don't admit a host that joins the masters (the `registrar`).
     for joins in [step for _, step in of_voters if step.group == plan.registrar and step.kind.grows]:
         users = [host for group in plan.groups if group.registers or group.registers_as for host in group.before]
         skipped = [host for host in users if host not in reached and host not in found]
@@ -92,6 +107,7 @@ def _threats(run: Run, steps: Sequence[Step]) -> dict[str, Step]:
 
 
 def _candidates(run: Run) -> list[str]:
+    """The skipped hosts that are at risk if every planned step is still to do."""
     return list(_threats(run, [replace(step, hosts=step.nodes) for step in run.plan.steps]))
 
 
@@ -104,6 +120,8 @@ def _hosts_in_use(task: Task, roster: Roster) -> frozenset[str] | None:
     names = {name: host for host in run.plan.nodes for name in (host, run.plan.address(host))}
     reports = [report for facts in run.cluster.gathered.all().values() for report in facts.reports.values()]
     known, candidates = {each.identity for each in reports}, _candidates(run)
+    # An agent whose ID a reachable host has reported isn't skipped. Of the others, the leader may still list some whose hosts
+    # are dead, so this master tries to connect to each.
     agents = [each for identity, each in roster.agents.items() if each.is_present and identity not in known]
     dead = task.host.unanswered([each.endpoint for each in agents if each.endpoint])
     alive = [each for each in agents if each.endpoint not in dead]

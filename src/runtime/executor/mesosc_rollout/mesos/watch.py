@@ -2,6 +2,10 @@
 
 A standby is healthy whether or not it could lead, so only the leader's view validates new settings. The masters poll that view in
 parallel, while the hosts that the step has changed watch their own processes. The first finding ends the wait for all of them.
+
+A checkpoint is the health check between two steps, and `index` is that of the next step. The leader's view is called the roster,
+and goal.py defines what it has to list. Each host of the checkpoint runs `Watch.wait` in its own task. Tasks start in
+order, masters first, but only a limited number (the forks) run at once, so a host may begin after others have finished.
 """
 
 from __future__ import annotations
@@ -31,6 +35,7 @@ class Verdict:
     has_exit: bool = False
     """A service that the step has changed has exited."""
     shortfall: Shortfall = "other"
+    """What is missing if there are problems: only services of unknown health ("doubtful"), only "agents", or anything else."""
 
 
 def watchers(run: Run) -> list[str]:
@@ -70,16 +75,19 @@ class Watch:
     def wait(self, task: Task, polling: list[str]) -> None:
         """Waits for a verdict.
 
-        `polling` lists the masters whose tasks run at the same time as this host's task, or have run before it.
+        `polling` lists the masters that poll the roster. A master whose task only starts after this one has ended must not be
+        listed, because this host would wait for it in vain.
         """
         if not polling:
             return
         is_polling = task.host.name in polling
-        # All hosts share one deadline, however few forks there are.
+        # The first task sets the deadline for all, so that hosts that run one after another don't each get the whole time.
         now = self.run.controller.now
         if self.start.get() is None:
             self.start.put(now())
         deadline = (self.start.get() or 0) + self.goal.patience
+        # A master's last poll begins after the deadline, and can include the stable period. The other hosts keep watching
+        # meanwhile.
         for _ in self.run.polls(deadline - now() + self.goal.stable + FAILOVER_SECONDS):
             if self.verdict.is_known or (not is_polling and set(polling) <= set(self.verdicts.names())):
                 return
@@ -120,6 +128,7 @@ class Watch:
         consecutive elections (seen with 1.11.0).
         """
         masters, since = self.run.plan.masters, self.unready_since.get(host)
+        # A leader that still has the old settings would validate nothing.
         are_all_changed = all((each, masters.service) in self.changed for each in masters.members)
         has_successor = are_all_changed and len(self.stalled.names()) + 1 < len(masters.members)
         return has_successor and since is not None and report.time - since >= STALL_SECONDS
@@ -133,7 +142,10 @@ class Watch:
         return Verdict(problems, shortfall=goal.shortfall(first)) if is_overdue or not problems else None
 
     def _without_roster(self, absence: NoRoster, is_overdue: bool) -> Verdict | None:
+        """The verdict if a master has returned no roster; None to ask it again."""
         goal = self.goal
+        # A master that refuses the request or can't be reached (`is_lasting`) isn't asked again. Neither is a "silent" one, which
+        # gave no usable answer, if the goal requires no leader: the roster is then only a baseline for the next step.
         is_futile = absence.is_lasting or (absence.cause == "silent" and not goal.requires_leader)
         if not is_overdue and not is_futile:
             return None

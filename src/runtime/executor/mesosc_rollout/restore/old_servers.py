@@ -1,4 +1,12 @@
-"""Finds the servers that may have an ensemble's data from before a restore, in the hosts' records and in the state file."""
+"""Finds the servers that may have an ensemble's data from before a restore, in the hosts' records and in the state file.
+
+Suppose that the ensemble had z1, z2 and z3, but the cluster file now declares only z1, and z3 can't be reached. With z2 at
+192.0.2.2 and z3 at 192.0.2.3, `to_retire` returns `{"192.0.2.2": ("zookeeper",)}`, and `out_of_reach` returns `["192.0.2.3"]`.
+
+A record is the configuration of one service on one host. The operator can declare an unreachable host `down` (it is off for now)
+or `gone` (it never starts with its data again). `gone=unknown` (UNKNOWN) declares that for all servers that no record lists.
+`offer` is a placeholder for such a flag in a message.
+"""
 
 from __future__ import annotations
 
@@ -29,8 +37,11 @@ class OldServers:
         found: dict[str, tuple[str, ...]] = {}
         for host, service in dict.fromkeys((host, record.name) for host, record in self.records):
             facts = self.facts.get(host)
+            # Skip a host that wasn't reached, a server that stays, and a `foreign` service, which belongs to another cluster.
             if facts is None or self.plan.services.get(host) == service or (host, service) in self.ownership.foreign:
                 continue
+            # An alias is a former address of a current node. A service is still on the host if mesosc has deployed it there
+            # (`owners`), or if the host has reported it as one that the plan removes (`leaving`).
             if host not in self.ownership.aliases and service in {*facts.owners, *facts.leaving}:
                 found[host] = (*found.get(host, ()), service)
         return found
@@ -63,9 +74,12 @@ class OldServers:
         This only counts for a backup from one of the current nodes. A backup from any other node may be from a
         successor of the removed ensemble.
         """
+        # For a removed service, `ended` has the last quorum of its ensemble if all members were removed, and otherwise 0 or None.
         quorums = [facts.ended.get(self.plan.services.get(host, "")) for host, facts in self.facts.items()]
+        # Departed hosts are no longer in the cluster file, but may still have its services.
         is_complete = all(host in self.facts for host in self.ownership.departed)
-        return any(quorums) and is_complete and self.plan.node in self.cluster.plan.nodes
+        is_backup_from_node = self.plan.node in self.cluster.plan.nodes
+        return any(quorums) and is_complete and is_backup_from_node
 
     def require_no_quorum(self) -> None:
         """Refuses the restore if the old servers that can't be stopped could form a quorum by themselves.
@@ -100,17 +114,22 @@ class OldServers:
                 )
 
     def _risk_of_return(self, host: str) -> str:
+        """What the server could do when it returns with its old data, as the end of a sentence; empty if it is harmless."""
         node, service = next(iter(self.plan.services.items()))
         planned = self.cluster.project.record(node, service)
         old = [record for owner, record in self.records if host in (owner, *self._voters(record))]
         has_other_voters = planned and any(record.voter_addresses != planned.voter_addresses for record in old)
         if host not in self.plan.services:
+            # The restored servers don't list a former server. Only with dynamic reconfiguration would they accept a list of
+            # voters from it, in their first election.
             is_dynamic = planned and planned.options.get("reconfigEnabled") == "true"
             return "impose the old voters on the restored servers" if has_other_voters and is_dynamic else ""
         if has_other_voters:
             return "lead with the old voters, and commit writes that no majority of the new ones has"
         if self._is_clone:
             return "keep part of its data, because a leader can mistake an unrelated history for its own"
+        # A returning server receives the restored data, but keeps its old logs. As the leader, it could send the discarded writes
+        # in them to a second server that missed the restore (host/rollout/restore-epoch.sh).
         others = [each for each in self.out_of_reach() if each != host]
         return f"lead, and update {listed(others)} from its old logs" if others else ""
 

@@ -1,4 +1,14 @@
-"""The report at the end of a restore."""
+"""The report at the end of a restore. After a success, it begins like this:
+
+    Restored ensemble main to 2026-05-01T03:00:00Z in 42 s.
+
+The changes, the health of the ensemble and the clients to restart follow. After a failure, it says whether the previous data was
+put back (undo.py). `restore.is_undoing` means that an earlier run has begun that undo, and `undo.is_decided` that this run or an
+earlier one has. `restore.before("finished")` lists the servers that hadn't finished the restore when this run began.
+
+`[[again]]` and `[[rollout]]` are placeholders for this command and for a rollout (base/advice.py). Running the command again
+resumes the restore, whereas `restore.again` is the flag that begins it anew.
+"""
 
 from __future__ import annotations
 
@@ -20,6 +30,11 @@ OTHER_COPIES = "list the other copies of the data: mesosc restore"
 
 
 def describe(run: Run) -> Account:
+    """An `Account` has the lines of the summary, and then the advice that is printed as "Next: …".
+
+    `repeated` marks the lines about bundles (node-level files, such as a firewall), which the progress output has already shown.
+    `would_change` says whether a dry run has found anything to do.
+    """
     restore = restores(run).require()
     repeated = describe_done(run.finished_bundles())
     if run.has_failed:
@@ -33,6 +48,7 @@ def describe(run: Run) -> Account:
 def _failure(run: Run, restore: Restore) -> Account:
     if undo.is_decided(run, restore):
         return _undone(run, restore)
+    # If a server couldn't load this archive, the advice names the next best one.
     alternative = unloadable.advice(run, restore.plan.time)
     retry = Account([], alternative) if alternative else Account([_advice(run, restore)])
     advice = _not_undone(run, restore) or retry
@@ -41,6 +57,7 @@ def _failure(run: Run, restore: Restore) -> Account:
 
 def _undone(run: Run, restore: Restore) -> Account:
     hosts = list(undo.reverted(run, restore))
+    # If the servers failed to start in this run, its failures already show why. A later run has only what the hosts recorded.
     lines = [f"{host}: {line}" for host, own in undo.causes(run).all().items() for line in own if restore.is_undoing]
     lines += start_failures.describe(run)
     if hosts:
@@ -54,7 +71,7 @@ def _undone(run: Run, restore: Restore) -> Account:
 def _not_undone(run: Run, restore: Restore) -> Account | None:
     """Explains why the restore wasn't undone.
 
-    None unless the servers were examined, and the examination has prevented the undo.
+    None unless the undo's first step has examined the servers for accepted writes, and its result has prevented the undo.
     """
     reason = undo.obstacle(run, restore)
     if reason is None or not finished(run, "examine").names():
@@ -67,6 +84,7 @@ def _not_undone(run: Run, restore: Restore) -> Account | None:
 
 
 def _health(run: Run, restore: Restore) -> str:
+    """The health after an undo. The reports are keyed by "HOST SERVICE", and a "new" host had no server before the restore."""
     reports = {key.partition(" ")[0]: each for key, each in undo.health(run).all().items() if each.status != "new"}
     healthy = [host for host, each in reports.items() if each.is_serving]
     if healthy:
@@ -89,9 +107,11 @@ def _with_advice(run: Run, restore: Restore, lines: list[str], then: str) -> Acc
 
 def _outcome(run: Run, restore: Restore) -> list[str]:
     plan = restore.plan
+    # Only a dry run gets here during an undo, because restore_tasks.py fails a real run that finishes one.
     if restore.is_undoing:
         return review.lines(run, "Would do")
-    if not restore.before("finished"):
+    was_already_restored = not restore.before("finished")
+    if was_already_restored:
         title = (
             f"The backup from {plan.time} was already restored, so the data of {plan.ensemble} is left as it is. "
             f"To restore it once more, and lose the writes since, add {restore.again}"
@@ -101,9 +121,9 @@ def _outcome(run: Run, restore: Restore) -> list[str]:
     else:
         title = f"Restored ensemble {plan.ensemble} to {plan.time} in {elapsed_seconds(run)} s."
     if run.scope.is_dry_run:
-        # A review without steps is the last run, so it repeats the reminders. The run that restored the data may have
-        # been killed before it printed them.
-        reminders = [] if restore.before("finished") else _next_steps(restore)
+        # If nothing is left to do, no real run follows the dry run, so the dry run repeats the reminders. The run that
+        # restored the data may have been killed before it printed them.
+        reminders = _next_steps(restore) if was_already_restored else []
         return [title, *review.lines(run, "Would do"), *run.rollout.refusal, *reminders]
     reports = {(host, plan.services[host]): each for host, each in final_reports(run).all().items()}
     before = {key: each for key, each in run.cluster.reports.items() if plan.services.get(key[0]) == key[1]}

@@ -1,5 +1,13 @@
 """Decides whether a restore begins or resumes, and which hosts take part.
 
+A restore is identified by its epoch, the ZooKeeper epoch that it gives the data. Each host records its phase, in this order:
+
+    staged, stopped, swapped (the restored data is in place), started, finished (the server is healthy)
+
+If no server starts, an undo follows `started` instead: withdrawn (stopped again), reverting, reverted (the previous data is
+back), and undone (started with it). A former server, which the cluster file no longer declares, is removed, and has the
+phase `retired`.
+
 host/rollout/commands.sh lists the guarantees that this module must give to the restore commands.
 """
 
@@ -79,6 +87,11 @@ class Restore:
         return {*self.former.get(host, ()), *filter(None, [self.plan.services.get(host)])}
 
     def before(self, phase: str) -> list[str]:
+        """The servers that hadn't reached the phase when this run began.
+
+        If z1 is `started`, and z2 and z3 are `swapped`, `before("started")` is `["z2", "z3"]`, and `before("finished")` has
+        all three.
+        """
         return [host for host, each in self.servers.items() if each is None or not each.has_reached(phase)]
 
     def hosts(self, action: str) -> list[str]:
@@ -92,7 +105,10 @@ class Restore:
 
 
 def gather_and_probe(task: Task, *, has_seen_others: bool = False) -> Result:
-    """Also probes the servers, because the facts have no report for a host without records."""
+    """Gathers a host's facts. It also probes a server, because the facts have no report for a host without records.
+
+    `has_seen_others` is set in the second pass, which can compare a lock with those on the other hosts (stages/gather.py).
+    """
     run, host = task.run, task.host
     result = gather(task, has_seen_others=has_seen_others)
     facts, service = run.cluster.facts_of(host.name), read_restore_plan(run).services.get(host.name)
@@ -107,6 +123,7 @@ def gather_and_probe(task: Task, *, has_seen_others: bool = False) -> Result:
 
 
 def determine_steps(run: Run) -> Result:
+    """Stores the `Restore` for the later tasks, and the list of steps for the operator, which it also returns."""
     restore, rollout = RestoreSurvey(run).result()
     run.survey.put(rollout)
     restores(run).put(restore)
@@ -166,7 +183,9 @@ class RestoreSurvey:
         joined = [host for host, report in self.reports.items() if report.data_id == restored_data_id(epoch)]
         left_out = tuple(host for host in self.plan.services if host not in servers and host not in joined)
         restore = Restore(self.plan, archive, epoch, not resumed, servers, self.old.to_retire(), left_out, phases)
-        if len(restore.before("finished")) == len(servers):
+        # Once a server has finished, the restored ensemble has had a quorum, and the remaining servers only have to follow.
+        has_finished_server = len(restore.before("finished")) != len(servers)
+        if not has_finished_server:
             self.require_quorum(restore)
             self.require_same_files(restore)
         if not has_started:
@@ -198,6 +217,7 @@ class RestoreSurvey:
         if latest is None or latest.backup != archive.digest:
             return None
         phases = set(self.phases(latest.epoch).values())
+        # A restore whose undo is complete on all hosts is over.
         if "undone" in phases and phases.isdisjoint(BEFORE_UNDONE):
             return None
         return None if str(self.run.controller.variable("mesosc_restore_again")) == str(latest.epoch) else latest.epoch
@@ -230,10 +250,13 @@ class RestoreSurvey:
     def is_late(self, host: str, epoch: int, has_started: bool) -> bool:
         """Whether the server may have acknowledged writes of the restored ensemble, which the backup would erase."""
         progress, report = self.progress.get(host), self.reports[host]
+        # A held server was stopped by a restore, and hasn't been allowed to start since.
         if self.plan.services[host] in self.facts[host].held:
             return False
         if progress and progress.epoch == epoch and progress.has_reached("stopped"):
+            # If it has started and then lost its data, any writes that it acknowledged in between are missing from the backup.
             return progress.has_reached("started") and report.data in NO_DATA
+        # This restore never stopped the server, so it may have joined the restored servers by itself.
         return has_started or (report.epoch or 0) > epoch
 
     def require_quorum(self, restore: Restore) -> None:
@@ -305,11 +328,15 @@ class RestoreSurvey:
         return host in restore.before("swapped") or not (deployed and planned and differences(deployed, planned))
 
     def _rollout(self, restore: Restore) -> Rollout:
-        """The restore's effect on the deployed files, as steps. Preflight, --diff and the state file depend only on these."""
+        """The restore's effect on the deployed files, as the steps of a rollout, which are never executed.
+
+        Preflight, --diff and the state file depend only on these steps. A bundle is a set of node-level files, such as a
+        firewall.
+        """
         run = self.run
         changing = [host for host in restore.hosts("swap") if self._gets_planned_files(restore, host)]
-        # This step is only recorded at the end of the restore. It needs a service name, because a step without one
-        # would postpone the removal of those hosts' bundles.
+        # Step 0 removes the former servers, and only counts as done at the end of the restore. "former" is a dummy name:
+        # until a step without a service is done, no bundle on its hosts is changed or removed.
         steps = [Step("stop", service="former", hosts=tuple(restore.former), leftovers=restore.former)]
         for group in run.plan.groups:
             members = [host for host in changing if host in group.members]
@@ -318,9 +345,11 @@ class RestoreSurvey:
         # Old and new servers never run at the same time, so no host needs temporary rules from the other hosts.
         firewalls = FirewallSurvey(run.cluster, ())
         changes = firewalls.staged(bundle_changes(run.cluster))
+        # `staged` splits a firewall's change into an early part, which opens ports, and a late one, which closes them.
         opening = [each for each in changes if each.is_early and each.host in restore.servers]
         bundles = [each for each in changes if self._belongs_to(restore, each) or each in opening]
-        # This step never runs. As a pending step, it preserves the records and the hosts that only a rollout may remove.
+        # The dummy step "others" has the hosts with services or bundles that the restore leaves alone. It is never done, so
+        # the state file and the hosts' lists keep what they would drop after a complete rollout.
         others = {each.host for each in changes if each not in bundles}
         others.update(host for host in self.facts if _services(self.facts[host]) - restore.services_on(host))
         steps.append(Step("stop", service="others", hosts=tuple(sorted(others))))
@@ -341,6 +370,7 @@ class RestoreSurvey:
         """
         is_needed = change.action != "update" or self.facts[change.host].files.get(change.service) != "same"
         is_restored = change.service in restore.services_on(change.host) and change.host not in restore.left_out
+        # `lacking` has the deployments on the hosts that this checkout isn't known to include.
         return is_restored and (is_needed or not history.standing(self.run).lacking)
 
     def _checked(self, rollout: Rollout) -> Rollout:
@@ -365,4 +395,5 @@ def host_problem(host: str, service: str, report: Report) -> str | None:
 
 
 def _services(facts: Facts) -> set[str]:
+    """The services that are deployed on the host, that the plan removes from it, or that the cluster file declares for it."""
     return {*facts.owners, *facts.leaving, *(service for service, files in facts.files.items() if files != "off")}

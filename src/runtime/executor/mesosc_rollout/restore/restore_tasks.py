@@ -1,4 +1,9 @@
-"""The steps of a restore. They are meant to take the ensemble down, so they have their own gate, without the quorum rules."""
+"""The steps of a restore: stage (unpack the archive), stop, retire (remove former servers), swap (the data), start and finish.
+
+loop.py runs `act` on the `hosts` of each step. A host only accepts a disruptive command with a permit, which expires soon. A
+rollout gets it from a safety check that protects the quorum, but a restore is meant to take the ensemble down, so it has
+`permit_for` instead. `restore.before(PHASE)` lists the servers that hadn't reached that phase when this run began.
+"""
 
 from __future__ import annotations
 
@@ -115,12 +120,15 @@ def close(task: Task) -> list[str]:
     run, restore = task.run, restores(task.run).get()
     if restore is None:
         return host_records.close(task)
+    # This run has only finished the undo of an earlier one, so the backup still isn't restored.
     if restore.is_undoing and not run.has_failed:
         run.fail(task.host.name, RolloutError("In an earlier run, no server started with the restored data."), None)
+    # In the rollout that restore_survey.py builds, step 0 removes the former servers.
     for host in () if run.has_failed else finished(run, "retire").names():
         _record(run, 0, host)
     _discard(task, restore)
-    if not run.has_failed and restore.before("finished"):
+    has_finished_now = not run.has_failed and restore.before("finished")
+    if has_finished_now:
         _forget_retired(task, restore)
     return host_records.close(task)
 
@@ -133,13 +141,16 @@ def _discard(task: Task, restore: Restore) -> None:
 
 
 def _forget_retired(task: Task, restore: Restore) -> None:
+    """Deletes the files kept for an undo of the servers that an earlier run ("retired") or this one (`former`) has removed."""
     name = task.host.name
     for service in dict.fromkeys([*restore.in_phases("retired").get(name, ()), *restore.former.get(name, ())]):
         with suppress(UnreachableError):
+            # The project has no script for a removed service, so "" selects the shared one.
             task.host.call("", *restore.words("restore_forget", service))
 
 
 def permit_for(task: Task, service: str, seconds: int = MAX_AGE) -> Permit:
+    """Probes the server, and returns a permit that expires after `seconds`. Raises RolloutError if the host isn't usable."""
     report = task.host.probe(service)
     problem = host_problem(task.host.name, service, report)
     if problem is not None:
@@ -147,10 +158,16 @@ def permit_for(task: Task, service: str, seconds: int = MAX_AGE) -> Permit:
     if not report.has_lock:
         raise RolloutError(f"This run has lost its lock on {task.host.name}: another run has taken over.")
     boot, uptime = report.clock
+    # The commands of a restore only use `expires`.
     return Permit(expires=(boot, uptime + seconds), data_id="", is_group_down=True, status=report.status)
 
 
 def run_command(task: Task, permit: Permit, command: Command) -> list[str]:
+    """Runs a disruptive command, and returns its messages for the operator. Raises RolloutError if it fails.
+
+    Lines with data are removed from the output: the `note` functions store why the archive can't be loaded or the server
+    didn't start, `aside PATH` names a directory with the previous data, and `report …` is a health report.
+    """
     reply = task.host.disrupt(permit, command)
     run, host = task.run, task.host.name
     lines = unloadable.note(run, host, reply.lines)
@@ -185,6 +202,7 @@ def _retire(task: Task, restore: Restore) -> list[str]:
     words = ("stop", task.run.cluster.ownership.owner, *services)
     command = Command(ANY_SERVICE, words, {"restore": f"{restore.archive.digest} {restore.epoch}"}, STOP_SECONDS)
     lines = run_command(task, permit_for(task, services[0]), command)
+    # `kept SERVICE DIRECTORY` names the data that stays on the host. The summary mentions it once, for all hosts.
     return [line for line in lines if not line.startswith("kept ")]
 
 
@@ -195,8 +213,8 @@ def _swap(task: Task, restore: Restore) -> list[str]:
         index for index, step in enumerate(run.rollout.steps) if step.service == service and host.name in step.hosts
     ]
     if host.name in restore.before("swapped") and software_tasks.is_due_in_step(replace(task, step=steps[0])):
-        # The installation doesn't depend on the record, which may not show the installed version: a failed upgrade
-        # rolls back the files, but not the package.
+        # An installation can be due on any server that isn't swapped yet, even if its record has the planned version. The
+        # record may be wrong: a failed upgrade rolls back the files, but not the package.
         software_tasks.install_in_step(replace(task, step=steps[0]), permit_for(task, service))
     owner = run.cluster.ownership.owner
     lines = on_server(task, restore, "restore_swap", owner, data_id=restored_data_id(restore.epoch))
@@ -206,9 +224,9 @@ def _swap(task: Task, restore: Restore) -> list[str]:
 
 
 def _start(task: Task, restore: Restore, expects: str = "runs") -> list[str]:
-    """Starts a restored server.
+    """Starts a restored server, and waits until it has a process ("runs") or is healthy ("works").
 
-    By default, it doesn't wait for a quorum, because the other servers may be waiting for a free fork.
+    By default, it doesn't wait for a quorum: only a limited number of hosts run a task at once, so the others may not have begun.
     """
     return on_server(task, restore, "restore_start", expects=expects, tries=str(task.run.options.timeout))
 

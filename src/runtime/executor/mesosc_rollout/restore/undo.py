@@ -2,6 +2,15 @@
 
 That discards the restored data, so all servers are first stopped and examined. The first `restore_revert` makes the decision
 final: later runs finish the undo, and the hosts continue independently.
+
+loop.py runs `act` on the `hosts` of each of the STEPS below. The hosts record these phases: withdrawn (stopped again), reverting,
+reverted (the previous data is back), and undone (started with it). The `Restore` describes the situation when this run began:
+
+    is_new               this run began the restore, instead of resuming one
+    is_undoing           an earlier run made the decision to undo
+    servers              the servers that take part. `before("finished")` lists those that hadn't become healthy yet.
+    former               the servers that this run removes, because the cluster file no longer declares them. Those that an
+                         earlier run has removed are in the phase "retired".
 """
 
 from __future__ import annotations
@@ -44,6 +53,7 @@ def hosts(run: Run, index: int) -> list[str]:
 
 
 def act(task: Task) -> Result:
+    """Takes the undo step with the index `task.step` on one host."""
     run, restore, step = task.run, restores(task.run).require(), STEPS[task.step]
     run.may_have_changed.put(True)
     lines = step.act(task, restore)
@@ -57,6 +67,7 @@ def obstacle(run: Run, restore: Restore) -> str | None:
     An undo requires certainty that the restored data has no acknowledged write, and that no other server can bring it back later.
     """
     found = reports(run).all()
+    # These servers are unreachable, or missed the restore, so they can't be examined.
     others = [host for host in restore.plan.services if host not in restore.servers]
     if others and not restore.is_new:
         return f"{listed(others)} may have taken part in an earlier run of this restore"
@@ -66,12 +77,14 @@ def obstacle(run: Run, restore: Restore) -> str | None:
             return f"{host} is healthy now"
         if report.undo != "possible":
             return f"{host} {OBSTACLES.get(report.undo, 'has data in an unknown state')}"
+        # Every leader begins a later epoch, so a different epoch shows that there was an election.
         if others and report.epoch != restore.epoch:
             return f"{listed(others)} may have received the restored data from a leader"
     return None
 
 
 def is_decided(run: Run, restore: Restore) -> bool:
+    """Whether the undo goes ahead: an earlier run began it, or all servers are stopped again and none is an obstacle."""
     return restore.is_undoing or (_is_complete(run, restore, "withdraw") and obstacle(run, restore) is None)
 
 
@@ -92,6 +105,7 @@ def was_down(run: Run, restore: Restore) -> bool:
     """Whether it is known that no server was healthy before the restore."""
     before = [facts.reports.get(restore.plan.services.get(host, "")) for host, facts in run.cluster.facts.items()]
     is_serving = any(each and each.is_serving is not False for each in before)
+    # A resumed run only sees the servers after the restore has stopped them, and `before` doesn't cover former servers.
     return restore.is_new and not restore.former and not is_serving
 
 
@@ -112,6 +126,7 @@ def _retired(restore: Restore) -> Mapping[str, tuple[str, ...]]:
 
 
 def _to_examine(run: Run, restore: Restore) -> list[str]:
+    """An undo is only considered if all failures are servers that didn't start (`not is_halted`), and none has become healthy."""
     has_served = finished(run, "finish").names() or len(restore.before("finished")) < len(restore.servers)
     return list(restore.servers) if run.has_failed and not is_halted(run) and not has_served else []
 
@@ -121,6 +136,7 @@ def _to_withdraw(run: Run, restore: Restore) -> list[str]:
 
 
 def _to_revert(run: Run, restore: Restore) -> list[str]:
+    # A run that resumes an undo has had no failed start, so any failure so far is a reason to change nothing.
     is_refused = restore.is_undoing and run.has_failed
     return list(_restored(restore)) if is_decided(run, restore) and not is_refused else []
 
@@ -132,6 +148,7 @@ def _to_return(run: Run, restore: Restore) -> list[str]:
 
 
 def _to_verify(run: Run, restore: Restore) -> list[str]:
+    """The hosts whose server runs again. An ensemble that was down before the restore isn't expected to become healthy."""
     running = {key.partition(" ")[0] for key, each in health(run).all().items() if each.status not in NOT_RUNNING}
     return [] if was_down(run, restore) else [host for host in finished(run, "restart").names() if host in running]
 
@@ -165,7 +182,10 @@ def _revert(task: Task, restore: Restore) -> list[str]:
 
 
 def _restart(task: Task, restore: Restore) -> list[str]:
-    """Starts the reverted servers. It doesn't wait for a quorum, because the other servers may be waiting for a free fork."""
+    """Starts the reverted servers.
+
+    It doesn't wait for a quorum: only a limited number of hosts run a task at once, so the others may not have begun.
+    """
     run, host, lines = task.run, task.host, []
     for service in reverted(run, restore)[host.name]:
         try:
@@ -203,6 +223,8 @@ def _verify(task: Task, restore: Restore) -> list[str]:
             run.controller.sleep(stable_seconds)
             report = host.probe(service, run.options.timeout)
         health(run).put(report, f"{host.name} {service}")
+        # A "new" host had no server before the restore. `relapse` describes a server that is unhealthy, or has exited since
+        # `first`.
         if report.status != "new" and (problem := relapse(host.name, first if first.is_serving else None, report)):
             raise RolloutError(f"With its previous data, {service} is not healthy: {problem}.")
     return []

@@ -1,4 +1,8 @@
-"""Updates the records on the hosts after a successful run."""
+"""Updates the records on the hosts after a successful run, just before their locks are released.
+
+Each node stores the addresses of the cluster's hosts under the owner, which is the cluster's name and ID. That list includes
+departed hosts, which the cluster file no longer has, for as long as a later run may have to clean them up.
+"""
 
 from __future__ import annotations
 
@@ -9,11 +13,18 @@ from ..steps import backup_tasks
 
 
 def close(task: Task) -> list[str]:
-    """Returns the owner and the hosts of the cluster, for the host to store."""
+    """Ends the run on one host. Returns the owner, and a name and an address for each host, which `release` stores on the host.
+
+    A departed host has no name, so its address appears twice:
+
+        ["shop 3f9a1c2e", "z1", "192.0.2.1", …, "192.0.2.9", "192.0.2.9"]
+    """
     run, host = task.run, task.host
     if not run.has_succeeded or host.name not in run.plan.nodes:
         return []
     owner = run.cluster.ownership.owner
+    # The files of an outdated service are in sync, but the configuration or the owner that the host has stored for it is not.
+    # `remember` stores both, without a restart.
     for service in sorted(run.cluster.facts_of(host.name).outdated) if host.name in run.rollout.selected else ():
         host.checked(host.call(service, "remember", owner), "Storing the configuration failed")
     # The backups of a completed change are closed, so that the next change takes its own backup.
@@ -24,7 +35,11 @@ def close(task: Task) -> list[str]:
 
 
 def outdated_hosts(run: Run) -> list[str]:
-    """The nodes on which `close` would store something new, in a run without steps."""
+    """The nodes on which `close`, or the release of the lock that follows it, would store something new, in a run without steps.
+
+    The release also completes an unfinished deployment in the history (`is_open`), and deletes the list of hosts that such a
+    deployment had announced (`intended`).
+    """
     owner, selected = run.cluster.ownership.owner, set(run.rollout.selected)
     addresses = frozenset([*run.plan.nodes.values(), *_still_departed(run)])
     hosts, is_open = [], history.is_open(run)
@@ -46,5 +61,6 @@ def _still_departed(run: Run) -> list[str]:
     if any(run.plan.group(name).voters for name in schedule.pending_groups(run)):
         unfinished.update(ownership.departed)
     unfinished.update(change.host for change in run.remaining_bundles())
+    # An alias is a former address that leads to one of the nodes, so there is no other host behind it to clean up.
     answered = ownership.reached | ownership.aliases
     return [each for each in ownership.departed if each in unfinished or each not in answered]

@@ -1,4 +1,8 @@
-"""What a rollout has done, and what is left to do."""
+"""What a rollout has done, and what is left to do.
+
+In messages, `[[again]]` is a placeholder for the command that repeats the run, and `[[selection]]` for the flags that limit it to
+some hosts or services (base/advice.py). Bundles are node-level files, such as a firewall.
+"""
 
 from __future__ import annotations
 
@@ -12,6 +16,12 @@ from ..steps import backup_tasks, boot, software_tasks
 
 
 def describe(run: Run) -> Account:
+    """The summary of a dry run, or of a rollout that has failed, paused or finished. For example:
+
+    The rollout has finished in 42 s.
+    Restarted zookeeper on z1, z3 and z2.
+    zookeeper: 3 of 3 healthy; z2 is the leader
+    """
     if run.scope.is_dry_run and not run.has_failed:
         todo = review.lines(run, "Would do")
         refusal = [*run.rollout.refusal, *backup_tasks.describe(run, is_refused=True)] if run.rollout.refusal else []
@@ -24,10 +34,10 @@ def describe(run: Run) -> Account:
 
 
 def _repeated(run: Run) -> list[str]:
-    """The lines of the summary that only repeat the review or the progress.
+    """The lines of the summary that only repeat the review (the list of steps to approve) or the progress output.
 
-    Drains and upgrades are omitted, because the progress doesn't show them. A rollback is omitted, because it is part
-    of the outcome.
+    The lines about drains and upgrades don't count as repeated, because the progress doesn't show those. Neither does a rollback,
+    because it is part of the outcome.
     """
     plain = [index for index, step in enumerate(run.rollout.steps) if not step.drains and not step.installs]
     steps = [_taken(run, index) for index in plain if run.done(index).names()]
@@ -58,8 +68,11 @@ def _paused(run: Run) -> list[str]:
 
 def _finished(run: Run) -> list[str]:
     finished = f"The rollout has finished in {elapsed_seconds(run)} s." if _completed(run) else ""
+    # `deferred` names the changes that wait for a service which `mesosc stop` has stopped.
     title = " ".join(filter(None, [finished, stopped.deferred(run)])) or "No changes."
+    # If the services were probed again after the release of the lock, stages/summary.py adds that newer health instead.
     health = [] if run.final_health.names() else review.health_lines(run)
+    # `inherited_advice` is a reminder that an earlier, unfinished run has also affected clients.
     return [title, *_completed(run), *health, *clients.final_lines(run), *history.inherited_advice(run)]
 
 
@@ -68,6 +81,8 @@ def _pause_reason(run: Run, pending: list[int]) -> str:
         return "To resume, [[again]]."
     if not pending:
         return clients.awaited(run) or "[[selection]] left out some node-level files. [[Again]] for the whole cluster."
+    # `waits_for` only considers what precedes a step. If nothing held the first pending step back, then the selection left out
+    # some of its own hosts, which is the reason for the step after it.
     return schedule.waits_for(run, pending[0]) or schedule.waits_for(run, pending[0] + 1)
 
 
@@ -79,10 +94,12 @@ def _completed(run: Run) -> list[str]:
         step, done = run.step(index), run.done(index).all()
         if done:
             lines.append(_taken(run, index))
+        # A returning member has rejoined with the data that it had before its removal.
         if returned := [host for host in step.returning if host in done]:
             lines.append(f"{step.service} has the data again that was kept on {listed(returned)}.")
         if resynced := [host for host in step.resync if host in done]:
             lines.append(f"Resynced {step.service} on {listed(resynced)} from the other members.")
+    # `around` puts the lines of the bundles before or after those of the steps, in the order in which they ran.
     lines = [*software_tasks.describe_done(run), *around(lines, run.finished_bundles(), describe_done)]
     return [*lines, *replaced_lines(run), *removals.describe(run)]
 
@@ -91,6 +108,7 @@ def _taken(run: Run, index: int) -> str:
     step, done = run.step(index), run.done(index).all()
     hosts = listed(sorted(done, key=lambda host: done[host].time))
     verb = f"Drained and {step.kind.past.lower()}" if step.drains else step.kind.past
+    # A rollback (`undoes`) puts the previous files back, and installs nothing.
     version = f", with version {listed(step.installs)}" if step.installs and not step.kind.undoes else ""
     return f"{step.describe(verb, hosts)}{version}."
 
@@ -98,7 +116,7 @@ def _taken(run: Run, index: int) -> str:
 def _empty_starts(run: Run) -> list[str]:
     """Explains how to restore an ensemble that has started empty.
 
-    Without an archive, `mesosc restore` would recommend the empty data.
+    The advice names an archive, because `mesosc restore` without one would recommend the ensemble's new, empty data.
     """
     started = [step for index, step in enumerate(run.rollout.steps) if run.done(index).names()]
     return [

@@ -1,4 +1,12 @@
-"""Determines the steps of a rollout, and refuses one that would be unsafe."""
+"""Determines the steps of a rollout, and refuses one that would be unsafe.
+
+`determine_steps` stores the remaining steps in `run.survey`, and returns them as a message. A step's `hosts` are those that still
+have to take it. The decisions themselves are in decisions/, whose __init__.py has an example.
+
+A voter counts toward the quorum of ZooKeeper or of the Mesos masters (`plan.registrar`). A departed host is no longer in
+the cluster file. Bundles are node-level files, such as a firewall. `flag`, `offer` and `[[…]]` are placeholders for the
+flags and commands in a message (base/advice.py).
+"""
 
 from __future__ import annotations
 
@@ -56,6 +64,7 @@ def _rollout(run: Run) -> Rollout:
     blockers = [_blockers(run, steps), removals.unconfirmed(run, steps), clients.blocker(run, steps)]
     warnings = [*_warnings(run), *_unused_backups(cluster, steps), *stops, *skipped.check(run, steps)]
     firewalls = FirewallSurvey(cluster, steps)
+    # `staged` splits a firewall's change in two: ports open before the steps, and close after them.
     bundles = firewalls.staged(bundle_changes(cluster)) + script_updates(cluster, steps)
     rollout = rollout_of(run, steps, warnings, bundles)
     steps, backups = BackupSurvey(cluster, steps, rollout.selected, run.controller.now()).result()
@@ -66,7 +75,11 @@ def _rollout(run: Run) -> Rollout:
 
 
 def _with_outages(run: Run, steps: Sequence[Step]) -> list[Step]:
-    """Marks the requested full restarts whose downtime has already begun."""
+    """Marks the requested full restarts whose downtime has already begun.
+
+    Such a step requires no consent to downtime, and is refused if the group recovers before it runs. A run that allows downtime
+    anyway needs no mark.
+    """
     result = list(steps)
     for group in () if run.scope.allows_downtime else run.plan.groups:
         first = next(
@@ -78,13 +91,15 @@ def _with_outages(run: Run, steps: Sequence[Step]) -> list[Step]:
 
 
 def _with_refusal(run: Run, rollout: Rollout, blockers: str) -> Rollout:
-    """Raises RolloutError if something blocks the rollout.
+    """Raises RolloutError if the rollout has `blockers`, which require manual action, or a `refusal` by preflight.
 
-    A dry run stores the refusal instead, so that it can show the steps first.
+    A dry run stores the refusal instead, so that it can show the steps first. `blockers` are part of it in a review, which is the
+    dry run of `mesosc apply`, but only a warning with the playbook's --check.
     """
     verdicts = Preflight(run, rollout)
     refusal = verdicts.refusal()
     if (blockers or refusal) and not run.scope.is_dry_run:
+        # Preflight's errors are shown as warnings, unless the refusal already lists them.
         warnings = [f"Warning: {each}" for each in verdicts.warnings(with_blockers=not refusal)]
         raise RolloutError("\n".join([*filter(None, [blockers]), *refusal, *warnings]))
     if blockers and run.scope.is_review:
@@ -108,8 +123,8 @@ def _require_leavers_down(run: Run, steps: Sequence[Step], unrecorded: Sequence[
     if any(step.hosts and run.plan.group(step.group).voters for step in steps):
         _require_down(run, unrecorded, "{} has left the cluster, can't be reached, and is not in the state file")
     for index, step in enumerate(steps):
-        follows = any(each.group == step.group and each.hosts for each in steps[index:])
-        if step.kind.shrinks and step.changes_membership and follows and step.unreachable:
+        group_has_work = any(each.group == step.group and each.hosts for each in steps[index:])
+        if step.kind.shrinks and step.changes_membership and group_has_work and step.unreachable:
             advice = _advice_for_return(run, step, step.unreachable)
             _require_down(run, step.unreachable, f"{step.service} leaves {{}}, which can't be reached", advice)
 
@@ -117,7 +132,11 @@ def _require_leavers_down(run: Run, steps: Sequence[Step], unrecorded: Sequence[
 def _require_successors_down(run: Run, steps: Sequence[Step]) -> None:
     """Requires that an unreachable node is declared down if an unfinished rollout may have started a voter there that
     is no longer declared.
+
+    For example, a rollout that replaces z3 with its successor z4 is interrupted, and the operator then moves the server
+    back to z3.
     """
+    # The hosts' history lists the voters that an unfinished deployment may have added, as `SERVICE@ADDRESS`.
     joining = history.standing(run).own.joining.split()
     for step in [each for each in steps if each.hosts and each.changes_membership]:
         started = {host for host, address in run.plan.nodes.items() if f"{step.service}@{address}" in joining}
@@ -172,7 +191,7 @@ def _advice_for_return(run: Run, step: Step, leavers: Sequence[str]) -> str:
 def _require_zookeeper_data(cluster: Cluster, steps: Sequence[Step]) -> None:
     """Refuses to change the masters if ZooKeeper has lost its data.
 
-    No master could become healthy, and the gate only probes the masters.
+    No master could become healthy, and the safety check before a master's restart only probes the other masters.
     """
     first = next((step for step in steps if step.hosts and step.kind.starts), None)
     if first is None or first.group != cluster.plan.registrar:
@@ -183,7 +202,7 @@ def _require_zookeeper_data(cluster: Cluster, steps: Sequence[Step]) -> None:
 
 
 def _require_handovers_possible(run: Run) -> None:
-    """Refuses the rollout if an imported service can't be handed over.
+    """Refuses the rollout if mesosc can't take over an imported service, which was deployed by other means.
 
     Hosts and services that --limit or --tags excludes are ignored, so that the operator can fix one host at a time, or
     repair another service.
@@ -202,6 +221,7 @@ def _require_handovers_possible(run: Run) -> None:
 def _blockers(run: Run, steps: Sequence[Step]) -> str:
     """Why the change requires manual action; empty if it doesn't."""
     is_changing = any(host in run.plan.nodes for step in steps if step.service for host in step.hosts)
+    # The plan's steps come first. The rest were added from the hosts' facts, as for drift, so `plan.problems` doesn't cover them.
     unplanned = [step for step in steps[len(run.plan.steps) :] if step.hosts and step.kind.restarts_in_place]
     downtime = [problem for step in unplanned for problem in run.plan.group(step.group).restart_problems]
     problems = list(dict.fromkeys([*run.plan.problems, *downtime]))
@@ -237,6 +257,7 @@ def _unused_backups(cluster: Cluster, steps: Sequence[Step]) -> Iterator[str]:
 def _warnings(run: Run) -> list[str]:
     cluster, warnings = run.cluster, check_names(run.controller.variable_names())
     departed, nodes = list(cluster.ownership.departed), [host for host in run.plan.nodes if host not in cluster.reached]
+    # If the cluster file has no roles, the rollout removes the whole cluster, so its nodes count as departed too.
     if not run.plan.groups:
         departed += [host for host in nodes if not cluster.is_gone(host)]
     elif nodes:
@@ -245,6 +266,8 @@ def _warnings(run: Run) -> list[str]:
             "If a host is permanently gone, remove its node from the cluster file, or give the node a new address."
         )
     requested = run.options.names("resync")
+    # `resync=HOST` doesn't replace the data of a healthy member, or data from a restore that no majority is known to have
+    # (`newest`). `resync=HOST:SERVICE` does, so those services need no warning.
     for host in requested:
         own = [group for group in run.plan.groups if group.voters and host in group.members]
         groups = [group for group in own if f"{host}:{group.service}" not in requested]
