@@ -1,4 +1,10 @@
 # Waits for a service that has just started. If a function fails, $outcome has the reason.
+#
+#   tries=300       the seconds that the service has to become healthy
+#   expects=runs    staying up is enough, because the service can't be healthy yet, as with the first server of an ensemble
+#   deadline=300    the seconds from its stop ($down_since) after which an agent is rolled back to save its tasks; 0 for no limit
+#
+# health.sh defines the states, such as `starting` and `unknown`.
 #: environment deadline expects identifies silent_deadline tries
 #: reads deadline down_since identifies record release_field release_pages request silent_deadline tls_endpoint
 #: sets advice answer outcome reached
@@ -30,6 +36,7 @@ await() {
 # Whether the remaining time is only enough for a rollback, before the masters give up on a service in this state.
 is_overdue() {
   local limit=${deadline:-0}
+  # The masters have a separate timeout for an agent that doesn't answer at all.
   [ "$1" != unknown ] || limit=${silent_deadline:-0}
   [ "$limit" -gt 0 ] && [ $((SECONDS - down_since)) -ge "$limit" ]
 }
@@ -58,11 +65,13 @@ has_identity() {
   if [ -n "$1" ]; then [ "$(identity)" = "$1" ]; else [ "${identifies-}" != True ] || [ -n "$(identity)" ]; fi
 }
 
-# Whether an upgrade has started the new version. A service that doesn't report its version passes.
+# Whether an upgrade has started the new version. `as_deployed` reads the version of the last rollout instead of the new one.
 has_version() {
   [ "$(as_deployed print_version)" = "$(print_version)" ] || runs_planned_version
 }
 
+# Looks for a line such as `Zookeeper version: 3.8.0` in the responses. A response without a version passes. No response at all
+# fails, unless a running process is enough.
 runs_planned_version() {
   local answer page release
   release=$(print_version)
@@ -77,7 +86,7 @@ runs_planned_version() {
   done
 }
 
-# Prints the version without the package's suffix.
+# Prints `1.8.0` if $record, the service's configuration as JSON, has `"release":"1.8.0-2.0.6"`.
 print_version() {
   [[ ! ${record-} =~ .*\"release\":\"([0-9.]+) ]] || echo "${BASH_REMATCH[1]}"
 }
@@ -86,6 +95,7 @@ describe() {
   case $1 in
     starting) echo "it was running but not ready." ;;
     refused)
+      # `query` prints this itself if the credentials may only be sent with TLS, and that connection has failed (credentials.sh).
       if [ "$(query "${request-}")" = "Credentials withheld" ]; then echo "it required credentials, but openssl got no TLS response from $tls_endpoint."
       else echo "it rejected the credentials or the certificate of the health check."
       fi

@@ -1,19 +1,23 @@
 # Takes the backup that precedes a risky change. The backup script arrives on standard input, because the host may not have it yet.
 #
 #   backup_reason=upgrade   the risk, as in the archive's name
-#   backup_id=…             the host keeps an archive that has this ID, and takes no other
+#   backup_id=…             identifies the backup, so that a repeated command reuses its archive; empty if no backup is wanted
 #   backup_version=…        the deployed version
 #   backup_origin=…         the deployed state of the cluster; see mesosc_rollout/decisions/backups.py
 #   last_backups='a b'      the services that are removed. The project has no script for them, so the deployed one runs.
 #
 # Until a rollout is complete, /var/lib/mesosc/SERVICE.backups has a line for each of its backups: ID REASON ORIGIN ARCHIVE.
+#
+# $work is SERVICE.change, from which `data_directories` reads where an interrupted change has moved the data. `as_deployed` runs
+# a command with the settings of the last rollout, and `print` is `cat` for files that may be missing. The `#:` lines declare the
+# variables that are shared with the other scripts.
 #: environment allows_stale backup_id backup_origin backup_reason backup_version last_backups
 #: reads address key_store load_classes load_image load_java load_options load_path load_user password password_file port records
 #: reads service tls work
 #: sets service work
 #: internal backup_script
 
-# $1 is the service, for a script without its facts.
+# A service's own script sets $service. The shared script, tasks/host.sh, doesn't, so it gets the service as $1.
 back_up() {
   local service=${1-$service}
   local backup_script work=$service.change
@@ -36,6 +40,7 @@ has_last_backup() {
 # Prints `backup SERVICE` and the new line of SERVICE.backups.
 take_backup() {
   local output entry earlier
+  # With a state such as `lost /srv/zk/version-2`, there is nothing to back up. That must not prevent the service's removal.
   if has_last_backup && [[ $(as_deployed data_state "$(data_directories)") =~ ^(lost|none)\ / ]]; then
     report_fact no-data
     return
@@ -65,7 +70,7 @@ stop_for_backup() {
   [ -z "${backup_id-}" ] || { stop_and_wait && await_free_port; }
 }
 
-# `change` prints the result later.
+# Saves the output in a file, which `change` (change.sh) prints if the backup has succeeded.
 back_up_stopped() {
   take_backup >"$work/backup" || { echo "The backup of $service has failed."; return 1; }
 }
@@ -82,7 +87,7 @@ list_backups() {
   done
 }
 
-# The archives stay.
+# Deletes the lists once the rollout is complete. The archives stay. If another run has taken over the lock, the lists stay too.
 close_backups() {
   local service
   holds_lock || return 0

@@ -2,6 +2,9 @@
 #
 # Its archive has the links for that, but the system owns them: update-rc.d, insserv and chkconfig renumber them, and systemctl
 # changes their targets. So they are never drift. Only their effect is checked, and repairing it needs no restart.
+#
+# `has_own_script` is true if /etc/init.d/SERVICE is a script that mesosc has generated, as opposed to a package's. SERVICE.files
+# lists the paths of the deployed archive, such as `etc/rc3.d/S80zookeeper`.
 #: reads records service
 #: sets service
 
@@ -30,9 +33,11 @@ starts_at_boot() {
       *.d/S*) has_runlevels=yes && compgen -G "/${path%/*}/S[0-9][0-9]$service" >/dev/null ;;
     esac || return
   done <"$records/$service.files"
+  # Links aren't enough on Debian without systemd, which boots only the scripts that insserv has listed in this file.
   [ -z "$has_runlevels" ] || ! has_boot_list || [[ "$(grep '^TARGETS' /etc/init.d/.depend.start) " == *" $service "* ]]
 }
 
+# Adds a generated script to insserv's list, on hosts that have one. `9>&-` keeps the command from inheriting the file lock.
 register_script() {
   has_own_script && [ -e /etc/init.d/.depend.start ] || return 0
   # -f accepts a dependency that this host doesn't have yet, or that another init system starts.
@@ -45,11 +50,14 @@ register_or_warn() {
   output=$(register_script 2>&1) || echo "Warning: $service doesn't start at boot, because update-rc.d has failed: ${output//$'\n'/ }"
 }
 
-# Restores the links of the deployed archive, while the service keeps running.
+# Restores the links of the deployed archive, while the service keeps running. On failure, the exit status is 4, and the executor
+# replaces `[[again]]` with advice on how to retry.
 enable_at_boot() {
   local path service=$1
+  # This also changes the directory to $records.
   open_under_lock
   ! starts_at_boot || return 0
+  # The links to a generated script may have been renumbered, and would then exist twice. Those to a package's script stay.
   if has_own_script; then runlevel_links | while IFS= read -r path; do rm -f "/$path"; done; fi
   while IFS= read -r path; do
     ! is_boot_link "$path" || tar -C / -xf "$service.tar" "$path" || exit 4

@@ -1,7 +1,11 @@
-# Delivers and removes bundles of node-level files. No service is stopped, so these commands require the lock, but no permit.
+# Delivers and removes bundles of node-level files, such as a firewall or the backup script. No service is stopped, so these
+# commands require the rollout's lock, but no permit (the executor's approval of a disruption).
 #
 # A bundle is stored like a service whose name is `bundle@NAME`, without a .program file. Its facts have three lines of shell code,
-# which may be empty: $activate, $deactivate and $verify. While it changes, its .change directory is as in change.sh.
+# which may be empty: $activate, $deactivate and $verify. An example is `systemctl restart zookeeper-backup.timer`.
+#
+# While a bundle changes, $work is the directory bundle@NAME.change. It has the new `facts`, and former.tar with the previous
+# files. If it exists at the start, an earlier change was interrupted. `[[Again]]` becomes advice on how to retry.
 #: reads activate deactivate digest owner planned_bundles records same service verify work
 #: sets began resumed same service work
 
@@ -15,6 +19,7 @@ list_bundles() {
     read -r owner <"$file"
     state=$(with_facts "$facts" bundle_state)
     echo "bundle $service $state $owner"
+    # $same lists the bundles that this run won't touch. A firewall with temporary rules still changes when they are removed.
     if [ "$state" = same ] && [ ! -e "$(temporary_rules)" ]; then same+="$service "; fi
     with_facts "$facts" print_record bundle-record
     list_temporary_rules
@@ -41,7 +46,8 @@ open_under_lock() {
   holds_lock || { echo "This run has lost its lock: another run has taken over. Nothing was changed here."; exit 2; }
 }
 
-# Puts the new files in place and activates them, or restores the previous ones. The exit status is as for `change`.
+# Puts the new files in place and activates them, or restores the previous ones. $1 is the cluster that owns the bundle. The exit
+# status is 1 after a rollback, 2 for a refusal, 3 if the rollback has failed too, and 4 if the files or records can't be saved.
 deliver() {
   open_under_lock
   replace_bundle "$1"
@@ -68,11 +74,14 @@ replace_bundle() {
 }
 
 save_bundle() {
+  # An interrupted delivery may have activated its version, whose facts are about to be overwritten.
   mkdir -p "$work" && deactivate_other "$work/facts" || return
   store "new/$service.tar" archive && store "$work/facts" facts || return
   # If the delivery is interrupted, the next run finds the bundle by its owner.
   [ -e "$service.owner" ] || store "$service.owner" echo "$owner" || return
   [ ! -e "$work/former.tar" ] || return 0
+  # `own` has the paths that belong to the bundle now, and `all` adds the new ones. `keep_foreign` archives those that mesosc
+  # didn't write, and `keep_replaced` later moves that archive to a permanent place.
   store "$work/new.files" contents "new/$service.tar" && store "$work/own" own_paths &&
     store "$work/all" sort -u "$work/own" "$work/new.files" && keep_foreign && pack "$work/former.tar" "$work/all"
 }
@@ -110,7 +119,7 @@ forget_delivery() {
   rm -rf "$work" "new/$service.tar" && { [ -e "$service.facts" ] || rm -f "$service.owner"; }
 }
 
-# The lines of a bundle that is about to be removed, as `lines` prints them.
+# Prints the files of a bundle that is about to be removed, for the operator's diff: `old PATH: LINE` for each of their lines.
 removed_lines() {
   print "$records/$1.lines" | sed 's/^/old /'
 }

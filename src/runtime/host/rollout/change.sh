@@ -1,16 +1,35 @@
 # Deploys a service's new files. If any part fails, the service is rolled back. If the change is interrupted at any point,
 # the next run resumes it.
 #
+# For example, `change 'prod 4f2a'` in a ZooKeeper server's script saves the current files, puts the new ones in place, restarts
+# the server, and waits until it is healthy. It exits with 2 if it refuses the change, and with 4 if the files can't be put in
+# place. rollback.sh has the other failures. The executor passes:
+#
+#   fresh=True      the service joins as a new member, so any data here is moved aside
+#   fresh=kept      it rejoins with the data that it had before its removal. With any other value, it is an ordinary change.
+#   resync=True     with fresh=True: the operator has asked to replace its data with a copy from the other members
+#   probed=working  its state at the last health check (health.sh)
+#   undrained=…     the agents that have to keep running until a later step drains them
+#
+# `as_deployed` runs a command with the facts (the variables that describe the service) of the last rollout, instead of the new
+# ones. A predecessor is whatever runs an imported daemon until its first rollout. The start guard is a script that refuses to
+# start a service that is paused or has lost its data. The `#:` lines declare the variables that are shared with other scripts.
+#
 # While a service changes, /var/lib/mesosc/SERVICE.change has:
 #
 #   began           the start time, the state of the service, its identity, and whether it joins as a new member
 #   former.tar      its previous files
 #   replaced.tar    the previous files that mesosc didn't write
+#   new.files, own  the paths of the new files, and those that belong to the service now; `all` has both
+#   facts           the new facts, which become the stored ones after a success, like `owner` and `program`
 #   tried           the paths of all new files, including those of interrupted runs
 #   directories     where its data is, if that has changed
 #   since           the position of its log at the restart
 #   switch          see move.sh
 #   emptied         a new member's earlier data was moved aside, so any data there now is its own
+#   marker          the start guard's list of data directories, from before the data was moved aside
+#   identity        the link with an agent's ID, from before it was deleted
+#   backup          the output of the backup
 #
 # After the change, the directory is renamed to SERVICE.undo until the end of the run, and also holds the previous records.
 #: environment backup_id drain_seconds fresh imported probed probed_id resync undrained
@@ -19,6 +38,10 @@
 #: sets before began down_since former fresh outcome problem resumed retired service since stopped who work
 #: internal joined
 
+# $before is the service's state before the change, $who an agent's ID, and $reached the state after the restart. $joined is
+# $fresh of the run that began the change. The data directories are $former before the change, $now at present, and $directories
+# afterward. `give_up` reports $problem and exits. It gets `$?` after the steps that can return 98 (the service must stay stopped)
+# or 99 (its previous files are incomplete).
 change() {
   local problem owner=$1 work=$service.change began before="" who joined former now stopped="" resumed="" since="" outcome="" reached down_since
   local retired="" backup_script
@@ -31,7 +54,8 @@ change() {
   [ ! -e "$work/former.tar" ] || resumed=yes
   problem=$(begin 2>&1) || give_up
   read_beginning
-  # Since the interruption, it may have acknowledged writes that only one other member has.
+  # A member that began to rejoin with its data keeps it, even if this run says fresh=True. Since the interruption, it may have
+  # acknowledged writes that only one other member has.
   [ "$joined" != kept ] || [ "${resync-}" = True ] || fresh=kept
   refuse
   problem=$(pull_image 2>&1) || give_up
@@ -39,6 +63,7 @@ change() {
   former=$(as_deployed print_directories) now=$(data_directories)
   down_since=$SECONDS
   problem=$(save 2>&1 && add_boot_hook 2>&1) || give_up $?
+  # With $drain_seconds, this shuts down an agent and its tasks.
   retire || exit 2
   retired=${drain_seconds:+yes}
   problem=$(stop_predecessor 2>&1 && stop_for_backup 2>&1) || give_up $?
@@ -111,7 +136,8 @@ refuse() {
   exit 2
 }
 
-# An unresponsive member may be healthy, and may hold writes that only one other member has.
+# An unresponsive member may be healthy, and may hold writes that only one other member has. So a resync requires a member that is
+# known to be down, or `sole`: it leads without the votes of others, so it isn't serving as a member of this cluster.
 refuse_resync() {
   case $(as_deployed state) in new | stopped | paused | restarting | starting | sole) return ;; esac
   echo "$service is running here and may be healthy, so its data was not discarded. Nothing was changed here."
@@ -158,6 +184,7 @@ foreign_files() {
   local path paths
   store "$work/there" existing_files "$work/all" && mapfile -t paths <"$work/there" || return
   for path in "${paths[@]}"; do
+    # The daemon rewrites these files itself.
     case " ${rewritten-} " in *" /$path "*) continue ;; esac
     if is_boot_link "$path" || is_delivered "$path"; then continue; fi
     if is_same "/$path" "$work/known/$service.tar/$path" || is_same "/$path" "$work/known/new/$service.tar/$path"; then continue; fi
@@ -181,9 +208,11 @@ put_in_place() {
   # The new definition may not find a process that a different script started.
   if [ ! -e "$service.files" ] && is_running && depends_on_stop_command; then stop_and_wait && await_free_port || return; fi
   ! changes_init || stop_and_wait || return
+  # The data is kept in an ordinary change, and if an interrupted run has already emptied it. A resync always empties it.
   if [ "${fresh-}" != True ] || { [ -e "$work/emptied" ] && [ "${resync-}" != True ]; }; then
     place_and_move "new/$service.tar" "$now" "$directories" || return
-    # An interrupted run may have left data in the previous location.
+    # An interrupted run may have left data in the previous location. `each_part` calls the function for each pair of an old and a
+    # new data directory, and `remove_part` deletes the old files that have a copy.
     [ "$former" = "$directories" ] || [ -e "$work/emptied" ] || each_part remove_part "$former" "$directories"
     return 0
   fi
@@ -201,7 +230,8 @@ await_free_port() {
   return 1
 }
 
-# A voter that outlived its removal could form a second quorum. Other removals have no $probed, because a successor may have the port.
+# Waits until a removed voter has freed its port, because a survivor could form a second quorum. The executor passes $probed only
+# for voters. The port of any other service isn't checked, because its replacement may already listen there.
 await_end_of_voter() {
   is_down "${probed:-stopped}" || await_free_port
 }
@@ -223,6 +253,7 @@ start_empty() {
 undo_start_empty() {
   [ ! -e "$work/emptied" ] || { each_part discard_part "$directories" "$directories" && rm "$work/emptied"; } || return
   each_part undo_empty_part "$directories" "$directories" && recall_identity && rm -f "$work/directories" || return
+  # Without a saved marker, any marker is from the failed start. It stays after a resync, so that the guard refuses empty data.
   if [ -e "$work/marker" ]; then mv -f "$work/marker" "$service.data"; elif [ "${resync-}" != True ]; then forget_marker; fi
 }
 
@@ -248,6 +279,7 @@ changes_user() {
 
 # Stops services that their packages started. On a new host, they would join this cluster with the packages' settings.
 stop_others() {
+  # $switched_off has the package's other services, which must not run here. $services has all services of this node.
   local other others=${switched_off-}
   ! is_new_host || others="$others ${services-}"
   for other in $others; do
@@ -271,6 +303,7 @@ restart_cleanly() {
   reload_and_stop
   since=$(log_position)
   if ! is_port_freed_within 5; then outcome="Its $(describe_port_holder), which is not part of the service."; return 1; fi
+  # A removal deletes the stored facts, so `changes_user` can't detect that kept data belongs to a different user.
   if { changes_user || [ "${fresh-}" = kept ]; } && ! chown_data; then outcome="The owner of its data could not be changed to $user."; return 1; fi
   reason=$(start_or_explain) || { outcome="It could not be started.${reason:+ $reason}"; return 1; }
 }

@@ -1,5 +1,22 @@
 # The commands that the playbook runs on a host.
 #
+# The executor, which is the Python code on the operator's machine, decides what to do, and sends one command at a time. To change
+# a setting of a ZooKeeper server, it sends `gather`, `intend`, `probe`, `change` and `release`, among others. All scripts in this
+# directory are joined into one, so they share their functions and these words:
+#
+#   facts         shell variables that describe one service, such as `service=zookeeper` and `port=2181`. A rollout stores them on
+#                 the host. Commands use the new facts, and `as_deployed COMMAND` runs a command with the stored ones.
+#   owner         the cluster that a service belongs to, as its name and its ID: `prod 4f2a`
+#   gate          the executor's check, on fresh health reports, that the cluster can tolerate an action on one host
+#   permit        the gate's approval, which expires, and which a reboot of the host invalidates
+#   predecessor   whatever runs an imported daemon until its first rollout, such as a unit with a different name
+#   handover      replacing the predecessor with the generated service (handover.sh). The command `hand_over` is unrelated.
+#   start guard   a script that refuses to start a service if its data is missing, or if it is paused
+#   bundle        files that change without a restart, such as a firewall or the backup script
+#
+# In messages, `[[again]]` and the like are placeholders, which the executor replaces with advice such as "run the playbook
+# again". In the sources, the `#:` lines declare the variables that a file shares (docs/internals/host-scripts.md).
+#
 # tasks/host.sh in the project has the library, the scripts in this directory, and these commands:
 #
 #   gather …                       takes the lock, and gathers facts (gather.sh)
@@ -17,12 +34,12 @@
 #   note_displaced SERVICE         records the tasks that have to return after a drain (masters.sh)
 #   note_release                   records that the run has ended (lock.sh)
 #   restart_service SERVICE      * restarts it with the files that it has (maintenance.sh, like the following commands)
-#   add_voter SERVICE            * the same, with server_line=… and new_record=…; absence=5 keeps it down for 5 s in both
+#   add_voter SERVICE            * adds server_line=… to its server list, restarts it, and stores new_record=… in its facts
 #   stop_service SERVICE         * keeps it down until start_service; stopped_by=… is the marker's content
 #   start_service SERVICE          starts it unless it runs, and waits like `change`
 #   retire_agent SERVICE         * ends an agent and its tasks
 #   run_command, reboot_host SERVICE…   * run standard input; stop the services, and reboot
-#   note_progress PHASE            records how far the restart in progress='KEY ID TIME' has come, as the previous two do
+#   note_progress PHASE            records the phase of the restart in progress='KEY ID TIME'; run_command and reboot_host do too
 #
 # NODE/.services/SERVICE.sh has the facts about a service, and the archive with its files. Joined with these scripts, it adds:
 #
@@ -30,7 +47,7 @@
 #   roster LIST…                   queries the leading master (masters.sh)
 #   fetch_page PATH                prints the service's response to an HTTP request (credentials.sh)
 #   unanswered ADDRESS:PORT…       finds the agents whose hosts are down
-#   drain ID…                    * asks it to drain agents
+#   drain ID…                    * asks the leading master to drain these agents
 #   errors_since_change            prints the errors in its log since `change` (logs.sh)
 #   remember OWNER                 stores the facts, and the cluster that the service belongs to
 #   update_scripts OWNER           replaces mesosc's own code in its files, without a restart (scripts.sh)
@@ -54,6 +71,7 @@
 #   probed=working     the state of the service at the gate
 #   tries=300          how many seconds a service has to become healthy
 #   deadline=300       the same from its stop, if its tasks are at risk; silent_deadline applies until it answers at all
+#   absence=5          restart_service and add_voter keep the service down for this many seconds
 #   expects=runs       a running process is enough, because the service can't be healthy before the next step
 #   fresh=True         it joins as a new member, without the data that is here
 #   fresh=kept         it joins with the data that it had before its removal, also if a later run resumes the change
@@ -106,9 +124,9 @@
 #      one. Otherwise, the old servers can serve their data without any restored server.
 #   3. Every reachable server is stopped before any is swapped, and swapped before any is started.
 #   4. Software is installed before restore_swap, which needs the user. An installation that replaces a version follows restore_stop.
-#   5. Once any host is `started`, a host without a phase, or only `staged`, is a late member: it is resynced or changed under the
-#      gate's usual rules. It may have voted since, which is also why the commands refuse data from an epoch after EPOCH.
-#   6. A member only misses the restore if no other old server does, and if the backup isn't a clone (see restore-epoch.sh). With
+#   5. Once any host is `started`, a host without a phase, or only `staged`, has missed the restore. It is resynced or changed by
+#      the gate's rules. It may have voted since, which is also why the commands refuse data from an epoch after EPOCH.
+#   6. At most one old server misses the restore, and none if the backup is from a different ensemble (see restore-epoch.sh). With
 #      reconfigEnabled, no old server misses a restore that changes the voters: it could impose the old ones in the first election.
 #   7. No host is reverted until every restored server is withdrawn, and then reports `undo possible`. A withdrawn server only
 #      starts again if it is known that no host has been reverted.
@@ -120,7 +138,8 @@
 #: reads directories records service work
 #: sets resumed service work
 
-# A service's script starts with its facts, and ends with its archive.
+# A service's script starts with its facts, and ends with its archive. The stored facts also get code that stops a playbook of an
+# earlier mesosc (history.sh).
 facts() {
   sed '/^# End of the facts$/q' "$0" && older_version_guard
 }
@@ -129,6 +148,8 @@ archive() {
   sed '1,/^# The archive$/d' "$0"
 }
 
+# `intend 'prod 4f2a' z1 192.0.2.1` writes `prod 4f2a z1 192.0.2.1` to the file intended-prod-4f2a. The executor resends `intend`
+# and `release` if the connection stalls, so `await_other_copy` keeps two copies from running at once.
 intend() {
   await_other_copy
   holds_lock || { echo "This run has lost its lock: another run has taken over."; exit 2; }
@@ -143,6 +164,7 @@ release() {
   record_deployment
   if [ $# -gt 0 ]; then record_hosts "$@" || result=4; fi
   for undo in *.undo; do [ ! -e "$undo" ] || rm -rf "$undo"; done
+  # A service with .files has completed its handover, so the backups of its predecessor are no longer needed.
   for saved in *.predecessor; do [ ! -e "${saved%.*}.files" ] || { service=${saved%.*} remove_boot_hook; rm -rf "$saved"; }; done
   drop_lock && return $result
 }
@@ -195,6 +217,7 @@ take_over() {
   directory=$(first_part "$directories") copy=$directory.mesosc
   rm -rf "$copy" && mkdir -p "$copy" && tar -xzpC "$copy" || exit
   [ ! -e "$directory" ] || mv -T --backup=numbered "$directory" "$directory.$(date +%Y%m%d-%H%M%S)" || exit
+  # The start guard's list of data directories is deleted, so that the next start counts as a first one.
   mv -T "$copy" "$directory" && forget_marker && sync
 }
 
@@ -211,6 +234,7 @@ stop() {
   exit $result
 }
 
+# Removes $service: ends an agent's tasks, takes a last backup if one was requested, stops the service, and deletes its files.
 end_service() {
   local problem backup_script was_running=
   retire || return
@@ -222,6 +246,7 @@ end_service() {
     return 1
   fi
   ! has_last_backup || echo "${problem##*$'\n'}"
+  # A voter must have freed its port. During a restore, `keep_retired` saves the files in SERVICE.restore, which therefore stays.
   if ! problem=$(stop_and_wait 2>&1 && await_end_of_voter 2>&1 && keep_retired 2>&1 && remove_files 2>&1); then
     enable_predecessor
     [ -z "$was_running" ] || start_as_before
@@ -229,6 +254,7 @@ end_service() {
     echo "Fix the problem on this host, and [[again]]."
     return 1
   fi
+  # If the service was imported, this prints what was done to its predecessor.
   describe_handover
   remove_boot_hook
   as_deployed list_kept_data
@@ -236,6 +262,7 @@ end_service() {
   if has_systemd && systemctl daemon-reload && systemctl cat "$service" >/dev/null 2>&1; then systemctl --quiet mask "$service"; fi
   # After a power cut, a removed voter must not start again.
   sync
+  # This deletes the files with which `mesosc stop` may have blocked the service.
   allow_start
   # The .program file is deleted last, so that the next run resumes an interrupted removal.
   find . -maxdepth 1 -name "$service.*" ! -name "$service.program" ! -name "$service.owner" ${restore:+! -name "$service.restore"} \

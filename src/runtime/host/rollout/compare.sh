@@ -1,7 +1,14 @@
 # Compares the new files of a service with those on the host.
+#
+# `archive` prints the tar archive of the new files, and `contents -` lists its paths. `print` is `cat` for files that may be
+# missing. Libraries are mesosc's own code, which `clashes` and `lines` skip. In $records, each deployed service has:
+#
+#   SERVICE.tar     the deployed archive; SERVICE.files lists its paths, without the first slash
+#   SERVICE.owner   the name and ID of its cluster
+#   SERVICE.lines   `PATH: LINE` for each line of its files, `PATH → TARGET` for a link, or `PATH: (not shown)` for a private file
 #: reads records secret_digests service
 
-# Lists the files for which services of other clusters on this host require different contents.
+# Prints `clash PATH SERVICE OWNER` for each file that would change, although a service of a different cluster than $1 has it too.
 clashes() {
   local owner path
   cd "$records" || exit
@@ -21,6 +28,7 @@ matches_archive() {
 # Prints `equal NAME` for each setting whose secrets are the deployed ones.
 compare_secrets() {
   local deployed line
+  # `as_deployed` loads the variables of the last rollout. This one is emptied first, so that it stays empty if they lack it.
   deployed=$(secret_digests='' as_deployed print_secret_digests)
   if [ -z "$deployed" ]; then compare_private_files; return; fi
   while read -r line; do
@@ -49,6 +57,7 @@ shown_lines() {
 # Each version is `-` if it doesn't exist, or `=` and its Base64, including secrets. mesosc_rollout/facts/drift.py reads them.
 drift() {
   local path paths deployed=$records/$service.tar
+  # former.tar shows an interrupted change, after which the files are expected to differ.
   if [ -e "$deployed" ] && [ -e "$records/$service.files" ] && [ ! -e "$records/$service.change/former.tar" ] &&
     paths=$(drifted_files "$deployed" "$(<"$records/$service.files")"); then
     printf %s "$paths" | grep -vF -e "${records#/}/" | LC_ALL=C sort -u | while read -r path; do
@@ -83,7 +92,8 @@ encoded_member() {
   if content=$(set -o pipefail; tar -xO "$1" 2>/dev/null | base64 -w 0); then echo "=$content"; else echo -; fi
 }
 
-# Prints the lines of the files on the host after `old`, and the new ones after `new`.
+# Prints both sides of the operator's diff: `old PATH: LINE` for the files on the host, and `new PATH: LINE` for the new ones. The
+# old side begins with the deployed version, and includes the unmanaged files that the daemon would read as settings.
 lines() {
   local new known path
   new=$(shown_lines)
@@ -96,6 +106,12 @@ lines() {
   printf 'new %s\n' "${new//$'\n'/$'\n'new }"
 }
 
+# Prints the host's file $1 in the format of SERVICE.lines. From `lines`, $new has the new lines, and $known adds the deployed
+# ones.
+#
+#   a deployed link that starts the service at boot   as it was deployed, because the system may rename it
+#   a file whose new version has secrets              only whether it differs
+#   a file that only its owner can access             `(not shown)`, like a file that mesosc doesn't generate
 lines_of() {
   local line content
   if is_boot_link "${1#/}" && grep -qsxF -e "${1#/}" "$records/$service.files" && starts_at_boot; then grep -sF -e "$1 → " "$records/$service.lines"
@@ -116,11 +132,13 @@ lines_of() {
 }
 
 # Any line that mesosc didn't write may contain a secret. Only numbers and booleans for mesosc's own keys are shown.
+# If mesosc wrote `tickTime=2000`, then `tickTime=3000` is shown, but `password=abc` becomes `password=(not shown)`.
 without_secrets() {
   local key="" plain='^([0-9.]+[a-zA-Z]{0,6}|true|false)?$'
   [[ ! $2 =~ ^(export\ )?[A-Za-z_][A-Za-z0-9_.-]*= ]] || key=${BASH_REMATCH[0]}
   if [[ $known == *$'\n'"$1: $2"$'\n'* ]]; then printf %s "$2"
   elif [[ $known == *$'\n'"$1: $key"* && ${2#"$key"} =~ $plain ]]; then printf %s "$2"
+  # In Base64 such as `c2VjcmV0MQ==`, the apparent key is the secret.
   elif [[ ${2#"$key"} =~ ^=*$ ]]; then printf '(not shown)'
   else printf '%s(not shown)' "$key"
   fi

@@ -2,15 +2,27 @@
 #
 # `directories` has one line per directory setting. `data` has a matching line with the subdirectory that holds the data, and
 # patterns for its file names. Two settings can name the same directory, and an optional one can be `unset`.
+# For a ZooKeeper server:
+#
+#   directories   data                           the resulting part
+#   /srv/zk       version-2 snapshot.* *Epoch*   the snapshots and epoch files in /srv/zk/version-2
+#   /srv/zk-log   version-2 log.*                the logs in /srv/zk-log/version-2
+#
+# $directories is the new setting, and `as_deployed print_directories` prints that of the last rollout. $began is the time at
+# which the change began, such as 20270102-150000, and $work is its directory. The start guard is a script that runs before each
+# start. It lists the directories of the parts in its marker, $records/SERVICE.data, and later refuses to start if one of them is
+# empty. The `#:` lines declare the variables that are shared with the other scripts.
 #: environment data_id
 #: reads began data directories records service user work
 #: sets found stamp
 #: internal part_paths
 
-# The service's start guard creates this file in each part of the data. The first one has the ID that all members share.
+# The start guard creates this file in each part, so that a part is never empty. The first one has the ID that all members share.
 stamp=mesosc.id
 
 # Calls a function for each part of the data: FUNCTION FROM TO PATTERNS. $2 and $3 are two values of `directories`.
+# For a move of the logs to /data/zk-log, the call is `FUNCTION /srv/zk-log/version-2 /data/zk-log/version-2 'log.*'`. The
+# functions named `…_part` take these three arguments. If nothing moves, the caller passes the same directories twice.
 each_part() {
   local part source target parts=$data$'\n' sources=$2$'\n' targets=$3$'\n' line_end=$'\n'
   while [ -n "$parts" ]; do
@@ -39,7 +51,7 @@ copy_part() {
   local copy=$2/.mesosc-$service
   local -a found
   if [ ! -d "$1" ] || [ "$1" -ef "$2" ]; then return 0; fi
-  # An interrupted run may have copied part of the data.
+  # An interrupted run may have copied some of the data. With swapped arguments, `remove_part` deletes those copies from TO.
   remove_part "$2" "$1" "$3" && mkdir_like "$1" "$2" && move_aside "$2" "$3" || return
   find_data "$1" "$3"
   [ ${#found[@]} -gt 0 ] || return 0
@@ -61,7 +73,7 @@ move_aside() {
   mkdir -p "$1.$began" && mv --backup=numbered -t "$1.$began" "${found[@]}"
 }
 
-# Removes a part after it was copied. Files that differ from the copy are kept.
+# Removes a part from FROM after it was copied to TO. Files that differ from the copy are kept.
 remove_part() {
   local path
   local -a found
@@ -76,8 +88,8 @@ remove_part() {
   return 0
 }
 
-# A new member must not start with the data of an earlier service. If a directory with this timestamp exists, an interrupted
-# run has already moved that data aside, and the service may have got other data since.
+# Renames TO to TO.$began, and creates it again, because a new member must not start with the data of an earlier service. If
+# TO.$began exists, an interrupted run has already done that. Whatever TO has received since is then moved to TO.$began-unused.
 empty_part() {
   local aside=$2.$began
   [ -d "$2" ] || return 0
@@ -117,6 +129,7 @@ list_kept_data() {
   for path in "${part_paths[@]}"; do ! has_entries "$path" || echo "kept $service $path"; done
 }
 
+# Reports the parts that a reboot erases, as on a tmpfs (status 0 of `volatile_storage`), or for which that is unknown (status 2).
 list_volatile_data() {
   local path reason
   local -a part_paths=()
@@ -141,6 +154,7 @@ data_directories() {
 }
 
 # Prints `present`, or a problem and its path: `unmounted`, `lost` since the last start, `none`, or `unknown`.
+# $1 has the current directories. The mounts of the new ones are checked too, because the data is about to move there.
 data_state() {
   local directory found first
   local -a part_paths=() current recorded=()
@@ -200,7 +214,7 @@ write_data_id() {
   [ ! -d "$directory" ] || store "$directory/$stamp" echo "$data_id"
 }
 
-# With this file, the start guard refuses to start the service if its data is missing. It writes a new one at the next start.
+# Deletes the start guard's marker, so that the next start counts as a first one. The guard then writes a new marker.
 forget_marker() {
   rm -f "$records/$service.data"
 }

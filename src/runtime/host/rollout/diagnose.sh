@@ -11,6 +11,7 @@ describe_host() {
   echo "now $now"
   dmesg 2>/dev/null | awk -F '[][.]' -v boot=$((now - ${clock#* })) '/Killed process/ { printf "oom %d\n", boot + $2 }' | tail -n 100
   cd "$records" 2>/dev/null || return 0
+  # This prints `locked TIME HOLDER AGE` if a run has the lock. `is_busy 0` checks for a running change, without waiting for it.
   can_take_lock
   ! is_busy 0 || echo "busy $(describe_busy)"
   if [ "${1-}" = all ]; then cat history-* 2>/dev/null | sed 's/^/history /'; else list_history; fi
@@ -24,10 +25,11 @@ report_first_run() {
     awk 'NR == 1 { first = $1 } END { if (NR) print "first-run " (NR < 100 ? first : 0) }'
 }
 
-# The lines of `gather` from which the executor decides whether a checkout is stale. The lists of hosts are long, and only
-# identify the cluster of a host without services.
+# The lines of `gather` from which the executor decides whether a checkout is stale. The lists of hosts are long, so they are only
+# printed for a host without services, where nothing else identifies the cluster.
 list_membership() {
   list_owners
+  # Each deployed service has a .program file.
   compgen -G '*.program' >/dev/null || list_hosts
   list_history
 }
@@ -65,10 +67,12 @@ diagnose() {
   [ ! -e "$records/$service.facts" ] || as_deployed report_surroundings
 }
 
-# Reads the ends, newest first, and reports on the run before each. Only the last two may be older than a day.
+# Reads the lines of `list_ends`, newest first, and reports on the run before each end. It reads at most 20 lines, of which only
+# the first two may be older than a day.
 report_runs() {
   local time how log count=0
   while read -r time how && ((++count < 3 || count < 21 && time > $(date +%s) - 86400)); do
+    # Skips `started` and `stopped`, which aren't crashes.
     [[ $how != st*ed ]] || continue
     log=$(log_of_run "$time" $count)
     errors_in 0 <<<"$log" | report_each "crash-error $count"
@@ -100,6 +104,8 @@ separate_times() {
 
 # The warnings and errors on standard input, each with its exceptions and the first stack frames of the daemon's own code. If there
 # are any, the last entry of any level follows. The journal's time precedes each entry.
+# $log_levels (logs.sh) matches a level such as ` WARN ` or glog's `W0102 1`. In the awk program, RSTART is nonzero on the first
+# line of an entry: `match` sets it, and so does the rule for the JVM's uncaught exceptions, which have no level.
 notable_lines() {
   plain_lines | awk -v levels="$log_levels" '
     /^@[0-9]+-[0-9]+-[0-9]+T/ { time = $0; next }
@@ -121,6 +127,7 @@ uptime_of() {
 
 # Prints the time of each event in seconds since 1970 or else 0, and `started`, `stopped`, `oom`, `status NUMBER`, or `signal`
 # with a name or a number. Only systemd distinguishes a stop from other ends.
+# A start is only listed if it is the journal's last event, which shows that the latest run hasn't ended.
 list_ends() {
   local how time
   if has_journal; then ends_in_journal; elif has_job; then ends_in_syslog; else ends_in_log; fi 2>/dev/null | tail -n 100 |
@@ -157,10 +164,12 @@ ends_in_log() {
 log_of_run() {
   local log skips=${2:-0} boundary=' ended with status [0-9]+$'
   if has_journal; then
+    # Reads backward to the run's start. The next run may start in the same second, so `is_done` first waits for this run's exit.
     timeout 20 journalctl --no-pager --quiet --output=cat --unit="$service" --reverse --lines=300 ${1:+"--until=@$(($1 + 1))"} |
       awk -v is_done=$(($# == 0)) '/process exited, code=/ { is_done = 1 } is_done && /^Start(ed|ing) / { exit } { print }'
   else
     # Upstart marks no ends in the log, so its runs are separated by the first message of zkServer.sh or Mesos.
+    # If the job is down, the log's last run is the one that ended last, so one fewer is skipped. -1 has the same effect as 0.
     if has_job; then boundary='^Using config: |main.cpp:[0-9]+. Build: ' && is_running || skips=$((skips - 1)); fi
     for log in $(log_files); do [ ! -s "$log" ] || tail -c 20000000 "$log"; done | tac |
       awk -v skips="$skips" -v boundary="$boundary" '

@@ -2,6 +2,9 @@
 #
 # The new files are first unpacked next to their destinations, so the swap only renames files, and needs no disk space. Hard links
 # to the old files remain until the swap is complete. Both sets are in hidden directories, which no daemon reads as options.
+#
+# Paths in lists have no first slash. The current directory is /var/lib/mesosc, where SERVICE.files lists the files of each
+# deployed service. $work is the directory of the current change, in which `tried` lists the paths of all attempts so far.
 #: reads record resumed service work
 #: internal gone made
 
@@ -28,12 +31,15 @@ contents() (
 
 # Lists the paths that belong to the service: its deployed files, the files of an interrupted run, and files that would override
 # the new ones. Files come before their directories.
+# `unmanaged_options` are extra files in a directory where each file is an option, such as /etc/mesos-master. `overriding_files`
+# take precedence from elsewhere, such as a systemd drop-in.
 own_paths() (
   set -o pipefail
   { print "$service.files" "$work/tried" && unmanaged_options "$(<"$work/new.files")" && overriding_files && own_links; } | sort -ru
 )
 
-# The links to a package's script stay, unless a generated script replaces it.
+# Lists the runlevel links if the SysV script in place is a generated one, or if the new files have such links. Otherwise, the
+# links belong to a package's script, and stay.
 own_links() {
   if has_own_script || has_runlevel_links "$(<"$work/new.files")"; then runlevel_links; fi
 }
@@ -43,6 +49,12 @@ exists() {
 }
 
 # Replaces the files of the service with those of an archive. Returns 99 if neither the old nor the new set is complete.
+# $1 is new/SERVICE.tar for a deployment, and another archive for a rollback or a removal.
+#
+#   old_paths   the paths to remove; `leaves` has the same paths as a set
+#   near        the staging directory of each path, such as /etc/.mesosc-zookeeper
+#   made        the files and directories that the swap has created, which `undo_swap` removes
+#   gone        the files that the swap has removed or replaced, which `undo_swap` puts back
 place() {
   local path list
   local -a paths new_paths=() old_paths=() made=() gone=()
@@ -77,6 +89,7 @@ place() {
 }
 
 # Whether a new setting refers to a deployed file. An imported cluster file has the paths of private keys, but not their contents.
+# For `etc/zk/key.pem`, the new configuration (the JSON in $record) must have `"/etc/zk/key.pem"` or `"file:///etc/zk/key.pem"`.
 is_still_named() {
   [[ ${record-} == *[\"/]"/$1\""* ]] && grep -qsxF -e "$1" "$service.files"
 }
@@ -144,7 +157,7 @@ undo_swap() {
   return $result
 }
 
-# Archives the existing files in a list, without directories.
+# pack ARCHIVE LIST: archives the existing files that the file LIST names, without directories.
 pack() {
   store "$1.paths" existing_files "$2" && tar -C / -cf "$1.part" -T "$1.paths" && mv -f "$1.part" "$1"
 }

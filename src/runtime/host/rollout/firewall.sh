@@ -1,5 +1,8 @@
 # Manages the temporary rules that a firewall has during a rollout. Its bundle loads them with its own rules, also at boot.
 # The executor writes them (firewall_rules.py). A comment has the same rules as JSON, so that a later run can extend them.
+#
+# A bundle is a set of files that changes without a restart (bundles.sh), and to deliver it is to put its new files into effect.
+# Here, $service is a bundle's name, such as `bundle@prod-firewall`.
 #: reads planned_bundles records same service
 #: sets owner resumed service work
 
@@ -12,6 +15,8 @@ list_temporary_rules() {
 }
 
 # A busy host has many connections, so they are listed only if a firewall is about to change.
+# The loop covers the words of $planned_bundles, which include the names of the cluster file's bundles, and the .owner files of
+# the firewalls on this host. $same has the names of the bundles that don't change, between spaces.
 list_connections() {
   local name
   for name in $planned_bundles "$records"/bundle@*-firewall.owner; do
@@ -23,6 +28,8 @@ list_connections() {
 }
 
 # Prints each address as hexadecimal digits in network order. In /proc, each group of four bytes is in the host's order.
+# If 192.0.2.9 is connected to port 2181 of this host, 192.0.2.1, the lines are `connects-from C0000201` (an own address) and
+# `connected 0885 C0000209` (the port and the client). The state 0A means listening, and 01 established.
 established_connections() {
   local order tables=(/proc/self/net/tcp)
   [ ! -e /proc/self/net/tcp6 ] || tables+=(/proc/self/net/tcp6)
@@ -46,7 +53,8 @@ established_connections() {
     }' "${tables[@]}"
 }
 
-# Reads the temporary rules from standard input. With an owner, it also delivers the bundle.
+# open_ports BUNDLE [OWNER]: reads the temporary rules from standard input. If the bundle's own files have to be delivered too,
+# the executor passes OWNER, the cluster that the bundle belongs to.
 open_ports() {
   local problem service=$1 owner=${2-} work=$1.change resumed=""
   open_under_lock
@@ -60,11 +68,13 @@ open_ports() {
 
 store_temporary_rules() {
   store "new/$service.nft" cat && "$(command -v nft || echo /usr/sbin/nft)" -c -f "new/$service.nft" || return
-  # If the delivery is interrupted, the next run finds the rules through their bundle.
+  # This records the bundle and backs up its files. If the delivery is interrupted, the next run finds the rules through that
+  # record.
   [ -z "$owner" ] || save_bundle || return
   mkdir -p /etc/mesosc && store "$(temporary_rules)" synced_copy "new/$service.nft" && rm "new/$service.nft" && sync
 }
 
+# `store` renames its file afterward. If the content weren't on the disk by then, a power cut could leave an empty file.
 synced_copy() {
   cat "$1" && sync
 }

@@ -3,6 +3,7 @@
 #: reads address certificate key_store login port record records rewritten same service tls tls_endpoint winning
 #: sets certificate key_store planned_bundles same service tls_endpoint
 
+# Runs a command with the facts in the file $1, if that exists. These facts are shell variables that describe a service.
 with_facts() (
   if [ -e "$1" ]; then
     local planned_key_store=${key_store-} planned_certificate=${certificate-}
@@ -78,6 +79,8 @@ as_deployed() {
 #
 # There are five arguments for each service and bundle: its name, the digests for `needs_only_scripts` (or `off` or `left`), the files that
 # it changes itself, the files that would override those in the archive (see `overriding_files`), and a digest of its configuration.
+# The digests are `SHA256[,SIZE:SHA256]…`, of which the first is that of the new archive. For example, on a host without a
+# rollout, `gather zookeeper SHA256 '' '' DIGEST` prints `new zookeeper`, a line `here …`, and `end`.
 gather() {
   local same=" " wanted=" " busy="" planned_bundles="" service problem
   # On a new host, there is nothing to compare, and an install command may still bring these programs.
@@ -85,7 +88,8 @@ gather() {
     echo "problem its files can't be compared: $problem."
     return
   fi
-  # The change of a killed run continues, and usually finishes soon. Its end would invalidate a review.
+  # A review is the dry run whose steps the operator approves. It only checks that the lock is free, whereas a real run takes it.
+  # Both then wait up to 60 s for a change that a killed run has left running, whose end would make these facts outdated.
   if { [ "${is_review-}" = True ] && can_take_lock; } || { [ -n "${holder-}" ] && take_lock; }; then ! is_busy 60 || busy=yes; fi
   # It runs at the same time. Its output waits in the pipe, so that the lines don't mix.
   [ "${with_preflight-}" != True ] || exec 7< <(preflight) </dev/null
@@ -176,6 +180,8 @@ print_record() {
 }
 
 # Some packages read each option from a file with its name. A custom target can use any spelling that the daemon accepts.
+# This searches the deployed files, and those that the interrupted change has tried to place. `print` skips a missing list. A line
+# of the result is `placed zookeeper server.1=192.0.2.1:2888:3888`.
 list_placed_voters() {
   local path
   print "$service.files" "$service.change/tried" | sort -u | while IFS= read -r path; do
@@ -210,6 +216,7 @@ drifted_files() {
     path=${line#tar: }
     path=${path%%: *}
     case " ${rewritten-} " in *" /$path "*) continue ;; esac
+    # The system renumbers boot links (boot.sh). A delivered file is one that mesosc has updated itself, such as a shared library.
     if is_boot_link "$path" || is_delivered "$path"; then continue; fi
     # Existing directories keep their mode and owner.
     case $known in *$'\n'"${path%/}/"$'\n'*) [ ! -d "/$path" ] || continue ;; esac
@@ -223,6 +230,7 @@ drifted_files() {
   unmanaged_options "$2"
   # After a change of `init`, the deployed files override the new ones, which isn't drift.
   overriding_files | while IFS= read -r path; do
+    # If the deployed archive has runlevel links, this is one of them, although its number may have changed.
     if is_boot_link "$path" && has_runlevel_links "$2"; then continue; fi
     [[ $known == *$'\n'"$path"$'\n'* ]] || echo "$path"
   done

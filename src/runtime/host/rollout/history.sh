@@ -1,4 +1,7 @@
 # The last 100 deployments of each cluster, as lines of `FORMAT CLUSTER RUN OUTCOME JSON`. mesosc_rollout/inputs/deployment.py reads them.
+#
+# They are in /var/lib/mesosc/history-CLUSTER. In the JSON, `goal` is a digest of the deployed configuration. The outcome is
+# `undone` if none of the run's steps remains in effect.
 #: environment deployment
 #: reads records
 
@@ -8,7 +11,7 @@ record_deployment() {
   [ -n "${deployment-}" ] && holds_lock || return 0
   read -r _ cluster run outcome _ <<<"$deployment"
   file=$records/history-$cluster
-  # A run without effect is only recorded where it has tried to change something.
+  # A run without effect only updates its existing line, which it has on the hosts where it has tried to change something.
   [ "$outcome" != undone ] || grep -qsF " $cluster $run " "$file" || return 0
   store "$file" updated_history "$file" " $cluster $run " 2>/dev/null || rm -f "$file.part"
 }
@@ -17,7 +20,10 @@ updated_history() {
   print "$1" | grep -avF "$2" | tail -n 99 && printf '%s\n' "$deployment"
 }
 
-# The latest deployment of each cluster that had an effect. After a removal, only the earlier ones may link a checkout to this host.
+# Prints `history LINE` for the latest deployment of each cluster that had an effect. It runs in /var/lib/mesosc.
+#
+# If a service was removed here, which leaves SERVICE.ended, it also prints a line such as `earlier prod-4f2a 9c1e 41c9e07` (the
+# cluster, goal and commit) for every deployment. With these, the executor recognizes a checkout that has deployed that cluster.
 list_history() {
   local file
   ! compgen -G '*.ended' >/dev/null ||
@@ -28,8 +34,10 @@ list_history() {
   done
 }
 
-# The playbooks of 0.3 to 0.5 don't read the history, but they execute a service's stored facts before they change it. This code
-# makes them stop and release their lock. The only refusal that 0.3 and 0.4 accept from any host is about the inventory.
+# Prints code for the end of SERVICE.facts, the shell variables that a rollout stores. The playbooks of 0.3 to 0.5 don't read the
+# history, but they execute that file before they change a service. They have no `list_history`, so this code makes them stop and
+# release their lock. `look` is the calling function in 0.3 and 0.4, which only accept a refusal about the inventory, and `gather`
+# is the one in 0.5.
 older_version_guard() {
   # shellcheck disable=SC2016 # It runs later.
   echo 'declare -F list_history >/dev/null || case " ${FUNCNAME[*]-} " in

@@ -1,4 +1,7 @@
 # Starts and stops a service with systemd, upstart or SysV scripts.
+#
+# A predecessor is whatever runs an imported daemon until its first rollout (handover.sh). $data is empty unless the service has
+# replicated data, as ZooKeeper servers and Mesos masters do.
 #: reads data service
 
 stop_now() {
@@ -9,6 +12,8 @@ stop_now() {
 }
 
 # After a crash, the generated job sleeps through its restart delay in `post-stop`, and upstart would wait for that.
+# So if the same `post-stop` process appears twice, 0.2 s apart, this kills its process group. One that ends at once is left
+# alone.
 stop_job() {
   local stopping earlier="" pattern='stop/post-stop, process ([0-9]+)'
   initctl stop "$service" &
@@ -24,11 +29,13 @@ stop_job() {
 # Whether the files in place are for a different init system from the declared one, which can't stop the running daemon.
 changes_init() {
   local declared
+  # This reads the new configuration. `has_job` and `has_own_script` (a generated SysV script) examine the files on the host.
   declared=$(recorded_value init)
   if [ -z "$declared" ]; then return 1
   elif ! has_systemd && has_job; then [ "$declared" != upstart ]
   elif has_own_script; then [ "$declared" != sysv ]
-  # A package's unit is left to `reload_and_stop`.
+  # What remains is a systemd unit. Without SERVICE.files, mesosc hasn't deployed the service, so the unit is a package's. It
+  # isn't stopped before the new files are in place; see `reload_and_stop`.
   else [ "$declared" = sysv ] && [ -e "$service.files" ]
   fi
 }

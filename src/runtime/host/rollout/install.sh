@@ -3,6 +3,9 @@
 # While packages are installed, /var/lib/mesosc/installing lists the services that are blocked from starting, and installing-daemons
 # those whose software changes. If the files remain, preflight reports them, and the next `install_software` finishes the work.
 # install.log has the last command's output, and `installed` has the start and the end of each installation.
+#
+# The commands run in /var/lib/mesosc, where NAME.program exists once mesosc has begun to deploy the service NAME. They hold a
+# file lock on descriptor 9, and exit with 2 for a refusal and 4 for a failure. The `#:` lines declare the shared variables.
 #: environment daemon_command daemon_packages daemon_services new_users system_packages
 #: sets may_lack_flock service
 
@@ -21,13 +24,15 @@ install_software() {
   local -x DEBIAN_FRONTEND=noninteractive NEEDRESTART_SUSPEND=1 MESOSC_INSTALLING=1
   begin_installation "$was_interrupted" && install_packages "${system_packages-}" && flock_if_installed -w 60 9 && start_cron &&
     run_daemon_command && install_packages "${daemon_packages-}" || result=4
+  # If finishing an interrupted installation fails, its files and blocks stay for the next run. A first failure is cleaned up.
   [ $result = 0 ] || [ -z "$was_interrupted" ] || exit 4
   end_installation && [ $result = 0 ] || exit 4
   for name in ${new_users-}; do create_user "$name" || exit 4; done
   sync
 }
 
-# Any run of apt would finish the daemon's packages, but only a command for a daemon has passed the gate.
+# Any run of apt would finish the daemon's packages, which can affect the running service. The executor only checks that the
+# cluster can tolerate that for a command with $daemon_services.
 refuse_unfinished_daemon() {
   [ -s installing-daemons ] && [ -z "${daemon_services-}" ] || return 0
   echo "The installation of $(head -n 1 installing-daemons) was interrupted, and finishing it can affect a running service."
@@ -65,7 +70,8 @@ is_defined() {
   [ -e "/etc/init.d/$1" ] || [ -e "/etc/init/$1.conf" ] || { has_systemd && systemctl cat "$1.service" >/dev/null 2>&1; }
 }
 
-# This also holds after a reboot. Masking the unit would fail the scripts of a package that enables it.
+# Keeps a package's service from starting before mesosc deploys it, also after a reboot. Masking the unit would fail the scripts
+# of a package that enables it.
 block_start() {
   if has_systemd; then
     mkdir -p "/etc/systemd/system/$1.service.d" &&
@@ -92,10 +98,11 @@ block_runlevels() {
 END
 }
 
+# Removes the blocks. Unless mesosc has deployed the service in the meantime, it is stopped, and won't start at boot.
 disable_packaged_service() {
   if [ ! -e "$1.program" ]; then
     rm -f /etc/systemd/system/*.wants/"$1.service" /etc/rc[0-6].d/[SK][0-9][0-9]"$1" || return
-    # Only systemd can keep a package's script from starting the service directly.
+    # Without systemd, the block doesn't keep a package's script from starting the service directly.
     ! service=$1 is_running || service=$1 stop_now
     sync
   fi

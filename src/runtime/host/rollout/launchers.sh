@@ -2,6 +2,11 @@
 #
 # $launcher is the result of `launcher_type`, and $name the service or program. To disable it, only files are changed, so that
 # `keep_original` (handover.sh) can undo that for every launcher.
+#
+# A predecessor is whatever runs an imported daemon until its first rollout. `imported KEY` prints a fact about it, such as `zk`
+# for `name`. $pid is the daemon, $leader the launcher's main process, and $members all its processes. $is_dedicated means that
+# the launcher runs nothing else. `edit FILE FILTER` rewrites a file through a command, and keeps the original. `9>&-` keeps a
+# process from inheriting the file lock.
 #: reads is_dedicated launcher leader members name pid records service
 #: sets service
 
@@ -23,6 +28,7 @@ init_system_of() {
   fi
 }
 
+# Upstart needs no case, because `init_system_of` only prints it for a job that exists.
 launcher_exists() {
   case $launcher in
     systemd) [ "$(unit_property "$name" LoadState)" != not-found ] ;;
@@ -60,7 +66,9 @@ launcher_leader() {
 launcher_members() {
   local session
   if [ "$launcher" = systemd ]; then
+    # Below user@UID.service, a user can have a unit of the same name.
     grep -sHF -e "/$name.service" /proc/[0-9]*/cgroup | grep -v /user@ | cut -d / -f 3 | sort -u
+  # The script reports that it is running, but names no PID whose descendants could be listed.
   elif [ "$launcher" = sysv ] && [ -z "$leader" ] && [ -n "$pid" ] && [[ $(service=$name process) == running* ]]; then
     session=$(session_of "$pid")
     process_table /proc/[0-9]*/stat | awk -v session="$session" '$5 == session { print $1 }'
@@ -83,6 +91,7 @@ launcher_stop() {
   case $launcher in
     # Units that require it, such as Kafka's, keep running.
     systemd) systemctl stop --ignore-dependencies "$name.service" ;;
+    # Without members, the launcher isn't running. If the daemon runs anyway, the caller ends it.
     upstart | sysv) [ -z "$members" ] || service=$name stop_now ;;
     runit) control_runit d ;;
     supervisor) supervisor_control stop "$(supervisor_status | cut -d ' ' -f 1)" ;;
@@ -113,6 +122,7 @@ unit_that_depends_on() {
   echo "$unit"
 }
 
+# Prints the units that stop together with the launcher, because they have BindsTo= for it. Fails if there are none.
 bound_units() {
   [ "$launcher" = systemd ] && unit_property "$name" BoundBy | grep .
 }
@@ -203,7 +213,7 @@ supervisor_control() (
 # Prints the engine and the ID of the running container that has the imported image, port and data.
 find_container() {
   local engine id
-  # During the change, the service itself may run the same image.
+  # During the change, the service itself may run the same image. The container that the handover has saved is used then.
   if [ -e "$records/$service.change" ] && [ "$(process)" != stopped ]; then
     print "$records/$service.predecessor/container"
     return
@@ -215,6 +225,7 @@ find_container() {
   done
 }
 
+# is_imported_container ENGINE ID: it must have the image, and mount the directory of each setting, such as `dataDir=/srv/zk`.
 is_imported_container() {
   local member setting sources
   [ "$("$1" inspect --format '{{.Config.Image}}' "$2")" = "$(imported image)" ] || return
@@ -222,6 +233,7 @@ is_imported_container() {
   while IFS= read -r setting; do
     is_inside "${setting#*=}" "$sources" || return
   done < <(imported setting)
+  # It must also publish the port, or else have a process that listens on it.
   ! "$1" port "$2" | grep -q ":$(imported port)\$" || return 0
   for member in $(family_of "$("$1" inspect --format '{{.State.Pid}}' "$2")"); do ! holds_port "$member" || return 0; done
   return 1
@@ -252,6 +264,7 @@ describe_container_obstacle() {
     return 0
   elif setting=$(imported setting | grep -E -m 1 '/[0-9a-f]{64}/_data(/|$)'); then
     echo "stopping its container (--rm) would delete ${setting#*=}. Move that data out of the anonymous volume, and import the host again."
+  # A dedicated launcher would create the container again in a rollback.
   elif [ -z "$is_dedicated" ]; then
     echo "its container is removed when it stops (--rm), so it couldn't be rolled back. $1"
   fi

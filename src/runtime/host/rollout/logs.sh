@@ -28,6 +28,7 @@ log_since() {
 
 # Some daemons log their command line. $secrets has the secrets of the new files, and the deployed ones are hidden too.
 # The longest secret is replaced first, because it may contain another one. Very short lines are punctuation in files with secrets.
+# `as_deployed` sets $secrets from the variables that the last rollout has stored. If there are none, it stays empty.
 hide_secrets() {
   secrets=${secrets-}$'\n'$(secrets='' as_deployed print_secrets) awk '
     BEGIN { count = split(ENVIRON["secrets"], secrets, "\n") }
@@ -71,6 +72,7 @@ messages_in() {
 # is usually the cause of the others. Since version 0.6, glog's date includes the year.
 errors_in() {
   local messages first severe='(^|[[ ])(ERROR|FATAL)[] ]|^E[0-9]{4,8} '
+  # With up to nine digits, the length exceeds jute.maxbuffer. A negative or longer one suggests damaged data instead.
   local limits='OutOfMemoryError|No space left|Read-only file system|Too many open files|Unreasonable length = [0-9]{1,9}$'
   messages=$(messages_in)
   # A running daemon logs many harmless failures. Mesos marks the error that ends it.
@@ -85,19 +87,25 @@ errors_in() {
       next
     }
     { previous = $0 }' <<<"$messages")
+  # $1 is 0 or 1. Without errors, this shows the last message, or the last eight if context is wanted.
   [ -n "$first" ] || first=$(tail -n $((1 + 7 * $1)) <<<"$messages")
   printf '%s\n' "$first"
-  # Warnings can fill that list. Java prints an exception below its message.
+  # The eight lines in $first may all be warnings, so the first real error is added. Java prints an exception below its message.
   grep -aqE "$severe" <<<"$first" || grep -aE -m 1 -A 1 "$severe" <<<"$messages" || :
 }
 
-# For a service that was healthy after this run's `change`, and has failed since.
+# For a service that was healthy after this run's `change` (change.sh), and has failed since. That command has saved the log's
+# position at the restart in SERVICE.undo/since.
 errors_since_change() {
   local position
   position=$(cat "$records/$service.undo/since" 2>/dev/null) || return 0
   print_logged "$position"
 }
 
+# Prints the first errors since the position $1 for the executor, and the command that shows more:
+#
+#   logged ERROR Invalid config
+#   report zookeeper log journalctl -u zookeeper -n 200
 print_logged() {
   first_errors "$1" | sed -n 's/^./logged &/p'
   report_fact log "$(log_command)"

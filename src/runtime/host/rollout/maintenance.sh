@@ -6,6 +6,10 @@
 #   maintenance       `KEY ID TIME PHASE BOOT` for each recent restart; see mesosc_rollout/run/restart_progress.py
 #   maintenance.log   the output of the operator's last command
 #   maintenance.pid   its process, while it runs
+#
+# The commands run in that directory ($records). They exit with 2 for a refusal, 3 for an unhealthy service, and 4 for another
+# failure. `as_deployed` loads the stored facts, which are the variables that describe a service. `retire` shuts down an agent and
+# its tasks if the executor has requested that, and otherwise does nothing. The `#:` lines declare the shared variables.
 #: environment absence new_record progress server_line stopped_by
 #: reads outcome reached records service
 #: sets down_since service
@@ -22,6 +26,8 @@ record_progress() {
   exit 4
 }
 
+# With progress='9f2c.zookeeper 1000 1060' (KEY ID TIME) and the phase `running`, this prints the last 49 lines of other keys, and
+# then `9f2c.zookeeper 1000 1060 running BOOT_ID`. The `""` makes awk compare strings, even if a key looks like a number.
 updated_progress() {
   local now
   now=$(host_clock) && print maintenance | awk -v key="${progress%% *}" '$1 "" != key' | tail -n 49 && echo "$progress $1 ${now% *}"
@@ -37,11 +43,13 @@ run_command() {
   line=$(cat)
   open_under_lock
   record_progress running
-  # The TMPDIR of these scripts is in memory.
+  # The operator's command inherits neither the rollout's variables, nor the file lock (descriptor 9), nor TMPDIR, which is in
+  # memory.
   (trap - PIPE && cd / && exec env -u TMPDIR -u deployment -u holder -u imported -u permit -u progress -u unchecked setsid bash -c "$line") \
     </dev/null >maintenance.log 2>&1 9>&- &
   child=$!
   echo "$child $(start_time_of "$child")" 2>/dev/null >maintenance.pid
+  # `holds_lock` also renews the rollout's lock.
   while kill -0 "$child" 2>/dev/null; do holds_lock; sleep 0.5; done
   rm -f maintenance.pid
   wait "$child"
@@ -83,7 +91,7 @@ reboot_host() {
   exit 4
 }
 
-# Earlier versions of systemd let root ignore them.
+# Prints the programs that block a shutdown, and fails if there are none. Before version 257, systemd lets root ignore them.
 shutdown_inhibitors() {
   [[ $(systemctl --version 2>/dev/null) =~ ^systemd\ ([0-9]+) ]] && ((BASH_REMATCH[1] >= 257)) &&
     systemd-inhibit --list --no-legend --no-pager 2>/dev/null | grep -E '[ :]shutdown[ :].* block *$'
@@ -125,6 +133,8 @@ facts_with_record() {
   sed '/^record=/,$d' "$service.facts" && printf 'record=%q\n' "$new_record" && sed '1,/^record=/d' "$service.facts"
 }
 
+# An agent must come back with the ID that it has now. `reload_and_stop` only requests the stop, and `stop_and_wait` verifies it.
+# A leader that is leaving stays down for $absence seconds, so that it can't win the election again.
 restart_as_deployed() {
   local known
   known=$(as_deployed identity)
@@ -143,6 +153,7 @@ start_service() {
 
 # $1 is the ID that an agent has to keep.
 start_and_await() {
+  # `await` counts from $down_since, and sets $reached to the last state, and $outcome to the reason for a failure.
   local since refusal outcome="" reached down_since=$SECONDS
   since=$(log_position)
   # The init system ignores a start while it waits to restart the service, or takes a SysV script's dead daemon for active.
@@ -178,8 +189,9 @@ is_out_of_service() {
   [ -e "$records/$service.stopped" ]
 }
 
-# SysV scripts and start guards read the marker themselves. A framework has no guard, and systemd would retry a guard forever.
-# No generated file changes, so this isn't drift. $1 is the marker's content.
+# Blocks the service with the marker SERVICE.stopped, whose content is $1. SysV scripts read it themselves, and so do start
+# guards, the scripts that run before a daemon. But a framework has no guard, and systemd would retry a guard forever, so units
+# and upstart jobs get a file too. No generated file changes, so this isn't drift.
 prevent_start() {
   if has_systemd; then
     mkdir -p "/etc/systemd/system/$service.service.d" &&

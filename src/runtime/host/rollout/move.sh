@@ -2,6 +2,10 @@
 #
 # The data is complete in both places while the files are replaced, so the service finds it whenever the power fails. It may then
 # boot and accept writes in either place, so SERVICE.change/switch lists both copies, and the next run detects which one was used.
+#
+# FROM and TO have one directory setting on each line, such as /srv/zk and /srv/zk-log. A part is the data of one setting.
+# `each_part FUNCTION FROM TO` (data.sh) calls the function for each, with the old directory, the new one, and the patterns of the
+# file names: `/srv/zk-log/version-2 /data/zk-log/version-2 'log.*'`.
 #: reads found service work
 
 # Puts the files of an archive in place, and moves the data: ARCHIVE FROM TO.
@@ -13,6 +17,7 @@ place_and_move() {
   result=$?
   case $result in
     0) ! end_switch "$3" || each_part remove_part "$2" "$3" ;;
+    # `place` has left a mixture of old and new files, which could name either location. So both copies stay.
     99) ;;
     *) ! rm -rf "$work/switch" || each_part remove_part "$3" "$2" ;;
   esac
@@ -28,6 +33,7 @@ begin_switch() {
 }
 
 # The files must be on the disk before the old copy is deleted.
+# The start guard's list of the old directories (its marker) is deleted. Renaming `switch` ends the switch in one atomic step.
 end_switch() {
   sync && store "$work/directories" printf '%s\n' "$1" && forget_marker && sync && rm -rf "$work/switch.part" &&
     mv -T "$work/switch" "$work/switch.part"
@@ -41,7 +47,7 @@ list_part() {
   [ ${#found[@]} = 0 ] || stat -c '%i %n' "${found[@]}"
 }
 
-# Completes or abandons the switch of an interrupted run.
+# Completes or abandons the switch of an interrupted run. Returns 98 if the service must stay stopped until the operator decides.
 settle_switch() {
   local from to old new switch=$work/switch
   # Version 0.4 recorded only the directories, so any data counts as new.
@@ -56,6 +62,7 @@ settle_switch() {
     echo "Moving the data was interrupted, and $service has used both copies since: ${from%%$'\n'*} and ${to%%$'\n'*}."
     echo "Move the outdated one away."
     return 98
+  # The move is abandoned if the service has used the old copy, or if the new copy is unused and has lost files.
   elif has_new_lines "$old" "$switch/from.list" || { ! has_new_lines "$new" "$switch/to.list" && [ "$new" != "$(<"$switch/to.list")" ]; }; then
     store "$work/directories" printf '%s\n' "$from" && rm -rf "$switch"
   else

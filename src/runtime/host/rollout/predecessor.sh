@@ -11,6 +11,10 @@
 #   setting                 `dataDir=/srv/zk`: an option that names its data
 #   has_tasks               other processes that the daemon has started must keep running
 #   boot_file, mention      a file that the operator has to edit, and a word with which it would start the daemon
+#
+# With the line `zookeeper name zk`, `imported name` prints `zk`. The launcher is the service or supervisor that starts the
+# daemon, and the handover replaces both with the generated service. In messages, the executor replaces `[[again]]` and
+# `[[limit]]` with its own command and flag. The `#:` lines declare the variables that are shared with the other scripts.
 #: environment imported
 #: reads directories port records service user
 #: sets directories is_dedicated launcher leader members name pid port service stranger user
@@ -18,6 +22,7 @@
 # Whether the service runs as it was imported. An interrupted handover has stored the lines, so it needs no state file.
 is_imported() {
   [[ $'\n'${imported-} == *$'\n'"$service "* ]] || [ -e "$records/$service.predecessor/imported" ] || return
+  # A rollout leaves .facts and .files, and a removal leaves .ended.
   [ ! -e "$records/$service.facts" ] && [ ! -e "$records/$service.files" ] && [ ! -e "$records/$service.ended" ]
 }
 
@@ -32,6 +37,7 @@ imported() {
   done <<<"$(imported_lines)"
 }
 
+# Runs a command with the user, port and directories of the imported daemon, where the import has recorded them.
 as_imported() {
   local old_user old_port old_directories
   old_user=$(imported user) old_port=$(imported port) old_directories=$(imported directory)
@@ -82,6 +88,7 @@ entry_point_patterns() {
   imported entry_point | sed 's/[^[:alnum:]_@-]/./g; s#.*#(^|/)(lt-)?&$#'
 }
 
+# Whether the process $1 belongs to the generated service. If that service isn't stopped, but reports no PID, any process may.
 is_own() {
   local own
   if has_systemd; then [ "$(unit_of "$1")" = "$service" ]; return; fi
@@ -118,6 +125,8 @@ values_of() {
   [ ! -f "$3" ] || sed -n "s/[[:space:]]*\$//; s/^[[:space:]]*$2[[:space:]=:][[:space:]=:]*//p" "$3" | tail -n 1
 }
 
+# Whether a line of standard input names the directory $1. Once a change has tried to place its files, the predecessor may have
+# started with them, so the new directories count too.
 names_data() {
   local value
   while IFS= read -r value; do
@@ -155,6 +164,7 @@ is_wrapper() {
   case ${file##*/} in
     sh | bash | dash | ksh* | zsh | busybox | su | sudo | runuser | timeout | sleep | tini | dumb-init | daemon | systemd) ;;
     logger | tee | cat | tail | svlogd | multilog | rotatelogs | cronolog | mesos-logrotate-logger) ;;
+    # Compose may run other containers too.
     docker | podman | conmon) ! words_in "/proc/$1/cmdline" | grep -qx compose ;;
     *) return 1 ;;
   esac
@@ -173,6 +183,7 @@ describe_obstacle() {
     echo "supervisorctl doesn't list $name. $advice"
   elif [ -n "$(imported image)" ]; then
     describe_container_obstacle "$advice"
+  # A shared launcher is never stopped. That is only acceptable if the daemon has detached from it, and can be ended by itself.
   elif [ -z "$is_dedicated" ] && descends_from "$pid" "$leader"; then
     echo "$title also runs ${stranger:+$(describe_process "$stranger") and perhaps }other programs, so it can't be stopped. $advice"
   elif ! is_among "$pid" "$members" && other=$(unit_that_depends_on "$pid"); then
@@ -189,6 +200,7 @@ describe_absence() {
     if holds_port "$other"; then
       echo "$(describe_process "$other") has the port, but is not the imported daemon: $(mismatch "$other"). $advice"
       return
+    # The launcher runs a daemon without the port. It wasn't recognized as the predecessor, so it counts as the stranger.
     elif [ "$other" = "$stranger" ]; then
       echo "$(imported title) is running, but doesn't have the port. If it is starting, [[again]]."
       return
@@ -210,6 +222,7 @@ predecessor_obstacle() {
 # this, because a package that mesosc_install adds may start its service.
 describe_name_clash() {
   local main
+  # After an interrupted change, the running service may be the generated one.
   [ -n "$pid" ] && [ ! -e "$records/$service.change" ] || return
   main=$(process | sed -n 's/^running //p')
   [ -n "$main" ] && [ "$main" != "$leader" ] && ! descends_from "$pid" "$main" || return

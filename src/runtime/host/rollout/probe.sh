@@ -1,10 +1,16 @@
 # Reports on a service for the gate and for the health checks between steps. mesosc_rollout/facts/report.py reads the lines.
 #
+# The gate is the executor's check that the cluster can tolerate an action. For a healthy leader, `probe zookeeper` prints lines
+# such as `report zookeeper status leading` and `report zookeeper data present`. health.sh defines the states. The options are:
+#
 #   patience=30   wait this many seconds until it is healthy
 #   proves=True   a standby also has to reach its leader
 #   rejoin=True   also check that it could reach its peers after a restart
-#   retained=True   check its data and its peers with the stored facts, because the script has none
+#   retained=True   check its data and its peers with the stored facts, because it is leaving and has no new ones
 #   archives=GLOB   also report whether such files exist
+#
+# Facts are the variables that describe a service, such as $port. `as_deployed` runs a command with those that the last rollout
+# has stored, instead of the new ones. The `#:` lines declare the variables that are shared with the other scripts.
 #: environment archives patience proves rejoin retained
 #: reads address data empty identity_pages log_corruption peer_host peer_tls peers port position probe_seconds records request service
 #: reads sole_page switched_off verified_tls
@@ -12,6 +18,7 @@
 probe() {
   local service=$1
   [ -z "${archives-}" ] || ! compgen -G "$archives" >/dev/null || report_fact archives
+  # The service is `busy` if a change on this host doesn't end within 5 s.
   if is_busy 5; then report_fact status busy && report_host
   elif [ "${retained-}" = True ]; then as_deployed report awaited_state
   else report awaited_state
@@ -30,7 +37,8 @@ report() {
   if [ "${rejoin-}" = True ] && has_health_check; then report_blockers & fi
   as_deployed report_expiry &
   now=$("$1")
-  # It has no vote to count on. But it still serves clients and may be the leader, so it isn't known to be down either.
+  # A server with a stalled log acknowledges no write, so it doesn't count toward the quorum. But it still serves clients and may
+  # be the leader, so it isn't known to be down either.
   if is_healthy "$now" && as_deployed is_log_stalled; then now=unknown && report_fact log-stalled; fi
   report_process "$now" &
   if is_healthy "$now"; then as_deployed report_contents; else as_deployed report_corruption; fi
@@ -75,17 +83,20 @@ awaited_state() {
   echo "$now"
 }
 
-# A member that needs no votes is about to become the leader.
+# Whether a service in the state $1 may soon reach a better one, so that waiting is worthwhile.
 is_settling() {
   case $1 in
     starting | restarting | unknown) return 0 ;;
+    # A standby that can't reach its leader yet.
     forwarding) [ "${proves-}" = True ] ;;
+    # A master that is healthy, but not the leader. If its flags ($sole_page) have a quorum of 1, it is about to be elected.
     working) [ -n "${sole_page-}" ] && as_deployed is_sole ;;
     *) return 1 ;;
   esac
 }
 
-# A service that its package has started under another name is stopped by the change.
+# Reports an intruder: a process that has the service's port while the service is down. The package's own services in
+# $switched_off don't count, because the change stops them.
 report_intruder() {
   local other
   # In a crash loop, the service's own process can exit after the first check.
@@ -94,10 +105,12 @@ report_intruder() {
   report_fact intruder "$(describe_port_holder)"
 }
 
+# For the commands that have just started an agent. It asks the agent for its ID, whereas `report` reads the ID from the disk.
 report_identity() {
   [ -z "${identity_pages-}" ] || ! has_health_check || report_fact identity "$(identity)"
 }
 
+# Reports whether the response shows no client data (the pattern $empty), and the last transaction (the pattern $position).
 report_contents() {
   local answer line
   has_health_check && [ -n "${position-}${empty-}" ] || return 0
@@ -115,12 +128,14 @@ report_corruption() {
   if has_logged_corruption "$(first_part "$(data_directories)")"; then report_fact corrupt; fi
 }
 
+# $data is empty for a service without data. `data_directories` reads $work/directories if an interrupted change has moved the
+# data, so `report_corruption` sets $work too. A power cut can leave that file empty.
 report_data() {
   local now id work=$records/$service.change
   if [ -z "${data-}" ]; then report_fact data unused; return; fi
   now=$(data_directories)
   if [ -z "$now" ] && [ -e "$work/directories" ]; then report_fact data "unknown can't read $work/directories"; return; fi
-  # A service has no data yet if this change sets its first directory.
+  # A service has no data yet if this change sets its first directory. `as_deployed true` rules out that `as_deployed` has failed.
   if [ -z "$now" ] && as_deployed true; then report_fact data unused; return; fi
   report_fact data "$(data_state "$now")"
   if id=$(read_data_id "$now"); then report_fact data-id "$id"; fi

@@ -6,19 +6,24 @@
 # the new epoch. The leader then sends its whole tree. See LearnerHandler.java and FileTxnLog.java in ZooKeeper.
 #
 # The follower keeps its old logs, though. If it becomes the leader, it can send the discarded writes from them to a second server
-# that missed the restore. test/scenarios/restore-epoch.scenario.ts shows all of this on real servers.
+# that missed the restore. The executor therefore lets at most one server miss a restore. test/scenarios/restore-epoch.scenario.ts
+# shows all of this on real servers.
 #
 # The last transaction of the fence replaces /zookeeper/config. A standalone server, and a leader without reconfigEnabled, would keep
 # the backup's servers there, and clients such as Curator would move to those (see ZKDatabase.initConfigInZKDatabase).
+#
+# $epoch is the restore's new epoch, and $record is the server's planned configuration as JSON.
 #: reads data epoch highest record
 #: sets found highest record
 
-# Whether the service's data has epochs.
+# Whether the service's data has epochs. $data has the patterns of its files, such as `version-2 snapshot.* *Epoch*`.
 has_epochs() {
   [[ ${data-} == *Epoch* ]]
 }
 
 # Prints the highest epoch in the data directories $1, 0 without data, or `unknown`.
+# $1 has dataDir and dataLogDir, one on each line. With a currentEpoch of 3 and the file log.500000001, the result is 5.
+# `each_part` visits the version-2 directory of each. It takes a source and a target, which are the same here.
 highest_epoch() {
   local highest=0
   if each_part raise_to_epoch_of_part "$1" "$1"; then echo "$highest"; else echo unknown; fi
@@ -66,12 +71,13 @@ renew_fence() {
 }
 
 write_fence() {
-  # A leader doesn't send logs that are large compared to its snapshot. That also covers a follower with an unrelated history whose
-  # position is in the older logs. The size is what ZooKeeper preallocates itself.
+  # The file is padded, because a leader sends its snapshot instead of logs that are large in comparison. That also covers a
+  # follower with an unrelated history, whose position is in the older logs. The size is what ZooKeeper preallocates itself.
   print_fence >"$1" && truncate -s '>64M' "$1"
 }
 
 # A leader also keeps its last `commitLogCount` transactions in memory, so the fence has to displace all of them.
+# ZooKeeper keeps one more than the setting says, so the fence has `count + 1` empty transactions, and then the `setData`.
 print_fence() {
   local count=500 setting='"commitLogCount":"([0-9]+)"' transactions
   if [[ ${record-} =~ $setting ]] && [ "${BASH_REMATCH[1]}" -gt $count ]; then count=${BASH_REMATCH[1]}; fi
@@ -81,6 +87,8 @@ print_fence() {
 }
 
 # Prints the planned servers as ZooKeeper writes them to /zookeeper/config.
+# `"server.1":{"host":"192.0.2.1","ports":"2888:3888","client":"2181"}` in $record becomes
+# `server.1=192.0.2.1:2888:3888:participant;0.0.0.0:2181`. The field `others` has a server's additional addresses.
 print_members() {
   local rest=${record-} entry='"(server\.[0-9]+)":(\{[^}]*\})(.*)' name host ports others client role count=0
   while [[ $rest =~ $entry ]]; do
@@ -94,6 +102,7 @@ print_members() {
   [ $count = 0 ] || printf version=0
 }
 
+# Prints `192.0.2.1;2888:3888;;2181;` for that server. `recorded_value` reads one string from the JSON in $record.
 print_server_fields() {
   local key
   for key in host ports others client; do printf '%s;' "$(recorded_value $key)"; done
@@ -102,6 +111,7 @@ print_server_fields() {
 # Prints $1 transactions as escapes for `printf %b`. Each has its Adler-32 checksum, its length, a header, a body and an end mark.
 # The header has the session and the request (12 zeros), the zxid, the time (8 zeros) and the type. All but the last have the type
 # `error` (-1) and the code `ok` (0). The last is a `setData` (5) of /zookeeper/config, with the bytes on standard input.
+# Its body is the path, the data, and the znode's new version, which is -1.
 encode_transactions() {
   awk -v count="$1" -v epoch="$epoch" '
     function escaped(value, size) { return size ? escaped(int(value / 256), size - 1) sprintf("\\x%02x", value % 256) : "" }

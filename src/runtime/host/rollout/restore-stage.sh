@@ -1,16 +1,28 @@
 # Unpacks and verifies a backup next to the data directories, while the server still runs.
+#
+# A restore passes through the phases staged, stopped, swapping, swapped, started and finished. `open_restore` (restore.sh) sets:
+#
+#   phase             how far this restore has come here; empty before it is staged
+#   backup, epoch     the SHA-256 of the archive's SHA256SUMS, and the ZooKeeper epoch that the restored data gets
+#   snapshots, logs   the two version-2 directories. $staged is the suffix of their unpacked copies, `.mesosc-restore`.
+#   restoring         the directory SERVICE.restore, relative to $records, which is the current directory
+#
+# Each copy gets the file $restored_mark with the epoch, which shows that it is complete. `end_restore_command` and `advance_to`
+# print `report SERVICE restore BACKUP EPOCH PHASE` and exit with 0. `refuse_restore` exits with 2.
 #: environment log_bytes snapshot_bytes
 #: reads backup epoch highest load_user logs phase reason records restored_mark restoring service snapshots staged
 #: sets highest
 
+# restore_stage BACKUP EPOCH [FILE]: without FILE, the archive is on standard input.
 restore_stage() {
   local problem
   open_restore "$1" "$2"
   case $phase in
     started | finished) end_restore_command ;;
-    # Until the first start, a lost copy can be replaced.
+    # The backup was already unpacked. If that copy is intact, nothing is left to do. If it was lost, it is unpacked again.
     ?*) ! require_restored_data >/dev/null || end_restore_command ;;
   esac
+  # A server whose data is in a later epoch may hold writes from after this restore.
   refuse_later_epoch
   problem=$(check_targets 2>&1) || refuse_restore "The backup can't be unpacked on this host:" "$problem"
   problem=$(unpack_backup "${3:--}" 2>&1) || refuse_staging
@@ -24,7 +36,12 @@ refuse_staging() {
   refuse_restore "The backup can't be unpacked on this host:" "$problem"
 }
 
-# Without a verdict the restore continues, because the software may only be installed later, and there may be no other backup.
+# Loads the copy with ZooKeeper's own code, as the user $load_user. `load_verdict` prints `VERDICT ZXID TIME REASON`:
+#
+#   yes       the data loads
+#   no        it doesn't, so the backup is recorded as unloadable
+#   limited   the data is intact, but jute.maxbuffer is too low for it, so the restore is refused without blaming the backup
+#   unknown   the restore continues, because the software may only be installed later, and there may be no other backup
 require_loadable() {
   local verdict reason
   if id -u -- "${load_user-}" >/dev/null 2>&1 || [[ ${load_user-} =~ ^[0-9]+$ ]]; then chown -R -- "$load_user" "$snapshots$staged" "$logs$staged"; fi
@@ -71,7 +88,7 @@ unpack_backup() {
   local listed=$records/$restoring/archive
   # This replaces the staged files of any other restore.
   rm -rf "$restoring" && mkdir -p "$listed" && flush "$records" && remove_staged || return
-  # shellcheck disable=SC2174 # as in the guard, only the data is private
+  # shellcheck disable=SC2174 # only the data is private, so the mode needn't apply to parent directories
   mkdir -p -m 750 "$snapshots$staged" "$logs$staged" && check_space || return
   # The members lose their directories, so none can be written elsewhere. The checksums decide instead of the exit status, because
   # tar fails if a pattern matches nothing, and a server without clients has no log.
@@ -80,6 +97,7 @@ unpack_backup() {
   verify_staged || { head -n 2 "$listed/errors"; return 1; }
 }
 
+# Moves the copy into the new epoch. The executor derives that epoch from the current time, among other things.
 complete_staged() {
   local highest=0
   if ! raise_to_epoch_of_part "$snapshots$staged" || ! raise_to_epoch_of_part "$logs$staged" || [ "$highest" -ge "$epoch" ]; then
@@ -134,6 +152,7 @@ remove_staged() {
   rm -rf "$snapshots$staged" "$logs$staged"
 }
 
+# restore_discard BACKUP EPOCH: deletes a copy that is only staged, and prints nothing.
 restore_discard() {
   open_restore "$1" "$2"
   [ -n "$phase" ] || exit 0

@@ -1,5 +1,15 @@
 # Brings back the previous data and files if no server starts with a restored backup. commands.sh describes the commands.
 #
+# A server whose restore is `started` goes through these phases. Each command takes BACKUP EPOCH, and all but the first also
+# SERVICE:
+#
+#   restore_withdraw   withdrawn             stops the server, if it has logged nothing with the restored data
+#   restore_revert     reverting, reverted   puts the previous data and files back
+#   restore_restart    undone                starts the service as it was before
+#
+# A former server that the restore has removed is `retired`, and continues with restore_revert. The start guard is a script that
+# refuses to start a paused service. `as_deployed` runs a command with the settings of the last rollout.
+#
 # Until a restore has ended, /var/lib/mesosc/SERVICE.restore/previous has:
 #
 #   files.tar   the files that the service had
@@ -9,8 +19,11 @@
 #   data        the data directories that existed
 #   restored    the directories with the backup
 #
+# SERVICE.restore/aside has the suffix with which the swap has renamed the previous data directories, and then their paths.
+#
 # From the stop until the swap, SERVICE.intact shows that the data and the files belong together. Without that file, an earlier
-# restore may have left only some servers with its data, which must not start next to the others, so `previous` isn't written.
+# restore may have left only some servers with its data, which must not start next to the others. `restore_swap` then doesn't call
+# `keep_previous`, so the restore can't be undone.
 #: environment restore
 #: reads epoch found outcome phase records restored_mark restoring service since staged
 #: sets backup down_since epoch identifies outcome reason restoring resumed service who work
@@ -23,6 +36,7 @@ keep_previous() {
   local kind work=$restoring/previous.part
   rm -rf "$work" "$restoring/previous" && mkdir -p "$work/records" || return
   for kind in $kept_records; do [ ! -e "$service.$kind" ] || cp -a "$service.$kind" "$work/records/$kind" || return; done
+  # `own_paths` reads `new.files` and `tried`, the paths of an interrupted change, and lists the files that the service has.
   "$1" >"$work/new.files" && print "$service.change/tried" >"$work/tried" && own_paths >"$work/own" &&
     sort -u "$work/own" "$work/new.files" >"$work/all" && pack "$work/files.tar" "$work/all" || return
   [ "$(print "$service.intact")" != paused ] || : >"$work/paused" || return
@@ -40,7 +54,7 @@ existing_data() {
   print "$restoring/aside" | sed 1d | while IFS= read -r path; do [ ! -e "$path" ] || printf '%s\n' "$path" || return; done
 }
 
-# For a former server that `stop` removes. $restore has the backup and the epoch.
+# For a former server that `stop` removes. $restore has the backup and the epoch. No files are written, so the command is `true`.
 keep_retired() {
   local restoring=$service.restore
   [ -n "${restore-}" ] && [ "$(restore_progress)" != "$restore retired" ] || return 0
@@ -61,8 +75,8 @@ undo_state() {
   echo $state
 }
 
-# After each start, ZooKeeper begins a new log, and names it after its first transaction. All restored logs, including the fence,
-# have names from earlier epochs. Purging never deletes the newest log.
+# After each start, ZooKeeper begins a new log, and names it after its first transaction. All restored logs, including the one
+# that the restore adds (restore-epoch.sh), have names from earlier epochs. Purging never deletes the newest log.
 examine_restored_part() {
   local file found
   [ "$(cat "$1/$restored_mark" 2>/dev/null)" = "$epoch" ] || { state=unknown; return 1; }
@@ -95,9 +109,11 @@ restore_revert() {
   open_undo "$@"
   require_phase withdrawn retired reverting reverted undone
   print "$restoring/failure" | sed 's/^/failure /'
+  # The failed start has logged corrupt data, so the backup is recorded as unloadable.
   if grep -qsxF "cause data" "$restoring/failure"; then echo "unloadable $reason" && remember_unloadable; fi
   [[ $phase != reverted && $phase != undone ]] || end_restore_command
-  # The operator may have overridden the start guard. A disk that was lost since then only requires a resync.
+  # The operator may have overridden the start guard, and let the server accept writes. Only `used` is refused: `unknown` means a
+  # disk that was lost since the withdrawal, which only requires a resync.
   if [ "$phase" = withdrawn ] && [ "$(as_deployed undo_state "$(data_directories)" "$epoch")" = used ]; then
     refuse_restore "$service has logged transactions with the restored data."
   fi
@@ -122,7 +138,7 @@ require_previous_mounts() {
   done < <(print "$restoring/previous/restored" "$restoring/previous/data")
 }
 
-# The restored data has nothing that the archive lacks, so it is deleted.
+# The restored data has nothing that the archive lacks, so it is deleted. An atomic rename to the suffix $staged comes first.
 revert_data() {
   local path suffix
   [ -e "$restoring/aside" ] || return 0
@@ -140,6 +156,7 @@ revert_data() {
 revert_files() {
   local kind path resumed=yes work=$restoring/reverting previous=$restoring/previous
   mkdir -p "$work" || return
+  # The service was removed, which may have masked the package's unit.
   if [ -e "$service.ended" ] && has_systemd; then systemctl --quiet unmask "$service"; fi
   # With dynamic reconfiguration, a restored leader may have proposed its members.
   while IFS= read -r path; do
@@ -162,6 +179,7 @@ restore_restart() {
   [ "$phase" = reverted ] || end_restore_command
   if [ -e "$restoring/previous/paused" ]; then : >"$service.paused"; else rm -f "$service.paused" && enable_predecessor; fi && sync || exit 4
   since=$(log_position)
+  # The service is only started if it was deployed here, or ran as an imported daemon. With `identifies=''`, it needs no agent ID.
   if [ ! -e "$service.paused" ] && ! is_out_of_service && { [ -e "$service.files" ] || had_predecessor; }; then
     register_or_warn
     is_daemon_running || outcome=$(identifies='' as_deployed start_previous)

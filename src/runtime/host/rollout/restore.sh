@@ -1,4 +1,14 @@
-# Replaces the data of a ZooKeeper server with a backup. commands.sh describes the commands and their order.
+# Replaces the data of a ZooKeeper server with a backup. Each command takes BACKUP, the backup's checksum, and EPOCH, the
+# ZooKeeper epoch that the restored data gets. It leads to the next phase, and can be repeated:
+#
+#   restore_stage    staged              the backup is unpacked next to the data (restore-stage.sh)
+#   restore_stop     stopped             the server is down, and can't start
+#   restore_swap     swapping, swapped   the new files and the restored data are in place; $3 is the service's cluster
+#   restore_start    started             the server may run
+#   restore_finish   finished            it runs the planned version
+#
+# An undo continues from `started` with withdrawn, reverting, reverted and undone (restore-undo.sh). A former server that the
+# restore has removed is `retired`. The exit status is 2 for a refusal, 3 for an unhealthy server, and 4 for another failure.
 #
 # /var/lib/mesosc/SERVICE.restore has:
 #
@@ -10,6 +20,10 @@
 #
 # From `stopped` until `started`, and from `withdrawn` until `undone`,
 # SERVICE.paused contains `restore`. The start guard blocks the service, and `change` refuses it.
+# The start guard is a script that runs before each start. From the stop until the swap, SERVICE.intact has `running` or `paused`,
+# and shows that no earlier restore was left unfinished here. Only then does the swap save the previous state for an undo.
+#
+# Locals that seem unused, such as $owner, $began and $resumed, are for the functions of change.sh, which these commands reuse.
 #: environment data_id
 #: reads backup directories epoch outcome reached records restoring rewritten service since stamp user
 #: sets backup before down_since epoch logs owner phase probed restored_mark restoring resumed snapshots staged
@@ -32,10 +46,11 @@ open_restore() {
     refuse_restore "A restore needs the checksum of a backup and an epoch up to 2147000000, not '$backup' and '$epoch'."
   fi
   open_records
+  # Lists the two version-2 directories. `each_part` takes a source and a target, which are the same here.
   mapfile -t parts < <(each_part print_real_part "$directories" "$directories")
   snapshots=${parts[0]} logs=${parts[1]}
   read_phase
-  # A former server that the cluster file has again begins like any other.
+  # If this restore has removed the server, and the cluster file now declares it again, its restore starts from the beginning.
   [ "$phase" != retired ] || phase=""
 }
 
@@ -172,6 +187,7 @@ hold_for_restore() {
 # A package that was installed since the last command may have started the service again, or one under another name.
 stop_for_restore() {
   local problem before="" stopped=""
+  # If the service was never deployed here, `stop_others` may stop all services that the packages have started.
   [ -e "$service.files" ] || before=new
   problem=$(stop_and_wait 2>&1) || fail_restore "$service could not be stopped:" "$problem"
   stop_others
@@ -227,6 +243,8 @@ list_previous_data() {
 deploy_planned_files() {
   local problem path
   [ ! -e "$work/former.tar" ] || resumed=yes
+  # `begin` records the start time and this state instead of running a health check. `read_beginning` loads that time for
+  # `keep_replaced`.
   problem=$(probed=paused begin 2>&1 && save 2>&1 && place "new/$service.tar" 2>&1) ||
     fail_restore "The new files of $service could not be put in place:" "$problem"
   # With dynamic reconfiguration, a server would resume an unfinished membership change from this file.
@@ -240,19 +258,21 @@ deploy_planned_files() {
 # All previous data leaves before any restored data arrives, so the directories never hold a mixture of both.
 swap_data() {
   local suffix path
+  # The restored data gets the ID that all members share, and its last log (the fence) gets the current list of servers.
   [ -z "${data_id-}" ] || [ ! -d "$snapshots$staged" ] || echo "$data_id" >"$snapshots$staged/$stamp" || return
   [ ! -d "$logs$staged" ] || renew_fence "$logs$staged" || return
   for path in "$snapshots" "$logs"; do [ ! -d "$path$staged" ] || chown -R -- "$user:$(id -g -- "$user")" "$path$staged" || return; done
   {
     read -r suffix
     while IFS= read -r path; do
+      # After an interrupted swap, a directory may have been moved aside already, or may already hold the restored data.
       if [ ! -e "$path" ] || { [ ! -d "$path$staged" ] && [[ $path == "$snapshots" || $path == "$logs" ]]; }; then continue; fi
       mv -T --backup=numbered "$path" "$path$suffix" || return
     done
   } <"$restoring/aside"
   sync
   for path in "$snapshots" "$logs"; do [ ! -d "$path$staged" ] || mv -T "$path$staged" "$path" || return; done
-  # The start guard writes a new marker with the planned directories.
+  # Deletes the start guard's list of data directories. The guard writes a new one with the planned directories.
   forget_marker && sync
 }
 
@@ -277,6 +297,7 @@ restore_start() {
   if is_held_for_restore; then rm "$service.paused" && sync || exit 4; fi
   allow_start || exit 4
   since=$(log_position)
+  # The argument of `await` is the ID that an agent has to keep, and a server has none.
   if ! { is_running || restart_cleanly; } || ! await ""; then
     {
       echo "$service is not healthy with the restored data. $outcome"
@@ -302,10 +323,11 @@ restore_finish() {
   local outcome=""
   open_restore "$1" "$2"
   require_phase started finished
-  # A resumed restore may have no swap.
+  # A run that resumes the restore may skip `restore_swap`, so this command reports the location of the previous data too.
   print_previous_data
   [ "$phase" = started ] || end_restore_command
   runs_planned_version || { echo "$service has the restored data. $outcome"; exit 3; }
+  # If the server was imported, this prints what was done to the service that ran it before.
   describe_handover
   record_phase finished
   rm -rf "$restoring/previous" "$restoring/failure"

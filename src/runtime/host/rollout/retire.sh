@@ -1,4 +1,8 @@
 # Shuts an agent down permanently. Just stopping its service would leave its tasks running.
+#
+# $identity_file is the link to an agent's ID, such as /var/lib/mesos/meta/slaves/latest. It is one of the facts, the variables
+# with which a service's script begins. `as_deployed` runs a command with the facts that the last rollout has stored. If the host
+# has none, the executor passes the link as $former_identity_file.
 #: environment drain_seconds drained former_identity_file
 #: reads identity_file service
 
@@ -14,12 +18,16 @@ print_identity_file() {
 # Unlike `identity`, this also works for an agent that is down, or doesn't answer.
 stored_identity() {
   local target
-  # The variable is empty for other services, and unset in a script without facts.
+  # The variable is empty for other services. The shared script has no facts, so there it is unset, and the stored facts decide.
   [ -n "${identity_file-unknown}" ] && target=$(readlink "$(deployed_identity_file)") && echo "${target##*/}"
 }
 
 # On SIGUSR1, an agent kills its tasks, unregisters and exits. Afterward, it can only start with a new ID.
+# Callers run this for every service, so it does nothing unless the executor has requested it with $drain_seconds, the time limit.
+# The executor replaces the placeholders in `[[…]]` with its own flag and command.
 retire() {
+  # The variables up to $is_dedicated are for `disable_predecessor`, which keeps whatever runs an imported agent from restarting
+  # it.
   local saved pid name launcher leader members stranger is_dedicated file running deadline=$((SECONDS + ${drain_seconds:-0}))
   file=$(deployed_identity_file)
   [ -n "${drain_seconds-}" ] && [ -n "$file" ] || return 0
@@ -34,6 +42,7 @@ retire() {
       done
       ;;
     running* | unknown)
+      # If the masters have already drained the agent, it has no tasks, so a plain stop is enough.
       [ "${drained-}" = True ] || { echo "The PID of $service is unknown. Send it SIGUSR1, and stop the service when it has exited."; return 1; }
       ;;
   esac

@@ -1,13 +1,28 @@
-# Restores the previous files of a service.
+# Restores the previous files of a service. These functions share the variables of `change` (change.sh):
+#
+#   before     the service's state before the change: a healthy one, `starting`, `restarting`, `refused` or `unknown`, or else
+#              `new` (never deployed), `stopped` or `paused` (stopped by the rollout)
+#   reached    its state with the new files; `outcome` describes the failure, and `advice` may say what to do
+#   fresh      True if it joins as a new member, so that its earlier data was moved aside
+#   data       empty for a service without data
+#   who        the ID that an agent has to keep; with `identifies`, it has to have any ID
+#   retired    the agent was shut down together with its tasks
+#   resumed    an earlier run began this change, so the files in place may not be the previous ones
+#   stopped    the other services that the change has stopped
+#
+# `as_deployed` runs a command with the settings of the last rollout. A predecessor is whatever runs an imported daemon until its
+# first rollout: `has_predecessor` if there is one, and `had_predecessor` if it was running. `[[again]]` becomes advice to retry.
 #: environment fresh
 #: reads advice before data directories former fresh outcome problem reached records resumed retired service since stopped who work
 #: sets deadline down_since identifies resumed service silent_deadline work
 
 advice=""
 
-# Rolls back a service that isn't healthy with its new files, and exits.
+# Rolls back a service that isn't healthy with its new files. Exits with 1 if it is as before, with 3 if it isn't healthy with the
+# previous files either, and with 5 if its health is unknown.
 fail_and_roll_back() {
   local status=1 result=0 verdict="is not healthy" is_unknown=false
+  # If the predecessor has come back, this sets $outcome to say so.
   has_taken_over
   if may_serve "${reached-}"; then verdict="can't be checked" is_unknown=true; fi
   echo "$service $verdict with its new files. $outcome"
@@ -18,6 +33,7 @@ fail_and_roll_back() {
     exit 5
   fi
   roll_back || result=$? status=3
+  # The service was healthy before, but now can't be checked with the same files.
   if $is_unknown && [ $result = 5 ] && is_healthy "$before"; then
     echo "The check fails with both sets of files, so the change may not be at fault."
     exit 5
@@ -44,6 +60,7 @@ revert() {
   for kind in tar files facts; do
     if [ -e "$work/records/$kind" ]; then store "$service.$kind" cat "$work/records/$kind"; else rm -f "$service.$kind"; fi || exit 4
   done
+  # This loads $before and $who, as `change` has recorded them.
   read_beginning
   former=$(as_deployed print_directories)
   roll_back || exit 3
@@ -60,6 +77,7 @@ roll_back() {
     explain "The rollback has failed. The previous files are in $records/$work/former.tar" "$problem"
     return 2
   fi
+  # If the change gave the data to a new user, the previous user gets it back. For a predecessor, `enable_predecessor` does that.
   has_predecessor || ! changes_user || as_deployed chown_data
   [ "$before" = paused ] || enable_predecessor
   register_or_warn
@@ -77,6 +95,7 @@ roll_back() {
   return $result
 }
 
+# Also moves the data back to its previous directories. A new member instead gets back the data that was set aside.
 restore_files() {
   if [ "${fresh-}" != True ]; then place_and_move "$work/former.tar" "$directories" "$former"; return; fi
   place "$work/former.tar" && undo_start_empty
@@ -126,6 +145,7 @@ give_up() {
   fi
   if [ -n "$retired" ]; then now="The agent was drained, and has its previous files with a new ID."; else now="Nothing was changed.$now"; fi
   echo "$now Fix the problem on this host, and [[again]]."
+  # After an interrupted change, the next run still needs the backup of the previous files.
   [ -n "$resumed" ] || forget_attempt
   exit 4
 }

@@ -1,12 +1,19 @@
 # Updates mesosc's own code in the files of a running service: its libraries, or the scripts into which version 0.5 copied them.
-# The daemon reads none of these files, so this requires the lock, but no permit.
+# The daemon reads none of these files, so this requires the rollout's lock, but no permit (the executor's approval of a
+# disruption).
+#
+# `archive` prints the tar archive of the new files, and `facts` prints the variables that describe the service. `contents` lists
+# an archive's paths, and `store FILE COMMAND…` writes a command's output atomically. SERVICE.tar is the deployed archive.
 #: reads records service
 
 is_library() {
   [[ $1 == etc/mesosc/lib/* ]]
 }
 
-# Whether the deployed archive has one of the endings in $1, which is the digest of the new archive and `,SIZE:DIGEST` for each.
+# Whether the deployed archive differs from the new one only in mesosc's own code. $1 is `DIGEST,SIZE:DIGEST,SIZE:DIGEST`: the
+# digest of the new archive, and then the endings, of which one has to match the last SIZE bytes of the deployed archive.
+# Libraries come first in an archive, so the first ending is everything after them. The second is the archive as version 0.5 would
+# pack it.
 needs_only_scripts() {
   local ending endings
   IFS=, read -r -a endings <<<"$1"
@@ -16,9 +23,11 @@ needs_only_scripts() {
   return 1
 }
 
+# $1 is the cluster that owns the service. Exits with 2 for a refusal, and 4 for a failure. `[[again]]` becomes advice to retry.
 update_scripts() {
   local problem
   open_under_lock
+  # former.tar shows an interrupted change, which requires a restart.
   if [ ! -e "$service.tar" ] || [ -e "$service.change/former.tar" ]; then
     echo "The files of $service have changed since the plan was made. [[Again]]."
     exit 2
@@ -29,8 +38,8 @@ update_scripts() {
   exit 4
 }
 
-# The libraries come first, so the service can start after each rename. Until the end, SERVICE.next.tar shows that the replaced
-# files are no drift. Files that are the same in both archives stay, because the daemon may have rewritten them.
+# The archive lists the libraries first, so the service can start after each rename. Until the end, SERVICE.next.tar shows that
+# the replaced files are no drift. Files that are the same in both archives stay, because the daemon may have rewritten them.
 replace_scripts() {
   local path list next=$service.next.tar
   store "$next" archive && list=$(contents "$next") || return

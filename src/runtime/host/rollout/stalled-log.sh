@@ -1,12 +1,18 @@
 # Detects a ZooKeeper server that no longer writes its transaction log, as with a hung disk. Such a server passes the health check
 # while the others have a quorum without it, but it acknowledges no write.
 #
-# src/operations/status/counters/stalled-log.ts explains the rule. test/helpers/stalled-logs.ts has the cases that both must pass.
-# The names of the counters aren't among the facts, so that this also works with the facts that an earlier version has stored.
+# The log is stalled if requests join its queue, and none leaves it for $probe_seconds. With a hung disk, the counters go from
+# `590 453` to `592 453`, and stay there. The difference alone proves nothing: a server discards its queue when it loses its
+# leader.
+#
+# src/operations/status/counters/stalled-log.ts has the same rule. test/helpers/stalled-logs.ts has the cases that both must pass.
+# The names of the counters are fixed here, because the variables that an earlier mesosc has stored for a service wouldn't have
+# them.
 #: reads client_sends probe_seconds request
 
 is_log_stalled() {
   local counters first_queued first_dequeued queued dequeued has_written=false pauses=0 deadline=$((SECONDS + probe_seconds))
+  # Only ZooKeeper's health check is `srvr`.
   has_health_check && [ "$request" = srvr ] && counters=$(log_counters) || return 1
   read -r first_queued first_dequeued <<<"$counters"
   [ "$first_queued" -gt "$first_dequeued" ] || return 1
@@ -17,13 +23,16 @@ is_log_stalled() {
       [ $SECONDS -le $deadline ] || return 0
       sleep 0.2
       pauses=$((pauses + 1))
+    # Not even the test request has joined the queue, so there is no evidence.
     elif $has_written; then
       return 1
     else
+      # The server is idle. These bytes open and close a session, which a healthy server logs at once.
       send_bytes "${client_sends-}" >/dev/null
       has_written=true
     fi
   done
+  # The counters have vanished, as they do when a leader drops a stalled follower. That counts after five pauses without progress.
   [ $pauses -ge 5 ]
 }
 
