@@ -1,4 +1,8 @@
 // Compares the counters of each server with the thresholds of its target.
+//
+// `Samples` is a pair of readings, about a second apart, and `measureGrowth` is a counter's increase between them. If a ZooKeeper
+// server has 400 and then 380 outstanding requests, `withCounterProblems` adds the problem `request-backlog`. A problem `isPast`
+// if its number covers the whole time since the server's start, so that the trouble may be over.
 import { diagnose } from "../../../compiler/diagnostics/code.ts";
 import { formatList } from "../../../compiler/diagnostics/wording.ts";
 import * as codes from "./codes.ts";
@@ -73,14 +77,19 @@ function* findStalledLog({ status }: Server): Iterable<Excess> {
   };
 }
 
-/** By Little's law, the mean number of outstanding requests is their rate times their wait. */
+/**
+ * By Little's law, the mean number of outstanding requests is their rate times their wait. `writeTime` is the sum of the waits of
+ * all writes, so if it grows by 300,000 ms within 1,000 ms, 300 writes were outstanding on average.
+ */
 function* findBacklog({ status, samples, thresholds }: Server): Iterable<Excess> {
   const milliseconds = measureGrowth(samples, "uptime") ?? defaultPause;
   // A burst shows in one sample only. But a lasting backlog fluctuates too, so a sample can miss it.
   const lowest = Math.min(...samples.map(({ values }) => values.outstanding ?? 0));
   const mean = (measureGrowth(samples, "writeTime") ?? 0) / milliseconds;
+  // `mean` is NaN if neither `uptime` nor `writeTime` has grown.
   const value = Math.round(Math.max(lowest, mean || 0));
-  // A fast server has many requests in progress, without keeping any client waiting.
+  // A fast server has many requests in progress, without keeping any client waiting. A short wait therefore selects the higher
+  // threshold, `saturatedRequests`. An unknown wait is NaN, which selects the lower one.
   const wait = (value * milliseconds) / (measureGrowth(samples, "responses") ?? Number.NaN);
   const threshold = wait < thresholds.waitMilliseconds ? thresholds.saturatedRequests : thresholds.outstandingRequests;
   if (value < threshold) return;
@@ -104,7 +113,7 @@ function* findFullHeap({ samples, thresholds }: Server): Iterable<Excess> {
   const heap = measureHeap(samples);
   if (heap === undefined || !isFull(heap, thresholds)) return;
   const [value, threshold, { values }] = [heap.usedPercent, thresholds.heapPercent, samples[1]];
-  // In the unit of `heap`, unlike the sizes of files.
+  // The setting `jvm { heap }` counts in units of 2²⁰ bytes, so this doesn't use `formatSize`.
   const megabytes = formatCount(heap.capacity / 2 ** 20);
   const znodes = values.znodes === undefined ? "" : `, with ${formatCount(values.znodes)} znodes`;
   yield {
@@ -189,16 +198,19 @@ function measureOverallLatency({ samples: [, { values }] }: Server): Latency {
   return { count: latency > 0 ? responses : 0, milliseconds: latency };
 }
 
+/** Reports a server whose mean latency is at least `milliseconds`, and `factor` times that of the slowest other voter. */
 function* findSlowness(server: Server, peers: readonly Server[]): Iterable<Excess> {
   const { milliseconds, factor, recentWrites, overallRequests, warmUpSeconds } = server.thresholds.latency;
   const { uptime = Infinity } = server.samples[1].values;
   // Observers are often far from the voters on purpose.
   if (server.status.service.member.observer || uptime < 1000 * warmUpSeconds) return;
+  // Any mean needs this many requests. The server's own mean since its start needs more: `overallRequests`.
   const isReliable = ({ count }: Latency): boolean => count >= recentWrites;
   const recent = measureRecentWrites(server);
   if (isReliable(recent) && recent.milliseconds < milliseconds) return;
 
   const voters = peers.filter(({ status }) => !status.service.member.observer);
+  // Without enough writes between the samples, here or on every peer, the means since the servers' starts are compared.
   const isOverall = !isReliable(recent) || !voters.map(measureRecentWrites).some(isReliable);
   const measure = isOverall ? measureOverallLatency : measureRecentWrites;
   const [own, others] = [measure(server), voters.map(measure).filter(isReliable)];
@@ -207,8 +219,9 @@ function* findSlowness(server: Server, peers: readonly Server[]): Iterable<Exces
   const [value, threshold] = [Math.round(own.milliseconds), Math.round(Math.max(milliseconds, factor * usual))];
   if (value < threshold) return;
   const subject = isOverall ? `${describeStart(server)}, requests have taken` : "writes take";
-  // A slow server may complete too few writes for a mean, but even one shows that the trouble continues.
-  const isPast = isOverall && !(recent.milliseconds >= threshold);
+  // Even one slow write between the samples shows that the trouble continues. Without any write, the mean is NaN.
+  const isStillSlow = recent.milliseconds >= threshold;
+  const isPast = isOverall && !isStillSlow;
   yield {
     code: codes.serverSlow,
     value,

@@ -1,4 +1,7 @@
-// Finds the checks that a server's samples don't permit, and how to enable them.
+// Finds what `status` couldn't check because a server's two samples lack a counter, and how the user can provide that counter.
+//
+// Without `--ssh`, the result includes { subject: "heap", remedy: "use `--ssh`" }. If ZooKeeper rejects the command `mntr`, it
+// includes { subject: "watches", remedy: "deploy a `4lw.commands.whitelist` with `mntr`" }.
 import type { CounterFacts } from "../../../compiler/targets/target.ts";
 import { isResponding, type ClusterStatus, type ServiceStatus } from "../status.ts";
 import { measureHeap } from "./measure-heap.ts";
@@ -11,7 +14,7 @@ export interface UnknownCounter {
   readonly remedy: string;
 }
 
-/** A server that has failed its health check is reported as such, and has no gaps of its own. */
+/** Empty for a server that has failed its health check, because that failure is reported instead. */
 export function findUnknownCounters(status: ServiceStatus, from: ClusterStatus["from"]): readonly UnknownCounter[] {
   const { counters, service } = status;
   const facts = service.member.role.target.status.counters;
@@ -19,6 +22,7 @@ export function findUnknownCounters(status: ServiceStatus, from: ClusterStatus["
   return [...findServerGaps(status, counters, facts), ...findHostGaps(counters, from, facts.thresholds.heapPercent)];
 }
 
+/** The counters that the server itself reports. `asks[0].pages[0]` is the command that requests them: `mntr`. */
 function* findServerGaps(
   status: ServiceStatus,
   samples: Samples,
@@ -33,6 +37,7 @@ function* findServerGaps(
   let remedy = "requires a newer version";
   if (whitelist !== undefined && samples.some(({ isRestricted }) => isRestricted))
     remedy = `deploy a \`${whitelist}\` with \`${asks[0]?.pages[0] ?? ""}\``;
+  // Every version's `mntr` reports the watches. If they are missing although it is permitted, it got no response.
   else if (samples.some(({ values }) => values.watches === undefined)) remedy = "no response; raise `--timeout`";
   for (const [subject, name] of Object.entries(needs)) {
     if (samples.some(({ values }) => values[name] === undefined))
@@ -41,14 +46,16 @@ function* findServerGaps(
   if (findResponseLimit(status) === undefined) yield { subject: "response sizes", remedy: "their limit is unknown" };
 }
 
+/** The heap and the disks, which are read over SSH. `from` is "both" if `status` has read the hosts and probed the services. */
 function* findHostGaps(samples: Samples, from: ClusterStatus["from"], heapPercent: number): Iterable<UnknownCounter> {
   const hosts = samples.flatMap(({ host }) => host ?? []);
   let access: string | undefined;
   if (hosts.length < samples.length) access = from === "both" ? "SSH failed" : "use `--ssh`";
+  // The PID is 0 if the server's process wasn't found, which usually requires root.
   else if (hosts.some(({ pid }) => pid === 0)) access = "use `--sudo`";
 
   const heap = measureHeap(samples);
-  // Only the host's file shows whether a heap that looks full has been collected.
+  // Only the JVM's hsperfdata file on the host shows whether a heap that looks full has been collected.
   const isInconclusive = heap?.isCollected === false && heap.usedPercent >= heapPercent && access !== undefined;
   if (heap === undefined || isInconclusive)
     yield { subject: "heap", remedy: access ?? "requires the JVM's hsperfdata file, and neither ZGC nor Shenandoah" };

@@ -1,4 +1,18 @@
 // Generates a Prometheus rule file, with a group for each role and one for the output of `mesosc status`.
+//
+// This folder connects a cluster to Prometheus. The metrics come from the daemons' own endpoints (`metrics = true`), or from the
+// output of `mesosc status --format prometheus`. For the ensemble `main` of the cluster `prod`, without endpoints:
+//
+//     status-metrics.ts       prints a metric per service    mesosc_service_healthy{cluster="prod",role="main",…} 0
+//     availability-rules.ts   records it under one name      mesosc:service_available
+//                             alerts on that series          ZooKeeperServerDown, if it is 0 for 2 minutes
+//     this file               groups and labels the rules    the group `prod/main`
+//
+// The other `…-rules.ts` files add more alerts, and scrape-config.ts lists the endpoints. series.ts has the shared names.
+//
+//     source    the label that tells the outputs of `status` apart: "hosts" with `--ssh`, and "services" without it
+//     fresh     an output that is recent enough. Rules ignore an older one, and MesoscStatusStale reports it.
+//     scope     the cluster and the role that a group of rules is about
 import { dump } from "js-yaml";
 import type { Cluster, Member, Role } from "../../../compiler/model/cluster.ts";
 import { formatTime } from "../../../compiler/model/timing.ts";
