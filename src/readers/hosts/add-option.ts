@@ -1,4 +1,8 @@
 // Records an option of a daemon, along with the contents of the file that it references.
+//
+// `addOption(daemon, "work_dir", "/data", "/etc/default/mesos")` stores `{ text: "/data", file: "/etc/default/mesos" }` in
+// `daemon.options`. An omitted key is a private key that the collector, which copies a host's files, has replaced with a marker.
+// The `addOmitted…` functions report that the user has to supply it.
 import { isPrintable } from "../../compiler/catalog/types/text.ts";
 import { nameOf } from "./files/node-files.ts";
 import { addOmittedFile, addOmittedValue, hasOmittedKey } from "./files/omitted-keys.ts";
@@ -8,7 +12,7 @@ import { unknownText } from "./syntax/shell-words.ts";
 import { indexByName, setting, type Setting, type Traced } from "./syntax/traced.ts";
 import { traceFlags, type CommandWords } from "./syntax/command-words.ts";
 
-/** `raw` is undefined for a flag without a value. */
+/** `raw` is undefined for a flag without a value. `file` sets the option, and `written` is the position there. */
 export function addOption(
   daemon: DaemonDraft,
   name: string,
@@ -26,6 +30,7 @@ export function addOption(
   const path = /^(?:file:(?:\/\/)?)?(\/.*)$/.exec(text ?? "")?.[1];
   const given = { text, content: undefined, file, written };
   daemon.options.set(name, path === undefined ? given : withContent(daemon, name, given, path));
+  // Any option becomes a secret if only the owner can read the file that sets it, or the file that it references.
   noteSecret(daemon, name, file);
   if (path !== undefined) noteSecret(daemon, name, path);
 }
@@ -63,7 +68,8 @@ function withContent(daemon: DaemonDraft, name: string, given: GivenOption, path
   const isValueInFile = type === "json" || (!usesContent && given.text?.startsWith("file://") === true);
   const content = usesContent || isValueInFile ? files.read(path) : undefined;
   if (hasOmittedKey(content)) {
-    // mesosc names the files that it deploys after their option.
+    // mesosc names the files that it deploys after their option, and can't deploy this one again without the key. Any other key
+    // file is the user's own, so its path is all that the cluster file needs.
     if (nameOf(path).includes(name)) addOmittedFile(daemon, name, path);
     return given;
   }

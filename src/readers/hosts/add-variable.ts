@@ -1,4 +1,11 @@
 // Records a variable from a daemon's environment or start script as an option, JVM arguments, a limit or a plain variable.
+//
+//     MESOS_WORK_DIR=/data   the option `work_dir`
+//     JVMFLAGS=-Xmx2g        a JVM argument. The variable is reserved: the start script interprets it, and a setting replaces it.
+//     GLOG_v=1               a plain variable, in `daemon.environment`
+//
+// `daemon.found` has the layout (the packaging's files and variables) and the `command` that starts the daemon, if that is known.
+// In the command, `before` are the words before the daemon's executable or main class, and `words` are its arguments.
 import { variableFile } from "../../compiler/model/layout-of.ts";
 import type { DaemonTarget, ReservedVariable } from "../../compiler/targets/target.ts";
 import type { Candidate } from "./layouts/match-layout.ts";
@@ -11,6 +18,7 @@ import { unknownText } from "./syntax/shell-words.ts";
 import { hasPassword } from "../../support/plain-passwords.ts";
 import { splitAtBlanks } from "./syntax/traced.ts";
 
+/** `given.written` is the same value with its position in the file. */
 export function addVariable(daemon: DaemonDraft, given: Variable): void {
   const variable = { ...given, name: daemonVariableName(daemon, given.name) };
   const { name, value, file, written } = variable;
@@ -44,9 +52,12 @@ function daemonVariableName({ found: { layout, target } }: DaemonDraft, name: st
 /** Whether the generated service sets the variable to this value. Excludes the address, because a host can have several. */
 function isGenerated(daemon: DaemonDraft, { name, value }: Variable): boolean {
   const generated = daemon.found.layout.service.environment?.[name] ?? "";
+  // Only values with a placeholder count, such as `/var/log/{service}`. A constant is read like any other variable.
   if (!generated.includes("{") || generated === "{ipv4}") return false;
+  // The library's path depends on the host, so any file in a system directory matches: /usr/local/lib/libmesos.so.
   if (generated === "{libmesos}") return /^\/usr\/(?:local\/)?lib(?:64)?\/[^/]+$/.test(value);
   const filled = resolveLayoutPath(daemon, generated);
+  // With a placeholder that can't be filled here, the value is assumed to match.
   return filled.includes("{") || filled === value;
 }
 
@@ -67,14 +78,17 @@ function isInCommand({ found: { words, before } }: DaemonDraft, value: string): 
 
 function addToEnvironment(daemon: DaemonDraft, { name, value, file }: Variable): void {
   const key = `environment ${name}`;
+  // The collector replaces private keys with a marker, so such a value is reported instead of imported.
   if (hasOmittedKey(value)) return addOmittedValue(daemon, name, file);
+  // For a variable that names a file, such as a TLS key, mesosc deploys that file at a fixed path. Its content is then imported.
   const isInFile = value === variableFile(name, daemon.found);
   const text = isInFile ? daemon.files.read(value)?.replace(/\n$/, "") : undefined;
   if (hasOmittedKey(text)) addOmittedFile(daemon, name, value);
   const content = hasOmittedKey(text) ? undefined : text;
   daemon.environment.set(name, content ?? value);
   noteSecret(daemon, key, file);
-  // Passwords appear in world-readable units, and a process's variables have no source file.
+  // `noteSecret` relies on the permissions of `file`. That misses a password in a world-readable unit, or in the environment of a
+  // process. Content from a deployed file is always treated as a secret.
   if (content !== undefined || hasPassword(value, name)) daemon.secrets.add(key);
 }
 
@@ -84,7 +98,8 @@ function addIfRead(daemon: DaemonDraft, variable: Variable, { instead }: Reserve
   const { layout, command, before, target } = daemon.found;
   // A running daemon's arguments already reflect these variables.
   if (daemon.service.isRunning === true) return;
-  // A variable that only the package's init script reads takes effect only if it appears in the command.
+  // Only the package's init script reads a variable such as Debian's `JAVA_OPTS`, and puts its words before the main class. It
+  // has no effect if the command lacks them. Without a known command, the package's own service is assumed to run.
   const isForInit = layout.packagedVariables?.includes(name) === true && command !== undefined;
   if (!isForInit || wordsIn(value).every((word) => before.includes(word))) addReserved(daemon, variable, instead);
   else if (isFirst)
@@ -98,6 +113,7 @@ export function addReserved(daemon: DaemonDraft, variable: Variable, instead = "
     daemon.jvmVariables.set(name, splitAtBlanks(written));
     return noteSecret(daemon, "jvm", file);
   }
+  // The only such variable is Mesos's `ULIMIT="-n 8192"`.
   if (instead.startsWith("service")) {
     if (value.includes(unknownText)) addUnknown(daemon, name, file);
     else daemon.behavior.set("open_files", value.replace(/^-n\s*/, ""));
@@ -132,6 +148,7 @@ function isDefault({ found, files }: DaemonDraft, { name, value }: Variable): bo
 const templatesOf = memoize((found: Candidate): readonly string[] =>
   found.layout.files.map(({ template = "" }) => {
     const text = found.target.templates.get(template)?.text ?? "";
+    // A template's `{{service}}` becomes `{service}`, which `fillNames` expands.
     return fillNames(text.replaceAll(/\{(\{\w+\})\}/g, "$1"), found);
   }),
 );
@@ -146,6 +163,7 @@ const optionOfVariable = memoizeByText((target: DaemonTarget, name): string | un
   const known = [...options.values()].find(({ environment }) => environment === name);
   if (known !== undefined) return known.name;
   if (environmentPrefix === undefined || !name.startsWith(environmentPrefix)) return undefined;
+  // A free variable has the prefix, but isn't an option: `MESOS_NATIVE_*`.
   const isFree = freeVariables.some((free) =>
     free.endsWith("*") ? name.startsWith(free.slice(0, -1)) : name === free,
   );

@@ -1,4 +1,7 @@
 // The mutable state that accumulates while a daemon's files are read.
+//
+// For a unit that runs `/opt/zk/bin/zkServer.sh start-foreground` with `JVMFLAGS=-Xmx2g`, `createDraft` returns a draft whose
+// `variables` has `JVMFLAGS`, and whose `options` are still empty. Throughout, `written` means "with its position in a file".
 import type { ServiceDefinition } from "./init/service-definition.ts";
 import { fillPath, isGeneratedFile } from "./layouts/layouts.ts";
 import type { Candidate } from "./layouts/match-layout.ts";
@@ -17,6 +20,7 @@ export interface Variable {
 }
 
 export interface DaemonDraft {
+  /** The layout that matches the service's command, such as ZooKeeper's tarball in /opt/zk, and that command. */
   readonly found: Candidate;
   readonly service: ServiceDefinition;
   /** Where the service is defined, or else its name. */
@@ -28,6 +32,7 @@ export interface DaemonDraft {
   /** These become the fields of `DaemonArguments`. */
   readonly options: Map<string, GivenOption>;
   readonly environment: Map<string, string>;
+  /** `open_files`, `restart` and so on, named as in a cluster file's `service` section. */
   readonly behavior: Map<string, string>;
   readonly secrets: Set<string>;
   readonly unused: Unused[];
@@ -44,6 +49,7 @@ export interface DaemonDraft {
   readonly included: Map<string, string>;
   /** The names of all settings and variables that were found, including those without an effect. */
   readonly names: Set<string>;
+  /** The positions that findings point to: of variables and directives by name, and of the lines of properties files. */
   readonly written: {
     readonly names: Map<string, Setting>;
     readonly properties: Map<string, readonly Setting[]>;
@@ -55,6 +61,7 @@ export function createDraft(found: Candidate, service: ServiceDefinition, hostFi
   const behavior = new Map(service.behavior);
   const openFiles = found.command?.openFiles;
   if (openFiles !== undefined) behavior.set("open_files", openFiles);
+  // A command has the assignments of the service and of the scripts that lead to it. Without one, only the service's exist.
   const { words = [], variables: assignments = service.written?.variables ?? [] } = found.command?.written ?? {};
   const variables = traceVariables(found.environment, [...assignments, ...parseAssignments(words)]);
   return {
@@ -77,6 +84,7 @@ export function createDraft(found: Candidate, service: ServiceDefinition, hostFi
     written: {
       names: new Map([
         ...variables,
+        // The variables that a container's image ignores, and the directives of a unit or the keys of a Compose service.
         ...indexByName([...(service.written?.ignored ?? []), ...(service.written?.keys ?? [])]),
       ]),
       properties: new Map(),
@@ -85,7 +93,10 @@ export function createDraft(found: Candidate, service: ServiceDefinition, hostFi
   };
 }
 
-/** The generated start script of the generic packaging, if the service runs it. It has all settings, and is private if one is secret. */
+/**
+ * The start script that mesosc generates for the generic packaging (`custom`), if the service runs it. The script has all
+ * settings, and is private if one is secret. Only that packaging has a `launch`: the class path or executable of its command.
+ */
 export function ownScriptOf(found: Candidate): string | undefined {
   const script = found.command?.file ?? "";
   return found.launch !== undefined && isGeneratedFile(script, found) ? script : undefined;

@@ -1,4 +1,9 @@
 // Finds the daemons that services start, on the host or in containers, and determines how each was installed.
+//
+// A packaging is a way to install a daemon, and a layout has its files and start command in a range of versions. A candidate is a
+// layout that matches a service. `/opt/zk/bin/zkServer.sh start-foreground` has candidates for `debian`, `tarball` and `bigtop`,
+// of which the tarball, with the `prefix` /opt/zk, fits best. `java -cp /srv/zk/app.jar …QuorumPeerMain zoo.cfg` gets the generic
+// packaging, whose candidate alone has a `launch`: the class path and main class to keep.
 import type { Version } from "../../compiler/catalog/version.ts";
 import type { Platform, DaemonTarget, Targets } from "../../compiler/targets/target.ts";
 import { layoutsByDaemon, type BestLayouts } from "./layouts/best-layouts.ts";
@@ -67,6 +72,7 @@ function runtimesOf(service: ServiceDefinition, { files, targets }: HostContext)
     const commands = commandsOf(contained.service, contained.files, targets);
     return { service: contained.service, files: contained.files, commands, contained };
   };
+  // This is a running container, which `docker inspect` has described.
   if (service.inspected !== undefined) return [inContainer(service.inspected.container)];
   const onHost: StartCommand[] = [];
   const containers: Runtime[] = [];
@@ -97,7 +103,10 @@ function startedOn(runtime: Runtime, context: HostContext): readonly StartedDaem
   }));
 }
 
-/** A Java process fits several layouts. In a container, the image's start script determines which arguments it has added. */
+/**
+ * A running Java process fits several layouts. In a container, this prefers those whose start script the image runs, because the
+ * layout determines which JVM arguments count as added by the script, and not by the user.
+ */
 function ofImage(candidates: readonly Candidate[], { contained }: Runtime): readonly Candidate[] {
   if (contained?.service.isRunning !== true) return candidates;
   const started = candidates.filter((candidate) => matchCommand(contained.startCommand, candidate)?.exact === true);
@@ -107,6 +116,8 @@ function ofImage(candidates: readonly Candidate[], { contained }: Runtime): read
 /** Whether a command starts the daemon, or is in one of its package's scripts. */
 function belongsTo(command: StartCommand, daemon: Candidate): boolean {
   if (command === daemon.command) return true;
+  // `started` is the script that the service runs. A package's script stays, with all of its commands. A generated one is
+  // replaced, so its other commands would be lost.
   if (command.file === daemon.started && !isGeneratedFile(command.file, daemon)) return true;
   return commandNames(daemon.target).includes(nameOf(command.words[0] ?? ""));
 }
@@ -148,28 +159,39 @@ function readStarted(
   const daemon = read(candidate);
   return {
     daemon,
+    // Here, `daemon` is a running process, whose command line often fits several layouts. processes/running.ts pairs it with its
+    // service, and calls this to read the process again with that service's layout and prefix.
     readAs({ target, packaging, layout, instance, prefix, definedIn, home }) {
       const known = { target, packaging, layout, instance };
+      // If the command line doesn't match that layout, the first match is reused, without what only applied to its own layout.
       const running = candidateFor(known, service, commands) ?? { ...candidate, ...known, ...withoutLaunch };
+      // If the service's prefix is a link to the directory of the process, the service's spelling is kept.
       const isSamePlace = running.prefix === undefined || running.prefix === files.resolve(prefix ?? "");
       const own = { ...running, prefix: isSamePlace ? prefix : running.prefix };
-      // The process is the truth, even if its service would start a different installation.
+      // If the service would start a different installation than the one that is running, the first reading stays.
       if (daemon.fitsExactly && !explainsProcess(own, { definedIn, home }, files)) return daemon;
-      return read(own, own.prefix !== undefined || layout.prefix === undefined);
+      // A tarball needs a known prefix to fit exactly. A system package has none.
+      const isLocated = own.prefix !== undefined || layout.prefix === undefined;
+      return read(own, isLocated);
     },
   };
 }
 
 const withoutLaunch = { launch: undefined, jvm: undefined, prefix: undefined, exact: false } as const;
 
-/** Picks the latest matching version range, unless only an earlier one reads the masters' location from a file on this host. */
+/**
+ * Picks the latest matching version range, unless the daemon depends on an `implied` option of an earlier one. Marathon's package
+ * up to 1.4 takes `master` and `zk` from /etc/mesos/zk. If that file exists, and nothing else sets either option, that range
+ * is chosen.
+ */
 function chooseVersionRange(first: Candidate, layouts: BestLayouts, { service, files }: Runtime): Candidate {
   const ranges = layouts.filter(({ target, packaging }) => target === first.target && packaging === first.packaging);
   const last = ranges.at(-1) ?? first;
-  const finding = ranges.findLast(({ layout }) =>
+  const withImplied = ranges.findLast(({ layout }) =>
     layout.implied?.some(({ path }) => files.resolve(path) !== undefined),
   );
-  if (finding === undefined || finding === last) return last;
+  if (withImplied === undefined || withImplied === last) return last;
   const { options } = readDaemon(last, service, files);
-  return finding.layout.implied?.some(({ option }) => options.has(option)) === true ? last : finding;
+  const isSetExplicitly = withImplied.layout.implied?.some(({ option }) => options.has(option)) === true;
+  return isSetExplicitly ? last : withImplied;
 }

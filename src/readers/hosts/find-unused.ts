@@ -1,4 +1,7 @@
 // Finds the parts of a daemon's files and command that weren't imported, so that nothing is dropped silently.
+//
+// For a unit with `KillSignal=SIGINT`, one entry has `names: ["KillSignal=SIGINT"]`, and a reason that starts with "mesosc
+// doesn't import KillSignal=SIGINT". An entry without names is never shown, so its incomplete reason doesn't matter.
 import { formatList } from "../../compiler/diagnostics/wording.ts";
 import { reservedDirectives } from "../../compiler/targets/directives.ts";
 import { launchersIn } from "./syntax/command-words.ts";
@@ -40,6 +43,7 @@ function unusedSettings(daemon: DaemonDraft, file: string): readonly Unused[] {
     : "";
   const advice = restart + adviceFor(service.init, names);
   const unused = [notImported(names, file, advice)];
+  // Drop-ins keep applying as long as the service keeps its name. An additional instance, such as `marathon-batch`, always does.
   if (found.instance !== undefined || service.name === generated.name) return unused;
   for (const dropIn of service.dropIns ?? []) {
     const lost = [...new Set(dropIn.unhandled)].filter(isLacking);
@@ -48,6 +52,7 @@ function unusedSettings(daemon: DaemonDraft, file: string): readonly Unused[] {
   return unused;
 }
 
+/** Later steps call `explain` to rebuild the reason, for example after a running process has accounted for some of the names. */
 function notImported(names: readonly string[], file: string, advice: string): Unused {
   const explain: Unused["explain"] = (left) => `mesosc doesn't import ${left.join(", ")}${advice}`;
   return { names, file, reason: explain(names, file), explain };
@@ -119,11 +124,16 @@ function overriddenVariables({ found, optionVariables }: DaemonDraft): readonly 
   return unused;
 }
 
-/** Reports the names that a file sets and that no reader consumed. */
+/**
+ * Reports the names that a file sets and that no reader consumed. `names` has the consumed ones, except for the options that
+ * name a file with more options, such as `dynamicConfigFile`, which are in `included`.
+ */
 function unconsumedNames(path: string, { found, service, hostFiles, names, included }: DaemonDraft): Unused {
   const { scriptVariables = [], packagedVariables = [], reservedVariables = [] } = found.layout;
   const text = hostFiles.read(path) ?? "";
   const scripts = text + (hostFiles.read(service.file ?? "") ?? "");
+  // These aren't meant to reach the daemon. The start script uses them internally (script), the package's init script reads them
+  // (packaged), the start script interprets them (reserved), or a command or a script expands them.
   const isForScripts = (name: string): boolean =>
     scriptVariables.includes(name) ||
     packagedVariables.includes(name) ||

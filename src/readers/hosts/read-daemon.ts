@@ -1,4 +1,9 @@
 // Reads a daemon's arguments from the files of its layout, as its start script does.
+//
+// `found` is the layout (a packaging's files and start command) that matches the service. For ZooKeeper's tarball in /opt/zk,
+// this reads /opt/zk/conf/zoo.cfg and `myid`, and returns `{ packaging: "tarball", prefix: "/opt/zk", id: 1, options, … }`. Its
+// `absentVariables` are ZOOCFGDIR and ZOO_LOG_DIR, which only the generated service would set. `written` has the positions of the
+// values. `launch` is set only for an installation that fits no packaging, and has its class path and main class.
 import { isWildcard } from "../../compiler/model/network/loopback.ts";
 import { listServers } from "../../compiler/record/server-line.ts";
 import type { FileFacts } from "../../compiler/targets/target.ts";
@@ -74,6 +79,7 @@ export function readDaemon(
 
 function userOf({ found, service }: DaemonDraft): string {
   // If the service's definition is available and names no user, the service runs as root.
+  // A bare process has a command too, but neither a name nor an init system.
   const isDefined = service.commands.length > 0 && (service.name !== "" || service.init !== undefined);
   const usual = isDefined ? undefined : found.layout.service.user;
   return found.command?.user ?? service.user ?? usual ?? "root";
@@ -91,15 +97,17 @@ interface LocatedFile {
 
 function filesToRead({ found, service, files }: DaemonDraft): readonly LocatedFile[] {
   // Without a start script, only the files that the daemon reads itself apply.
+  // `before` has the words that precede the main class, such as `java -Xmx2g`.
   const isDirect = service.isRunning === true || found.before.some(isJava);
   const located: LocatedFile[] = [];
   for (const facts of found.layout.files) {
     if (isDirect && facts.reader !== "properties" && facts.reader !== "json") continue;
     const path = locateFile(facts, found, files);
-    // The daemon has positional arguments instead.
+    // The generic packaging takes this path from the command. It stays a placeholder if the command names no file, as when
+    // ZooKeeper gets its port and data directory as arguments.
     if (path === "{config_file}") continue;
-    // The generated service references this file. If a different service does too, its reader has already read it.
-    // A start script that sources the file does so for every service.
+    // A file such as /etc/default/marathon applies only if the host's service references it. In that case, the service's reader
+    // has read it, so it is in `seen`. With `exportsAll`, the start script sources the file itself, so it always applies.
     const isOfService = facts.path === found.layout.service.environmentFile && service.commands.length > 0;
     if (isOfService && facts.exportsAll !== true && !files.seen.has(files.resolve(path) ?? "")) continue;
     located.push({ facts, path });
@@ -159,11 +167,12 @@ function readId({ found, options, files, unused }: DaemonDraft): {
   readonly written?: Setting | undefined;
 } {
   const layoutFiles = found.layout.files;
-  const hostFiles = layoutFiles.find(({ view = {} }) => Object.values(view).includes("member.id"));
-  if (hostFiles === undefined) return {};
-  const links = layoutFiles.filter(({ link }) => link === hostFiles.path).map(({ path }) => path);
+  // This is the file whose template receives the server's ID.
+  const idFile = layoutFiles.find(({ view = {} }) => Object.values(view).includes("member.id"));
+  if (idFile === undefined) return {};
+  const links = layoutFiles.filter(({ link }) => link === idFile.path).map(({ path }) => path);
   let invalid: Setting | undefined;
-  for (const path of [...links, hostFiles.path]) {
+  for (const path of [...links, idFile.path]) {
     const real = fillNames(path, found).replace(
       /\{setting:([\w.]+)\}/,
       (_, name: string) => options.get(name)?.text ?? "",
@@ -172,11 +181,13 @@ function readId({ found, options, files, unused }: DaemonDraft): {
     if (content === undefined) continue;
     const written = setting("file", nameOf(real), trim(content));
     // ZooKeeper reads only the first line. Debian's package ships a placeholder sentence in this file.
+    // Quotes and whitespace around the number are tolerated, as in `"1"`, but letters and a minus sign aren't.
     const digits = /^\W*?(?<!-)(\d+)[^\w\r\n]*$/my.exec(content.text)?.[1];
     if (digits !== undefined && !content.text.includes(unknownText)) {
       unused.push(...describeCleanedId(content, real));
       return { id: Number(digits), written };
     }
+    // Text without an origin is the package's default, which the user didn't write.
     if (content.origin !== undefined) invalid ??= written;
   }
   return { written: invalid };

@@ -1,4 +1,21 @@
 // Determines which daemons run on a host, and with which arguments, by reading its files as the start scripts do.
+//
+// Suppose that zookeeper.service sets `JVMFLAGS=-Xmx2g`, and runs `/opt/zk/bin/zkServer.sh start-foreground`:
+//
+//     init/              finds the services and their commands   zookeeper
+//     find-daemons.ts    matches the commands with layouts       ZooKeeper as a `tarball`, with the prefix /opt/zk
+//     read-daemon.ts     reads that layout's files               /opt/zk/conf/zoo.cfg, and `myid` in its dataDir
+//     processes/         prefers the values of a running process, if one was collected
+//
+// The result is one `DaemonArguments`, with the options `dataDir` and `clientPort`, `jvm: ["-Xmx2g"]` and `id: 1`.
+//
+//     packaging    a way to install a daemon, such as `debian` or `tarball`. The generic one, `custom`, keeps any command.
+//     layout       a packaging's files, start command and variables in a range of versions, from targets/
+//     candidate    a layout that matches a service's command. The chosen one is called `found`.
+//     draft        the mutable result while one daemon is read (daemon-draft.ts)
+//     written      a value with its position in the user's file
+//     unused       a report of something that a cluster file can't express
+//     collector    src/runtime/host/collect.sh, which copies a host's files, and stores facts about its processes in /mesosc
 import { splitZkUrl } from "../../compiler/catalog/zk-url.ts";
 import { listServers } from "../../compiler/record/server-line.ts";
 import type { DaemonTarget, LayoutFacts, Platform, Targets } from "../../compiler/targets/target.ts";
@@ -16,7 +33,10 @@ import { memoizeFiles } from "./files/memoize-files.ts";
 
 const wholeSystemFiles = ["/etc/passwd", "/etc/os-release", "/mesosc"];
 
-/** Returns the daemons that start at boot or, if the files don't show that, the daemons that are configured. */
+/**
+ * Returns the daemons that start at boot or, if the files don't show that, the daemons that are configured. `version` limits
+ * the layouts to those of a known version. Without any, pass `() => undefined`.
+ */
 export function readDaemons(
   files: NodeFiles,
   targets: Targets,
@@ -25,16 +45,20 @@ export function readDaemons(
 ): readonly DaemonArguments[] {
   const context = { files, targets, version, platform };
   const atBoot = daemonsOf(servicesOn(files, platform), context);
-  // A start file of an unrelated program doesn't prove that the tree has all start files.
+  // The tree can be a copy of a whole system, or a few loose files. These files, or a known platform, indicate the former.
   const isWholeSystem = platform !== undefined || wholeSystemFiles.some((path) => files.resolve(path) !== undefined);
   const definesDaemon = (): boolean => atBoot.length > 0 || daemonsOf(definedServices(files), context).length > 0;
+  // In loose files, the start file of an unrelated program doesn't prove that the daemons' start files would be there too.
   const isComplete = hasBootInformation(files) && (isWholeSystem || definesDaemon());
   const services = isComplete ? atBoot : withOthers(atBoot, definedServices(files), context);
   const running = withProcesses(services, findDaemons(runningProcesses(files), context), files);
-  const hidden = isComplete ? usedServers(running, context) : configuredServices(files, targets.daemons.values());
-  return withStopped(withoutGeneratedLibrary(withOthers(running, hidden, context)), files);
+  // These services have neither a start file nor a process, only a configuration.
+  const inferred = isComplete ? usedServers(running, context) : configuredServices(files, targets.daemons.values());
+  // `withStopped` sets `state: "stopped"` where the collector's list of processes proves it.
+  return withStopped(withoutGeneratedLibrary(withOthers(running, inferred, context)), files);
 }
 
+/** The daemons that these services start, whether or not they are enabled or running. */
 export function daemonsOf(services: readonly ServiceDefinition[], context: HostContext): readonly DaemonArguments[] {
   return findDaemons(services, context).map(({ daemon }) => daemon);
 }
@@ -51,6 +75,7 @@ function withOthers(
 
 /** Finds local ZooKeeper servers that the host's daemons use. They must be running, even if no file shows what starts them. */
 function usedServers(daemons: readonly DaemonArguments[], context: HostContext): readonly ServiceDefinition[] {
+  // Reading a file marks it as imported. These reads must not, because the server may turn out to be unused.
   const files = context.files.untracked();
   const targets = [...context.targets.daemons.values()].filter(({ role }) => role === "ensemble");
   return configuredServices(files, targets).filter((service) =>
@@ -63,6 +88,7 @@ function isUsedBy(daemons: readonly DaemonArguments[], { options, id }: DaemonAr
   const used = [...valuesOf("zk"), ...valuesOf("master")].flatMap((url) => splitZkUrl(url)?.servers ?? []);
   const listed = listServers(options).map(({ host }) => host);
   const own = [...valuesOf("ip"), ...valuesOf("hostname"), files.read("/etc/hostname")?.trim()];
+  // Any host can have a copy of zoo.cfg. A server also has a `myid`, or is in the list under one of its own names.
   const isServer = id !== undefined || listed.some((host) => own.includes(host));
   return isServer && used.some((server) => listed.includes(server.replace(/:\d+$/, "")));
 }
@@ -103,11 +129,15 @@ function findServices(target: DaemonTarget, files: NodeFiles): readonly ServiceD
   return [...new Set(names.values())].filter((name) => !isDisabled(files, name)).map((name) => serviceWith({ name }));
 }
 
-/** The layout's first file that exists on the host and differs from the packaged default. */
+/**
+ * The layout's first file that exists on the host and differs from the packaged default. Only the main instance is searched, for
+ * which `{instance}` is empty. A `shared` file, such as /etc/mesos/zk, doesn't show which of several daemons is configured.
+ */
 function customizedFileOf(layout: LayoutFacts, files: NodeFiles): string | undefined {
   for (const facts of layout.files) {
     const place = facts.path.replace("{instance}", "");
     if (facts.shared === true || facts.link !== undefined || place.includes("{")) continue;
+    // A file's own `layout` is "file-per-option": the path is a directory, such as /etc/mesos-master.
     const paths = facts.layout === undefined ? [place] : files.list(place).map((name) => `${place}/${name}`);
     const customized = paths.find(
       (path) => files.resolve(path) !== undefined && files.read(path) !== layout.packaged?.[path],

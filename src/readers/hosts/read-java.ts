@@ -32,7 +32,10 @@ export function readJava(daemon: DaemonDraft, scriptWords: readonly string[]): J
   return { jvm: extractOptions(daemon, words), written: words };
 }
 
-/** The generic packaging runs Java directly, without a package's start script that adds or interprets arguments. */
+/**
+ * The generic packaging runs Java directly, without a package's start script that adds or interprets arguments. Only this
+ * packaging has `found.launch`, and `found.jvm` with the JVM arguments of its command.
+ */
 function hasGenericPackaging({ found }: DaemonDraft): boolean {
   return found.launch !== undefined;
 }
@@ -68,12 +71,14 @@ function parseJavaHome(java = ""): string | undefined {
 /** The Java that runs, unless the generated service finds it too. The default Java isn't pinned, because updates move it. */
 function findNonDefaultJava({ service, hostFiles, environment }: DaemonDraft): string | undefined {
   const { executable, defaultJava } = installationOf(service.file, hostFiles) ?? {};
+  // An imported `PATH` goes into the generated service, and selects the same Java there.
   return executable === defaultJava || environment.has("PATH") ? undefined : executable;
 }
 
 function readJvmWords(daemon: DaemonDraft, scriptWords: readonly string[]): readonly Traced[] {
   const { jvm: genericWords, command } = daemon.found;
-  // With the generic packaging, the command has all arguments.
+  // With the generic packaging, the command has all arguments. They count as secret if only its owner can read the command's
+  // file. With the others, `addReserved` applies that rule to the file of each variable.
   if (genericWords !== undefined) {
     if (command !== undefined) noteSecret(daemon, "jvm", command.file);
     return traceInCommand(daemon, [...genericWords, ...scriptWords]);
@@ -122,7 +127,11 @@ function parseSystemProperty(word: Traced, option = ""): Setting {
   return setting("system-property", slice(word, start, end), slice(word, end + 1), word.text.slice(0, start));
 }
 
-/** Reads `-Dzookeeper.root.logger=INFO,ROLLINGFILE`, and the log directory. */
+/**
+ * Reads `-Dzookeeper.root.logger=INFO,ROLLINGFILE`, and the log directory. A layout reserves the variables and properties that
+ * a setting replaces, and `instead` names that setting. Here, `addReserved` sets the option `logging_level` to INFO, and adds
+ * ROLLINGFILE to `daemon.logDestinations`. `readLogDirectory` then sets the option `log_dir`.
+ */
 function readLogging(daemon: DaemonDraft): void {
   const settings = indexVariablesAndProperties(daemon);
   for (const { name, instead: equivalentSetting } of daemon.found.layout.reservedVariables ?? []) {
@@ -152,6 +161,7 @@ function readLogDirectory(daemon: DaemonDraft, logger: string, settings: Readonl
   const directory = settings.get(name);
   if (name === logger || directory?.text.startsWith("/") !== true) return;
   if (!daemon.options.has("log_dir")) addOption(daemon, "log_dir", normalize(directory.text), daemon.file, directory);
+  // The option replaces the variable, even if the option was set elsewhere.
   daemon.environment.delete(name);
 }
 

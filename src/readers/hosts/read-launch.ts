@@ -1,4 +1,7 @@
 // Reads the settings that depend on a daemon's working directory, and those of the generic packaging.
+//
+// The generic packaging (`custom`) is for an installation that fits no other packaging, and keeps its command. Only it has a
+// `launch`, such as `{ classpath: "/srv/zk/app.jar", main_class: "…QuorumPeerMain", working_directory: "/srv/zk" }`.
 import type { Version } from "../../compiler/catalog/version.ts";
 import { absolutePath, type Launch } from "../../compiler/model/launch.ts";
 import { addOption } from "./add-option.ts";
@@ -11,11 +14,12 @@ import { normalize } from "./files/node-files.ts";
 /** Paths that don't survive a reboot, and a directory that was deleted while the process ran. */
 export const temporaryPath = /^\/(?:var\/)?run(?:\/|$)|^\/tmp(?:\/|$)| \(deleted\)$/;
 
-/** The settings for the cluster file. Undefined for other packagings. */
+/** The part of the daemon's `launch` that goes into the cluster file. Undefined unless the packaging is the generic one. */
 export function launchToKeep(daemon: DaemonDraft, user: string): Launch | undefined {
   const { found, hostFiles } = daemon;
   if (found.launch === undefined) return undefined;
   const start = fillNames(found.layout.service.command[0] ?? "", found);
+  // `start` is the script that mesosc generates. If it exists, mesosc has deployed this service, and all settings are deliberate.
   if (hostFiles.resolve(start) !== undefined) return found.launch;
   // The new service gets its own configuration file, so that the old installation stays intact.
   const { config_file: _, ...launch } = found.launch;
@@ -41,7 +45,10 @@ export function resolveRelativePaths(daemon: DaemonDraft): void {
   }
 }
 
-/** Keeps the system properties that aren't options in this version as JVM options, because a vendor may have backported them. */
+/**
+ * Keeps the system properties that aren't options in this version as JVM options, because a vendor may have backported them.
+ * That applies only to the generic packaging, which can run any build, and for which read-java.ts records `property`.
+ */
 export function withVendorProperties(daemon: DaemonArguments, version: Version | undefined): DaemonArguments {
   if (daemon.launch === undefined || version === undefined) return daemon;
   const [jvm, options] = [[...daemon.jvm], new Map(daemon.options)];

@@ -1,4 +1,7 @@
 // Reads one configuration file as the daemon or its start script does, in the format that the target specifies.
+//
+// For a zoo.cfg with `dataDir=/data`, `readSettingsFile` adds the option `dataDir` to the draft `daemon`. `daemon.hostFiles` are
+// the host's own files, and `daemon.files` adds the package's default for each file that is missing.
 import { serverKey } from "../../compiler/record/server-line.ts";
 import { isObject, locateJson, parseJson } from "../../support/json.ts";
 import { formatList } from "../../compiler/diagnostics/wording.ts";
@@ -37,7 +40,8 @@ export function readSettingsFile(facts: FileFacts, path: string, daemon: DaemonD
   const content = daemon.files.trace(path);
   if (content === undefined) return;
   if (option !== undefined) {
-    // The Mesos wrapper reads `/etc/mesos/zk` only if an environment file references it.
+    // The whole file is one value, like /etc/mesos/zk. If another file of the layout has the same setting, as `ZK=` in
+    // /etc/default/mesos-master does, this one is skipped: it counts only if that file reads it, with `cat`.
     if (!hasFileWith(daemon.found.layout, `setting:${option}`)) addFile(daemon, option, withoutNewlines(content), path);
     return;
   }
@@ -77,7 +81,8 @@ function readProperties(content: Traced, path: string, daemon: DaemonDraft): voi
   });
   for (const [name, written] of indexByName(lines)) {
     const value = written.text;
-    // A variable or a placeholder can stand for whole lines, which usually list the servers.
+    // A variable or a placeholder can stand for whole lines, which usually list the servers. A template's loop over the servers
+    // arrives as `server.0` with an unknown value (`unknownServers` in syntax/placeholders.ts).
     if (name.includes(unknownText) || (name === serverKey(0) && value === unknownText)) {
       const reason = "some lines depend on a placeholder, or on a variable that no file sets";
       daemon.unused.push({ names: [serverKey("N")], file: path, reason, because: "unknown" });
@@ -101,6 +106,7 @@ function readJson(content: Traced, facts: FileFacts, path: string, daemon: Daemo
   const { target } = daemon.found;
   // Go matches JSON keys case-insensitively, so `httpport` sets `httpPort`.
   const known = new Map([...target.options.keys()].map((name) => [name.toLowerCase(), name]));
+  // A custom target can use this reader for YAML too. The template that writes such a file shows where its values are.
   const members = content.text.trimStart().startsWith("{")
     ? membersOf(content)
     : settingsByTemplate(content, facts, target);
@@ -123,15 +129,16 @@ function readVariables(content: Traced, facts: FileFacts, path: string, daemon: 
     variables.set(name, written);
     daemon.written.names.set(name, written);
   }
-  const isOwn = hostFiles.resolve(path) !== undefined;
+  const isOnHost = hostFiles.resolve(path) !== undefined;
+  // The start script itself interprets the reserved variables, such as `JVMFLAGS`, so they count even without `export`.
   const reserved = found.layout.reservedVariables?.map(({ name }) => name) ?? [];
   for (const name of new Set([...script.exported, ...reserved])) {
     if (exportsAll && !reserved.includes(name) && isHelper(name, content.text, found.layout)) continue;
     const written = variables.get(name);
     if (written === undefined) continue;
     const value = written.text;
-    // The generated service computes the same values as the package's default file.
-    if (isOwn || !value.includes(unknownText)) addVariable(daemon, { name, value, file: path, written });
+    // An unknown value in the package's default file isn't reported, because the generated service computes it in the same way.
+    if (isOnHost || !value.includes(unknownText)) addVariable(daemon, { name, value, file: path, written });
   }
   for (const words of script.written.commands) addFlags(daemon, readWords(words.map(toText)).options, words, path);
 }

@@ -1,4 +1,15 @@
 // Models a daemon in a container: what its image does at startup, and which host files are mounted.
+//
+// Suppose that a service runs `docker run -e ZOO_MY_ID=2 -v /srv/zk:/data zookeeper:3.9.3`:
+//
+//     docker-run.ts          parses the command               a `Container`, with its image, variables and mounts
+//     container-images.ts    looks the image up in targets/   its `facts`: its command, defaults and generated files
+//     this file              simulates the start              `zkServer.sh start-foreground`, /conf/zoo.cfg, and 2 in /data/myid
+//     ../read-daemon.ts      reads that like a host           dataDir=/data
+//     without-container.ts   maps the paths to the host       dataDir=/srv/zk
+//
+// Compose files (compose/), manifests (kubernetes/) and scripts (run-script.ts) are first converted to such a command.
+// `unknownText` stands for a value that the files don't show, and `written` values have their positions in the user's file.
 import { isSecretVariable } from "../../../compiler/model/unit-directives.ts";
 import type { ImageFacts, Targets } from "../../../compiler/targets/target.ts";
 import { without } from "../../../support/group-by.ts";
@@ -49,12 +60,14 @@ export function containedService(
   run: WrittenCommand = { words: [], variables: [] },
 ): ContainedService {
   const { facts, version = "" } = findImage(container.image, targets) ?? {};
-  // The secrets of the unit's commands aren't passed to the container.
+  // `MESOSC_SECRET_…` variables hold the secrets of the unit's own commands. `docker run` doesn't pass them on, so they are
+  // copied from the unit, or else the service would lose them.
   const ofUnit = [...service.environment].filter(([name]) => isSecretVariable({ name }));
   const environment = new Map([...effectiveVariables(facts, container.environment), ...ofUnit]);
   const assignments = [...run.variables, ...traceAssignments(container, run.words, files)];
   const ignored = assignments.filter(({ origin }) => ignoresVariable(facts, origin.name.text));
   const assigned = traceVariables(environment, without(assignments, ignored));
+  // An image's command can contain its version, as in `/opt/zookeeper-$release/bin/zkServer.sh`.
   const variables = new Map<string, Traceable>([...scriptVariables(assigned, facts), ["release", version]]);
   if (
     facts?.heapVariable !== undefined &&
@@ -71,12 +84,14 @@ export function containedService(
     environment,
     written: { ...service.written, commands: [writtenCommand], variables: [...assigned.values()], ignored },
     environmentFiles: container.environmentFiles,
+    // The image has consumed these variables, so they aren't imported as the daemon's environment.
     commandVariables: new Set([...variablesOfImage(facts), ...optionVariables(facts, assigned).keys()]),
     behavior: behaviorOf(container, service),
   };
   const [[executable, ...words] = []] = service.inspected === undefined ? [] : service.commands;
   if (executable === undefined) return { container, facts, startCommand, service: started, files: inside };
-  // An entry point can compute settings. The executable's directory is part of the image.
+  // The container is running, so its process replaces the simulated command. An entry point can compute settings, such as
+  // `MESOS_IP`, so those come from the process too. The executable's directory is part of the image.
   const computed = [...service.environment].filter(([name]) => settingVariable.test(name));
   const running = {
     ...started,
@@ -99,7 +114,10 @@ export function effectiveVariables(
   return new Map([...defaults, ...read]);
 }
 
-/** Bitnami's scripts leave `JVMFLAGS="-Xms1g -Xmx2g"` alone, but append their own heap flags to `JVMFLAGS=-Xmx2g`. */
+/**
+ * Bitnami's scripts leave `JVMFLAGS="-Xms1g -Xmx2g"` alone, but append heap flags from `ZOO_HEAP_SIZE` to `JVMFLAGS=-Xmx2g`.
+ * They skip that step if zoo.cfg is mounted. Flags with an unknown part may already contain both sizes.
+ */
 export function appliesHeapVariable(
   { jvmVariable = "" }: ImageFacts,
   variables: ReadonlyMap<string, string>,
@@ -160,6 +178,7 @@ function writtenFiles(facts: ImageFacts | undefined, expand: Expand, environment
     const kept = lines.filter((line) => !options.has(line.split("=")[0] ?? ""));
     // `clientPort=` comes from a variable that isn't set.
     const own = replaceAll(expand(kept.join("\n")), /^[^=\n]+=$/gm, () => "");
+    // The options from variables go only into the first file, which is the main configuration.
     const added = contents.size === 0 ? [...options].map(([option, value = ""]) => join([option, "=", value])) : [];
     contents.set(expand(path).text, join([own, ...added], "\n"));
   }
@@ -185,7 +204,7 @@ function createWrittenFiles(contents: ReadonlyMap<string, Traced>): NodeFiles {
 function optionVariables(facts: ImageFacts | undefined, environment: Variables): ReadonlyMap<string, string> {
   const prefix = facts?.optionPrefix;
   if (prefix === undefined) return new Map();
-  // The official image's variable has several options.
+  // `ZOO_CFG_EXTRA` isn't an option named EXTRA. It belongs to the official image, where it holds whole lines.
   const names = [...environment.keys()].filter((name) => name.startsWith(prefix) && name !== `${prefix}EXTRA`);
   return new Map(names.map((name) => [name, name.slice(prefix.length).replaceAll("_", ".")]));
 }
@@ -198,7 +217,7 @@ export function variablesOfImage(facts: ImageFacts | undefined): ReadonlySet<str
   return new Set([...Object.keys(environment), ...used]);
 }
 
-/** The container's settings take precedence. If the engine doesn't restart it, the service that starts it still can. */
+/** For `restart`, `open_files` and so on, the container takes precedence, but its service can still restart it. */
 function behaviorOf(container: Container, service: ServiceDefinition): ReadonlyMap<string, string> {
   const behavior = new Map([...service.behavior, ...container.behavior]);
   const restart = service.behavior.get("restart");
@@ -230,12 +249,18 @@ export function hostPathOf(path: string, { mounts }: Pick<Container, "mounts">):
   return undefined;
 }
 
-/** Maps a path in the container to the host's collected files. */
+/**
+ * Maps a path in the container to the host's collected files. A relative mount such as `./conf` starts with `copiedDirectory`,
+ * because its real location is unknown. Without that marker, it is `/conf`, where the collected files have it.
+ */
 export function collectedPathOf(path: string, container: Container): string | undefined {
   return hostPathOf(path, container)?.replace(copiedDirectory, "");
 }
 
-/** The image's scripts fill a mounted directory, but don't replace a mounted file that is missing from a backup. */
+/**
+ * The host's file for `path`, or undefined if the image writes it. A file that is missing from a mounted directory is written by
+ * the image. But a file that is mounted by itself exists on the real host, even if it wasn't collected.
+ */
 function findMountedFile(path: string, container: Container, host: NodeFiles): string | undefined {
   const hostPath = collectedPathOf(path, container);
   const isMounted = hostPath !== undefined && (host.resolve(hostPath) !== undefined || container.mounts.has(path));

@@ -1,4 +1,9 @@
 // Derives the daemon, its version and the facts about its tag from an image reference.
+//
+// The facts are an entry of `images` in the daemon's target.yaml: the image's command, its variables and the files that it
+// writes. Usually, the tag is the daemon's version: `zookeeper:3.8` has the newest 3.8.x. But an image with `partOf` is tagged
+// with the versions of another product. `{ since: 7.4.0, release: 3.6.4 }` says that `cp-zookeeper:7.4.0` contains ZooKeeper
+// 3.6.4.
 import {
   compareVersions,
   entryForVersion,
@@ -55,8 +60,12 @@ export function findImage(image: string, { daemons }: Targets): KnownImage | und
 export const factsOfTag = memoizeByText((target: DaemonTarget, image): ImageFacts | undefined => {
   const named = versionOfImage(image, target) ?? versionOfLatest(image, target) ?? target.defaultRelease;
   const number = numberOfTag(image);
-  const version = dataVersion(target, number === named ? named : limitToPublished(image, target, named));
+  // A tag with the full version is taken literally. One like `3.9` can't be newer than the last image that was published.
+  const published = number === named ? named : limitToPublished(image, target, named);
+  // A version that is newer than mesosc's data gets the facts of the closest known one.
+  const version = dataVersion(target, published);
   const facts = imageFactsOf(image, target).find((each) => inVersionRange(each, version));
+  // `changes` are listed by tag, which with `partOf` is the other product's version. Without a number, it is the newest one.
   const tag = facts?.partOf === undefined ? version : (number ?? facts.partOf.at(-1)?.since ?? "");
   const changes = facts?.changes?.filter(({ tags }) => tags.some((range) => inVersionRange(range, tag))) ?? [];
   return facts && changes.reduce(applyChange, facts);
@@ -79,7 +88,10 @@ export function ignoresVariable(facts: ImageFacts | undefined, name: string): bo
   );
 }
 
-/** A tag such as `3.9` or `latest` stays at the last version that its registry received. */
+/**
+ * A tag such as `3.9` or `latest` stays at the last version that its registry received: 3.9.3 for `bitnami/zookeeper:3.9`.
+ * `moved.last` records that version only for Docker Hub, so an image from another registry isn't limited.
+ */
 export function limitToPublished(image: string, target: DaemonTarget, version: Version): Version {
   const last = parseImage(image).registry === undefined ? imageFactsOf(image, target)[0]?.moved?.last : undefined;
   return last !== undefined && compareVersions(last, version) < 0 ? last : version;
@@ -124,12 +136,17 @@ export function imageFactsOf(image: string, { images }: DaemonTarget): readonly 
   const withoutOwner = name.slice(name.lastIndexOf("/") + 1);
   // A mirror puts its own path before the name. The official images have the owner `library`, or an architecture.
   const original = name.split("/").slice(-2).join("/").replace(officialOwner, "");
+  // With `ofAnybody`, the owner doesn't matter: `example/marathon` is assumed to behave like `mesosphere/marathon`.
   return images.filter(({ names, ofAnybody }) => names.includes(ofAnybody === true ? withoutOwner : original));
 }
 
-/** The tag `v1.4` means the newest 1.4.x version, and `1.0.1-2.0.93.ubuntu1404` means 1.0.1. */
+/**
+ * The tag `v1.4` means the newest 1.4.x version, and `1.0.1-2.0.93.ubuntu1404` means 1.0.1. Without a number, the version is
+ * known only for an image that gets no more updates, whose facts have `latest`: 3.4.13 for `wurstmeister/zookeeper`.
+ */
 export function versionOfImage(image: string, target: DaemonTarget): Version | undefined {
   const { tag = "", digest } = parseImage(image);
+  // The version isn't known yet, so it can't select an entry. An image with `latest` or `partOf` has only one.
   const { latest, partOf } = imageFactsOf(image, target)[0] ?? {};
   const version = tag.replace(/^v/, "");
   const numbers = numberOfTag(image);
@@ -154,6 +171,7 @@ export function isLatest(image: string): boolean {
  */
 export function versionOfLatest(image: string, target: DaemonTarget): Version | undefined {
   if (!isLatest(image)) return undefined;
+  // The last entry has the newest range of versions. With `followsReleases`, each release of the daemon gets an image.
   const { latest, followsReleases, latestSeries, partOf } = imageFactsOf(image, target).at(-1) ?? {};
   if (followsReleases !== true) return latest;
   const isPublished = (version: Version): boolean => latestSeries === undefined || seriesOf(version) === latestSeries;

@@ -1,4 +1,7 @@
 // Finds the containers that the `docker run` lines of a shell script start.
+//
+// `docker run -d --name zk1 -e ZOO_MY_ID=1 zookeeper:3.9` becomes a project with the service `zk1`. A value that only running the
+// script would show is `unknownText`, the character U+FDD0, which regular expressions here spell as `\uFDD0`.
 import type { ServiceDefinition } from "../init/service-definition.ts";
 import { listLiteralCommands } from "../syntax/literal-commands.ts";
 import { unknownText } from "../syntax/shell-words.ts";
@@ -29,7 +32,10 @@ export interface ScriptProject {
   readonly repeated: Set<string>;
 }
 
-/** Another branch, or a name that is used again, starts a new project. */
+/**
+ * Containers that may never run together get separate projects. A new one starts in a function, in a later branch of the script's
+ * `if` or `case`, and where a container's name is used again.
+ */
 export function readRunScript(file: string, script: Traced): readonly ScriptProject[] {
   const projects: ScriptProject[] = [];
   const byBranch = new Map<number, ScriptProject>();
@@ -76,6 +82,7 @@ function parseRun(command: readonly Traced[]): Run | undefined {
       const word = written[start + index] ?? { text: "" };
       options.push({
         name,
+        // A value is the end of its word, which has its position. The implicit `true` of a flag such as `-d` has none.
         value: word.text.endsWith(value) ? slice(word, word.text.length - value.length) : { text: value },
       });
     }
@@ -100,6 +107,8 @@ function listValues({ options }: Run, ...names: readonly string[]): readonly Tra
 function convertRun(run: Run, name: string, file: string): ServiceDefinition {
   const { image, words } = run;
   const options = run.options.map((option) => join([`--${option.name}=`, resolveValue(option)]));
+  // With the host's network, another container's (`container:x`) or an unknown one, `localhost` may reach the other servers.
+  // The key `network_mode` turns off the checks of container names for these.
   const network = listValues(run, "network").filter(({ text }) => /^host$|:/.test(text) || !isKnown(text));
   const keys = [
     setting("key", "image", image),
@@ -117,7 +126,7 @@ function convertRun(run: Run, name: string, file: string): ServiceDefinition {
   return toService({ name, file, options, image, words, keys, doubts, hosts, facts });
 }
 
-/** Makes paths independent of the working directory, and a variable that the caller passes on unknown. */
+/** Makes paths independent of the working directory. `-e NAME` gets an unknown value, because the script's caller sets it. */
 function resolveValue({ name, value }: Option): Traced {
   switch (name) {
     case "env": {
@@ -136,7 +145,11 @@ function resolveValue({ name, value }: Option): Traced {
   }
 }
 
-/** An unknown source can be a directory with any files, unlike a named volume. */
+/**
+ * `$DIR` and `~/data` get a leading slash, because a source without one counts as a named volume, whereas these can be
+ * directories with any files. `./conf` gets the marker `copiedDirectory`: its files are beside the script, but its path on the
+ * host is unknown.
+ */
 function resolveSource(source: string): string {
   if (!isKnown(source) || source.startsWith("~")) return `/${source}`;
   return source.startsWith(".") ? copiedDirectory + resolvePath(source, "/") : source;
@@ -168,6 +181,7 @@ function describeRun(run: Run, name: string): ContainerFacts {
     ports: listValues(run, "publish").flatMap(parsePublishedPort),
     healthChecks: listValues(run, "health-cmd").map((script) => ({ kind: "command", words: [script] })),
     network: {
+      // Unknown options can include `--network container:x`. Checks that rely on a container's own network skip "shared".
       mode: mode === "host" ? "host" : mode.includes(":") || !isKnown(mode) || run.hasUnknownOptions ? "shared" : "own",
       names: listTexts("name", "hostname", "network-alias", "net-alias").filter(isKnown),
       addresses: listTexts("ip", "ip6"),

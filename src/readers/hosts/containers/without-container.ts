@@ -1,4 +1,8 @@
 // Converts a containerized daemon's configuration to host paths, and reports what is lost along with the container.
+//
+// With `-v /srv/zk:/data`, `dataDir=/data` becomes `dataDir=/srv/zk`. Without that mount, the data would be lost, so an entry in
+// `unused` asks where to keep it. `facts` describes a recognized image. If its `packaging` is "container", mesosc will run the
+// daemon in a container of its own, and otherwise from a package.
 import { optionIn } from "../../../compiler/catalog/option.ts";
 import { inVersionRange, type Version } from "../../../compiler/catalog/version.ts";
 import { formatList } from "../../../compiler/diagnostics/wording.ts";
@@ -58,6 +62,7 @@ export function withoutContainer(
       ofImage,
       ignoredVariables(inside),
     ],
+    // A user in the container isn't one of the host's users. `--user` is among the lost settings.
     user: "root",
     prefix: undefined,
     container: {
@@ -65,6 +70,8 @@ export function withoutContainer(
       version,
       packaging: facts?.packaging,
       hosts: container.hosts,
+      // A running process shows the settings of any image. Otherwise, the facts must be about this very image. `ofAnybody` also
+      // matches the images of other owners, whose scripts can differ.
       isKnown:
         daemon.process !== undefined ||
         (facts !== undefined && (facts.ofAnybody !== true || facts.names.includes(imageName(image)))),
@@ -72,6 +79,10 @@ export function withoutContainer(
   };
 }
 
+/**
+ * The file to name in a report: the collected copy of a mounted file, or else the file that starts the container. The engine
+ * reads an `--env-file` on the host, so that path needs no mapping.
+ */
 function fileOnHost(path: string, { container, file }: ContainedDaemon): string {
   return container.environmentFiles.includes(path) ? path : (collectedPathOf(path, container) ?? file);
 }
@@ -85,8 +96,9 @@ function missingVariableFiles({ container, files, daemon }: ContainedDaemon): re
 /** Reports the container settings that a cluster file can't express, under their names in the source files. */
 function lostSettings({ container, facts, service, daemon, file }: ContainedDaemon): readonly Unused[] {
   const keys = service.compose?.keys ?? [];
+  // A Compose key without an equivalent option of `docker run` is one that mesosc doesn't recognize.
   const lost = keys.filter(({ option }) => option === undefined).map(({ name, file }) => ({ name, file }));
-  // The privileges are lost only if the daemon moves to another container.
+  // Outside a container, a daemon has the privileges of `--privileged` and the like anyway. In mesosc's container, it lacks them.
   const options =
     facts?.packaging === "container" ? [...container.unsupported, ...container.privileges] : container.unsupported;
   for (const text of options) {
@@ -123,20 +135,23 @@ function moveGivenPaths(inside: ContainedDaemon): MovedOptions {
   const { target } = daemon;
   const options = new Map<string, GivenOption>();
   const unused: Unused[] = [];
-  const chosen = [...container.environment.values(), ...container.words];
+  // A path that occurs in the user's variables or arguments was chosen by the user. Any other is the image's default.
+  const userTexts = [...container.environment.values(), ...container.words];
   for (const [name, given] of daemon.options) {
     const { text = "" } = given;
     const [, scheme = "", path] = /^(file:\/\/)?(\/[^]*)$/.exec(text) ?? [];
     const outside = path === undefined ? undefined : hostPathOf(path, container);
-    if (path !== undefined && outside === undefined && target.stateDirectories.includes(name)) {
+    const isUnmounted = path !== undefined && outside === undefined;
+    const isOfImage = isUnmounted && !userTexts.some((each) => each.includes(text));
+    if (isUnmounted && target.stateDirectories.includes(name)) {
       unused.push(lostState(name, path, inside));
       // A path that the user chose can be kept on the host, unlike the image's default.
-      if (!chosen.some((each) => each.includes(text))) continue;
+      if (isOfImage) continue;
     }
-    // The image's own log directory was lost with the old container too.
-    const isOfImage = path !== undefined && outside === undefined && !chosen.some((each) => each.includes(text));
+    // The image's default log directory is dropped without a report, because those logs never outlived a container.
     if (isOfImage && name === "log_dir" && facts?.packaging === "container") continue;
-    // The generated container mounts only the daemon's own directories.
+    // The generated container mounts only the daemon's own directories. `outside` has no leading slash if its location is
+    // unknown, as in a named volume.
     const isFile = target.options.get(name)?.file === true && given.content === undefined;
     if (isFile && facts?.packaging === "container" && outside?.startsWith("/") === true) {
       const reason = `${name} references ${outside}, which the new ${target.title} container doesn't mount; move the file into /etc/${daemon.layout.service.name}`;
@@ -157,7 +172,7 @@ function moveDefaultPaths(inside: ContainedDaemon): MovedOptions {
     const { name } = facts;
     const path = optionIn(facts, version)?.default;
     if (daemon.options.has(name) || typeof path !== "string" || !path.startsWith("/")) continue;
-    // Caches can be rebuilt.
+    // A default directory that is neither mounted nor holds state, such as a cache, can be lost without harm.
     if (!container.mounts.has(path) && !daemon.target.stateDirectories.includes(name)) continue;
     const place = hostPathOf(path, container);
     if (place === undefined) unused.push(lostState(name, path, inside));
