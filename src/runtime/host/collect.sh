@@ -12,6 +12,9 @@ set -u
 umask 077
 PATH=$PATH:/usr/sbin:/sbin
 
+# mesosc assembles the script from this file and the parts in src/runtime/host/lib, which define the other functions. In those
+# sources, "#:" lines declare the variables that a file reads from elsewhere, or sets for another part.
+
 if [ -t 1 ]; then
   echo "collect.sh: redirect standard output to a file, such as nodes/$(hostname).tar" >&2
   exit 2
@@ -137,6 +140,7 @@ on_its_network() {
 
 # Sends $2 to port $1 and prints the response, but only if the current process listens on that port.
 ask() (
+  # Lists the sockets of this process, in its own network namespace. Each line ends with an address in hexadecimal.
   sockets=$(port_owners "$1" "$id" "$id") || return
   address=$(decode_address "${sockets##* }")
   case $address in *[!0.:]*) ;; *) address=127.0.0.1 ;; esac
@@ -161,6 +165,7 @@ ask_zookeeper() (
 
 # Running daemons, however they were started. Records each one's command line, environment, limits, user, working directory and
 # service, and the files that it references.
+# "programs" lists what was searched for. Only for those does mesosc conclude from a missing process that the daemon is stopped.
 echo 'zookeeper mesos-master mesos-agent marathon chronos mesos-dns mesos-compose m3s' >programs
 for process in /proc/[0-9]*; do
   id=$(basename "$process")
@@ -191,6 +196,7 @@ for process in /proc/[0-9]*; do
   stat -c "$id %U %u" "$process" | awk '{ print $1, ($2 == "UNKNOWN" ? $3 : $2) }' >>users
   folder=$(readlink "$process/cwd")
   echo "$id $folder" >>folders
+  # With "direct", only the systemd service that gave the process its settings counts, not one with a nested cgroup.
   if unit=$(unit_of "$id" direct); then printf '%s\n' "$id $unit" >>services; fi
   job_files_of "$id" >>files
   # A process in a container has its own root directory, and its paths mean nothing on the host.
@@ -234,6 +240,7 @@ for process in /proc/[0-9]*; do
       {
         printf '%s\n' "$configuration" "${configuration%/*}/java.env" "${configuration%/*}/zookeeper-env.sh" \
           "$folder/$(setting dataDir "$configuration")/myid"
+        # Any path in the configuration may be the data directory, so each is also listed with /myid.
         is_small_text "$configuration" && paths_in <"$configuration" | sed 'p; s|$|/myid|'
       } | readable_by "$process" >>files
     fi
@@ -298,6 +305,7 @@ for list in /var/lib/mesosc/*.files; do
   name=$(basename "$list" .files)
   case $name in bundle@* | '*') continue ;; esac
   mkdir -p deployed && cat "$list" >"deployed/$name.files"
+  # is_delivered excuses a file that another service's rollout, or an interrupted update, has replaced.
   # The status is 1 if files differ.
   { LC_ALL=C tar --compare -f "${list%.files}.tar" -C / 2>&1 || [ $? = 1 ] || echo failed; } |
     grep -v ': Mod time differs$' |
@@ -305,6 +313,8 @@ for list in /var/lib/mesosc/*.files; do
 done
 
 # The node-level files that the playbook has delivered: whether each bundle is in effect, and its record. Only root can read them.
+# A bundle is a set of such files, for example a firewall. Its .facts file sets $verify, the command that tests whether the bundle
+# is in effect, and $record, its configuration as JSON.
 if [ "$(id -u)" = 0 ]; then
   for facts in /var/lib/mesosc/bundle@*.facts; do
     [ -f "$facts" ] || continue
@@ -320,6 +330,8 @@ fi
 grep -lx restore /var/lib/mesosc/*.paused 2>/dev/null >>files
 
 # The deployed services that are down, and have logged that their data is corrupt. The messages stay on the host.
+# In a service's facts, $log_corruption identifies those messages. The first word of $data is the subdirectory with the data,
+# such as version-2, below the first of the $directories.
 for facts in /var/lib/mesosc/*.facts; do
   [ -r "$facts" ] || continue
   service=$(basename "$facts" .facts)
@@ -332,11 +344,13 @@ done
 # The services that "mesosc stop" has taken out of service.
 ls /var/lib/mesosc/*.stopped >>files 2>/dev/null
 
-# Why a start guard would refuse. A guard changes nothing before this line, so only that part runs.
+# Why a start guard would refuse. A guard is the script that keeps a service from starting if its disk or its data is missing.
+# It changes nothing before the line that creates the data directories, so only the part before that line runs.
 first_change='^each_part require_prepared$'
 for guard in /etc/mesosc/*-guard.sh; do
   if [ "$(id -u)" != 0 ] || [ ! -f "$guard" ]; then continue; fi
-  # The guards of 0.5 and older have no library.
+  # A current guard sets its values, and then sources the shared code in lib/guard.sh, its library. The branches handle, in order:
+  # a guard of 0.5 or older, which has all code itself; an unrecognized guard; a current guard; and one whose library is missing.
   if grep -q "$first_change" "$guard"; then
     code=$(sed "/$first_change/,\$d" "$guard")
   elif ! grep -q '^# The library ' "$guard"; then
@@ -404,6 +418,7 @@ done
 cd / || exit 1
 set -- etc/hosts etc/hostname etc/os-release usr/lib/os-release etc/lsb-release etc/redhat-release etc/debian_version \
   etc/systemd/system/*.wants etc/rc[0-9].d etc/rc.d/rc[0-9].d
+# On Debian without systemd, this file lists the SysV scripts that start at boot.
 ! has_boot_list || set -- "$@" etc/init.d/.depend.start
 for name in mesos marathon chronos zookeeper m3s; do set -- "$@" "etc/$name"*; done
 for name in mesos marathon chronos zookeeper m3s $(cut -d ' ' -f 2 "$work/mesosc/services" | sort -u); do

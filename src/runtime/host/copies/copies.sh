@@ -6,6 +6,10 @@
 #   check_directories SNAPSHOTS LOGS           whether ZooKeeper can load the data, and from which snapshot
 #   check_archive FILE
 #   pack_directories SNAPSHOTS LOGS FROM TO    prints an archive. The same two zxids give the same bytes, so a restore can resume
+#
+# A zxid is the ID of a transaction, and `position` is the last zxid in the selected files. The functions that aren't defined here
+# come from targets/runtime/host, such as backup/archive.sh. A check of the data answers with `VERDICT ZXID TIME REASON`, as in
+# `no - 0 it has no complete snapshot`. The verdict is `yes`, `no`, `limited` (by jute.maxbuffer) or `unknown`.
 #: reads address backup_directories cluster corruption ensemble held load_user log_directories names node port position
 #: reads problem scratch service sizes snapshot_directories sources version
 #: sets began logs names position sizes snapshot snapshot_zxid snapshots sources target to unchanged work
@@ -16,7 +20,7 @@ unset TAR_OPTIONS GZIP
 umask 077
 set -o pipefail
 records=/var/lib/mesosc
-# For archive.sh.
+# For archive.sh, which appends `unchanged` to its error messages, and uses `began` as the time of an archive's members.
 work=$scratch to=$scratch unchanged="" began=0
 
 fail() {
@@ -68,7 +72,8 @@ print_directories() {
   printf %s "$directories"
 }
 
-# Early versions of mesosc stored no owner. A voter of a removed ensemble has only its quorum left.
+# Prints the cluster that the server belongs to. Early versions of mesosc stored no owner, so a deployed server counts as this
+# cluster's. So does a voter of a removed ensemble: its .ended file has the last quorum, or 0 if only this server was removed.
 owner() {
   if [ -e "$records/$service.owner" ]; then cat "$records/$service.owner"
   elif [ -e "$records/$service.files" ] || grep -qs '^[1-9]' "$records/$service.ended"; then echo "$cluster"
@@ -103,6 +108,7 @@ list_directories() {
   # A restore moves the target of a link aside.
   real=$(readlink -m -- "$base/version-2")
   for path in "$base/version-2" "$real".*; do
+    # These are temporary: a rollout unpacks a copy in *.mesosc, and a restore its archive in *.mesosc-restore.
     case $path in *.mesosc | *.mesosc-restore | *$'\n'*) continue ;; esac
     if [ "$path" = "$base/version-2" ]; then
       kind=server
@@ -150,6 +156,7 @@ select_copy() {
   # In an ensemble, 3.4.11 swaps the two directories (ZOOKEEPER-2960).
   if [ -e "$2/currentEpoch" ] && [ ! -e "$1/currentEpoch" ]; then snapshots=$2 logs=$1; fi
   while read -r snapshot_zxid snapshot; do
+    # `hold` opens the file, and sets `held` to a path that stays readable if the server deletes the file.
     [ "$snapshot_zxid" -le "${3:-$snapshot_zxid}" ] && hold "$snapshots/$snapshot" && is_complete_snapshot "$snapshot" "$held" || continue
     add_member "data/version-2/$snapshot" "$held" "$(size_of "$held")"
     break
@@ -161,6 +168,7 @@ select_copy() {
   problem="its newest transaction logs are in $snapshots, but belong in $logs"
   [ "$(newest_log "$snapshots")" -le "$(newest_log "$logs")" ] || return 1
   problem="it has no complete snapshot"
+  # Without a snapshot, the logs are only enough if they begin with the first transaction, or the version is before 3.5.3.
   [ -n "$snapshot" ] || { [ ${#names[@]} -gt 0 ] && (require_whole_history) 2>/dev/null; }
 }
 
@@ -177,6 +185,8 @@ find_last_transaction() {
       zxid=$(hex "$snapshot_zxid") seconds=$(stat -L -c %Y -- "${sources[index]}")
       return
     fi
+    # The first record follows the log's header of 16 bytes, and each further one follows the end of the previous record.
+    # At offset 24, a record has its zxid and its time in milliseconds, with 8 bytes each.
     start=$(list_records "${sources[index]}" | awk -v size="${sizes[index]}" -v start=16 '$1 < size { start = $1 } END { print start }')
     header=$(od -An -v -tx1 -j $((start + 24)) -N 16 -- "${sources[index]}" | tr -d ' \n')
     zxid=$(hex $((16#${header:0:16}))) seconds=$((16#${header:16} / 1000))
@@ -199,10 +209,13 @@ list_archives() {
   done
 }
 
-# A backup of a serving server begins with a transaction. In any other, the time follows the zxid, near the end of the archive.
+# archived_time FILE PROPERTIES: prints the time of the archive's last transaction, if that may be long before the backup.
+# The backup of a serving server commits a transaction itself, so the time in its properties is enough.
 archived_time() {
   local found
   [[ $2 =~ (stale|stopped)=true && $2 =~ zxid=(0x[0-9a-f]{1,16}) ]] || return 0
+  # The last transaction is near the end of the archive, and by default has at most 1 MB. Its zxid is followed by its time in
+  # milliseconds, whose 16 hexadecimal digits begin with 000001 from 2004 to 2039.
   found=$(tail -c 1100000 -- "$1" | od -An -v -tx1 | tr -d ' \n' | grep -oE "$(printf %016x "${BASH_REMATCH[1]}")000001[0-9a-f]{10}" | tail -n 1)
   [ -z "$found" ] || echo $((16#${found:16} / 1000))
 }
@@ -228,6 +241,7 @@ load_directories() {
   while select_copy "$1" "$2" "$limit"; do
     files=()
     for index in "${!names[@]}"; do files+=("${names[index]##*/}" "${sources[index]}"); done
+    # With `stop`, the check ignores what follows `position`, because a running server may still append to its log.
     answer=$(load_files "$position" stop "${files[@]}")
     [[ $answer == no* ]] || { printf '%s\n' "$answer" "$snapshot_zxid" && return; }
     first=${first:-$answer} limit=$((snapshot_zxid - 1))

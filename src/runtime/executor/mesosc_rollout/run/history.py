@@ -43,7 +43,7 @@ class Standing(NamedTuple):
     """The refusal of a rollout that would revert a change. A restore or a maintenance continues with a stale checkout."""
     warnings: tuple[str, ...] = ()
     stale: str = ""
-    """The first message for a stale checkout."""
+    """Empty unless the checkout is stale. The command prints it before any other message, as their likely cause."""
 
 
 def standing(run: Run) -> Standing:
@@ -93,6 +93,8 @@ def inspect(run: Run) -> None:
     if latest and is_same_goal(own.goal, latest.goal):
         run.resumed.put(latest)
     result = Standing(own, latest, verdict.seen, verdict.lacking, warnings=verdict.warnings, stale=verdict.stale)
+    # For a stale checkout, the verdict has two wordings: `stale` says that it "lacks the last change", and `reverts` that it
+    # "would revert the last change". A rollout only uses the second, a maintenance only the first, and a restore both.
     if run.scope.maintenance:
         own = own._replace(cluster=own.cluster + MAINTENANCE, command=run.maintenance["command"])
         result = result._replace(own=own, seen=found.state.seen, warnings=())
@@ -135,6 +137,7 @@ def final_line(run: Run) -> str:
         outcome = "failed" if run.has_failed else "paused" if is_paused else "finished"
         own = own._replace(awaited_clients=own.awaited_clients or clients.has_reached_stop(run))
         own = own._replace(ended=int(run.controller.now()), remaining=_remaining(run))
+        # The hosts are probed before a step changes any of them. A step with probes may have added a voter, even without a reply.
         begun = [step for index, step in enumerate(run.rollout.steps) if run.probes(index).get()]
         lines.put(own._replace(outcome=outcome if _has_effect(run) else "undone", joining=_joining(run, begun)).line)
     return lines.get() or ""
@@ -179,7 +182,9 @@ def inherited_advice(run: Run) -> list[str]:
 def seen(run: Run) -> str:
     """The goal that the state file records as included in this checkout: this run's goal, if the run has had an effect."""
     own, before = run.deployment.get(), standing(run).seen
-    # A restore doesn't show which deployment the cluster file is based on, so the previous value stays.
+    # Only a restore sets these two fields (see `_as_restore`). It keeps the previous goal if it has deployed no configuration of
+    # its own. It also keeps UNKNOWN, the goal of a state file that was rebuilt from the hosts, if the checkout may lack a
+    # deployment. Any other restore counts like a rollout.
     if own is None or own.adds_nothing or (own.retains and before == UNKNOWN):
         return before
     return own.goal if _has_effect(run) else before
@@ -188,7 +193,12 @@ def seen(run: Run) -> str:
 def _as_restore(run: Run, own: Deployment) -> Deployment:
     """Makes a restore's record retain the deployments that its checkout lacks.
 
-    A restore runs without the consent to revert, so it must not supersede those deployments.
+    A restore runs without the consent to revert, so it must not supersede those deployments. A later rollout is refused
+    unless its checkout includes all deployments that are `in_force`: the latest one, and those that it `retains`.
+    Suppose that a colleague has deployed B, and this checkout lacks B:
+
+        the restore deploys no edits       it retains B and `adds_nothing`, so later checkouts only need B
+        it deploys this checkout's edits   it retains B, so later checkouts need both B and those edits
     """
     found = standing(run)
     # Without edits since its last deployment, a stale checkout only brings back older files.

@@ -108,6 +108,7 @@ def service_entries(run: Run) -> list[Entry]:
         hosts = () if is_paused else _selected(run, step.hosts)
         details = (*_postponed(step.hosts, hosts), *_effects(run, step, hosts))
         required = (*_consents(run, step), *removals.consents(run, run.rollout.steps, step)) if hosts else ()
+        # A resync replaces a member's data with a copy from the others. It stops the service first, so even a start is a restart.
         action = step.action if step.host_set.isdisjoint(step.resync) else "restart"
         # The step without a service removes leftovers: services that the cluster file no longer declares.
         result.append(Entry(action, step.service or "leftovers", hosts, step.text, details, required, index))
@@ -157,7 +158,8 @@ def lines(run: Run, label: str) -> list[str]:
 def health_lines(run: Run, latest: Mapping[tuple[str, str], Report] | None = None) -> list[str]:
     """A line for each group, such as `zookeeper: 2 of 3 healthy; z1 is the leader; z3 is stopped`.
 
-    `latest` replaces the cluster model's health reports, and is keyed by host and service.
+    The summary of a restore, a maintenance or a failed rollout passes `latest`: the final health reports, by host and service.
+    They show the outcome of the run, so they are listed even for a stale checkout, and no member is still to be added.
     """
     if not latest and history.standing(run).stale:
         # The cluster file may not have the current members.
@@ -165,7 +167,8 @@ def health_lines(run: Run, latest: Mapping[tuple[str, str], Report] | None = Non
     result, health = [], latest or run.cluster.reports
     for group in run.plan.groups:
         members, leaving = list(group.members), run.plan.host(group.retained)
-        # A server that is being replaced counts as a member while the plan needs its vote.
+        # A review precedes all steps, so it counts the server that is being replaced, whose vote the plan still needs.
+        # A summary may follow that server's removal.
         if run.scope.is_review and (leaving, group.service) in health:
             members.append(leaving)
         reports = {host: health[host, group.service] for host in members if (host, group.service) in health}
@@ -177,7 +180,7 @@ def health_lines(run: Run, latest: Mapping[tuple[str, str], Report] | None = Non
         others = {host: each for host, each in others.items() if host not in standalone}
         notable += [each.describe(host) for host, each in others.items() if each.status != "working"]
         healthy = sum(each.is_serving is True for each in others.values())
-        # Members that this rollout adds to an existing group aren't counted as unhealthy.
+        # Members that this rollout adds to an existing group aren't counted as unhealthy. `before` has the existing members.
         added = set(group.members).difference(group.before, reports) if group.before and not latest else set()
         new = [host for host in group.members if host in added]
         notes = [*notable[:5], *([f"not deployed yet: {listed(new)}"] if new else [])]
@@ -276,6 +279,7 @@ def _effects(run: Run, step: Step, hosts: Sequence[str]) -> Iterator[str]:
     """The details that the review lists below the text of a step."""
     planned = {run.plan.host(node) for node in step.nodes}
     differs_from_plan = bool(step.number) and planned != set(step.hosts)
+    # The hosts are listed if the text doesn't name the right ones. For leftover services, it names none: "stop marathon".
     if hosts and (step.leftovers or differs_from_plan):
         yield f"this run: {listed(hosts)}"
     yield from install_lines(run, step, hosts)

@@ -151,7 +151,7 @@ def _deployed(run: Run, host: str, service: str, facts: Facts) -> Record | None:
     if record is None or facts.files.get(service) != "changed":
         return record
     # `changed` doesn't always mean drift: the host also reports it for a new version or secret, which the digest of the
-    # files doesn't cover.
+    # files doesn't cover. If the version and all settings are as planned too, drift is the only explanation left.
     has_same_files = all(record.service.get(key) == planned.service.get(key) for key in ("files", "release"))
     is_drifted = has_same_files and (service in facts.drifted or not differences(record, planned))
     return record.with_drift() if is_drifted else record
@@ -173,6 +173,8 @@ def _add_steps(state: State, run: Run) -> None:
             # The step has changed a leaving server. The cluster file no longer declares it, so the step has its record.
             if step.record:
                 _put(state, run, host, Record.parse(step.record))
+            # Each server that joins a running ensemble gets the next number (`joined`), so that a later plan can warn clients
+            # whose server list predates it. The servers that start "together" found the ensemble, and get no number.
             if step.joins and step.wait != "together" and host in run.plan.group(step.group).voters:
                 clients.mark_joined(state, run.plan.address(host), step.service)
 
@@ -212,7 +214,9 @@ def _prune(state: State, run: Run) -> None:
     for record in state:
         host = hosts.get(record.address, record.address)
         planned = run.project.record(host, record.name)
+        # If the cluster file has no roles left, the plan's nodes may themselves be removed hosts.
         is_gone = (host not in plan.nodes or not plan.groups) and run.cluster.is_gone(host)
+        # `instance` distinguishes imported containers that have the same service name.
         is_removed = is_complete and host in facts and (planned is None or planned.instance != record.instance)
         if is_gone or is_removed or (host, record.name) in foreign or "ended" in record.fields:
             state.remove(record)
@@ -226,6 +230,7 @@ def _put(state: State, run: Run, host: str, record: Record) -> None:
     for earlier in state.find(record.address, record.name):
         if has_left and "unreached" in earlier.fields:
             record = record.with_fields(unreached=str(earlier.fields["unreached"]))
+    # The hosts don't report `joined`, and `clients` only changes after a complete rollout, so both come from the earlier record.
     state.replace(clients.with_history(record, state))
 
 

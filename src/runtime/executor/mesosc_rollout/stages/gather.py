@@ -1,4 +1,10 @@
-"""Takes the lock on each host, and gathers its facts."""
+"""Takes the lock on each host, and gathers its facts.
+
+The hosts of the play, which are the nodes within --limit, run `gather` first. `gather_calls` then covers the other hosts. If
+the cluster file has dropped the server at 192.0.2.3, it returns `[Call("gather_late", "192.0.2.3")]`. Such a host is "departed":
+it may still have the cluster's services. A "successor" is a host to which a colleague may have moved the cluster.
+The next stage, the survey, compares the facts with the plan.
+"""
 
 from __future__ import annotations
 
@@ -24,9 +30,12 @@ def gather(task: Task, *, has_seen_others: bool = False) -> Result:
         problem = f"{host.name} is also in another cluster's inventory. Use only this one, or rename the node."
         run.cluster.gathered.put(Facts(problem=problem), host.name)
         return {}
+    # Preflight, which tests the host's requirements, is slow. A review (the dry run before the operator's approval) runs it
+    # later, and only if needed. A run that directly follows a review reuses those results.
     reviewed = run.reviewed_preflight.get(host.name)
     is_checked = not run.scope.is_review and host.name in run.plan.nodes and host.name in run.scope.hosts
     with_preflight = is_checked and reviewed is None
+    # The first argument says whose lock to take over: that of "any" run, of none (""), or of one holder.
     facts, results = host.gather("any" if run.options.flag("unlock") else "", with_preflight=with_preflight)
     if facts.lock and _is_stale(run, facts.lock, run.cluster.gathered.all() if has_seen_others else {}):
         facts, results = host.gather(facts.lock.holder, with_preflight=with_preflight)
@@ -38,9 +47,10 @@ def gather(task: Task, *, has_seen_others: bool = False) -> Result:
 
 
 def departed_hosts(run: Run) -> list[dict[str, object]]:
-    """The arguments of Ansible's `add_host` for each departed host.
+    """The arguments of Ansible's `add_host` for each departed host and each successor.
 
-    It gets its former groups, which often have its connection settings.
+    A host gets its former groups, which often have its connection settings, or all groups if the state file shows none.
+    The group `ssh_…` has the settings from the cluster file's `ssh` section.
     """
     departed, successors = _other_hosts(run)
     state = run.project.read_state() if departed else State()
@@ -61,6 +71,7 @@ def gather_calls(run: Run) -> list[Call]:
     stale = [host for host, each in facts.items() if each.lock and _is_stale(run, each.lock, facts)]
     departed, successors = _other_hosts(run)
     late = [Call("gather_late", host) for host in [*left_out, *stale, *departed]]
+    # The last two may query a master: whether unreachable agents are still registered, and which tasks a drain would kill.
     return [*late, *(Call("read_successor", host) for host in successors), *skipped.calls(run), *jobs.calls(run)]
 
 
@@ -78,6 +89,10 @@ def _other_hosts(run: Run) -> tuple[Sequence[str], Sequence[str]]:
 
 
 def find_ownership(run: Run) -> Ownership:
+    """Which hosts and services are this cluster's: `Ownership(owner="prod 1f0c9a2e", own=(("z1", "zookeeper"), …), …)`.
+
+    The owner is the cluster's name and ID. If no host has stored an ID yet, the start of this run's unique token becomes the ID.
+    """
     recorded = {record.address for record in run.project.read_state()}
     return ownership(run.plan, run.cluster.facts, run.options, run.holder.token[:8], recorded)
 
@@ -88,6 +103,7 @@ def _is_stale(run: Run, lock: Lock, others: Mapping[str, Facts]) -> bool:
     A run only renews its lock on the hosts that it is working with, so a lock only counts as expired if it has expired
     on every host.
     """
+    # The other run has ended: its process on this controller has exited, or it has recorded its end on some host.
     if run.holder.has_outlived(lock.holder) or any(lock.holder in each.released for each in others.values()):
         return True
     locks = [each.lock for each in others.values() if each.lock and each.lock.holder == lock.holder]

@@ -2,6 +2,10 @@
 
 The survey is repeated in memory as if the operator had accepted the refusal's offer, until no refusal is left. The result
 is only advice: the next run is surveyed again, and passes the gate like any other.
+
+The survey compares the plan with the hosts, and the gate is the safety check before a host is disrupted. An offer is a flag
+that resolves a refusal. Accepting one is a `Decision`, whereas a `Consent` is the agreement to downtime, data loss or a revert
+that the resulting steps require. `[[again]]` is a placeholder for the advice to repeat the command.
 """
 
 from __future__ import annotations
@@ -34,6 +38,7 @@ class Needs(NamedTuple):
     @property
     def condition(self) -> str:
         """Begins the sentence that names the next command."""
+        # A variable such as `ignore_preflight` overrides a check, so the advice prefers removing the cause.
         if any(VARIABLES[each.variable].overrides for each in self.decisions):
             return "resolve the problem above, and [[again]]. To continue anyway"
         return "if you agree to all of the above"
@@ -44,6 +49,12 @@ class Needs(NamedTuple):
 
 
 def needs(run: Run, determine_steps: Callable[[Run], Result], refusal: str) -> Needs:
+    """The flags and consents that would get a run past `refusal`.
+
+    If two of three servers are stopped, the refusal of a rolling restart offers a full restart. The result then has the decision
+    `full_restart=zookeeper` and the consent to downtime, and its `next_step` is
+    "if you agree to all of the above, [[again]] with [[set full_restart=zookeeper]]".
+    """
     if run.scope.is_restore or not _has_current_facts(run):
         return Needs()
     accepted: list[Decision] = []
@@ -55,7 +66,8 @@ def needs(run: Run, determine_steps: Callable[[Run], Result], refusal: str) -> N
         refusal = _refusal(assumed, determine_steps)
         if not refusal:
             return Needs(accepted, review.consents(assumed), lines)
-        # The command plans again by itself, so the state file is no obstacle, but what follows is unknown.
+        # `[[replan]]` means that the plan doesn't match the hosts. Unlike the playbook, commands with a review plan again
+        # by themselves, so the decisions so far are enough. The consents of the new plan are unknown.
         if run.scope.has_review and "replan" in advice.terms_in(refusal):
             return Needs(accepted, (), lines)
         if further := [line for line in refusal.splitlines() if line not in shown]:
@@ -85,6 +97,8 @@ def _assuming(run: Run, decisions: Sequence[Decision]) -> Run:
     # The next run starts without this run's progress, and without the results of its health checks.
     store = DraftStore(run.store, hidden=("failures", "done", "probes", "reports"))
     hosts = survey.surveyed_hosts(run).require()
+    # The next `mesosc apply` begins with a review, which is a dry run whose steps the operator approves. The playbook has no
+    # review. In the assumed run, `is_review` therefore equals `has_review`.
     scope = replace(run.scope, hosts=hosts, is_dry_run=run.scope.has_review)
     return Run(run.project, store, controller, run.holder, scope)
 
@@ -93,7 +107,7 @@ def _refusal(run: Run, determine_steps: Callable[[Run], Result]) -> str:
     try:
         survey.inspect_hosts(run, saves_state=False)
         determine_steps(run)
-        # The playbook has no review, so its survey doesn't predict the gate's verdict.
+        # `with_forecast` predicts the gate's verdict on the first step. In a review, `determine_steps` has already done that.
         return "\n".join((run.survey.require() if run.scope.is_review else with_forecast(run)).refusal)
     except RolloutError as error:
         return str(error)

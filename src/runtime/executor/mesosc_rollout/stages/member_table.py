@@ -2,7 +2,15 @@
 
 Specific advice only covers single faults, and a run can't determine how many faults there are. The table therefore
 follows every failure that leaves a member unhealthy or inconsistent, in case there is no advice or the advice doesn't
-help.
+help. If z2 and z3 are stopped, `describe` returns these lines, followed by `MANUAL`:
+
+    The members of zookeeper, as last seen:
+      host  voters    data          state
+      z1    z1,z2,z3  9ca1844abf31  not ready
+      z2    z1,z2,z3  9ca1844abf31  stopped
+      z3    z1,z2,z3  9ca1844abf31  stopped
+
+"voters" is the list in the member's own configuration. "data" is the ID that members with the same history share.
 """
 
 from __future__ import annotations
@@ -63,9 +71,10 @@ def _table(run: Run, group: Group) -> list[str]:
     is_outdated = run.scope.is_restore and run.may_have_changed.get()
     voters = {each.host: UNKNOWN if is_outdated else _voters(each) for each in members}
     rows = [Row(host, own, _data(order, host), _state(order.reports[host])) for host, own in voters.items()]
-    # A member that has yet to join isn't expected to run, and one that leaves may not have been probed.
+    # A member that has yet to join, and whose files are still "new" (not deployed), isn't expected to run.
     expected = [seen[each.host] for each in members if each.has_joined or each.files != "new"]
     alone = standalone_members({host: each for host, each in seen.items() if each}) if group.is_ensemble else []
+    # A member that leaves may have no report, and is ignored then.
     is_healthy = all(each.is_serving for each in expected if each) and not alone
     lists = {each.voters for each in rows} - {UNKNOWN, NOT_DEPLOYED}
     if is_healthy and len(lists) <= 1 and len(set(order.ids.values())) <= 1:
@@ -76,8 +85,10 @@ def _table(run: Run, group: Group) -> list[str]:
 def _hosts(run: Run, group: Group) -> list[str]:
     """The members in the cluster file, and the other hosts that still have the service, or may have it."""
     cluster = run.cluster
+    # `own` has this cluster's services on the hosts that answered. `silent` has the existing members that didn't answer.
     deployed = [host for host, service in cluster.ownership.own if service == group.service]
     silent = [host for host in map(run.plan.host, group.before) if host not in cluster.facts]
+    # The hosts that this run has already removed from the group are left out.
     stops = [index for index, step in enumerate(_steps(run)) if step.group == group.name and step.kind.shrinks]
     removed = {host for index in stops for host in run.done(index).names()}
     return list(dict.fromkeys([*group.members, *(host for host in (*deployed, *silent) if host not in removed)]))
@@ -85,11 +96,13 @@ def _hosts(run: Run, group: Group) -> list[str]:
 
 def _last_report(run: Run, host: str, service: str) -> Report | None:
     facts = run.cluster.facts_of(host)
+    # Every host that can be reached answers the release of its lock, which precedes this table. A dry run takes no lock.
     has_missed_release = not run.scope.is_dry_run and run.released.get(host) is None
     if facts.unreachable or has_missed_release:
         return Report("unreachable")
     steps = [index for index, step in enumerate(_steps(run)) if step.service == service]
     found = [
+        # The probe of a voter that isn't deployed yet, which shows any data that is left on its host.
         facts.unused_data.get(service),
         run.cluster.data_report(host, service),
         *(each.report for index in steps for each in run.probes(index).get() or () if each.host == host),
@@ -100,13 +113,15 @@ def _last_report(run: Run, host: str, service: str) -> Report | None:
 
 
 def _steps(run: Run) -> Sequence[Step]:
+    """There are no steps if the run failed before the survey had determined them."""
     return run.rollout.steps if run.survey.get() else ()
 
 
 def _voters(member: Member) -> str:
     """The member's voters, according to its host or this run.
 
-    After an interrupted change, both possible configurations are shown.
+    After an interrupted change, both the deployed configuration (`shown`) and the one that was being deployed (`pending`)
+    are possible: "z1,z2,z3 or z1,z2,z4".
     """
     records = [each for each in (member.shown, member.pending) if each]
     if not records:
@@ -115,6 +130,7 @@ def _voters(member: Member) -> str:
 
 
 def _voters_in(member: Member, record: Record) -> str:
+    # The Mesos masters have no list of their peers, only a `quorum` setting.
     if member.group.is_registrar:
         return f"quorum {quorum_in(record) or UNKNOWN}"
     names = {address: node for node, address in member.cluster.plan.nodes.items()}
@@ -126,6 +142,7 @@ def _data(order: DataOrder, host: str) -> str:
     report = order.reports[host]
     if report.is_corrupt:
         return "corrupt"
+    # "unused" means that the service has no data directory set.
     if report.data not in ("present", "unused"):
         return DATA.get(report.data, UNKNOWN)
     return (report.data_id or "no ID") + STANDINGS.get(order.standing(host), "")

@@ -1,4 +1,12 @@
-"""Releases the lock, whether or not the run has failed."""
+"""Releases the lock, whether or not the run has failed.
+
+The hosts of the play, which are the nodes within --limit, run `release` first. `release_calls` then covers the other hosts.
+The run has these tables, by host:
+
+    gathered   the facts of every host that the run has tried to lock. They say `unreachable` if the connection failed.
+    answered   whether the host replied to that request. It may hold the lock even if it became unreachable right afterward.
+    released   True if the release succeeded, False if it failed, and no entry without a reply
+"""
 
 from __future__ import annotations
 
@@ -14,7 +22,8 @@ from ..run.task import Call, Task
 def release(close: Callable[[Task], Sequence[str]], task: Task) -> None:
     """Releases the lock on one host.
 
-    `close` is the operation's last work under the lock, and returns the arguments for the release.
+    `close` is the operation's last work under the lock, and returns the arguments for the release. After a successful rollout,
+    they are the cluster's name and ID, and its hosts, for the host to store: `["prod 1f0c9a2e", "z1", "192.0.2.1", …]`.
     """
     run = task.run
     if run.scope.is_dry_run or not run.answered.get(task.host.name):
@@ -24,6 +33,7 @@ def release(close: Callable[[Task], Sequence[str]], task: Task) -> None:
         words = () if run.cluster.facts_of(task.host.name).unreachable else close(task)
     finally:
         _release_lock(task, words)
+    # A failure without a step, such as a refusal before the first one, isn't the result of a step's changes.
     has_failed_step = any(each.step is not None for each in run.failures.all().values())
     has_failed_restore = run.scope.is_restore and run.has_failed and run.may_have_changed.get()
     if run.scope.maintenance or run.interrupted.get() or has_failed_step or has_failed_restore:
@@ -33,7 +43,8 @@ def release(close: Callable[[Task], Sequence[str]], task: Task) -> None:
 def release_calls(run: Run) -> list[Call]:
     """The calls that release the hosts outside the play.
 
-    If any host may keep its lock, a few nodes also record that this run has ended.
+    If any host may keep its lock, a few nodes also record that this run has ended. After the removal of the server at 192.0.2.3,
+    the result is `Call("release", "192.0.2.3")`, followed by `Call("note_release", …)` for three nodes.
     """
     if run.scope.is_dry_run:
         return []
@@ -41,6 +52,7 @@ def release_calls(run: Run) -> list[Call]:
     calls = [Call("release", host) for host in facts if host not in in_play and run.answered.get(host)]
     released = run.released.all()
     may_be_locked = any(not released.get(host) for host in facts if host in in_play or facts[host].unreachable)
+    # The `calls` haven't run yet, and may fail too. If all succeed, `note_release` does nothing.
     witnesses = [host for host in run.plan.nodes if released.get(host)][:3] if may_be_locked or calls else []
     return [*calls, *(Call("note_release", host) for host in witnesses)]
 
@@ -56,6 +68,7 @@ def note_release(task: Task) -> None:
 def _release_lock(task: Task, words: Sequence[str]) -> None:
     """Releases the lock. An unreachable host is ignored, because a remaining lock is no reason to fail a finished run."""
     with suppress(UnreachableError):
+        # The command belongs to no service, hence the empty name. It also adds the run's outcome to the host's history.
         reply = task.host.call("", "release", *words, variables={"deployment": history.final_line(task.run)})
         task.run.released.put(reply.status == 0, task.host.name)
 
@@ -64,5 +77,6 @@ def _probe_for_summary(task: Task) -> None:
     """Probes the host's services again, because the last health check predates the failure, the rollback or the stop."""
     run, host = task.run, task.host
     services = [group.service for group in run.plan.groups if host.name in group.members]
+    # A host that didn't reply to the release is unreachable.
     if run.released.get(host.name) is not None:
         run.final_health.put({service: host.probe(service) for service in services}, host.name)

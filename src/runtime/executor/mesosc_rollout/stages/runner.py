@@ -1,4 +1,13 @@
-"""Runs the tasks of loop.py through a driver, and reports them as events."""
+"""Runs the tasks of loop.py through a driver, and reports them as events.
+
+A task runs on one `host`. It also gets `hosts`, which are all hosts of its phase in order, and `batch`, which are those that
+take a step together. A rolling restart probes z2 before it restarts z1 with this call:
+
+    runner.perform("probe", host="z2", hosts=("z1", "z3", "z2"), batch=("z1",), step=0)
+
+The playbook doesn't use this module. The commands that do run twice: first as a review, which is a dry run whose steps the
+operator approves, and then with that approval. Both runs have `has_review`, but only the first `is_review`.
+"""
 
 from __future__ import annotations
 
@@ -59,6 +68,7 @@ class Runner:
         self.driver, self.approval = driver, approval
         self.scope = replace(scope, has_review=True, is_dry_run=approval is None)
         self.limit = None if limit is None else frozenset(limit)
+        # loop.py sets `is_outdated` if the hosts have changed since the approved review. The run then changes nothing.
         self.is_outdated = self.has_begun = False
 
     @cached_property
@@ -118,6 +128,7 @@ class Runner:
             self.run().fail(host, error, None)
         except Exception:
             crash = RolloutError(f"{INTERNAL_ERROR}\n{traceback.format_exc(-4)}")
+            # Only a failure that names the rollback halts it. `tasks.perform` does that for a task's own RolloutError.
             self.run().fail(host, crash, ROLLBACK if step == ROLLBACK else None)
 
     def stops(self) -> bool:
@@ -165,6 +176,7 @@ class Runner:
         if self.is_outdated:
             summary = Account(failure_lines(run), warnings=warning_lines(run))
         outcome = self._outcome(run, has_failed=result.get("failed", True))
+        # An offer is a flag that a message advises, and that the command can turn into a question for the operator.
         # The warnings are left out, because their offers are unrelated to what has stopped the run.
         text = "\n".join([*summary.lines, summary.next_step])
         is_maintenance = bool(self.scope.maintenance)
@@ -174,6 +186,7 @@ class Runner:
             outcome=outcome,
             summary=summary.text,
             causes=failure_lines(run),
+            # The text output omits these lines of the summary, because they only repeat the review or the progress.
             repeated=list(summary.repeated),
             health=list(summary.health),
             next=summary.next_step or (_default_next_step(run) if outcome in ("refused", "failed") else ""),
@@ -185,6 +198,8 @@ class Runner:
             end["needs"] = Needs(condition=needs.condition, decisions=decisions, consents=list(needs.consents))
         if logged := run.logged_errors.get():
             end["logged"] = logged
+        # The advice on restoring is included whatever the outcome. `mesosc apply` keeps these lines, and prints them if a later
+        # run fails and can't read the hosts that have the backups.
         if self.scope.operation == "rollout" and (backups := backup_tasks.describe(run, is_refused=True)):
             end["backups"] = backups
         self.emit(end)
@@ -239,12 +254,14 @@ class Action:
     def end(self, host: str, result: Result, *, is_done: bool | None = None, outcome: str = "done") -> None:
         """Reports the end of the action. By default, it counts as done if its task has changed the host.
 
+        The task of a step reports a change whenever it succeeds, so any other result means that it failed or was skipped.
         `outcome` is the text for a task without a message.
         """
         lines, has_changed = result.get("msg", []), result.get("changed", False)
         if is_done is None:
             is_done = has_changed
         if not is_done:
+            # The first line of a failure is only the title "FAILED".
             causes = [result["cause"]] if "cause" in result else lines[1:]
             # A task without a message of its own was halted by the failure of another task.
             self.emit("failed", host, causes or failure_lines(self.runner.run())[:1] or ["skipped"])

@@ -1,4 +1,14 @@
-"""The report at the end of a run."""
+"""The report at the end of a run.
+
+After a rolling restart, `report` returns these lines as `msg`:
+
+    The rollout has finished in 12 s.
+    Restarted zookeeper on z1, z3 and z2.
+    zookeeper: 3 of 3 healthy; z3 is the leader
+
+The survey is the stage that determines the steps, and `run.survey` has its result. A review is the dry run whose steps the
+operator approves.
+"""
 
 from __future__ import annotations
 
@@ -32,8 +42,9 @@ class Account(NamedTuple):
     """A line for each service, if the services were probed after the release of the lock."""
     warnings: Sequence[str] = ()
     table: Sequence[str] = ()
-    """The general message of a failed run."""
+    """After a failure or a refusal: a table with the voters, the data and the state of each member."""
     needs: Needs = Needs()
+    """After a refusal: the flags and the consents with which the next run could begin."""
 
     @property
     def text(self) -> list[str]:
@@ -45,17 +56,23 @@ def report(determine_steps: Callable[[Run], Result], describe: Callable[[Run], A
     """Updates the state file, and reports the result.
 
     This is the only task that fails. Earlier tasks only record their failures, so that the lock is always released.
+    The operation supplies its own account (`describe`), and its survey (`determine_steps`), which is repeated after a refusal
+    to find out whether the advised flags would be enough.
     """
     run = task.run
+    # A step that copies a member's data to new members keeps that data on the controller.
     forget_copied_data(run)
     try:
+        # Without a result or a failure, the survey was skipped, as with Ansible's --start-at-task.
         if run.survey.get() is None and not run.has_failed:
             raise RolloutError(START_AT_THE_TOP)
+        # No real run follows a review that has nothing to approve, so that review updates the state file itself.
         if run.survey.get() is not None and (not run.scope.is_dry_run or review.is_final(run)):
             state_sync.save(run, prune=run.has_succeeded)
     except RolloutError as error:
         run.fail(task.host.name, error, None)
     next_step = next((each.next_step for each in run.failures.all().values() if each.next_step), "")
+    # Nothing has begun in these cases, so there is no progress to describe.
     if run.survey.get() is None or (run.has_failed and run.scope.is_review):
         backups = backup_tasks.describe(run) if run.scope.operation == "rollout" else ()
         summary = Account([*failure_lines(run), *backups])
@@ -73,6 +90,7 @@ def report(determine_steps: Callable[[Run], Result], describe: Callable[[Run], A
 def warning_lines(run: Run) -> list[str]:
     warnings = [
         *run.rollout.warnings,
+        # A refusal by preflight lists the blocking findings itself, so they are only warnings in a run that wasn't stopped.
         *Preflight(run, run.rollout).warnings(with_blockers=not run.has_failed and not run.rollout.refusal),
         *run.warnings.all().values(),
         *state_sync.write_error(run).all().values(),
@@ -90,6 +108,7 @@ def failure_lines(run: Run) -> list[str]:
     failures = sorted(run.failures.all().values(), key=lambda each: each.time)
     # Each message is shown once, because the hosts of a batch can fail for the same reason.
     lines = [line for message in dict.fromkeys(each.message for each in failures) for line in message.splitlines()]
+    # Preflight has failed again after an installation. The findings of all hosts are listed together here.
     if run.is_unready.get():
         lines += Preflight(run, run.rollout).refusal()
     logged = run.logged_errors.get()

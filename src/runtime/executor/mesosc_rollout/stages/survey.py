@@ -1,4 +1,8 @@
-"""Combines the facts of all hosts, and refuses hosts that no operation may change. Each operation then adds its steps."""
+"""Combines the facts of all hosts, and refuses hosts that no operation may change. Each operation then adds its steps.
+
+This stage is called the survey. A departed host has left the cluster file, but may still have its services. In messages,
+`[[again]]` and `[[rollout]]` are placeholders for commands, such as "run `mesosc apply` again".
+"""
 
 from __future__ import annotations
 
@@ -23,6 +27,10 @@ surveyed_hosts: RunTable[tuple[str, ...]] = RunTable("surveyed-hosts")
 
 
 def survey(determine_steps: Callable[[Run], Result], task: Task) -> Result:
+    """The task that runs once, after all hosts are gathered. `determine_steps` is the operation's own part.
+
+    A rollout's result has lines such as "To do: step 1 of 1: zookeeper: rolling restart of z[1..3], leader last".
+    """
     run = task.run
     surveyed_hosts(run).put(run.scope.hosts)
     try:
@@ -33,6 +41,7 @@ def survey(determine_steps: Callable[[Run], Result], task: Task) -> Result:
 
 
 def rollout_of(run: Run, steps: Sequence[Step], warnings: Sequence[str], bundles: Sequence[BundleChange]) -> Rollout:
+    """The survey's result. It adds the common warnings: about the tasks that a drain kills, and about an outdated checkout."""
     return Rollout(
         steps=tuple(steps),
         # Only nodes count, because Ansible also lists the departed hosts that the play has added, regardless of --limit.
@@ -43,6 +52,7 @@ def rollout_of(run: Run, steps: Sequence[Step], warnings: Sequence[str], bundles
 
 
 def departed_warnings(cluster: Cluster, departed: Sequence[str]) -> list[str]:
+    """A warning for the departed hosts that didn't answer: "192.0.2.3 left the cluster and can't be reached, so …"."""
     hosts = [host for host in departed if host not in cluster.facts]
     warning = (
         f"{listed(hosts)} left the cluster and can't be reached, so the services there may come back. "
@@ -52,25 +62,36 @@ def departed_warnings(cluster: Cluster, departed: Sequence[str]) -> list[str]:
 
 
 def inspect_hosts(run: Run, *, saves_state: bool) -> None:
+    """Completes `run.cluster` from the gathered facts, and raises RolloutError if the run must not continue.
+
+    `saves_state` is False if the survey is only repeated in memory, to find advice after a refusal.
+    """
     cluster = run.cluster
+    # The operator has skipped the first tasks, as with Ansible's --start-at-task.
     if not cluster.gathered.names():
         raise RolloutError(START_AT_THE_TOP)
     state = run.project.read_state()
     _check_variables(run)
+    # Stores which hosts and services are this cluster's, and their health.
     cluster.complete(find_ownership(run))
+    # The plan treats a voter that left, and is declared again, as if it had never left. Only a rollout runs the plan's steps.
     if run.scope.operation == "rollout":
         former_voters.require_removed(cluster, state)
         former_voters.mark_reinstalled(cluster, state)
+    # A member is late if it missed a restore, so that its data has to be replaced.
     mark_late_members(cluster)
     _require_usable_hosts(cluster)
+    # Determines whether the checkout lacks a colleague's deployment.
     history.inspect(run)
-    # These two checks precede every write of the state file, because a modified file would block the `git pull` that they advise.
+    # These refuse a cluster that has moved to other hosts (its successors), and a checkout that would revert a deployment.
+    # Both checks precede every write of the state file, because a modified file would block the `git pull` that they advise.
     moved_cluster.require_no_successor(run)
     history.require_current(run)
     if saves_state:
         state_sync.save_facts(run)
     if not run.scope.is_restore:
         require_finished_restores(cluster)
+    # A clone is a host whose disk is a copy of another node's, so that two servers have the same ID.
     if run.scope.operation == "rollout" and (cloned := clones(cluster.plan, cluster.facts)):
         raise RolloutError("\n".join(each.describe() for each in cloned))
 
@@ -90,8 +111,9 @@ def _require_usable_hosts(cluster: Cluster) -> None:
 
 
 def _check_variables(run: Run) -> None:
-    """Rejects misspelled values, which would silently have no effect.
+    """Rejects a variable if none of its names applies to this cluster, because it would silently have no effect.
 
+    For example, `restart=zookeper` is rejected, but `restart=zookeper,zookeeper` passes.
     Variables without the prefix may belong to another playbook.
     """
     plan = run.plan
@@ -107,6 +129,7 @@ def _check_variables(run: Run) -> None:
     for variable, names in known.items():
         given = run.options.names(variable) if run.controller.variable(f"mesosc_{variable}") is not None else ()
         if given and not any(name in names for name in given):
+            # `resync` accepts HOST and HOST:SERVICE. The message only lists the choices in the form that the operator has used.
             choices = listed(dict.fromkeys(name for name in names if (":" in name) == (":" in given[0]))) or "nothing"
             raise RolloutError(
                 f"[[variable {variable}]] is {', '.join(given)}, but in this cluster it applies to {choices}."

@@ -1,1 +1,25 @@
-"""The actions on hosts, and the health checks between them."""
+"""The actions on hosts, and the health checks between them.
+
+Suppose that a rollout upgrades the ZooKeeper servers z1, z2 and z3, and z2 is the leader:
+
+    prepare.py          compares files and secrets, and records any new nodes on the hosts
+    software_tasks.py   installs missing software that can't disturb a service
+    backup_tasks.py     takes a backup on each server
+    batch.py            probes z1, z2 and z3, and passes the reports to the gate, which permits the restart of z1
+    step_tasks.py       installs the new version on z1, and restarts it: "z1 is healthy after 3.6 s". z3 and z2 follow likewise.
+    checkpoint.py       checks that all three stay healthy
+    bundle_tasks.py     updates the node-level files
+
+If a step is rolled back, recovery.py checks the health afterward. Before Mesos agents are removed or replaced, drain.py ends
+their tasks, and relocation.py verifies that those run again elsewhere.
+
+    batch, turn   the hosts that take a step together, and their doing so. A turn is named after its first host.
+    probe         a check of one service's health and data, whose result is a `Report`
+    gate          the safety check before a host is disrupted. It issues a permit, which expires (decisions/gate.py).
+    call          a task that runs on a particular host, such as `Call("probe", "z2")`
+    bundle        node-level files that change without a restart, such as a firewall or the backup script
+    registrar     the group of the Mesos masters, or the master to query
+    roster        the leading master's lists of agents, frameworks and tasks
+
+In messages, `[[again]]` and the like are placeholders for the commands of `mesosc apply` or of Ansible (base/advice.py).
+"""

@@ -1,4 +1,10 @@
-"""Takes the backups that `backups.py` has ordered, and names them in the summary."""
+"""Takes the backups that `backups.py` has ordered, and names them in the summary.
+
+A backup is open until the change that it precedes is complete. Its host lists it for that long, so that a rerun can reuse it,
+and the summary can name it. Closing a backup only removes it from that list. For an upgrade, `describe` returns:
+
+    Backup of zookeeper from … UTC, before the upgrade: z1:/backup/….tar (also on z2 and z3)
+"""
 
 from __future__ import annotations
 
@@ -26,9 +32,10 @@ _taken: RunTable[Backup] = RunTable("backups")
 
 
 def back_up(task: Task) -> Result:
-    """The step `backup` on one host. It stops no service, so the gate isn't involved."""
+    """The step `backup` on one host. It stops no service, so it needs no safety check."""
     run, host = task.run, task.host
     service, began = run.step(task.step).service, run.controller.now()
+    # The whole group is about to be removed. The project no longer has a backup script for it, so the deployed one runs.
     if run.step(task.step).abandons:
         reply = host.run_locked(with_last_backup(run, Command(ANY_SERVICE, ("back_up", service)), [service], "removal"))
     else:
@@ -72,10 +79,12 @@ def with_backup(task: Task, command: Command) -> Command:
 def with_last_backup(run: Run, command: Command, services: Sequence[str], occasion: str) -> Command:
     """Adds the arguments for backing up removed services with their deployed scripts.
 
-    A run takes one backup for each `occasion`.
+    A run takes one backup for each `occasion`: "removal" before the stop, and WAS_HEALTHY or WAS_NOT_HEALTHY after it.
+    The occasion begins the backup's ID, and so becomes its `Backup.change`.
     """
     variables = {
         "backup_id": f"{occasion}.{round(min(run.began.all().values()))}",
+        # "manual" archives are never pruned. "-" replaces the digests by which a rerun recognizes the backup of a change.
         "backup_reason": "manual",
         "backup_origin": "-",
         "allows_stale": "yes",
@@ -101,6 +110,7 @@ def closable(run: Run, host: str) -> list[str]:
     backups = [*run.cluster.facts_of(host).backups, *(each for each in _taken(run).all().values() if each.host == host)]
     if not backups or schedule.pending_groups(run):
         return []
+    # The change isn't complete if an unreachable host has yet to take a risky step, such as an upgrade.
     if any(step.unreachable for step in run.rollout.steps if step.kind.starts and run.plan.group(step.group).risk):
         return []
     own = {group.service for group in run.plan.groups if host in group.members}
@@ -117,6 +127,7 @@ def describe(run: Run, *, is_refused: bool = False) -> list[str]:
         risk = RISKS.get(first.reason, "change")
         when = "after its stop" if first.change in (WAS_HEALTHY, WAS_NOT_HEALTHY) else f"from {time}, before the {risk}"
         lines.append(f"Backup of {first.service} {when}: {first.location}{also}")
+        # `mesosc restore` only restores ZooKeeper. A "manual" backup is from a removal, which leaves the data on the hosts.
         is_restorable = first.service != run.plan.masters.service and first.reason != "manual"
         if (run.has_failed or is_refused) and is_restorable and not _failed_while_taking(run, first):
             command = f"mesosc restore {shlex.quote(first.location)}"
@@ -127,9 +138,11 @@ def describe(run: Run, *, is_refused: bool = False) -> list[str]:
 def _failed_while_taking(run: Run, backup: Backup) -> bool:
     """Whether the run failed in the step that took this backup. If so, nothing has changed since the backup."""
     steps = [run.step(each.step) for each in run.failures.all().values() if each.step is not None]
+    # A backup is the only step of a service that doesn't disrupt it.
     return backup in _taken(run).all().values() and any(not step.kind.disrupts for step in steps)
 
 
 def _open(run: Run) -> list[Backup]:
+    """The open backups of earlier runs and of this one, oldest first."""
     earlier = [backup for facts in run.cluster.gathered.all().values() for backup in facts.backups]
     return sorted({*earlier, *_taken(run).all().values()}, key=lambda each: (each.time, each.service, each.host))

@@ -1,4 +1,20 @@
-"""Collects the facts for the gate: which hosts to probe before a batch takes a step, and what they reported."""
+"""Collects the facts for the gate: which hosts to probe before a batch takes a step, and what they reported.
+
+The gate is the safety check before a host is disrupted. A batch is the hosts that take a step together, and `Batch.turn` is
+its first host, which identifies it. Suppose that a rolling restart of z1, z2 and z3 has finished z1, and the batch is `("z3",)`:
+
+    calls()             probe z1, probe z2, and announce the step on z3
+    facts("z3", own)    Turn(hosts=("z3",), reports={"z1": …, "z2": …, "z3": own}, previous={"z1": …}, …), the gate's input
+    permit("z3", own)   Permit(status="working", data_id="9ca1844abf31", is_group_down=False, …)
+
+`own` is z3's probe of itself, just before it acts. "Registrar" means the Mesos masters, or the master to query. Steps have:
+
+    wait        when a host must be healthy again: before the next host ("each"), with its batch ("together"), or "later"
+    needs_of    the members of which `needs_count` must be healthy
+    settles     whether a leader can be elected before this step, which isn't so after a step with downtime
+    source      the member whose data the step copies to its other hosts
+    abandons    set if no member has the data after the step
+"""
 
 from __future__ import annotations
 
@@ -39,7 +55,8 @@ class Batch:
     def previous(self) -> dict[str, Report | None]:
         """The hosts that have taken the step earlier, and that the gate probes.
 
-        Registered agents are skipped, because the masters check them.
+        The gate refuses to continue if one of them is unhealthy. There are none if they needn't be healthy yet, or if the step
+        is a rollback, which has to reach the remaining hosts. Registered agents are skipped, because the masters check them.
         """
         step = self.step
         if not step.kind.starts or step.wait != "each" or step.kind.undoes:
@@ -73,6 +90,7 @@ class Batch:
             calls += [Call("record_intent", host) for host in witnesses if host in left_out]
         installs = self.step.installs_on(self.turn) and self.run.options.install_command(self.step.service)
         replaces = any(software.replacements(self.run, self.step, host) for host in self.hosts)
+        # Installing can take long, so it precedes the gate's final probes. Batched hosts (agents) install in parallel, in `act`.
         if (installs or replaces) and not self.group.is_batched:
             calls += [*self._probes(with_batch=True), *(Call("install", host) for host in self.hosts)]
         if resynced := [host for host in self.hosts if host in self.step.resync]:
@@ -95,10 +113,14 @@ class Batch:
         return {host: turn.report(host).identity for host in self.hosts}
 
     def probe(self, host: Host) -> Report:
+        """Probes one host. `rejoin` also checks that it could connect to its peers after a restart.
+
+        `retained` checks a leaving member with the facts that its host has stored, because the project has no script for it.
+        """
         is_own_turn = host.name in self.hosts
         rejoin = is_own_turn and self.step.connects_to_peers
         is_leaving = is_own_turn and self.step.kind.shrinks
-        # If no master stays, the first new one gets the ID of the data from those that leave later.
+        # If all masters are replaced, only the leaving ones have the ID of the data, which the first new master needs.
         is_source = self.step.joins and host.name not in self.group.members and self.joining >= set(self.group.voters)
         # The step that removes leftovers has no service. A probe of any leftover service shows whether the host is still locked.
         service = self.step.service or self.step.leftovers[host.name][0]
@@ -118,6 +140,8 @@ class Batch:
     def permit(self, host: str, own: Report | None) -> gate.Permit:
         turn = self.facts(host, own)
         permit = gate.permit(turn, host)
+        # Stopping ZooKeeper's leader causes an election, which `interrupts` the services that depend on it. The next health check
+        # then verifies that Chronos has registered again. `mesosc start` (`resumes`) stops nothing.
         stops_leader = turn.may_lead(host) and not self.step.kind.resumes
         if stops_leader and self.group.is_ensemble and self.group.interrupts:
             reelection.unverified_election(self.run).put(turn.now)
@@ -187,13 +211,14 @@ class Batch:
         hosts = sorted(self.others(), key=self._was_healthy)
         if not group.voters or run.probes(self.index).get():
             return [Call("probe", host) for host in [*hosts, *(self.hosts if with_batch else ())]]
-        # The gate compares each probe with the previous one. In a step's first turn, the first healthy host is probed
-        # again at the end, so that every host has a previous probe.
-        is_first = with_batch or (self._was_healthy(self.turn) and bool(hosts))
-        hosts = sorted([*(self.hosts if is_first else ()), *hosts], key=self._was_healthy)
+        # Each probe commits a transaction, so a member that doesn't show the previous probe's transaction has different data.
+        # In a step's first turn, the first healthy host is probed again at the end, so that every host has a previous probe.
+        includes_batch = with_batch or (self._was_healthy(self.turn) and bool(hosts))
+        hosts = sorted([*(self.hosts if includes_batch else ()), *hosts], key=self._was_healthy)
         healthy = [host for host in hosts if self._was_healthy(host) and host not in self.joining]
-        closes = len(healthy) > 1 and (with_batch or healthy[0] != self.turn)
-        return [Call("probe", host) for host in [*hosts, *(healthy[:1] if closes else ())]]
+        # Without `with_batch`, the batch's host probes itself before it acts, so it needs no second probe here.
+        repeats_first = len(healthy) > 1 and (with_batch or healthy[0] != self.turn)
+        return [Call("probe", host) for host in [*hosts, *(healthy[:1] if repeats_first else ())]]
 
     def _was_healthy(self, host: str) -> bool:
         return host in self.previous or self.run.cluster.report(host, self.step.service).is_serving is True
@@ -214,6 +239,10 @@ class Batch:
         return [host for index in stops for host in self.run.remaining(index)]
 
     def _lost_leavers(self) -> list[str]:
+        """The nodes that this or a later step of the plan removes, but whose hosts are down or were wiped.
+
+        Only the steps from the plan have a `number`.
+        """
         planned = [each for each in self.run.rollout.steps[self.index :] if each.number]
         stops = [each for each in planned if each.group == self.group.name and each.kind.shrinks]
         return [node for each in stops for node in each.nodes if self.run.plan.host(node) not in each.hosts]
@@ -226,21 +255,25 @@ class Batch:
         cluster, step, owner = self.run.cluster, self.step, self.run.cluster.ownership.owner
         silent = [host for host, each in reports.items() if not each.is_reached and host not in self.joining]
         earlier = {host: cluster.facts_of(host).reports.get(step.service, reports[host]) for host in silent}
+        # If the whole group starts empty, its new ID depends on the addresses of its first voters.
         founders = (
             sorted(map(self.run.plan.address, self.group.voters)) if step.joins and step.wait == "together" else []
         )
         return DataOrder(owner, self.group, earlier).current_id or first_data_id(owner, step.group, founders)
 
     def _present(self, reports: dict[str, Report]) -> Membership:
+        """Who votes at this moment: the members that have joined, and those that have yet to leave."""
         if not self.group.voters:
             return Membership()
         hosts = [*(host for host in self.group.members if host not in self.joining), *self._leaving]
         members = self.run.cluster.members(self.group, hosts)
         waiting = [each.host for each in members if reports.get(each.host, each.report).status == "starting"]
+        # A configuration that was being deployed, without an earlier one, means that the member's first start was interrupted.
         waiting += [each.host for each in members if each.pending and not each.recorded]
         return Membership.of({each.host: each.record for each in members}, waiting, self.run.plan.node)
 
     def _in_place(self, reports: dict[str, Report]) -> dict[str, list[Record]]:
+        """The configurations that each probed member may be running with. Empty unless a change of one was interrupted."""
         members = self.run.cluster.members(self.group, reports if self.group.voters else ())
         is_interrupted = any(each.pending for each in members)
         return {each.host: records for each in members if is_interrupted and (records := each.in_place)}
@@ -272,6 +305,7 @@ class Batch:
 
 
 def copy_calls(run: Run) -> list[Call]:
+    """Copies the list of the tasks that have to return after a drain to each master's host, where a later run finds it."""
     return [Call("copy_displaced", host) for host in run.plan.masters.members if host in run.cluster.reached]
 
 

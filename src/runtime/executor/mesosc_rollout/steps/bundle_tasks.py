@@ -1,4 +1,13 @@
-"""Delivers and removes bundles of node-level files. No service is stopped, so the gate isn't involved."""
+"""Delivers and removes bundles of node-level files. No service is stopped, so no safety check precedes these changes.
+
+A bundle is a set of files such as a firewall or the backup script. `is_early` selects the changes that precede the services'
+steps, all of which concern firewalls. If z4 replaces z3, `due_on(run, "z1", …)` returns:
+
+    is_early=True    the "update" of z1's firewall, with temporary `rules` that admit both z3 and z4
+    is_early=False   its "close", which drops those rules
+
+`[[Again]]` is a placeholder for the advice to repeat the command.
+"""
 
 from __future__ import annotations
 
@@ -50,6 +59,7 @@ def _apply(task: Task, change: BundleChange) -> Sequence[str]:
         name = "remove_bundle" if change.action == "remove" else "close_ports"
         reply = host.call(change.bundle, name, change.bundle, wait=HOOK_SECONDS)
     elif change.rules:
+        # This loads the temporary rules. With an owner (the cluster's name and ID), it also delivers the firewall's new files.
         words = ("open_ports", change.bundle, owner if change.kind.delivers else "")
         command = Command(host.script(change.bundle), words, {}, COMMAND_SECONDS + HOOK_SECONDS)
         reply = host.run_locked(replace(command, input=change.rules.encode()))
@@ -74,6 +84,7 @@ def _require_healthy(task: Task, change: BundleChange) -> None:
     for group in groups:
         service = group.service
         report = host.probe(service, 2 * SILENCE_SECONDS)
+        # Another process has the service's port, or a member of an ensemble runs standalone. The firewall didn't cause that.
         if report.intruder or (report.status == "sole" and len(group.voters) > 1):
             raise RolloutError(f"{service} on {host.name} has been replaced since the last health check. [[Again]].")
         if not report.is_serving:
@@ -92,10 +103,13 @@ def _is_due(run: Run, change: BundleChange) -> bool:
     all steps if they have no service.
     """
     if change.is_early:
+        # The steps need the open ports, so the change is also due if --tags selects only a service that has steps.
         services = {step.service for step in run.rollout.steps if step.hosts}
         return run.is_tagged(run.rollout, change.name, change.service) or not services.isdisjoint(run.scope.tags)
+    # No ports close while some host has yet to open its own.
     if change.action == "close" and run.unopened_hosts:
         return False
+    # A bundle without a service, such as a firewall, waits until the operator has confirmed the changes to clients.
     if not change.service and clients.awaited(run):
         return False
     for index, step in enumerate(run.rollout.steps):

@@ -1,4 +1,14 @@
-"""The health check after each step. A step is complete when the cluster is healthy, not when a process responds."""
+"""The health check after each step. A step is complete when the cluster is healthy, not when a process responds.
+
+After step 0 has restarted z1, z2 and z3, `Checkpoint(run, 1)` has a required `Check` for each of them:
+
+    hosts()    ["z1", "z2", "z3"], the play: these hosts run `check` in parallel, which waits and probes
+    calls()    [Call("evaluate", "z1")], which fails if a server is unhealthy, or has exited since its restart (a relapse)
+
+With Mesos, a `Watch` also waits until the roster (the leading master's list of agents and frameworks) meets a `Goal`.
+A group of agents has `registers`, and a framework has `registers_as`, its name in the roster. The gate is the safety check before
+a host is disrupted. `[[again]]` and the like are placeholders for commands.
+"""
 
 from __future__ import annotations
 
@@ -35,8 +45,11 @@ RECOVERY_SECONDS = 90
 class Check:
     service: str
     patience: float = 0
+    """How many seconds the probe waits for the service to become healthy."""
     stable: int = 0
+    """How many seconds after the last change the probe begins, so that it detects an early crash."""
     is_required: bool = False
+    """Whether an unhealthy service fails the checkpoint. Other checks only refresh the reports."""
     after_change: Report | None = None
     """The service's report at the end of its own turn, if the step has restarted it."""
     may_forward: bool = False
@@ -80,6 +93,7 @@ class Checkpoint:
     def watch(self) -> Watch | None:
         """The wait for the leading master; None if the masters needn't be queried."""
         run = self.run
+        # If too many masters have lost their logs, none can lead, so waiting is futile.
         if self._is_skipped or not watchers(run) or _lost_logs(run):
             return None
         patience = run.options.timeout if self.finished is None else self._patience()
@@ -92,6 +106,7 @@ class Checkpoint:
         if is_current or not (goal.requires_leader or is_baseline):
             return None
         changed = {key: check.after_change for key, check in self.checks.items() if check.after_change}
+        # If the goal requires the leader to stay for a while, the restarted services are watched for exits in the meantime.
         return Watch(run, self.index, goal, changed if goal.stable else {})
 
     @cached_property
@@ -103,6 +118,7 @@ class Checkpoint:
 
         Masters come first, because the others wait for them.
         """
+        # After a successful step, one host is needed even without checks, because `calls` has the remaining work.
         if not self.checks and not self.watch and (self.finished is None or self.run.has_failed):
             return []
         selected, checked = self.run.rollout.selected, {host for host, _ in self.checks}
@@ -143,7 +159,8 @@ class Checkpoint:
     def _is_skipped(self) -> bool:
         """Whether the checkpoint is skipped.
 
-        A review without steps is the last run, so it runs the final health check itself.
+        It is skipped unless the steps were determined and nothing has failed (`has_succeeded`), and in a dry run. The exception
+        is a review of `mesosc apply` that has no steps to approve: no real run follows, so it runs the final health check itself.
         """
         return not self.run.has_succeeded or (self.run.scope.is_dry_run and not review.is_final(self.run))
 
@@ -209,10 +226,13 @@ class Checkpoint:
 
         An earlier step can disturb its group. For example, a restart of ZooKeeper makes the masters elect a new leader.
         """
+        # The previous step has left the group down, so no leader can be elected. This is unrelated to `Check.settles`.
         if not step.settles:
             return 0
         if self.last_change is None or not step.needs_count or host not in step.needs_of:
             return SETTLE_SECONDS
+        # The step requires `needs_count` healthy members among `needs_of`. The long wait is for a member that was healthy, or for
+        # any member if the group has none to spare.
         healthy = self.run.cluster.serving(step.service, step.needs_of)
         return RECOVERY_SECONDS if host in healthy or len(healthy) <= step.needs_count else SETTLE_SECONDS
 
@@ -222,6 +242,7 @@ class Checkpoint:
         patience, found, current = self._patience(), {}, {}
         for group in schedule.finished_groups(run):
             reports = {host: run.cluster.probed(host, group.service) for host in group.members if host in selected}
+            # A service that `mesosc stop` has taken out of service may stay down.
             reports = {host: each for host, each in reports.items() if not (each and each.stop)}
             probed = [each for each in reports.values() if each]
             data_ids = {each.data_id for each in probed if each.data_id and group.voters}
@@ -267,6 +288,7 @@ def _assignments(run: Run, index: int) -> _Assignments:
 
 
 def check(task: Task) -> None:
+    """Waits, probes the services of one host, and stores the reports for `evaluate`."""
     assigned, host = _assignments(task.run, task.step), task.host
     own = assigned.checks.get(host.name, [])
     has_failed = False
@@ -279,6 +301,7 @@ def check(task: Task) -> None:
     task.run.controller.sleep(max(0, stable_until - task.run.controller.now()))
     reports = {}
     for each in own:
+        # With `proves`, a standby also has to reach its leader.
         proves = each.is_required and not each.may_forward
         reports[each.service] = host.probe(each.service, 0 if has_failed else each.patience, proves=proves)
     for each in [each for each in own if each.settles and reports[each.service].is_serving]:
@@ -286,19 +309,24 @@ def check(task: Task) -> None:
         reports[each.service] = host.probe(each.service, proves=True)
     Checkpoint(task.run, task.step).results.put(reports, host.name)
     for each in own:
+        # The summary shows the errors that a failed service has logged.
         if each.after_change and is_known_relapse(host.name, each.after_change, reports[each.service]):
             host.note_errors(each.service)
 
 
 def evaluate(task: Task) -> Result:
+    """Judges the reports of all hosts. Raises RolloutError, with the hosts to roll back, or else updates the state file."""
     run, checkpoint = task.run, Checkpoint(task.run, task.step)
     results, checks = checkpoint.results.all(), checkpoint.checks
     # A host has no result if Ansible itself has failed its task.
     reports = {(host, service): results.get(host, {}).get(service, Report("unreachable")) for host, service in checks}
     # The watch must be read before the reports are updated, because its goal depends on the health before the step.
     watch = checkpoint.watch
+    # Only the roster shows which instance of a framework leads.
     run.cluster.note_reports(with_framework_leaders(run, {**run.cluster.reports, **reports}))
+    # If the step has copied a member's data to new members, the controller no longer needs its copy.
     forget_copied_data(run)
+    # These masters have exited because of a known race in Mesos. They must be healthy now, but their exit doesn't count.
     stalled = sorted(stalled_masters(run, task.step).names())
     for master in stalled:
         key = (master, run.plan.masters.service)
@@ -334,6 +362,7 @@ def _findings(watch: Watch, reports: Mapping[tuple[str, str], Report]) -> tuple[
     verdict, dead = watch.verdict, {host for (host, _), report in reports.items() if not report.is_reached}
     if not verdict.problems or not verdict.is_known:
         return verdict.problems, []
+    # In both cases, the missing services may have failed regardless of the step, so no host is rolled back.
     if verdict.shortfall == "doubtful":
         doubt = "The missing services didn't answer their health checks before the step"
     elif verdict.shortfall == "agents" and dead.issuperset(watch.goal.agents.values()):
@@ -412,7 +441,8 @@ def _require_own_data(run: Run) -> None:
         reports = run.cluster.data_order(group).reports
         in_service = {host: each for host, each in reports.items() if each.data_id and not each.stop}
         order = DataOrder(run.cluster.ownership.owner, group, in_service)
-        # A server that has caught up with a restore is tolerated, because the next rollout resyncs it.
+        # A server that missed a restore has "caught up" if it has since received the restored data from the leader. It is
+        # tolerated, because the next rollout resyncs it.
         wrong = [host for host in order.replaceable if host not in order.caught_up]
         if hosts := [host for host in wrong if host in run.rollout.selected]:
             whose = "the data from before the last restore" if order.restore_epoch else "another cluster's data"

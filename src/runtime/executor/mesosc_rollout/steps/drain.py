@@ -1,6 +1,10 @@
 """Drains agents through the masters' API, before their hosts retire them (host/rollout/retire.sh).
 
 The masters keep a drain in their registry, and a repeated request does no harm, so an interrupted drain resumes.
+
+A drain kills an agent's tasks. For a batch with the agent a1, `drain` requests that from the leading master, waits until the
+master reports it as finished, and returns "Drained a1." The roster is that master's list of agents, by their IDs (identities).
+`[[Again]]` and the like are placeholders for commands and flags.
 """
 
 from __future__ import annotations
@@ -36,11 +40,14 @@ def drain(task: Task) -> Result:
     """Runs on a master, for all agents of the batch."""
     run, batch = task.run, Batch(task.run, task.step)
     roster = list_agents(task, task.step, "No agent was drained.")
+    # The input of the gate, which is the safety check before a disruption. Here, one verdict covers all agents of the batch.
     turn = replace(batch.facts(batch.turn), hosts=batch.hosts)
     # Agents that can't be drained through the API get SIGUSR1 from their hosts instead.
     ids = {host: each for host, each in batch.identities().items() if _has_api(roster, each)}
     if not ids:
         return {}
+    # The gate raises RolloutError if, for example, an agent is unreachable or the lock was lost. Its permit expires by the clock
+    # of the host that runs the command, which is this master, so the gate needs the master's report too.
     own = task.host.probe(run.plan.masters.service)
     permit = gate.permit(replace(turn, reports={task.host.name: own, **turn.reports}), task.host.name)
     accepted = _request(task, permit, ids)
@@ -51,6 +58,11 @@ def drain(task: Task) -> Result:
 
 
 def _has_api(roster: Roster, identity: str) -> bool:
+    """Whether the masters can drain this agent.
+
+    That requires Mesos 1.9, and an ID that can be put into the request as it is. The ID is empty if the probe has found none.
+    A `recovering` agent is in the registry, which stores the drain, but hasn't registered with the new leader yet.
+    """
     if re.fullmatch(r"[\w.-]+", identity) is None:
         return False
     return identity in roster.recovering or (identity in roster.agents and roster.agents[identity].can_be_drained)
@@ -61,6 +73,7 @@ def _request(task: Task, permit: gate.Permit, ids: Mapping[str, str]) -> dict[st
     service = task.run.step(task.step).service
     command = Command(task.host.script(task.run.plan.masters.service), ("drain", *ids.values()), seconds=120)
     lines = task.host.checked(task.host.disrupt(permit, command), "The request for a drain failed")
+    # An absence is the reason why no leader could be asked. The lines then have no HTTP status for the agent.
     absence, accepted = parse_absence(lines), {}
     for host, identity in ids.items():
         status, _, body = " ".join(words_after(f"drain {identity}", lines)).partition(" ")
@@ -92,6 +105,7 @@ def _await_drained(task: Task, ids: Mapping[str, str]) -> list[str]:
     run, timeout = task.run, task.run.options.count("drain_timeout")
     remaining, shown, last_busy = "", 0.0, 0.0
     for elapsed in run.polls(timeout):
+        # The page "frameworks" also has the number of tasks on each agent.
         roster = list_agents(task, task.step, "The drain continues. [[Again]].", "frameworks")
         draining = {host: each for host, each in ids.items() if _is_draining(roster, each)}
         remaining = ", ".join(_describe(host, roster, each) for host, each in draining.items())

@@ -1,4 +1,9 @@
-"""Compares the new files with those on a host, and records there that a rollout begins. No service is touched yet."""
+"""Compares the new files with those on a host, and records there that a rollout begins. No service is touched yet.
+
+A bundle is a set of node-level files, such as a firewall, and its name has the prefix `BUNDLE`. The `owner` is the cluster's name
+and ID. Under that owner, each host lists the cluster's addresses: `hosts` as of the last complete rollout, and `intended` for a
+rollout that has begun.
+"""
 
 from __future__ import annotations
 
@@ -18,12 +23,18 @@ from ..run.task import Difference, Result, Task
 
 def hosts(run: Run) -> list[str]:
     """The hosts with something to prepare, of which there are usually none."""
+    # `has_succeeded` only means that the steps are determined, and that nothing has failed so far.
     if not run.has_succeeded:
         return []
     return [host for host in run.rollout.selected if host in run.cluster.reached and _has_work(run, host)]
 
 
 def prepare(task: Task) -> Result:
+    """Refuses files that clash with another cluster's, and secrets that differ from the host's.
+
+    It also records the new nodes, and pulls images. With --check or --diff, the result has the old and the new lines of each
+    changing service and bundle.
+    """
     run, host = task.run, task.host
     services = _changing(run, host.name)
     for service in services if _shares_host(run, host.name) else ():
@@ -35,10 +46,11 @@ def prepare(task: Task) -> Result:
         _compare_secrets(task, service)
     record_intent(task)
     for service in _containers(run, host.name):
-        # The image is pulled in advance, because a pull during the host's turn could outlast its permit. A failure is
-        # ignored here: the turn reports it, after any install command has run.
+        # The image is pulled in advance, because the safety check only permits a restart for a short time, which a pull could
+        # outlast. A failure is ignored here: the step reports it, after any install command has run.
         host.call(service, "pull_image", wait=INSTALL_SECONDS)
     removed = _removed_bundles(run, host.name)
+    # The comparison needs tar. If the run is going to install that package, the host doesn't have it yet.
     lacks_tar = {"package": "tar"} in software.of(software.additions(run, run.rollout, host.name))
     if not (services or removed) or not run.scope.shows_diff or lacks_tar:
         return {}
@@ -49,12 +61,15 @@ def prepare(task: Task) -> Result:
 
 
 def record_intent(task: Task) -> None:
+    """Stores the `intended` nodes on one host, with a command such as `intend "prod 1f0c9a2e" z1 192.0.2.1 z2 192.0.2.2`."""
     run, host = task.run, task.host
     if _records_intent(run, host.name):
         # An earlier run may have started a node that is unreachable now.
         earlier = run.cluster.facts_of(host.name).intended.get(run.cluster.ownership.owner, frozenset())
+        # Each node is a pair of its name and its address.
         nodes = [node for node in run.plan.nodes.items() if node[0] in run.cluster.reached or node[1] in earlier]
-        # No record of an imported cluster lists the hosts that it leaves, but a restore needs their data.
+        # Hosts that have left the cluster file are listed too, because a restore may need their data, and an imported cluster
+        # has no other record of them. They are no longer nodes, so their address serves as their name.
         nodes += [(address, address) for address in run.cluster.ownership.departed if address in run.cluster.reached]
         words = [run.cluster.ownership.owner, *(word for node in nodes for word in node)]
         host.checked(host.call("", "intend", *words), "Recording the rollout failed")

@@ -1,4 +1,9 @@
-"""The health check after a rollback. As after a step, the services must stay healthy, and the leading master must list them."""
+"""The health check after a rollback. As after a step, the services must stay healthy, and the leading master must list them.
+
+If a restart has failed, and z1, z2 and z3 were rolled back, `hosts` returns these three, and each runs `check`. `calls` then adds
+the other healthy members, and a Mesos master that runs `watch`. The roster is the leading master's list of agents and frameworks,
+and a `Goal` is what the roster has to show. `registrar_for` returns a master to query only if the step concerns agents.
+"""
 
 from __future__ import annotations
 
@@ -19,6 +24,7 @@ UNHEALTHY = "The cluster is not healthy after the rollback."
 
 
 def hosts(run: Run) -> list[str]:
+    """The hosts that were healthy before the failed step, and have been rolled back."""
     return sorted(run.rolled_back.names())
 
 
@@ -28,6 +34,7 @@ def calls(run: Run) -> list[Call]:
     excluded = {*hosts(run), *schedule.joining_hosts(run, group.name)}
     others = [host for host in run.cluster.serving(group.service, group.voters) if host not in excluded]
     # Masters that were rolled back come first, because the latest reports may be from the failure, when no master was healthy.
+    # `is_registrar` means that the group is the masters. `watchers` are the masters that may answer.
     restored = hosts(run) if group.is_registrar else []
     healthy = run.cluster.serving(run.plan.masters.service, watchers(run))
     masters = sorted(watchers(run), key=lambda host: (host not in restored, host not in healthy))
@@ -35,6 +42,7 @@ def calls(run: Run) -> list[Call]:
 
 
 def check(task: Task) -> None:
+    """Fails unless the service is healthy. On a host that was rolled back, it must also keep running for `stable_seconds`."""
     run, host = task.run, task.host
     group = run.plan.group(run.step(_failed_step(run)).group)
     first = report = host.probe(group.service, ELECTION_SECONDS)
@@ -46,16 +54,22 @@ def check(task: Task) -> None:
 
 
 def watch(task: Task) -> None:
+    """Runs on a master, and polls the roster for up to `goal.patience` seconds until it meets the goal.
+
+    Agents that had already failed before the step are dropped from the goal.
+    """
     run, goal = task.run, _goal(task.run)
     problems: list[str] = []
     for _ in run.polls(goal.patience) if goal.requires_leader else ():
         roster = task.host.roster("agents", "frameworks")
         if isinstance(roster, NoRoster):
             problems = [roster.message]
+            # The master is unreachable or rejects the credentials, so asking again is futile.
             if roster.is_lasting:
                 break
         else:
             goal = without_failed_agents(task, goal, roster)
+            # If the goal is met, `stays` waits a little, and returns any problems that have appeared since.
             problems = goal.problems(_without_stale_agents(run, roster)) or stays(task, goal, roster)
         if not problems:
             break
@@ -67,11 +81,14 @@ def _goal(run: Run) -> Goal:
     index = _failed_step(run)
     step = run.step(index)
     if not registration.registrar_for(run, step):
-        # Without a leader before the step, the previous files can't be expected to yield one.
+        # The goal is the same as after the step, without the additional requirements at the end of a run (`is_last`).
+        # `run.roster` is only set if a master led before the step. Otherwise, the previous files can't be expected to yield
+        # a leader, and `Goal(None)` requires nothing.
         return goal_after(run, index, run.options.timeout, is_last=False) if run.roster.get() else Goal(None)
     # An agent must register with its previous ID, because it only keeps its tasks under that ID.
     reports = {host: run.cluster.report(host, step.service) for host in hosts(run)}
     agents = {report.identity: host for host, report in reports.items() if report.identity}
+    # This goal needs no earlier roster. Its patience is the time that the agents have to register.
     return Goal(None, registration.allowance(run, step), requires_leader=bool(agents), agents=agents)
 
 
@@ -84,4 +101,5 @@ def _without_stale_agents(run: Run, roster: Roster) -> Roster:
 
 
 def _failed_step(run: Run) -> int:
+    """The index of the step that was rolled back. Each host's entry has the same index, because no step follows a failure."""
     return min(run.rolled_back.all().values())

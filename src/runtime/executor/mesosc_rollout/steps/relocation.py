@@ -1,6 +1,20 @@
 """Verifies that the frameworks replace drained tasks. Draining faster than that would take all instances of an app down.
 
 Marathon is asked first (mesos/app_health.py). The masters then confirm its answer, and are the only source for other frameworks.
+
+Suppose that the app `web` has two tasks, one of them on a1, and a step drains a1 and then a2:
+
+    before a1        `await_relocation` records App("marathon", "web", count=2, killed={"a1": 1}, …) on the masters' hosts
+    before a2        `await_relocation` waits until `web` has two healthy tasks again, and records what a2's drain will kill
+    after the step   `check_relocation` waits for those tasks
+
+These run on a master (the "registrar"), and read its lists of agents and tasks (the roster). Just before, `await_apps` or
+`check_apps` asks Marathon on its own host. The `check_*` tasks belong to the health check, whose `task.step` is the next step.
+
+    due       the recorded apps that have to be healthy now
+    proven    the tasks that have run long enough to count as replacements
+    resumed   the hosts that are still to be drained. An interrupted run may have killed tasks there, which aren't required
+              yet, because a task may be pinned to its host.
 """
 
 from __future__ import annotations
@@ -36,6 +50,7 @@ _has_canary: RunTable[bool] = RunTable("relocated")
 
 
 def calls_after_step(run: Run, index: int) -> list[Call]:
+    """The checks after a step that drains agents. `copy_calls` then copies the record to all masters' hosts."""
     registrar = registrar_for(run, run.step(index)) if run.step(index).drains else ""
     if not registrar:
         return []
@@ -56,6 +71,8 @@ def await_relocation(task: Task) -> None:
         return
     ids, roster = batch.identities(), _roster(task, task.step, answers)
     affected = [each for identity in ids.values() for each in roster.tasks_on(identity) if each.is_up]
+    # An app `is_warning` if a run has ended without its lost tasks. It is only due if this drain affects it too, and it is
+    # dropped from the record after RESUME_SECONDS, which is six days.
     apps = [
         each for each in displaced.recorded(run) if not each.is_warning or roster.clock - each.since < RESUME_SECONDS
     ]
@@ -85,11 +102,13 @@ def _has_agents(run: Run) -> bool:
 def _with_affected_apps(
     task: Task, answers: Answers, known: Sequence[App], ids: Mapping[str, str], roster: Roster
 ) -> list[App]:
+    """Adds the apps that have tasks on the agents `ids` to the `known` ones, and warns of the work that the drain interrupts."""
     run, apps = task.run, {(each.framework, each.name): each for each in known}
     earlier = {each for identity in ids.values() for each in roster.tasks_on(identity)}
+    # The names of the tasks that have failed in the last five minutes.
     failing = {each.name for each in roster.tasks if each.state == "TASK_FAILED" and roster.clock - each.updated < 300}
     # Some tasks have to be observed for a while first: an app may already be in a crash loop, and a task that ends
-    # between two requests to the master looks like a hidden one.
+    # between two requests to the master looks like a hidden one. Hidden tasks, as with `acls`, have no framework.
     if any(not each.framework or each.name in failing for each in earlier):
         run.controller.sleep(_stable_seconds(run, task.step))
         roster = _roster(task, task.step, answers)
@@ -107,6 +126,7 @@ def _with_affected_apps(
         killed = {host: count for host, tasks in affected.items() if (count := len(app.select(tasks)))}
         count = max(app.count, new.count)
         apps[app.framework, app.name] = replace(app, count=count, killed={**killed, **app.killed}, is_warning=False)
+    # The app without a framework and a name stands for all hidden tasks.
     if ("", "") in apps:
         run.warnings.put(HIDDEN, "hidden tasks")
     return list(apps.values())
@@ -119,6 +139,7 @@ def _verify(
     run = task.run
     missing = _await_replacements(task, index, answers, due, resumed) if due else []
     lost = [each.app for each in missing]
+    # An app that has passed stays in the record if it lost tasks on a `resumed` host, because those weren't required yet.
     kept = [app for app in apps if app not in due or (app not in lost and not set(resumed).isdisjoint(app.killed))]
     if not missing:
         return kept
@@ -170,6 +191,7 @@ def _shortfall(wait: Wait, app: App, answer: Answer | NoApps, roster: Roster) ->
     # Marathon's tasks are meant to keep running, so any exit is a crash.
     is_marathon = jobs.is_instance(wait.run, app.framework, "marathon")
     crash_states = {"TASK_FAILED", "TASK_FINISHED"} if is_marathon else {"TASK_FAILED"}
+    # For other frameworks, a task that has finished successfully since the drain began needs no replacement.
     finished = sum(each.state == "TASK_FINISHED" for each in recent if each.state not in crash_states)
     crashes = sum(each.state in crash_states for each in recent if each.started >= app.since)
     return replace(found, missing=found.missing - finished, crashes=crashes)

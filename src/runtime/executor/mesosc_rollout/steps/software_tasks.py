@@ -1,4 +1,11 @@
-"""Installs the software that run/software.py has selected, and runs the operator's install commands."""
+"""Installs the software that run/software.py has selected, and runs the operator's install commands.
+
+Preflight tests each host, and each missing piece of software is one of its findings. There are two kinds:
+
+    additions      can't disturb a service, such as Java. `add` installs them before the first step.
+    replacements   can disturb one, such as a new ZooKeeper package. `install_in_step` installs them when the host takes its step,
+                   with a permit from the safety check.
+"""
 
 from __future__ import annotations
 
@@ -44,6 +51,7 @@ def fetch(task: Task) -> Result:
 
 
 def add(task: Task) -> Result:
+    """Installs the additions on one host, and repeats its preflight."""
     run, host, began = task.run, task.host, task.run.controller.now()
     findings = software.additions(run, run.rollout, host.name)
     items = software.of(findings)
@@ -57,6 +65,7 @@ def add(task: Task) -> Result:
     _note_done(task, software.describe(findings))
     preflight.check_again(task, findings, is_in_step=False)
     verdicts = preflight.Preflight(run, run.rollout)
+    # A host that still isn't ready doesn't always stop the run: `refusal` is empty if the run can first repair a service.
     if verdicts.found("blocks", [host.name]) and verdicts.refusal():
         run.is_unready.put(True)
         raise RolloutError("The installation has not provided everything.")
@@ -64,10 +73,16 @@ def add(task: Task) -> Result:
 
 
 def is_due_in_step(task: Task) -> bool:
+    """Whether the host has replacements to install, or an install command to run, before it takes the step."""
     return bool(_operators_command(task) or software.replacements(task.run, task.run.step(task.step), task.host.name))
 
 
 def install_in_step(task: Task, permit: Permit) -> None:
+    """Installs the replacements with the host's script, which also runs the operator's command, and repeats preflight.
+
+    Without replacements, the operator's command runs by itself. It then doesn't count as an installation in the summary, and
+    doesn't set `may_have_changed`, which makes the hosts' history keep a run even if no step has finished.
+    """
     findings = software.replacements(task.run, task.run.step(task.step), task.host.name)
     if findings:
         task.run.may_have_changed.put(True)
@@ -96,7 +111,8 @@ def _operators_command(task: Task) -> str:
 
 def _command(task: Task, items: Sequence[Software], operators_command: str = "") -> Command:
     daemons = [each["daemon"] for each in items if "daemon" in each]
-    # The operator's command also replaces the source of an interrupted installation.
+    # `sources` has the daemons to install as the cluster file specifies. A daemon for which the operator has an install command
+    # is left out. It can only be among the items if its earlier installation was interrupted.
     sources = [each for each in daemons if not task.host_options.install_command(each["services"][0])]
     lists = {
         "system_packages": [each["package"] for each in items if "package" in each],

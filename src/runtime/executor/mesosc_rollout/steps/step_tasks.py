@@ -1,4 +1,11 @@
-"""The disruptive actions. Each of them requires a permit from the gate."""
+"""The disruptive actions. Each of them requires a permit from the gate.
+
+The gate is the safety check before a host is disrupted. For a restart of z1, `act` installs any software, gets the permit, runs
+the host's `change` command, and returns "z1 is healthy after 3.6 s". host/rollout/commands.sh describes the commands.
+
+A record is a service's configuration on one host. A retained server is one that leaves the ensemble, but whose vote is still
+needed. `[[recompile]]` is a placeholder for the advice to compile and run again.
+"""
 
 from __future__ import annotations
 
@@ -72,15 +79,18 @@ def act(task: Task) -> Result:
     step = batch.step
     if step.kind.task == "back_up":
         return backup_tasks.back_up(task)
+    # Voters that change together were all probed in advance. Any other host probes itself just before it passes the gate.
     install(task, probes_host=not batch.is_probed_together)
     began = run.controller.now()
     permit = _pass_gate(task, batch, probes_host=not batch.is_probed_together)
     done, lines = TASKS[step.kind.task](task, batch, permit)
     run.done(task.step).put(done, host)
     if step.kind.starts:
+        # After a rollback, None stands for the record from the start of the run.
         record = run.project.record(host, step.service, step.files)
         run.cluster.note_deployed(host, step.service, None if step.kind.undoes else record)
     elif step.record:
+        # The step has changed a retained server. The project has no record for it, so the step has its own.
         run.cluster.note_deployed(host, step.service, Record.parse(step.record))
     lines = task.host.note_replaced(step.service, lines)
     for number, warning in enumerate(words_after("Warning:", lines)):
@@ -93,6 +103,10 @@ def act(task: Task) -> Result:
 
 
 def install(task: Task, *, probes_host: bool = False) -> Result:
+    """Installs the step's software on one host, unless that is done already. Fails if preflight has found the host unready.
+
+    With `probes_host`, the host is probed for the gate first. Otherwise, the gate uses the batch's earlier probes.
+    """
     batch, host = Batch(task.run, task.step), task.host
     installed: Table[bool] = Table(task.run.store, f"installed{task.step}")
     preflight.require_ready(task)
@@ -150,19 +164,25 @@ def _change(task: Task, batch: Batch, permit: gate.Permit) -> Outcome:
     run, host, step = task.run, task.host, batch.step
     owner, timeout, is_rollback = run.cluster.ownership.owner, run.options.timeout, step.kind.undoes
     variables = {
+        # The status and the data ID that the gate saw. The host refuses the change if its data has a different ID by now.
         "probed": permit.status,
         "probed_id": permit.probed_id,
         "tries": str(timeout),
+        # "works" requires a healthy service. "runs" only requires a process, because the group can't be healthy yet.
         "expects": "runs" if step.wait == "later" or (is_rollback and permit.is_group_down) else "works",
+        # "True" starts the member without data, and "kept" with the data that it had before an earlier removal.
         "fresh": "kept" if host.name in step.returning else str(step.is_fresh(host.name)),
         "resync": str(host.name in step.resync),
+        # An agent is only healthy once the masters have given it an ID.
         "identifies": str(bool(registration.registrar_for(run, step))),
+        # The ID to store with the data, which all members share.
         "data_id": step.data_id or permit.data_id,
         "undrained": " ".join(schedule.undrained_agents(run, host.name)),
     }
     if step.drains:
         variables.update(retirement(task, batch, permit))
     elif permit.status in HEALTHY:
+        # These leave time for a rollback before the masters give up on the service's tasks. After a drain, there are none.
         variables.update(deadline=str(batch.group.deadline), silent_deadline=str(batch.group.silent_deadline))
     words = ("revert",) if is_rollback else ("change", owner)
     # The timeout counts twice, because a service that fails is rolled back, and then gets the same time again.
@@ -170,6 +190,7 @@ def _change(task: Task, batch: Batch, permit: gate.Permit) -> Outcome:
     seconds += run.options.count("drain_timeout") if step.drains else 0
     began = run.controller.now()
     command = Command(host.script(step.service, step.files), words, variables, seconds)
+    # Before a risky change, a master backs up its log while it is stopped (`saves_log`).
     reply = host.disrupt(permit, backup_tasks.with_backup(task, command) if run.saves_log(step, host.name) else command)
     now = run.controller.now()
     backup_tasks.record(task, reply.lines)
@@ -185,6 +206,8 @@ def _change(task: Task, batch: Batch, permit: gate.Permit) -> Outcome:
             advice += f"\n{run.cluster.advice_without_quorum(batch.group, damaged=[host.name])}"
         raise RolloutError(f"{host.name}: " + "\n".join([*messages, advice]))
     unhealthy = [host.name] if reply.status in (ROLLED_BACK, BROKEN) else []
+    # Each branch adds a likely cause. If an existing group (`before`) was already down during a membership change, that is an
+    # expired certificate, if the probe has found one, or else an interrupted earlier change.
     if unhealthy and step.changes_membership and permit.is_group_down and batch.group.before:
         messages.append(permit.expiry or gate.FINISH_FIRST)
     elif unhealthy and permit.status not in HEALTHY and _skips_rotation(batch):
@@ -246,7 +269,9 @@ def _extend(task: Task, batch: Batch, permit: gate.Permit) -> Outcome:
 
 
 def _step_down(task: Task, batch: Batch, permit: gate.Permit) -> Outcome:
-    # A master that doesn't answer may be the leader too, and no later gate would notice that.
+    """Restarts the host if it is or may be the leader, so that another member takes over."""
+    # A Mesos master (`is_registrar`) that doesn't answer may be the leader too, and no later gate would notice that. The same
+    # applies if the variable `unchecked` has turned off its health check, because the probe then only finds a process.
     is_unchecked = batch.step.service in task.run.options.names("unchecked") and permit.status in HEALTHY
     may_lead = batch.group.is_registrar and (permit.status in ("unknown", "refused") or is_unchecked)
     if permit.status != "leading" and not may_lead:
@@ -255,6 +280,7 @@ def _step_down(task: Task, batch: Batch, permit: gate.Permit) -> Outcome:
 
 
 def _restart_retained(task: Task, batch: Batch, permit: gate.Permit, name: str, **more: str) -> Outcome:
+    """Runs the command `name`, which restarts the service as it is deployed, without the project's files."""
     run, absence = task.run, ABSENCE_SECONDS if permit.status == "leading" else 0
     variables = {"tries": str(run.options.timeout), "expects": "works", "absence": str(absence), **more}
     words = (name, batch.step.service)
@@ -281,6 +307,8 @@ def _stop(task: Task, batch: Batch, permit: gate.Permit) -> Outcome:
     # Leftover services can be agents too. The host determines that from its stored facts.
     variables = retirement(task, batch, permit) if step.drains or not step.service else {}
     seconds = STOP_SECONDS + (run.options.count("drain_timeout") if variables else 0)
+    # If the whole group ends, the host records its quorum, for a later run that declares the host again. A stray server, which a
+    # package has started on a reinstalled host, doesn't have the group's data.
     variables["last_quorum"] = removals.last_quorum(run, step, host.name, is_stray=permit.is_stray)
     if batch.group.voters:
         variables["probed"] = permit.status
@@ -288,6 +316,7 @@ def _stop(task: Task, batch: Batch, permit: gate.Permit) -> Outcome:
     if saved := removals.backed_up_at_stop(run, step, host.name):
         occasion = backup_tasks.WAS_HEALTHY if permit.status in HEALTHY else backup_tasks.WAS_NOT_HEALTHY
         command = backup_tasks.with_last_backup(run, command, saved, occasion)
+    # If the whole group ends, its members stop at the same time, so that none acknowledges writes that the others lack.
     removals.await_batch(task, is_leader=permit.status == "leading")
     reply = host.disrupt(permit, command)
     backup_tasks.record(task, reply.lines)
