@@ -11,20 +11,26 @@ export function hasOmittedKey(text: string | undefined): boolean {
   return text?.includes("MESOSC_OMITTED_PRIVATE_KEY") === true;
 }
 
-/** Reports a setting whose value contains a key. `file` is where it is set. */
+/**
+ * Reports a setting whose value contains a key. `file` is where it is set. `names` has all settings that were found, and keeps
+ * this one from being reported again as unread.
+ */
 export function addOmittedValue({ names, unused }: DaemonDraft, name: string, file: string): void {
   names.add(name);
   const reason = `${name} contains a private key, which the collector left on the host; set it with \`secret("file:…")\``;
   unused.push({ names: [name], file, reason, because: "omitted" });
 }
 
-/** Reports a setting that references a key file which mesosc deployed. */
+/** Reports a setting that references a key file which mesosc deployed. The caller records the setting itself, with its path. */
 export function addOmittedFile({ unused }: DaemonDraft, name: string, path: string): void {
   const reason = `the collector left this key on the host, so ${name} only has its path; set it to \`secret("file:…")\` if mesosc should deploy the key to new hosts too`;
   unused.push({ names: [name], file: path, reason, because: "omitted" });
 }
 
-/** Marks each omitted key as unknown, unless `written`, the cluster file's record, only has the key's path. */
+/**
+ * Replaces the value of each setting whose key was omitted with an unknown secret, so that it isn't reported as drift. `record`
+ * is the host's configuration, and `written` is the cluster file's. A setting keeps the key's path if that can be compared.
+ */
 export function withUnknownKeys(
   record: ServiceRecord,
   { unused, target }: DaemonArguments,
@@ -42,7 +48,11 @@ export function withUnknownKeys(
   return { ...record, options, environment };
 }
 
+/** `path` is the setting's value on the host. It is undefined if the value was the key itself. */
 function isComparedByPath(path: RecordValue | undefined, written: RecordValue | undefined): boolean {
   if (path === undefined) return false;
-  return written === undefined || !isSecret(written) || isSameValue(path, written) === true;
+  // The cluster file lacks the setting, which is a difference whatever the key is, or it has a path too.
+  if (written === undefined || !isSecret(written)) return true;
+  // A secret is usually the key, which can't be compared with a path. But a secret can also hold the path itself.
+  return isSameValue(path, written) === true;
 }

@@ -1,4 +1,16 @@
 // Finds the services that a host runs, however they are started.
+//
+// Suppose that the enabled unit zk.service has `LimitNOFILE=4096` and `ExecStart=/opt/start.sh`, and that this script exports
+// `ZOO_LOG_DIR` and then runs zkServer.sh:
+//
+//     unit-files.ts       finds the unit, its drop-ins and its link   zk is enabled
+//     systemd.ts          reads them as a `ServiceDefinition`         the command /opt/start.sh, and `open_files` 4096
+//     this file           adds the services of the other readers      `servicesOn` returns only zk
+//     start-commands.ts   follows the commands into scripts           /opt/start.sh, and then zkServer.sh with `ZOO_LOG_DIR`
+//
+// ../layouts then determines which daemon those commands start. An `InitReader` reads an init system: systemd, upstart or SysV. A
+// `StarterReader` reads any other tool that starts daemons, such as cron, runit, supervisor or Compose. A service's behavior is
+// its limits and its restart policy, named as in the `service` section of a cluster file.
 import { groupBy } from "../../../support/group-by.ts";
 import { memoize } from "../../../support/memoize.ts";
 import type { Platform } from "../../../compiler/targets/target.ts";

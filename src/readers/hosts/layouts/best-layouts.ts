@@ -1,4 +1,8 @@
 // Selects the layouts that best match how a service was installed.
+//
+// A layout describes one way to install a daemon (its `target`). A candidate is a layout that matches one of the service's
+// commands. `/opt/zk/bin/zkServer.sh start-foreground /srv/zoo.cfg` has the candidates debian, tarball and bigtop. The result is
+// `[[tarball]]`, because only that layout allows the executable in /opt/zk.
 import { locateFile, type Candidate } from "./match-layout.ts";
 import { nameOf, type NodeFiles } from "../files/node-files.ts";
 
@@ -10,6 +14,7 @@ export function layoutsByDaemon(candidates: readonly Candidate[], files: NodeFil
   const [first, ...others] = bestOf(candidates, files);
   if (first === undefined) return [];
   const best: BestLayouts = [first, ...others.filter(({ command }) => command === first.command)];
+  // A command starts one daemon, and a service starts each daemon once, even if several of its commands match that daemon.
   const remaining = candidates.filter(
     ({ target, command }) => command !== first.command && !best.some((each) => each.target === target),
   );
@@ -25,7 +30,7 @@ function bestOf(candidates: readonly Candidate[], files: NodeFiles): readonly Ca
 
 interface Fit {
   readonly candidate: Candidate;
-  /** How many of the host's files and the command's words the layout explains. */
+  /** The number of clues for the layout: its files on the host, and the paths in the command that agree with it. */
   readonly explained: number;
   /** The fraction of the layout's files that exist on the host. */
   readonly completeness: number;
@@ -44,10 +49,13 @@ function fitOf(candidate: Candidate, files: NodeFiles): Fit {
   const present: boolean[] = [];
   for (const facts of candidate.layout.files) {
     const path = locateFile(facts, candidate, files);
+    // A placeholder such as `{prefix}` has no value on this host, so the file can't be looked up.
     if (path.includes("{")) continue;
     // An empty directory isn't evidence, because it may have been created manually.
     present.push(facts.layout === "file-per-option" ? files.list(path).length > 0 : files.resolve(path) !== undefined);
   }
+  // `moved` maps the layout's paths to those in the command: /srv/zoo.cfg at least has the name of /etc/zookeeper/conf/zoo.cfg.
+  // `exact` means that the executable is where the layout has it.
   const namedAlike = [...candidate.moved].map(([expected, real]) => nameOf(expected) === nameOf(real));
   const clues = [...present, ...namedAlike, candidate.exact];
   return {

@@ -1,4 +1,17 @@
 // Queries on the installation layouts of daemons: their paths and start commands.
+//
+// A daemon's target (targets/zookeeper) lists packagings, such as `debian` and `tarball`. A layout is a packaging's files and
+// start commands in a range of versions. This folder identifies the layout of an existing service. For the command
+// `/opt/zk/bin/zkServer.sh start-foreground /srv/zoo.cfg`:
+//
+//     this file          lists the daemons that it could start   ZooKeeper
+//     match-command.ts   compares it with a layout's commands    tarball has `{prefix}/bin/zkServer.sh`, so the prefix is /opt/zk
+//     match-layout.ts    makes each match a candidate            debian, tarball and bigtop, each with zoo.cfg in /srv
+//     best-layouts.ts    ranks the candidates                    tarball, which alone explains the executable's path
+//
+// A command such as `java -cp … QuorumPeerMain zoo.cfg` can also match a generic layout (match-generic.ts), which keeps the
+// host's own command. exact-fit.ts decides between that and the others. An instance is a further service of the same daemon on
+// one host.
 import { inVersionRange, type Version } from "../../../compiler/catalog/version.ts";
 import { instanceSuffix, layoutFor } from "../../../compiler/model/layout-of.ts";
 import type { LayoutFacts, DaemonTarget, Targets } from "../../../compiler/targets/target.ts";
@@ -47,6 +60,7 @@ export function isJarOf(path: string, { program }: DaemonTarget): boolean {
   return name.startsWith(program) && /^(?:-assembly)?(?:-\d.*)?\.jar$/.test(name.slice(program.length));
 }
 
+/** Only a generic layout has `launch`, which lists the main classes or executables by which any installation is recognized. */
 export function genericLayoutsOf(target: DaemonTarget): readonly DaemonLayout[] {
   return layoutsOf(target).filter(({ layout }) => layout.launch !== undefined);
 }
@@ -55,6 +69,7 @@ export function genericLayoutsOf(target: DaemonTarget): readonly DaemonLayout[] 
 export const commandNames = memoize(({ packagings }: DaemonTarget): readonly string[] => {
   const layouts = Object.values(packagings).flat();
   const names = new Set<string>();
+  // `further` is the variant of a layout for an additional instance, and can have its own commands.
   for (const layout of [...layouts, ...layouts.flatMap(({ further }) => further ?? [])]) {
     for (const [path = ""] of startCommandsOf(layout)) names.add(nameOf(path));
   }
@@ -80,7 +95,10 @@ export function isGeneratedFile(path: string, layout: DaemonLayout): boolean {
   return path.startsWith("/") && layout.layout.files.some((file) => fillNames(file.path, layout) === path);
 }
 
-/** Expands `{service}` and `{instance}` in a layout's path. */
+/**
+ * Expands `{service}` and `{instance}` in a layout's path. `{instance}` is `-batch` for `marathon-batch`, and empty for
+ * `marathon`.
+ */
 export function fillNames(path: string, { layout, instance }: DaemonLayout): string {
   if (!path.includes("{")) return path;
   return path.replaceAll("{service}", layout.service.name).replaceAll("{instance}", instanceSuffix(instance));
@@ -96,7 +114,10 @@ export function variableIn(path: string): string | undefined {
   return /^\{([A-Z_]+)\}/.exec(path)?.[1];
 }
 
-/** Whether a reserved variable's `instead` indicates that the variable holds JVM arguments. */
+/**
+ * A reserved variable is one that the start script reads, and `instead` is the code that replaces it in a cluster file. True for
+ * `jvm { options = […] }` and `jvm { heap = … }`. `jvm { home = … }` and `jvm { classpath = […] }` hold paths, and no arguments.
+ */
 export function meansJvmArguments(instead = ""): boolean {
   return instead.startsWith("jvm") && !/home|classpath/.test(instead);
 }

@@ -1,4 +1,5 @@
 // Matches a layout's start command within a command line, which may wrap it in launchers such as `chroot` or `nohup`.
+// A layout describes one way to install a daemon, such as Debian's package or the tarball: its files and its start commands.
 import { memoize } from "../../../support/memoize.ts";
 import { fillNames, startCommandsOf, variableIn, type DaemonLayout } from "./layouts.ts";
 import { nameOf } from "../files/node-files.ts";
@@ -17,7 +18,7 @@ export interface CommandMatch {
   readonly moved: ReadonlyMap<string, string>;
   /** The value of `{prefix}` in the command. */
   readonly prefix: string | undefined;
-  /** Whether the executable is at the layout's path. */
+  /** Whether the executable is at the layout's path. If that has `{prefix}`, any directory but /usr/bin counts. */
   readonly exact: boolean;
 }
 
@@ -28,6 +29,11 @@ interface ExpectedCommand {
   readonly fixed: readonly string[];
 }
 
+/**
+ * The tarball's layout has `{prefix}/bin/zkServer.sh start-foreground /etc/zookeeper/conf/zoo.cfg`. For the words
+ * `nohup /opt/zk/bin/zkServer.sh start-foreground /srv/zoo.cfg`, the result has `before: ["nohup"]`, `prefix: "/opt/zk"` and no
+ * further `words`, and `moved` maps /etc/zookeeper/conf/zoo.cfg to /srv/zoo.cfg.
+ */
 export function matchCommand(words: readonly string[], layout: DaemonLayout): CommandMatch | undefined {
   for (const expected of expectedCommands(layout)) {
     const match = matchOne(words, expected, layout);
@@ -58,7 +64,7 @@ function matchOne(words: readonly string[], expected: ExpectedCommand, layout: D
     words: rest.slice(expected.fixed.length),
     moved: fixed.moved,
     prefix: prefix ?? fixed.prefix,
-    // Executables in /usr/bin come from a package.
+    // /usr/bin/NAME also matches `{prefix}/bin/NAME`, but it comes from a package, so it is no evidence for a tarball.
     exact: prefix === undefined ? path === expected.executable : !path.startsWith("/usr/bin/"),
   };
 }
@@ -76,7 +82,8 @@ function findExecutable(
     const isInUsr = executable.includes("/") && !name.endsWith(".sh");
     return { index: bare, path: isInUsr ? `/usr/${lastTwo(executable)}` : name };
   }
-  // Some start scripts have their JAR file appended, and pass themselves to Java as the class path.
+  // Only the ends of the paths must agree, such as `bin/marathon`, where `sbin` counts as `bin`. A class path is skipped, because
+  // some start scripts have their JAR file appended, and pass themselves to Java.
   const index = words.findIndex(
     (word, at) => word.endsWith(name) && endOfPath(word) === endOfPath(executable) && !isClassPathOption(words[at - 1]),
   );
@@ -87,8 +94,9 @@ function findExecutable(
 /** Whether a name without a path is a command: the first word, or what `nohup`, `sudo` and the like start. */
 function isFoundInPath(words: readonly string[], index: number, expected = "--"): boolean {
   const [first = ""] = words;
-  // upstart has a command `start`, too.
+  // One of Marathon's scripts is called `bin/start`, but a bare `start` is upstart's command.
   if (index === 0) return first !== "start";
+  // In `sudo -u marathon …`, the name is a user. A command is followed by the layout's first fixed word, or else by an option.
   return (starting.test(first) || userSwitcher.test(first)) && words[index + 1]?.startsWith(expected) === true;
 }
 
@@ -135,7 +143,8 @@ function matchFixedWords(
 function canStandFor(word: string, expected: string, { layout }: DaemonLayout): boolean {
   if (!expected.startsWith("/")) return false;
   if (word === expected) return true;
-  // A Compose file at a different path belongs to a different application.
+  // The container layout's Compose file has the reader `plain`. At a different path, it belongs to a different application.
   const hasOnePlace = layout.files.some(({ path, reader }) => nameOf(path) === nameOf(expected) && reader === "plain");
+  // A relative name is accepted for `zkServer.sh start other.cfg`, which reads that file from its configuration directory.
   return !hasOnePlace && (word.startsWith("/") || word.endsWith(".cfg"));
 }

@@ -14,7 +14,17 @@ export interface GenericMatch extends CommandMatch {
   readonly jvm: readonly string[];
 }
 
-/** Undefined if the command doesn't start the daemon, or if only the host can compute its paths. */
+/**
+ * For `java -Xmx1g -cp … org.apache.zookeeper.server.quorum.QuorumPeerMain /srv/zoo.cfg`, the result has:
+ *
+ *     before   ["java", "-Xmx1g"]                  the launchers, Java and its options
+ *     words    []                                  the daemon's remaining arguments
+ *     moved    "{config_file}" → "/srv/zoo.cfg"    the real path of the layout's configuration file
+ *     launch   the class path, the main class and the working directory, with which mesosc can repeat the command
+ *
+ * A generic layout has no start script (`started`) and no directory of its own (`prefix`), and no path can contradict it
+ * (`exact`). Undefined if the command doesn't start the daemon, or if only the host can compute its paths.
+ */
 export function matchGeneric(
   command: StartCommand,
   classPathVariable: string | undefined,
@@ -24,10 +34,12 @@ export function matchGeneric(
   if (facts.mainClasses === undefined) return matchExecutable(command.words, facts);
   const java = parseJavaCommand(command.words, classPathVariable);
   if (java === undefined) return undefined;
-  const isOwn = isGeneratedFile(command.file, layout);
-  if (!isOwn && !startsDaemon(java, facts, layout.target)) return undefined;
+  // A start script that mesosc generated is known to start the daemon, whatever its main class is.
+  const isInGeneratedScript = isGeneratedFile(command.file, layout);
+  if (!isInGeneratedScript && !startsDaemon(java, facts, layout.target)) return undefined;
   const { launchers, executable, options, classpath, mainClass } = java;
-  // Without a class path, the variable must come from somewhere that import can't see.
+  // Without a class path, Java uses the working directory. If no file sets that either, `CLASSPATH` must come from somewhere that
+  // import can't see.
   const isUnknown = classpath.join("") === "" && command.directory === undefined;
   if (isUnknown || [executable, ...classpath].some((word) => word.includes(unknownText))) return undefined;
 
@@ -54,11 +66,14 @@ export function matchGeneric(
 
 function startsDaemon(java: JavaCommand, { mainClasses }: LaunchFacts, target: DaemonTarget): boolean {
   if (java.mainClass !== undefined) return mainClasses?.includes(java.mainClass) === true;
-  return java.classpath.some((jar) => isJarOf(jar, target)) && describes(java.arguments, target);
+  return java.classpath.some((jar) => isJarOf(jar, target)) && startsServer(java.arguments, target);
 }
 
-/** A JAR file can have tools too, as in `java -jar zookeeper-3.4.14.jar client`. */
-function describes(words: readonly string[], { role }: DaemonTarget): boolean {
+/**
+ * ZooKeeper's JAR file can have tools too, as in `java -jar zookeeper-3.4.14.jar client -server HOST`. A server has either one
+ * argument, which is taken for its configuration file, or a port and a directory.
+ */
+function startsServer(words: readonly string[], { role }: DaemonTarget): boolean {
   return role !== "ensemble" || words.length === 1 || isPort(words[0]);
 }
 
@@ -86,6 +101,7 @@ function readArguments(
 const notExecutable = /^\/(?:etc|proc|run|var\/(?:lock|log|run))\//;
 
 function matchExecutable(words: readonly string[], { executables }: LaunchFacts): GenericMatch | undefined {
+  // After the first word, a path can be a mere mention, as in `test -x PATH`. It is a command only if an option or `--` follows.
   const index = words.findIndex(
     (word, at) =>
       word.startsWith("/") &&

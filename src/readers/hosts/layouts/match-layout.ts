@@ -1,4 +1,7 @@
 // Checks whether a service matches a layout, and locates the layout's files on the host.
+//
+// A layout describes one way to install a daemon, such as Debian's package or the tarball: its files and its start commands. A
+// generic layout, which has `launch`, instead describes any installation that starts the daemon directly, as `java -cp …` does.
 import type { FileFacts } from "../../../compiler/targets/target.ts";
 import { isJava } from "../syntax/command-words.ts";
 import type { ServiceDefinition } from "../init/service-definition.ts";
@@ -24,7 +27,16 @@ export interface Candidate extends InstalledDaemon, CommandMatch {
   readonly isNamed: boolean;
 }
 
-/** `commands` are the service's commands, from `commandsOf`. */
+/**
+ * `commands` are the service's commands, from `commandsOf`. If one is `/opt/zk/bin/zkServer.sh start-foreground /srv/zoo.cfg`,
+ * the candidate for the tarball's layout has:
+ *
+ *     before    []                                               the words before the executable, such as `nohup`
+ *     started   "/opt/zk/bin/zkServer.sh"                        the executable
+ *     prefix    "/opt/zk"                                        where the tarball is unpacked
+ *     moved     "/etc/zookeeper/conf/zoo.cfg" → "/srv/zoo.cfg"   the layout's paths that the command replaces
+ *     exact     true                                             whether the executable is where the layout has it
+ */
 export function candidateFor(
   layout: DaemonLayout,
   service: ServiceDefinition,
@@ -85,9 +97,9 @@ function findGeneric(
     );
     if (match === undefined) continue;
     for (const [name, value] of assignmentsIn(match.before)) environment.set(name, value);
-    // The class path is a setting.
+    // The class path is imported as a setting from `launch`, so it must not be imported as a variable too.
     if (match.launch.classpath !== undefined) environment.delete("CLASSPATH");
-    // Launchers such as `numactl` also affect a daemon that a script starts.
+    // In `numactl … /opt/start.sh`, the launcher also affects the daemon that the script starts. `caller` is such a command.
     const caller =
       commands.find(({ startsScript, words }) => startsScript && words.includes(command.file))?.words ?? [];
     const before = [...caller.slice(0, Math.max(caller.indexOf(command.file), 0)), ...match.before];
@@ -106,7 +118,10 @@ const withoutCommand = {
   exact: false,
 } as const;
 
-/** Tries scripts last, because a recognized script can still add arguments. The layout describes generated scripts, so they are exempt. */
+/**
+ * If a script's path matches the layout, the command inside it is still the better match, because the script can add arguments.
+ * A script that mesosc generated keeps its place, because the layout already describes what it does.
+ */
 function scriptsLast(commands: readonly StartCommand[], layout: DaemonLayout): readonly StartCommand[] {
   const isScript = ({ startsScript, words }: StartCommand): boolean =>
     startsScript && !words.some((word) => isGeneratedFile(word, layout));
@@ -123,7 +138,10 @@ function assignmentsIn(words: readonly string[]): ReadonlyMap<string, string> {
   return variables;
 }
 
-/** Finds JVM arguments that were edited into the daemon's own start script. */
+/**
+ * Finds JVM arguments that were edited into the daemon's own start script, such as `export JVMFLAGS=-Xmx4g`. The layout's
+ * `reservedVariables` say which variables hold JVM arguments, and its `startWords` are the arguments of the unedited script.
+ */
 function editedJvmArguments(
   { scriptEnvironment }: StartCommand,
   { layout }: DaemonLayout,
@@ -144,6 +162,7 @@ function findPrefix(
   environment: ReadonlyMap<string, string>,
 ): string | undefined {
   if (match.prefix !== undefined) return match.prefix;
+  // The class path can be on the command line itself, or in a command inside the start script that it runs.
   const scriptWords = commands.filter(({ file }) => file === match.started).flatMap(({ words }) => words);
   const words = [...match.before, ...scriptWords];
   const passed = words.find((_, index) => /^-(?:cp|classpath)$/.test(words[index - 1] ?? ""));
@@ -170,14 +189,17 @@ const locationsFor = memoize((found: Candidate) => memoize((facts: FileFacts) =>
 
 /** The paths that the daemon searches for a file, in order, and the path to report if none of them exists. */
 function locationsOf({ path, elsewhere = [] }: FileFacts, found: Candidate) {
-  const named = found.moved.get(fillNames(path, found));
-  if (named?.startsWith("/") === true) return { possible: [], usual: named };
+  // The start command can give the file's path, or only a different name.
+  const inCommand = found.moved.get(fillNames(path, found));
+  if (inCommand?.startsWith("/") === true) return { possible: [], usual: inCommand };
   const fill = (each: string): string =>
     fillNames(each, found)
       .replaceAll("{prefix}", found.prefix ?? "{prefix}")
       .replace(/\{([A-Z_]+)\}/g, (whole, name: string) => found.environment.get(name) ?? whole)
       // `zkServer.sh start other.cfg` reads the file from the same directory.
-      .replace(/[^/]*$/, (name) => named ?? name);
+      .replace(/[^/]*$/, (name) => inCommand ?? name);
+  // `elsewhere` has the file's other common locations, which follow the layout's own `path`. But one such as
+  // `{ZOOCFGDIR}/zoo.cfg` comes first if the service sets that variable.
   const isInVariable = (each: string): boolean => found.environment.has(variableIn(each) ?? "");
   return { possible: [...elsewhere.filter(isInVariable), path, ...elsewhere].map(fill), usual: fill(path) };
 }

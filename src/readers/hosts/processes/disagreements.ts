@@ -1,4 +1,8 @@
 // Finds where a daemon's start files disagree with its running process. The process wins, and each difference is a question.
+//
+// A question is an `Unused`, which is import's type for anything that it reports. For example:
+// "Which port should Mesos master use", with the reason
+// "…/mesos-master.service has 5050, but the running process has 5051. Imported what runs."
 import { formatList } from "../../../compiler/diagnostics/wording.ts";
 import { hasServerId } from "../../../compiler/record/server-line.ts";
 import { isJava } from "../syntax/command-words.ts";
@@ -11,9 +15,9 @@ import { isSameOption } from "../daemon-record.ts";
 
 /** Something other than an option or a variable. Its value is never secret. */
 interface Property {
-  /** As in a list: `the user`. */
+  /** Its form in a list of settings: `the user`. */
   readonly name: string;
-  /** As in a question: `user`. */
+  /** Its form in "Which … should ZooKeeper use": `user`. */
   readonly noun: string;
 }
 
@@ -28,6 +32,7 @@ export function disagreement(
   running: string | undefined,
 ): Unused {
   const { name, noun } = typeof subject === "string" ? { name: subject, noun: subject } : subject;
+  // A value is quoted only if it can't be a secret: a property, a number or the like, a data directory, or a server's address.
   const isPublic = /^(?:integer|number|port|boolean|duration|size)$/.test(target.options.get(name)?.type ?? "");
   const canShow =
     typeof subject !== "string" || isPublic || target.stateDirectories.includes(name) || hasServerId(name);
@@ -45,14 +50,16 @@ export function disagreement(
   };
 }
 
+/** `service` is the daemon as its start files describe it, and `running` is the same daemon as its process shows it. */
 export function disagreementsBetween(
   service: DaemonArguments,
   running: DaemonArguments,
   files: NodeFiles,
 ): readonly Unused[] {
-  // The start files have no value to compare for these, or the daemon has already contradicted its own file.
-  const settled = [...service.unused, ...running.unused].filter(({ question }) => question !== undefined);
-  const names = new Set(settled.flatMap((each) => each.names));
+  // A setting that already has a question gets no second one. Either its value in the start files is unknown, or the daemon has
+  // reported a value that contradicts its file.
+  const asked = [...service.unused, ...running.unused].filter(({ question }) => question !== undefined);
+  const names = new Set(asked.flatMap((each) => each.names));
   const all = [
     ...inOptions(service, running),
     ...inJvm(service, running, files),
@@ -64,7 +71,8 @@ export function disagreementsBetween(
 
 function* inOptions(service: DaemonArguments, running: DaemonArguments): Iterable<Unused> {
   const { definedIn, options } = service;
-  // Start scripts turn variables such as ZOO_LOG4J_PROP into options in their own ways.
+  // Start scripts turn variables such as ZOO_LOG4J_PROP into options in their own ways, so only one side may have such an option.
+  // The layout lists these variables, and each one's `instead` starts with the name of its option, as `log_dir = …` does.
   const fromVariables = new Set(service.layout.reservedVariables?.map(({ instead = "" }) => /^\w+/.exec(instead)?.[0]));
   const isImplicit = (name: string, { text }: GivenOption): boolean => {
     const defaults = service.target.options.get(name)?.default ?? [];
@@ -84,7 +92,11 @@ function* inOptions(service: DaemonArguments, running: DaemonArguments): Iterabl
   }
 }
 
-/** The start files are incomplete without the service's definition or a file that it reads, or if only the host can compute a value. */
+/**
+ * Whether a setting that the start files lack is certainly absent from them. That requires the service's definition, all files
+ * that it reads, and no value that only the host can compute. A container's image can add settings, and so can the start script
+ * of a packaging that only resembles the installed one (not `fitsExactly`).
+ */
 function isFullyKnown({ definedIn, container, unused, missing, fitsExactly }: DaemonArguments): boolean {
   const isComputed = unused.some(({ because, question }) => because === "unknown" && question !== undefined);
   return definedIn !== undefined && container === undefined && fitsExactly && missing.length === 0 && !isComputed;
@@ -93,6 +105,7 @@ function isFullyKnown({ definedIn, container, unused, missing, fitsExactly }: Da
 function* inJvm(service: DaemonArguments, running: DaemonArguments, files: NodeFiles): Iterable<Unused> {
   if (running.process === undefined) return;
   const command = wordsIn(running.process, files);
+  // With `java @FILE`, the command line doesn't show all arguments.
   if (command.some((word) => word.startsWith("@"))) return;
   const about = (words: readonly string[], reason: string): Unused => {
     // A value can be a password.
@@ -126,12 +139,14 @@ function* inVariables(service: DaemonArguments, running: DaemonArguments, files:
       if (value !== written) yield disagreement(service, name, file, written, value);
       continue;
     }
-    // A variable that only configures the start script doesn't have to be exported.
+    // A variable that only configures the start script doesn't have to be exported. `startWords` are the JVM arguments that the
+    // script adds, with the variables that it uses for them.
     const isForScript = name.startsWith("JAVA") || layout.startWords?.some((word) => word.includes(name)) === true;
     if (isForScript || actual.has(name)) continue;
     if (isReadByDaemon(service, name)) yield disagreement(service, name, file, written, undefined);
     else missing.push(name);
   }
+  // An entry without names is never reported.
   yield { names: missing, file, reason: `${target.title} is running without the variable ${formatList(missing)}` };
 
   if (!isFullyKnown(service)) return;

@@ -1,4 +1,7 @@
 // Combines a running process, which has the daemon's settings and limits, with the service that starts it.
+//
+// If the service's start files have `--port=5050`, and the process has 5051, the result has 5051, and an entry in `unused` about
+// the difference. Import reports each such entry: as a question to the user if it has `question`, and otherwise as not imported.
 import type { DaemonArguments, Unused } from "../daemon-arguments.ts";
 import { disagreementsBetween } from "./disagreements.ts";
 import { behaviorOf } from "../init/service-definition.ts";
@@ -18,6 +21,7 @@ export function withRunningSettings(
     jvm: hasFallbackJvm(own, service) ? [] : own.jvm,
     behavior: new Map([...loadedBehavior(service, files), ...own.behavior]),
   };
+  // `unknown` marks a value that only the process can show, such as `$(hostname -i)`. The process has now supplied it.
   const fromFiles = service.unused.filter((each) => each.because !== "unknown" && !isAnswered(each, running));
   const listed = new Set(fromFiles.flatMap(({ names }) => names));
   return {
@@ -32,6 +36,7 @@ export function withRunningSettings(
     id: running.id ?? service.id,
     unused: [
       ...fromFiles,
+      // What the files already report isn't repeated, except that no question about the process may get lost.
       ...running.unused.filter(
         ({ names, question }) => question !== undefined || names.some((name) => !listed.has(name)),
       ),
@@ -40,7 +45,10 @@ export function withRunningSettings(
   };
 }
 
-/** The process shows where a container's data is, so it answers or repeats every such question about the start files. */
+/**
+ * Whether the entry asks about a data directory, as the start files of a container do if a volume's location is unknown. The
+ * process either shows the location, or has the same question among its own entries.
+ */
 function isAnswered({ names, question }: Unused, { target }: DaemonArguments): boolean {
   return question !== undefined && names.some((name) => target.stateDirectories.includes(name));
 }
@@ -70,7 +78,7 @@ export function outdatedFile({ target, process = "" }: DaemonArguments, files: N
 
 function lowerSoftLimit({ target, process = "" }: DaemonArguments, files: NodeFiles): readonly Unused[] {
   const { soft, hard } = openFilesOf(process, files) ?? {};
-  // Go stays one below the hard limit.
+  // The Go runtime raises its own soft limit to one below the hard limit, which counts as equal.
   if (!(Number(soft) < Number(hard) - 1)) return [];
   const reason = `${target.title} has a soft limit of ${String(soft)} open files; mesosc raises it to the hard limit`;
   return [{ names: ["open_files"], file: process, reason }];
@@ -88,6 +96,8 @@ export function loadedBehavior(
   { service, init, behavior, container }: DaemonArguments,
   files: NodeFiles,
 ): DaemonArguments["behavior"] {
+  // A container has its own restart policy. A unit that systemd has generated from a SysV script doesn't have the user's
+  // settings.
   const unit = init === "systemd" && container === undefined ? loadedUnit(service, files) : undefined;
   if (unit === undefined || unit.get("SourcePath")?.includes("/init.d/") === true) return new Map();
   const loaded = unitSettings.filter(([key, name, fallback]) => behavior.has(name) || unit.get(key) !== fallback);

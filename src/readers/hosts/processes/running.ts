@@ -1,4 +1,18 @@
 // Pairs running processes with services. A process's arguments are authoritative, whereas start files need interpretation.
+//
+// The collector (src/runtime/host/collect.sh) archives a host's files, and describes its processes in /mesosc. Suppose that
+// mesos-master.service has `--port=5050`, while process 812 of that unit runs with `--port=5051`:
+//
+//     process-facts.ts      reads /mesosc                      812 belongs to the unit mesos-master
+//     processes.ts          describes a process as a service   one command, which is then read like any start command
+//     this file             pairs the two                      the service gets `runsAs: "/mesosc/processes/812"`
+//     running-settings.ts   takes the process's settings       `port` is 5051, and `state` is "running"
+//     disagreements.ts      reports the differences            "Which port should Mesos master use"
+//     stopped-daemons.ts    handles the unpaired services      `state` is "stopped" if the collector saw all processes
+//
+// Services and processes are both read as `DaemonArguments`. A process is identified by the file with its command line, which is
+// its `definedIn`. Start files are a service's unit, scripts and configuration. `behavior` has the limits and the restart policy.
+// `unused` has the entries that import reports, such as settings that it can't express.
 import { dropInAdvice } from "../find-unused.ts";
 import { imageName } from "../containers/container-images.ts";
 import type { DaemonArguments } from "../daemon-arguments.ts";
@@ -38,7 +52,10 @@ export function withProcesses(
   return daemons.map(withoutKeptDirectory);
 }
 
-/** A unit is read before its process shows that the generic packaging applies, which keeps the working directory. */
+/**
+ * The reader of units reports `WorkingDirectory=` as not imported. The process may then show that the daemon needs the generic
+ * packaging, which repeats the host's own command (`launch`), including its directory. That part of the report is then withdrawn.
+ */
 function withoutKeptDirectory(daemon: DaemonArguments): DaemonArguments {
   if (daemon.launch?.working_directory === undefined) return daemon;
   const kept = `WorkingDirectory=${daemon.launch.working_directory}`;
@@ -55,6 +72,7 @@ function withProcess(service: DaemonArguments, found: FoundDaemon, files: NodeFi
   // Without the engine's description, the paths of a containerized process can't be mapped to the host.
   if (service.container !== undefined && (running.container === undefined || isUndescribed(running))) return service;
   if (!isGeneratedContainer(service)) return withRunningSettings(service, found.readAs(service), files);
+  // The generated files have all of this container's settings. The process only shows whether one has changed since its start.
   const changes = confirmed(running, files).unused.filter(({ because }) => because === "outdated");
   return { ...service, state: "running", unused: [...service.unused, ...changes] };
 }
@@ -70,6 +88,7 @@ function pairUp(
   // A process in a unit of its own doesn't belong to any other service, and a process on the host isn't a container.
   const isFree = (daemon: DaemonArguments, service: DaemonArguments): boolean => {
     if (service.container !== undefined) return daemon.container !== undefined || !showsContainers(files);
+    // A service that a tool such as supervisor starts (`other`) has no unit, so its process can be in the unit of that tool.
     return unitOf(daemon, files) === undefined || service.init === "other";
   };
   const isFreeOnSamePort = (daemon: DaemonArguments, service: DaemonArguments): boolean =>
@@ -118,6 +137,7 @@ function withUnit(process: DaemonArguments, files: NodeFiles): DaemonArguments {
   const service = unitOf(process, files);
   const { definedIn = "" } = process;
   const unit = ownServiceOf(definedIn, files);
+  // `confirmed` marks the daemon as running, and removes the variables that its launchers added.
   const daemon = isComplete(process) ? confirmed(process, files, unit?.environment) : process;
   if (service === undefined) return daemon;
   const named = { ...daemon, service, init: unit?.init ?? "systemd" };
@@ -145,11 +165,16 @@ export function isSameDaemon(daemon: DaemonArguments, other: DaemonArguments): b
   return isUndescribed(daemon) || imageName(container.image) === imageName(other.container.image);
 }
 
-/** Whether mesosc generated the service, and its layout describes the container completely. */
+/**
+ * Whether mesosc generated the service, and its layout describes the container completely. `container` is set only for containers
+ * that were read from `docker run`, from a user's Compose file or from the engine, so a generated one has an image layout without
+ * it.
+ */
 function isGeneratedContainer({ layout, container }: DaemonArguments): boolean {
   return layout.isImage === true && container === undefined;
 }
 
+/** Whether the process is in a container for which the engine, such as Docker, gave no description. */
 export function isUndescribed({ container }: DaemonArguments): boolean {
   return container?.image === undescribedContainer.container.image;
 }

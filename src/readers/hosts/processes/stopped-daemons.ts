@@ -1,4 +1,9 @@
 // Determines whether the collector's results prove that a daemon doesn't run. Finding no process is not enough.
+//
+// The collector (src/runtime/host/collect.sh) describes a host's processes in /mesosc, and lists the daemons that it searched for
+// in /mesosc/programs. A gap is its note that it couldn't see everything, for example without root. A process is identified by
+// the `file` with its command line, such as /mesosc/processes/812. A daemon that was paired with a process has that path in
+// `runsAs`.
 import type { DaemonTarget } from "../../../compiler/targets/target.ts";
 import type { DaemonArguments } from "../daemon-arguments.ts";
 import type { NodeFiles } from "../files/node-files.ts";
@@ -34,7 +39,10 @@ export function hasAllProcesses(
   });
 }
 
-/** Why the collector couldn't see everything. An engine that doesn't respond matters only if a container is unaccounted for. */
+/**
+ * Why the collector couldn't see everything. A container engine, such as Docker, that doesn't respond matters only if a daemon's
+ * container isn't known to run, or runs without a description from that engine (`isUndescribed`).
+ */
 export function gapOn(files: NodeFiles, daemons: readonly DaemonArguments[]): string | undefined {
   const isUnseen = (daemon: DaemonArguments): boolean =>
     isContained(daemon) && (daemon.state !== "running" || isUndescribed(daemon));

@@ -6,8 +6,9 @@ import { tryTo } from "../../../support/try-to.ts";
 import { queryWorkTree } from "./work-tree.ts";
 
 /**
- * Returns a test for the directories below the `named` ones. A directory counts as ignored if all of its files are. Nothing is
- * ignored outside a repository, if Git fails, or in a named directory that has a rule such as `hosts/` or `hosts/*`.
+ * Returns a test for the directories below the `named` ones, which the user has passed. A directory counts as ignored if all of
+ * its files are. Nothing is ignored outside a repository, or if Git fails. Nor is anything ignored in a named directory that a
+ * rule such as `hosts/` or `hosts/*` covers entirely, because `mesosc check hosts` would then find nothing.
  */
 export function ignoredByGit(named: readonly string[]): (folder: string) => boolean {
   const roots = new Set(named);
@@ -27,12 +28,13 @@ function isRepository(folder: string): boolean {
 
 function listIgnored(root: string): ReadonlySet<string> {
   const names = askGit(root, "ls-files -z --others --ignored --exclude-standard --directory").split("\0");
-  // At the top of a repository, `/*` starts a list of exceptions.
+  // Only a rule such as `hosts/*` matches a made-up name. At the top of a repository, that rule is `/*`, which is followed by
+  // exceptions such as `!/src`. The other directories there are meant to be ignored, so the top is exempt.
   const ignoresAll = (): boolean => !isRepository(root) && askGit(root, "check-ignore any-directory/") !== "";
   const folders = names.filter((name) => name.endsWith("/"));
-  return new Set(
-    folders.length === 0 || folders.includes("./") || ignoresAll() ? [] : folders.map((name) => join(root, name)),
-  );
+  const isRootIgnored = folders.includes("./");
+  if (folders.length === 0 || isRootIgnored || ignoresAll()) return new Set();
+  return new Set(folders.map((name) => join(root, name)));
 }
 
 /** Empty if Git fails. */

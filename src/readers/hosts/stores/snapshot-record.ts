@@ -1,4 +1,9 @@
 // Recovers the record of a cluster from the files in its snapshot, as import does from the files of hosts.
+//
+// A snapshot is mesosc's generated files for all nodes as one text, with masked secrets. It has nothing to do with ZooKeeper's
+// data. A record lists each node's services with their settings. An entry with `kind: "service"` has a service's `name`, and its
+// version in `details`. One with `kind: "file"` has a path as its `name`, and the `content`, from which options such as
+// `tickTime` are read.
 import { withCurrentRoles } from "../../../compiler/checks/changes/renamed-roles.ts";
 import type { Entry } from "../../../compiler/emit/snapshot.ts";
 import { unescapeText } from "../../../compiler/emit/snapshot-lines.ts";
@@ -20,8 +25,9 @@ const masked = "masked7f3c9a1e";
 const unknown = Secret.missing("value in the snapshot");
 
 /**
- * `cluster` supplies only what a snapshot doesn't state: the names of roles, and the daemons of services whose files can't be
- * read. The nodes that aren't `selected` are outside the snapshot. The settings of both kinds of services are unknown.
+ * `cluster` supplies only what a snapshot doesn't state: the names of roles, the daemons of services whose files can't be read,
+ * and the nodes that aren't `selected`, which the snapshot lacks. The settings of unreadable services and of unselected nodes are
+ * unknown.
  */
 export function recoverRecord(
   entries: readonly Entry[],
@@ -37,7 +43,7 @@ export function recoverRecord(
     .filter(({ name }) => selected?.has(name) === false && !nodes.some((node) => node.name === name))
     .map((node) => ({
       ...node,
-      services: node.services.flatMap((service) => describeOmitted(service, node, nodes, targets)),
+      services: node.services.flatMap((service) => describeUnselected(service, node, nodes, targets)),
     }));
   return { cluster: current.cluster, nodes: [...nodes, ...others] };
 }
@@ -52,7 +58,8 @@ function readNode(
   const files = entries.flatMap(({ kind, name: path, content }) =>
     kind === "file" || kind === "link" ? { kind, path: unescapeText(path), content: replaceMasks(content) } : [],
   );
-  // A custom framework can have the same files as the built-in one that it was copied from.
+  // A custom framework can have the same files as the built-in one that it was copied from. The first daemon that fits wins, so
+  // those of the cluster file come first. A `Map` keeps the position at which a key was first inserted.
   const programs = new Set([...releases.keys()].map((service) => known.get(service)?.program));
   const likeliest = new Map([...[...targets.daemons].filter(([program]) => programs.has(program)), ...targets.daemons]);
   const daemons = readDaemons(createNodeFiles(storeOf(files)), { ...targets, daemons: likeliest }, (_, service) =>
@@ -62,6 +69,8 @@ function readNode(
     // A custom target can keep all options in a format that has no reader.
     const daemon = daemons.find((each) => each.service === service && each.options.size > 0);
     if (daemon !== undefined) return forgetMasked(daemonRecord(daemon, release, address));
+    // The cluster file's service of that name stands in. Its role is left to `withCurrentRoles`, as for the services that were
+    // read.
     const namesake = known.get(service);
     return namesake === undefined ? [] : { ...forgetSettings(namesake, targets), role: undefined, release };
   });
@@ -91,8 +100,8 @@ function forgetSettings({ name, program, role, instance }: ServiceRecord, { daem
   return { name, program, role, instance, options: Object.fromEntries(options), environment: {}, jvm: [] };
 }
 
-/** The other servers list the ID of an omitted server. If they don't list its host, the server is new. */
-function describeOmitted(
+/** The other servers list the ID of an unselected server. If they don't list its host, the server is new. */
+function describeUnselected(
   service: ServiceRecord,
   { name, address = name }: NodeRecord,
   nodes: readonly NodeRecord[],
@@ -112,7 +121,8 @@ function listPeers({ options }: ServiceRecord): readonly { id: number | undefine
 
 /**
  * Servers with the same list of servers are one ensemble. It gets the name that most of them have, unless that name is taken. An
- * ensemble without a name was removed from the cluster file, and is called after its first server: "ensemble at z1:2181".
+ * ensemble without a name was removed from the cluster file, and is named after its first server: "at z1:2181", which messages
+ * print after the word "ensemble".
  */
 function nameEnsembles(nodes: readonly NodeRecord[]): readonly NodeRecord[] {
   const servers = nodes.flatMap(({ name: node, services }) =>

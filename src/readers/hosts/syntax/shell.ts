@@ -1,4 +1,15 @@
 // Reads shell scripts: the variables that they set and the commands that they run, without running anything.
+//
+//     DIR=/opt/zk
+//     export PORT=2181
+//     "$DIR/bin/zkServer.sh" start $(hostname).cfg
+//
+// shell-statements.ts splits this script into simple commands, shell-words.ts expands each word, and this file applies the
+// assignments. `readShell` returns the command `["/opt/zk/bin/zkServer.sh", "start", unknownText + ".cfg"]`, and `environmentOf`
+// has only `PORT`. `unknownText` is the placeholder for a value that only the host can compute.
+//
+// `written` has the same words as `Traced` strings (traced.ts), which record where their characters are written. With those,
+// trace-back.ts finds the `/opt/zk` of that command in the first line. The folder's other parsers are independent of these files.
 import { nameOf, type NodeFiles } from "../files/node-files.ts";
 import { statementsAt, type SimpleCommand } from "./shell-statements.ts";
 import { unknownText } from "./shell-words.ts";

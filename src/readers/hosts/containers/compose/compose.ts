@@ -1,4 +1,17 @@
 // Finds the containers that Compose starts on a host, either through a service's command or manually.
+//
+// Each Compose service becomes the equivalent `docker run` command. Suppose that /srv/zk/compose.yaml has the service `zk` with
+// `image: zookeeper:${TAG}`, `ZOO_MY_ID: 1` and the volume `./data:/data`, and that compose.override.yaml sets `ZOO_MY_ID: 2`:
+//
+//     command.ts     parses `docker compose up`           no `--file`, so the default files apply
+//     project.ts     reads the files, and `.env`          two layers for `zk`
+//     merge.ts       merges the layers                    `ZOO_MY_ID: 2` replaces `ZOO_MY_ID: 1`
+//     variables.ts   expands variables                    `zookeeper:3.9`, if `.env` has `TAG=3.9`
+//     keys.ts        translates each key to options       `--volume=/srv/zk/data:/data`
+//     service.ts     assembles the command                docker run --volume=/srv/zk/data:/data --env=ZOO_MY_ID=2 zookeeper:3.9
+//
+// A project is the set of files that one Compose command reads. A layer is one file's definition of a service. An `unused` entry
+// reports configuration that wasn't imported. `unknownText` is the placeholder for a value that the files don't show.
 import type { NodeFiles } from "../../files/node-files.ts";
 import { commandsOf } from "../../init/start-commands.ts";
 import { composeCommandIn, type ComposeCommand } from "./command.ts";
@@ -40,6 +53,7 @@ export function resolveProject(named: readonly string[], files: NodeFiles): Proj
   const read = (unset: readonly string[]): Project | undefined => {
     const environment: Variables = new Map([
       ...unset.map((name) => [name, fromShell] as const),
+      // The root stands for the project's directory, whose real path is unknown, so `$PWD/data` is read as `./data`.
       ["PWD", { text: "." }],
     ]);
     return readProject(
@@ -47,6 +61,7 @@ export function resolveProject(named: readonly string[], files: NodeFiles): Proj
       files,
     );
   };
+  // The first pass finds the files, and thereby the variables that they require.
   const known = read([]);
   if (known === undefined) return undefined;
   const variableFiles = [...known.services.values()]
@@ -58,10 +73,11 @@ export function resolveProject(named: readonly string[], files: NodeFiles): Proj
     );
   const texts = [...new Set([...known.documents.keys(), ...variableFiles])].map((path) => files.read(path) ?? "");
   const unset = texts.flatMap(listRequired).filter((name) => !known.variables.has(name));
+  // The second pass makes those variables unknown instead of empty. It finds a project whenever the first one has.
   return unset.length === 0 ? known : (read(unset) ?? known);
 }
 
-/** The services of all profiles. */
+/** The services of all profiles. One that is built from a missing Dockerfile is listed too, with an unknown image. */
 export function listServices(project: Project, files: NodeFiles): readonly ServiceDefinition[] {
   return servicesOf(project, project.services, files, unknownText);
 }
@@ -93,6 +109,7 @@ export function startedByCompose(service: ServiceDefinition, files: NodeFiles): 
     // Without any of its files, only the names indicate whether a project concerns the cluster.
     const isMissing = project.files.every((path) => files.resolve(path) === undefined);
     if (isMissing && !/zookeeper|\bzk|mesos|marathon|chronos/i.test([service.name, ...project.files].join())) continue;
+    // `others` are the unrecognized options. An entry without names is never reported.
     const names = command.others;
     project.unused.push({ names, file, reason: `import ignores ${names.join(", ")} in \`docker compose\`` });
     started.push(...servicesOf(project, selectedBy(command, project), files));
@@ -116,6 +133,7 @@ export function selectedBy(
   for (const name of names) {
     const layers = project.services.get(name) ?? [];
     for (const needed of listValues(layers, "depends_on")) names.add(needed);
+    // `profiles` has now been applied. If the key remained, it would be reported as one that isn't imported.
     selected.set(
       name,
       layers.map(({ fields: { profiles: _, ...fields }, ...layer }) => ({ ...layer, fields })),
@@ -128,7 +146,10 @@ export function listDefaultProfiles({ variables }: Project): readonly string[] {
   return toText(variables.get("COMPOSE_PROFILES") ?? "").match(/[^\s,]+/g) ?? [];
 }
 
-/** An unreadable file becomes a service without commands, so that it is reported. */
+/**
+ * An unreadable file becomes a service without commands, so that it is reported. `unbuiltImage` stands in for the image of a
+ * service that has `build`, but neither `image` nor a readable Dockerfile. By default, such a service is omitted.
+ */
 function servicesOf(
   project: Project,
   selected: ReadonlyMap<string, readonly Layer[]>,

@@ -1,4 +1,8 @@
 // Translates the keys of a Compose service to `docker run` options. Unrecognized keys are reported.
+//
+// For example, `volumes: [./data:/data]` in /srv/zk/compose.yaml becomes `--volume=/srv/zk/data:/data`. A layer is one file's
+// definition of the service, with that file's directory and variables. `unknownText` stands for a value that the files don't
+// show.
 import type { NodeFiles } from "../../files/node-files.ts";
 import { resolvePath, type Layer, type Project } from "./project.ts";
 import { interpolate, parseVariables } from "./variables.ts";
@@ -123,7 +127,8 @@ function fileOptions(item: unknown, context: KeyContext): readonly Traceable[] {
   const text = context.files.trace(path);
   if (text === undefined && required === false) return [];
   if (format === "raw") return [`--env-file=${path}`];
-  // Compose reads these files last, so the `.env` of an included file does not apply to them.
+  // Compose reads an `env_file` only after it has merged all includes. Its values therefore use the project's variables, and not
+  // `layer.variables`, which also has the `.env` of an included file.
   const { variables, unset } = parseVariables(text ?? { text: "" }, context.project.variables, context.fileVariables);
   for (const [name, { origin }] of variables) context.fileVariables.set(name, origin.value);
   for (const name of unset) context.unset.add(name);
@@ -156,12 +161,18 @@ function volumeOptions(volume: unknown, context: KeyContext): readonly string[] 
   if (unset.length === 0 && (to === undefined || from === "")) return [];
   const path = type === "bind" || /^[./]/.test(from) ? from : boundDirectory(from, context);
   const { folder } = context.layer;
+  // With `subpath`, only a part of the volume is mounted, so the volume's own directory isn't the source.
   if (fieldsOf(details)["subpath"] !== undefined) return [`--volume=${unknownText}:${to ?? from}`];
   return [
     `--volume=${unset.length === 0 && path !== undefined ? sourceOnHost(path, folder) : unknownText}:${to ?? from}`,
   ];
 }
 
+/**
+ * `./data` in the folder /srv/zk is `/srv/zk/data`. The folder `/` means that the Compose file is at the root of a copy, whose
+ * place on the host is unknown. The result then starts with the marker `copiedDirectory`: its files can be read, but its real
+ * path is unknown.
+ */
 function sourceOnHost(path: string, folder: string): string {
   if (path.startsWith("~")) return unknownText;
   if (path.startsWith("/") || folder !== "/") return resolvePath(path, folder);

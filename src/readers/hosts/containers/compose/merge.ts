@@ -1,4 +1,7 @@
 // Merges the definitions that several files have of one Compose service, by Compose's rules for each key.
+//
+// Each definition is a layer. A later one can tag a value with `!override`, which replaces the earlier values, or with `!reset`,
+// which removes them. Both are parsed as a `Replacement`. `withoutTag` returns its value, which is undefined for `!reset`.
 import { isObject } from "../../../../support/json.ts";
 import { toText } from "../../syntax/traced.ts";
 import { parseVolume } from "../container-facts.ts";
@@ -66,10 +69,12 @@ const identities: Readonly<Record<string, (item: YamlEntry, expand: (value: unkn
   ports: ({ value }, expand) => expand(shortPort(value)).replace(/\/tcp$/, ""),
 };
 
-/** Also removes the items that are tagged `!reset`, which only hide the earlier ones. */
+/** Keeps only the last item of each identity. Items that are tagged `!reset` are removed too. */
 function withoutReplacedItems(entries: readonly Entry[]): readonly Entry[] {
   const seen = new Set<string>();
-  // Compose can reset a single variable only in a map, and each merge turns the variables into a list.
+  // `environment: { A: !reset null }` removes an earlier A only while the earlier variables are a map. Each merge turns them into
+  // a list, so only the second layer can do that: after `{ A: 1 }`, but not after `[A=1]`, or after `{ A: 1 }` and `{ B: 1 }`.
+  // Any other `!reset` item has no effect on the earlier ones.
   const [first, second] = entries.filter(({ key }) => key === "environment");
   const resetting = isObject(first?.yaml.value) ? second : undefined;
   const results = entries.toReversed().map((entry): Entry => {

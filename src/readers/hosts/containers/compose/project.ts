@@ -54,7 +54,7 @@ export function readProject(command: ComposeCommand, files: NodeFiles): Project 
   const variableFiles = pathsIn("--env-file", command);
   const [ownFolder] = pathsIn("--project-directory", command).slice(-1);
   const named = pathsIn("--file", command);
-  // Without `--file`, the `.env` of the working directory can name the files, and it overrides the one beside them.
+  // Without `--file`, the `.env` of the working directory is read first, because its `COMPOSE_FILE` can name the Compose files.
   const environment =
     named.length > 0
       ? command.environment
@@ -64,8 +64,9 @@ export function readProject(command: ComposeCommand, files: NodeFiles): Project 
   const [first] = paths;
   if (first === undefined) return undefined;
   const folder = ownFolder ?? folderOf(first);
-  const isRead = named.length === 0 && folder === (ownFolder ?? command.folder);
-  const variables = isRead ? environment : variablesOf(variableFiles, folder, environment, files);
+  // The `.env` beside the first Compose file adds the variables that aren't set yet, unless it is the one that was just read.
+  const isEnvFileRead = named.length === 0 && folder === (ownFolder ?? command.folder);
+  const variables = isEnvFileRead ? environment : variablesOf(variableFiles, folder, environment, files);
   const project: Project = {
     variables,
     mainFiles: listed ?? [first],
@@ -109,8 +110,11 @@ function variablesOf(named: readonly string[], folder: string, environment: Vari
   // A value that depends on an unset variable, as in `DATA=$PWD/data`, is as uncertain as that variable.
   const { variables, uncertain } = parseVariables(text, environment);
   const result = new Map(environment);
-  for (const [name, { origin }] of variables)
-    if (!uncertain.has(name) && (environment.get(name) ?? fromShell) === fromShell) result.set(name, origin.value);
+  for (const [name, { origin }] of variables) {
+    // `fromShell` is only a placeholder for a value that the user's shell might set, so a file overrides it.
+    const isSetAlready = (environment.get(name) ?? fromShell) !== fromShell;
+    if (!uncertain.has(name) && !isSetAlready) result.set(name, origin.value);
+  }
   return result;
 }
 
@@ -125,6 +129,8 @@ function addDocument(document: Fields, place: Place, project: Project, files: No
   // A file can override the services that it includes.
   for (const included of listOf(document["include"])) addIncluded(included, place, project, files);
   for (const [name, service] of Object.entries(servicesOf(document))) {
+    // A `Replacement` is `zk: !override …`, which discards the earlier layers, or `zk: !reset`, which has no value and removes
+    // `zk`.
     const earlier = service instanceof Replacement ? [] : (project.services.get(name) ?? []);
     if (service instanceof Replacement && service.value === undefined) project.services.delete(name);
     else project.services.set(name, [...earlier, ...layersOf(name, document, place, project, files)]);
@@ -212,7 +218,10 @@ function servicesOf(document: Fields): Fields {
   return isFirstVersion(document) ? document : fieldsOf(document["services"]);
 }
 
-/** Stands for `..` above a tree whose root is the directory of a Compose file. */
+/**
+ * A Compose file that is checked on its own is placed at the root of a virtual tree. This name stands for `..` above that root:
+ * `resolvePath("../x", "/")` is `/^/x`. src/readers/import/plain/mounts.ts maps it to the real parent directory.
+ */
 export const parentName = "^";
 
 export function resolvePath(path: string, folder: string): string {

@@ -16,7 +16,11 @@ import {
 
 export type Variables = ReadonlyMap<string, Traceable>;
 
-/** The value of a variable that no file sets, but that the user's shell can set. The `.env` of an included file overrides it. */
+/**
+ * The unknown value that `resolveProject` gives to a variable that the project requires but doesn't set, because the user's shell
+ * may set it. It is only a placeholder, so any file that does set the variable, such as the `.env` of an included file, overrides
+ * it.
+ */
 export const fromShell: Traced = { text: unknownText };
 
 export interface Interpolated extends Traced {
@@ -73,12 +77,17 @@ function expandReference(brace: OpenBrace, variables: Variables): Draft {
 
 const assignment =
   /^[ \t]*(?:export[ \t]+)?([\w.-]+)[ \t]*(?:[=:][ \t]*(?:'((?:[^'\\]|\\[^])*)'|"((?:[^"\\]|\\[^])*)"|(.*))|$)/dgm;
-/** The variables that a text uses without a default: `$NAME`, `${NAME}`, `${NAME:?}`, and entries that have no value. */
+
+/**
+ * The variables that a text uses without a default: `$NAME`, `${NAME}` and `${NAME:?}`. A line with only `- NAME`, `NAME:` or
+ * `NAME` counts too, because it passes that variable on to the container.
+ */
 export function listRequired(text: string): readonly string[] {
   const uses = /(?<!\$)\$(?:([A-Za-z_]\w*)|\{(\w+)(?=\}|:?\?))|^[ \t]*(?:- +)?([A-Z][A-Z\d_]*):?[ \t]*$/gm;
   return [...text.matchAll(uses)].map((found) => found.slice(1).join(""));
 }
 
+/** `\$` becomes `$$`, because the value is interpolated next, which turns that into one literal dollar sign. */
 const escapes: Readonly<Record<string, string>> = { n: "\n", r: "\r", t: "\t", $: "$$" };
 
 interface VariableFile {
@@ -88,11 +97,15 @@ interface VariableFile {
   readonly uncertain: ReadonlySet<string>;
 }
 
-/** Reads `.env` or an `env_file`. Values can use the variables in `known` and those of earlier lines, except in single quotes. */
+/**
+ * Reads `.env` or an `env_file`. Except in single quotes, a value can use other variables. In the order of precedence, those are
+ * `known`, the earlier lines of this file, and `earlier`, which has the variables of the service's previous `env_file` entries.
+ */
 export function parseVariables(file: Traced, known: Variables, earlier: Variables = new Map()): VariableFile {
   const variables = new Map<string, Setting>();
   const visible = new Map(known);
-  for (const [name, value] of earlier) if ((known.get(name) ?? fromShell) === fromShell) visible.set(name, value);
+  const hasKnownValue = (name: string): boolean => (known.get(name) ?? fromShell) !== fromShell;
+  for (const [name, value] of earlier) if (!hasKnownValue(name)) visible.set(name, value);
   const unset: string[] = [];
   const uncertain = new Set<string>();
   for (const [line, writtenName = line, single, double, plain] of matchAll(file, assignment)) {
@@ -112,8 +125,9 @@ export function parseVariables(file: Traced, known: Variables, earlier: Variable
     const value = single === undefined ? interpolate(text, visible) : { ...text, unset: [] };
     variables.set(name, setting("variable", writtenName, value));
     const lacksValue = value.unset.length > 0 && listRequired(unquoted).some((each) => !visible.has(each));
+    // Without `PWD`, `A=$PWD/data` is uncertain. It stays out of `visible`, so that a later `B=$A/x` is uncertain too.
     if (lacksValue) uncertain.add(name);
-    else if ((known.get(name) ?? fromShell) === fromShell) visible.set(name, value);
+    else if (!hasKnownValue(name)) visible.set(name, value);
     unset.push(...new Set(value.unset));
   }
   return { variables, unset, uncertain };

@@ -1,4 +1,16 @@
 // Converts the containers of a workload to the equivalent `docker run` commands, and to the facts about each replica.
+//
+// Suppose that a manifest has the StatefulSet `zk` with three replicas, and the ConfigMap `conf` with a zoo.cfg:
+//
+//     resources.ts         parses the documents                    a ConfigMap and a StatefulSet
+//     workloads.ts         lists each workload's pods              zk-0, zk-1 and zk-2
+//     init-containers.ts   finds the volumes that are prepared     none
+//     variables.ts         reads `env` and `envFrom`               --env=ZOO_TICK_TIME=3000
+//     volumes.ts           reads `volumeMounts`                    --volume=/.volumes/0:/conf, with the file /.volumes/0/zoo.cfg
+//     this file            assembles the command                   docker run --env=… --volume=… --publish-all zookeeper:3.9
+//
+// A resource is one document of a manifest, and a workload is a resource that runs pods. The facts describe a container's ports,
+// mounts and names in one pod. A doubt is a reason why its settings can differ from what the manifests show.
 import { memoize } from "../../../../support/memoize.ts";
 import type { ServiceDefinition } from "../../init/service-definition.ts";
 import { unknownText } from "../../syntax/shell-words.ts";

@@ -1,4 +1,7 @@
 // Determines what is mounted in a container of a pod, including the files that come from ConfigMaps.
+//
+// The result imitates `docker run` on a host. Each mount gets an invented directory there, /.volumes/INDEX. A ConfigMap with
+// zoo.cfg that is mounted first, at /conf, yields `--volume=/.volumes/0:/conf`, and the file /.volumes/0/zoo.cfg.
 import { groupBy } from "../../../../support/group-by.ts";
 import { memoize } from "../../../../support/memoize.ts";
 import { normalize } from "../../files/node-files.ts";
@@ -39,12 +42,14 @@ export function readVolumes(
     const kind = classifyVolume(volume);
     const subPath = textAt(entry, "subPath") || textAt(entry, "subPathExpr");
     mounts.push({ target, kind, source: kind === "host-path" ? textAt(volume, "hostPath.path") : name, subPath });
-    // Like a directory of the host that the repository lacks, a path without files can have any content.
     const folder = `/.volumes/${index}`;
     const startsEmpty = (kind === "volume" || kind === "temporary") && !prepared.has(name);
+    // "volume" is read as the name of a Docker volume, which starts empty. An invented directory for which `files` has nothing,
+    // as for a Secret or a prepared volume, can have any content. `subPathExpr` contains variables, so it isn't used as a path.
     const source = startsEmpty ? "volume" : normalize(`${folder}/${textAt(entry, "subPath")}`);
     sourcesByTarget.set(normalize(`/${target.text}`), source);
     for (const reference of listConfigMapReferences(volume)) {
+      // `take` leaves the ConfigMap available to others. It only counts its size against a limit for all manifests.
       const configMap = configMaps.take(textAt(reference, "name"), workload.resource);
       if (configMap === undefined) continue;
       sources.push(configMap);
