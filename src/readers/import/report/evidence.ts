@@ -14,13 +14,24 @@ export function unconfirmedNote({ nodes }: ImportedCluster): string | undefined 
   return `Unconfirmed: the settings of ${names} come from files, not from running processes.`;
 }
 
+/**
+ * Questions about what the collector (the script that gathers a host's files and processes) couldn't see, and about settings that
+ * the readers couldn't determine. Nodes with the same question share one, such as:
+ *
+ *     Does /etc/zookeeper/conf/zoo.cfg still match ZooKeeper on m1? The file changed after the process started. …
+ *
+ * The part before " on m1" is `ask`, and the sentences after the question mark are `reason`.
+ */
 export function* aboutEvidence({ nodes }: ImportedCluster): Iterable<Question> {
+  // A gap is a reason such as "it didn't run as root". `groupBy` omits the nodes that have none.
   for (const [gap, own] of groupBy(nodes, (node) => node.gap)) {
     yield {
       text: `What runs on ${joinNames(own.map(({ name }) => name))}? The collector's results are incomplete, because ${gap}. Assumed that all enabled services run.`,
       help: "Correct that, collect the files again, and import again.",
     };
   }
+  // `unused` lists the configuration that the cluster file doesn't get, and only some of its entries have a question.
+  // An entry without `names` is about no setting, so it isn't reported.
   const open = nodes.flatMap(({ name, daemons }) =>
     daemons
       .flatMap(({ unused }) => unused)
@@ -38,6 +49,7 @@ export function* aboutEvidence({ nodes }: ImportedCluster): Iterable<Question> {
   }
 }
 
+/** The collector stores a command line as /mesosc/processes/PID, which is no file that the user knows. */
 function withoutProcessFiles(text: string): string {
   return text.replaceAll(/\/mesosc\/processes\/\d+/g, "the running process");
 }

@@ -1,4 +1,16 @@
 // Generates questions for the user about facts that the hosts' files don't establish.
+//
+// This folder builds what `import` prints besides the cluster file. For a backup of z1 whose zoo.cfg has a second file next
+// to it:
+//
+//     this file         questions, which also become TODO comments   "Which services start at boot on z1? …"
+//     evidence.ts       what no running process confirms             "Unconfirmed: the settings of z1 come from files, …"
+//     unread-files.ts   files that import didn't use                 /etc/zookeeper/conf/zoo2.cfg: "no service reads it"
+//     skipped.ts        joins such entries into the "not imported" list
+//
+// unknown-services.ts, overriding-files.ts and firewalls.ts add entries to that list too. An entry is `Unread` while it
+// belongs to one host's files, and `Skipped` once it names its node. The collector is the script that gathers a host's files
+// and processes.
 import { collapseRanges, joinNames } from "../../../compiler/link/names/collapse-ranges.ts";
 import { peersOf, separateEnsembles } from "../../records/server-lists.ts";
 import { groupBy, groupsOfSeveral } from "../../../support/group-by.ts";

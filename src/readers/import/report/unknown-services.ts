@@ -1,4 +1,7 @@
 // Finds services that appear to start a supported daemon in an unrecognized way.
+//
+// For a unit `start-mesos-master.service` with `ExecStart=/opt/bin/launch`, the result has the unit's path, and the reason
+// "appears to start Mesos master, but import doesn't recognize the command".
 import type { Platform, DaemonTarget, Targets } from "../../../compiler/targets/target.ts";
 import { firstOfEach } from "../../../support/group-by.ts";
 import { memoize } from "../../../support/memoize.ts";
@@ -20,7 +23,7 @@ interface NodeContext {
   /** The daemons that import recognized. */
   readonly daemons: readonly DaemonArguments[];
   readonly services: readonly ServiceDefinition[];
-  /** Their images, plus those already reported. An image can appear both as a running container and in a service. */
+  /** The images of `daemons`, plus those already reported. An image can appear both as a running container and in a service. */
   readonly seenImages: Set<string>;
 }
 
@@ -43,9 +46,12 @@ export function unknownServices(
 function unknownIn(service: ServiceDefinition, context: NodeContext): readonly Unread[] {
   const { files, targets, daemons, services } = context;
   const { name, file: path = name, commands } = service;
+  // The service of mesosc's own firewall starts no daemon, and firewalls.ts reports it.
   if (loadsFirewall(name, files)) return [];
+  // A running container, as `docker inspect` describes it.
   if (service.inspected !== undefined)
     return unknownImages([service.inspected.container.image], context).map((reason) => ({ path, reason }));
+  // A service without commands stands for a file that couldn't be read, such as a broken Compose file.
   if (commands.length === 0) return unreadableParts(service);
   const isKnown = daemons.some((each) => each.definedIn === path || each.service === name);
   // A Compose file can define several services.
@@ -54,7 +60,10 @@ function unknownIn(service: ServiceDefinition, context: NodeContext): readonly U
 
   const started = commandsOf(service, files, targets).map(({ words }) => words);
   const containers = unknownContainers(service, started, context).map((reason) => ({ path, reason }));
-  if (containers.length > 0 || service.isRunning !== undefined) return containers;
+  // Every running process has `isRunning`, even if it is false. Only its image is reported here. `unsupportedProcesses` in
+  // ../nodes/imported-node.ts reports the other processes that mesosc can't manage.
+  const isProcess = service.isRunning !== undefined;
+  if (containers.length > 0 || isProcess) return containers;
 
   const composed = daemonsStartedByCompose(service, files, daemons);
   if (composed.length > 0 && commands.length === 1) {
@@ -100,11 +109,16 @@ function suspectedDaemons(
 ): readonly DaemonTarget[] {
   const words = [name, ...started.flat()];
   const named = daemonsNamed(words, targets);
+  // A mere mention inside a word counts only if nothing else explains what the service starts.
   const suspected = isKnown || named.length > 0 ? named : firstMentioned(words, targets);
-  // Other words can refer to a daemon that runs separately, and `rc.local` starts services that are defined elsewhere.
+
+  // A daemon that import has found on this node is reported only if this service seems to start a second one: its own name or one
+  // of its executables is the daemon's name. That proves nothing for a recognized service, or for `rc.local` and cron jobs, which
+  // have no name, and may start a service that is defined elsewhere.
   const ownWords = isKnown || name === "" ? [] : [name, ...commands.map(([executable = ""]) => executable)];
-  const certain = daemonsNamed(ownWords, targets);
-  return suspected.filter((target) => certain.includes(target) || !daemons.some((each) => each.target === target));
+  const startedDirectly = daemonsNamed(ownWords, targets);
+  const isImported = (target: DaemonTarget): boolean => daemons.some((each) => each.target === target);
+  return suspected.filter((target) => startedDirectly.includes(target) || !isImported(target));
 }
 
 /** The first daemon whose name occurs in any word. */

@@ -17,6 +17,12 @@ export interface Unread {
   readonly reason: string;
 }
 
+/**
+ * Must run after the daemons were read: `files.seen` has every file that was read so far, which counts as used. Reads through
+ * `files.untracked()` aren't recorded there.
+ *
+ * If /etc/zookeeper/conf has zoo.cfg, zoo2.cfg and zoo_sample.cfg, the result is zoo2.cfg with the reason "no service reads it".
+ */
 export function unreadFiles(
   files: NodeFiles,
   targets: Targets,
@@ -29,6 +35,9 @@ export function unreadFiles(
     ? "no service reads it; the settings come from the running process"
     : "no service that starts at boot reads it";
   const unread: Unread[] = [];
+
+  // 1. The files that a start script would read. `definedIn` is the file that defines the service, if the host's files
+  // include it.
   for (const daemon of daemons) {
     for (const path of filesOfScripts(daemon, written, files)) {
       const file = files.resolve(path);
@@ -38,6 +47,9 @@ export function unreadFiles(
       else unread.push({ path, reason: "no service reads it" });
     }
   }
+
+  // 2. The daemons' directories in /etc. If no file in a directory was used, the directory is reported as a whole. Only here
+  // can a file be the log configuration that mesosc has written.
   for (const [directory, all] of daemonFiles(targets)(files)) {
     const unused = all.filter((path) => !files.seen.has(path) && !isNamed(path, daemons));
     if (unused.length === 0) continue;
@@ -76,6 +88,7 @@ function foldersOutsideEtc({ options, layout, prefix }: DaemonArguments): readon
     }
   }
   const folders = new Set(paths.map((path) => path.replace(/[^/]*$/, "")));
+  // /mesosc isn't a directory of the host: the collector stores the command lines of processes there.
   return [...folders].filter((folder) => folder !== "" && !/^\/etc\/|^\/mesosc\//.test(folder));
 }
 
@@ -91,7 +104,12 @@ function isNamed(path: string, daemons: readonly DaemonArguments[]): boolean {
   return daemons.some(({ jvm, environment }) => [...jvm, ...environment.values()].some((text) => text.includes(path)));
 }
 
-/** Whether mesosc generated the file, such as a log configuration whose template only tests whether settings are present. */
+/**
+ * Whether the file has exactly the text that mesosc generates, such as its log4j.properties.
+ *
+ * `view` maps a template's variables to their sources: `{ level: "setting:logging_level" }`. Each is rendered as true or false,
+ * depending on whether the daemon has that option, so this only recognizes templates that print no values.
+ */
 function isGenerated(path: string, text: string | undefined, daemons: readonly DaemonArguments[]): boolean {
   return daemons.some(({ target, layout, options }) =>
     layout.files.some(({ path: own, template = "", view = {} }) => {
@@ -134,6 +152,7 @@ const daemonFiles = memoize((targets: Targets) =>
 
 function filesIn(path: string, files: NodeFiles): readonly string[] {
   const real = files.resolve(path);
+  // The path is missing, or is a symbolic link, which can point anywhere on the host.
   if (real !== path) return [];
   return files.isDirectory(path) ? files.list(path).flatMap((name) => filesIn(`${path}/${name}`, files)) : [path];
 }
@@ -162,8 +181,8 @@ const backup = /(?:~|\.(?:bak|old|save|swp|rpm(?:new|save|orig)|(?:dpkg|ucf)-\w+
 const documentation = /\/(?:README|LICENSE|NOTICE)[^/]*$|\.(?:md|xsl|dtd|xsd)$/i;
 
 /**
- * Recognizes the files in a daemon's configuration directory that hold none of the operator's settings for it.
- * For a file that no daemon reads.
+ * Whether an unread file isn't worth reporting, because it has none of the operator's settings for the daemon: a sample, a
+ * backup, documentation, a package's unchanged file, a file with only comments, or the configuration of other software.
  */
 function isStockFile(path: string, files: NodeFiles, targets: Targets): boolean {
   if (sample.test(path) || backup.test(path) || documentation.test(path)) return true;

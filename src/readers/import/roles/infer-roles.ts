@@ -1,4 +1,18 @@
 // Infers a cluster's roles from the daemons on its nodes: the members of each ensemble, and the instances of each framework.
+//
+// Suppose that z1, z2 and z3 each have a zoo.cfg that lists all three addresses, but no `myid`, and that z1 also has a Mesos
+// master:
+//
+//     server-ids.ts       finds each node's own line in the server list   the IDs 1, 2 and 3
+//     find-ensembles.ts   groups the servers that list one another        ensemble `main` on z1, z2 and z3
+//     this file           adds the other daemons' roles                   masters on z1
+//
+// Before that, colocated-servers.ts and stopped-services.ts drop the daemons that the cluster file won't have. Afterward,
+// separate-clusters.ts checks whether the roles belong to one Mesos cluster, by comparing their ZooKeeper paths (locations.ts).
+//
+// A role is one declaration in the cluster file, such as `masters on z1`, and a member is its daemon on one node. An instance
+// is an additional service of the same daemon on a node. A host is a name or an address as a configuration has it, and may
+// match a node.
 import type { RoleKind } from "../../../compiler/catalog/data-types.ts";
 import { splitZkUrl } from "../../../compiler/catalog/zk-url.ts";
 import { compareNames } from "../../../compiler/link/names/collapse-ranges.ts";

@@ -1,4 +1,17 @@
 // Finds the settings that a cluster file needs for a service, omitting defaults and derived values.
+//
+// ../complete-source.ts links a draft of the cluster file, and this folder compares each imported `daemon` with its `member`
+// in that draft, which has the values that mesosc would choose. Each difference becomes a setting of the next draft. Suppose
+// that the zoo.cfg of z1 and z2 has `maxClientCnxns=200`, that of z3 has 500, and all have `tickTime=2000`:
+//
+//     implied-options.ts   adds options that describe how the daemon runs   nothing here
+//     option-settings.ts   converts the options that differ from the draft  `maxClientCnxns`, but not `tickTime`
+//     kept-defaults.ts     undoes the options that mesosc would add         `autopurge.purgeInterval = 0`
+//     this file            adds variables, JVM options and limits           nothing here
+//     place-settings.ts    writes shared values once                        200 in the role, and `on z3 { maxClientCnxns = 500 }`
+//
+// A setting is a name and a value. A space in the name selects a section: "jvm heap" is written as `jvm { heap = … }`. A derived
+// option is one that mesosc sets without being asked, and a layout describes the files and the service of one packaging.
 import { entryForVersion, type Version } from "../../../compiler/catalog/version.ts";
 import { readText } from "../../../compiler/catalog/types.ts";
 import { languageSetting, sectionOptions, sectionsOf } from "../../../compiler/link/values/language-settings.ts";
@@ -34,16 +47,18 @@ export function* findDeployment(daemon: ImportedDaemon, member: Member, context:
   const packaging = container === undefined ? daemon.packaging : container.packaging;
   if (version !== clusterVersion) yield ["version", toWordOrString(version)];
   if (packaging !== undefined && packaging !== member.packaging) yield ["packaging", toWordOrString(packaging)];
-  // The platform's own init system also runs the SysV scripts of packages.
-  const isPossible = init !== undefined && Object.hasOwn(member.node.platform.inits, init);
-  if (isPossible && init !== member.init.name) yield ["init", toWordOrString(init)];
+  // A package's SysV script needs no setting on a platform that has only systemd, which runs that script too.
+  const platformHasInit = init !== undefined && Object.hasOwn(member.node.platform.inits, init);
+  if (platformHasInit && init !== member.init.name) yield ["init", toWordOrString(init)];
   const defaultPrefix = entryForVersion(layout.prefix ?? [], version)?.path.replaceAll("{release}", version);
   if (prefix !== undefined && prefix !== defaultPrefix) yield ["prefix", toWordOrString(prefix)];
   if (user !== undefined && user !== (layout.service.user ?? "root")) yield ["user", toWordOrString(user)];
   const home = javaHomeOf(daemon);
   if (home !== undefined) yield ["jvm home", toWordOrString(home)];
   yield* launchSettings(daemon);
-  // The location of the masters also determines where frameworks store their state.
+  // The options `master` and `zk` are also built-in settings of the language. They are needed this early because mesosc derives
+  // other values from them: the location of the masters determines where a framework stores its state. The argument only filters
+  // the daemon's options, so the loop drops the other kinds of settings.
   const isLanguageSetting = (name: string): boolean => languageSetting(name, member.role.kind) !== undefined;
   for (const setting of settingsToWrite(daemon, member, context, isLanguageSetting))
     if (isLanguageSetting(setting[0])) yield setting;
@@ -117,7 +132,8 @@ function* variableSettings(daemon: ImportedDaemon, member: Member, files: Extrac
   for (const [name, value] of customVariables(daemon, node.address?.text)) {
     if (daemon.layout.service.environment?.[name] === value || isJavaVariable(name, value, daemon, member)) continue;
     const key = `environment ${name}`;
-    // A library's variables aren't secrets, even if they share a file with a password. Checks need their values.
+    // The known variables of a library, such as LIBPROCESS_PORT, aren't secrets, even if they share a file with a password.
+    // Checks need their values. The exception is a variable that names a `file`, whose content a cluster file can supply.
     const isPublic = role.target.variables.some(({ known }) => known.has(name) && known.get(name)?.file !== true);
     yield [
       key,
@@ -149,9 +165,9 @@ function* javaVersionSettings({ hostJava, target, container }: ImportedDaemon, m
 }
 
 function* limitSettings({ behavior }: ImportedDaemon, member: Member): Iterable<Setting> {
-  const clusterVersion = limitsIn(member);
+  const draftLimits = limitsIn(member);
   for (const [name, value] of Object.entries(readLimits(behavior))) {
-    if (clusterVersion[name] === value) continue;
+    if (draftLimits[name] === value) continue;
     yield [
       `service ${name}`,
       value.includes("\n") ? listOf(value.split("\n")) : toWordOrString(limitText(name, value)),

@@ -36,16 +36,25 @@ function* runningName(daemon: VersionedDaemon, files: NodeFiles): Iterable<Impli
   if (typeof hostname === "string") yield ["hostname", hostname];
 }
 
-/** Tasks run as their framework's user unless an option names a different one, and mesosc would derive that option. */
+/**
+ * Tasks run as their framework's user unless an option names a different one. Since Marathon 1.5.0, mesosc would set that option
+ * to root, so a Marathon that runs as the user `marathon` gets `mesos_user = marathon`.
+ */
 function* taskUser({ target, user = "root", version }: VersionedDaemon): Iterable<Implied> {
   const option = target.contracts.registration?.user ?? "";
   const derivation = target.derived[option];
+  // A derived constant is an object: `{ value: "root", since: "1.5.0" }`. For Chronos, mesosc derives no user.
   if (typeof derivation !== "object") return;
-  // An unknown version may be one for which mesosc derives nothing.
+  // An unknown version may be one for which mesosc derives nothing. Its tasks run as root either way if the framework does.
   if (version === undefined ? user !== "root" : inVersionRange(derivation, version)) yield [option, user];
 }
 
-/** Features that the package's own files can't start, but that the generated files could. */
+/**
+ * Turns off the features that the package's own files can't start, but that the generated files could.
+ *
+ * A feature doesn't work `without` a library, which the file `in` has to mention. For example, Debian's ZooKeeper 3.8 gets
+ * `admin.enableServer = false` unless /etc/zookeeper/conf/environment has "servlet-api".
+ */
 function* disabled(daemon: VersionedDaemon, files: NodeFiles): Iterable<Implied> {
   const { layout, version } = daemon;
   for (const feature of layout.disabled ?? []) {
@@ -74,12 +83,14 @@ function customLogging(
   const { target, layout, options, version = target.defaultRelease } = daemon;
   // These options already reproduce the file's level and destination.
   if (options.has("log_dir") || options.has("logging_level")) return [];
+  // The logging configuration is next to zoo.cfg, which is the file that sets the required option `dataDir`.
   const folder = options.get("dataDir")?.file.replace(/[^/]*$/, "");
   for (const facts of layout.files) {
     if (facts.replacedBy === undefined || folder === undefined || !inVersionRange(facts, version)) continue;
     const file = folder + nameOf(facts.path);
     const content = files.untracked().read(file);
     if (content === undefined || !isCustom(file, content)) continue;
+    // Unlike the untracked read, this marks the file as used, so that it isn't reported as "not imported".
     files.read(file);
     return [[facts.replacedBy, { text: `file://${file}`, content, file }]];
   }

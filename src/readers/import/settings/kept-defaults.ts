@@ -1,4 +1,6 @@
 // Finds the settings that stop mesosc from adding an option or a variable that a daemon runs without.
+//
+// `daemon` was read from a host. `member` is the same daemon in a draft of the cluster file, with the derived options.
 import type { Option } from "../../../compiler/catalog/option.ts";
 import { isIPv4 } from "../../../compiler/catalog/ip-address.ts";
 import type { Member, Setting as MemberSetting } from "../../../compiler/model/cluster.ts";
@@ -16,10 +18,14 @@ import { nodeNames, type Question } from "../report/question.ts";
 import { settingsFor, type Setting } from "./setting-values.ts";
 import { unset, toWordOrString } from "../../../formatter/write-value.ts";
 
-/** Nothing is known about the defaults of a daemon whose configuration file is missing. */
+/**
+ * For example, mesosc would turn on purging, so a zoo.cfg without that option gets `autopurge.purgeInterval = 0`, the default.
+ * There are no such settings if the daemon's configuration file is missing, because it may set anything.
+ */
 export function* keptDefaults(daemon: ImportedDaemon, member: Member): Iterable<Setting> {
   if (daemon.missing.length > 0) return;
-  // A port whose number is unknown isn't closed.
+  // A value is "unknown" if only the running process has it, as when a command computes it. The daemon then does have its main
+  // port, the one for health checks. Treating that option as absent would write `clientPort = 0`, which closes the port.
   const unknown = new Set(daemon.unused.flatMap(({ names, because }) => (because === "unknown" ? names : [])));
   const isUnknownPort = ({ name }: Option): boolean => name === daemon.target.rollout.health?.port && unknown.has(name);
   for (const option of addedOptions(daemon, member)) if (!isUnknownPort(option)) yield* keptOption(option, member);
@@ -36,7 +42,10 @@ interface AssumedOption extends LinkedMember {
   readonly setting: MemberSetting;
 }
 
-/** A daemon whose files lack a required option either gets it from somewhere else, or doesn't run. */
+/**
+ * The required options that the daemons' files lack, such as `dataDir`, each with the value that mesosc derives instead.
+ * Such a daemon either gets the option from somewhere else, or doesn't run, so the user is asked.
+ */
 export function requiredOptions(members: readonly LinkedMember[]): readonly AssumedOption[] {
   return members.flatMap((each) => assumedOptions(each).map((setting) => ({ ...each, setting })));
 }
@@ -86,19 +95,28 @@ function isGiven(name: string, { target, options }: ImportedDaemon, { version }:
 /** Prefers the daemon's default value to `unset`. A required option keeps mesosc's value. */
 function keptOption(option: Option, member: Member): readonly Setting[] {
   const { name, facts } = option;
+  // With this value, mesosc leaves the option out of the generated file: `clientPort = 0`.
   if (facts.omittedIf !== undefined) return [[name, toWordOrString(facts.omittedIf)]];
   if (option.default === undefined) return isRequired(option, member) ? [] : [[name, unset]];
   const text = String(option.default);
   return text === member.settings.get(name)?.text ? [] : settingsFor(option, name, text);
 }
 
-/** Excludes the paths at which the generated service finds its own files. */
+/** The variables that the generated service would set, and that the daemon runs without, such as Marathon's LIBPROCESS_IP. */
 function* addedVariables({ environment, absentVariables }: ImportedDaemon, member: Member): Iterable<string> {
   const { environment: generated = {}, logVariable } = layoutOf(member)?.service ?? {};
   for (const [name, value] of Object.entries(generated)) {
-    const isSetting = value === "{ipv4}" ? isIPv4(member.node.address?.text ?? "") : !value.includes("{");
-    if (name === logVariable ? absentVariables.includes(name) : isSetting && !environment.has(name)) yield name;
+    if (name === logVariable) {
+      // `environment` omits a variable that has the generated service's value, so it doesn't show whether this path was set.
+      if (absentVariables.includes(name)) yield name;
+      continue;
+    }
+    // "{ipv4}" is the node's address, and is only set if that is an IPv4 address. Any other placeholder, such as "{libmesos}",
+    // is part of a path at which the generated service finds its own files, so that variable has to stay.
+    const changesBehavior = value === "{ipv4}" ? isIPv4(member.node.address?.text ?? "") : !value.includes("{");
+    if (changesBehavior && !environment.has(name)) yield name;
   }
+  // JDK_JAVA_OPTIONS, in which mesosc passes the options that a newer Java requires.
   if (!environment.has(optionsVariable) && environmentOf(member).some(({ name }) => name === optionsVariable))
     yield optionsVariable;
 }

@@ -1,4 +1,10 @@
 // Decides where each setting of a role goes: in the role, in an `on` block for some of its nodes, or in the node blocks.
+//
+// For the agents a1, a2 and gpu1, these are the three placements:
+//
+//     all have work_dir /data             `work_dir = "/data"` in the role, whose selector is ""
+//     only gpu1 has gc_delay 1days        the majority's value in the role, and `gc_delay = 1days` with the selector "gpu1"
+//     each has a different rack           `attributes { rack = "${node.rack}" }` in the role, and `node a1 { rack = r1 }`
 import { plainText, type NewValue } from "../../../compiler/syntax/literal-value.ts";
 import { groupBy, type Group } from "../../../support/group-by.ts";
 import type { ImportedDaemon } from "../nodes/imported-node.ts";
@@ -23,6 +29,7 @@ interface RoleContext {
   readonly all: readonly string[];
   readonly nodeSettings: NodeSettings;
   readonly select: Selector;
+  /** A setting with at most this many different values stays in the role's `on` blocks, and never moves to the node blocks. */
   readonly maxInRole: number;
 }
 
@@ -57,6 +64,8 @@ function placeSetting(name: string, values: readonly OnNode[], context: RoleCont
     selector: scopeOf(nodes, context).selector,
     setting: [name, value],
   });
+  // `withReferences` replaces each node's own name or address with `${node.name}` or `${node.address}` if that makes values
+  // equal.
   const groups = [...groupBy(withReferences(values), ([, value]) => writeValue(value)).values()];
   const [largest, ...smaller] = groups.sort((left, right) => right.length - left.length);
   if (largest === undefined) return [];
@@ -67,8 +76,10 @@ function placeSetting(name: string, values: readonly OnNode[], context: RoleCont
   // An explicit list of nodes doesn't cover new nodes. A reference to a node setting forces new nodes to define it.
   const needsList = exceptions.some((group) => !scopeOf(group, context).isOpen);
   if (needsList && groups.length > maxInRole && scopeOf(values, context).isOpen) {
-    const canShare = hasMajority && !isIdentity(name, largest, role);
-    const reference = nodeSettings.move(name, role.name, values, canShare ? "shared" : "any");
+    // If new nodes can inherit the majority's value, the setting only moves if the nodes already have a setting with the same
+    // values ("shared"). Otherwise, a new node setting may be created ("any"). There is no reference if the move isn't possible.
+    const canInherit = hasMajority && !isIdentity(name, largest, role);
+    const reference = nodeSettings.move(name, role.name, values, canInherit ? "shared" : "any");
     if (reference !== undefined) return [place(values, reference)];
   }
   const placed = exceptions.map((group) => place(group, valueIn(group)));
@@ -79,7 +90,10 @@ function valueIn([[, value]]: Group<OnNode>): NewValue {
   return value;
 }
 
-/** A daemon can't change these settings later, so a new node must not silently inherit another group's value. */
+/**
+ * A daemon can't change these settings later, so a new node must not silently inherit another group's value.
+ * The option of "attributes rack" is `attributes`. A value such as "${node.name}" is safe, because it differs on each node.
+ */
 function isIdentity(name: string, majority: readonly OnNode[], { members }: ImportedRole): boolean {
   const [section] = name.split(" ");
   const identity = members[0]?.daemon.target.identity ?? [];
