@@ -88,9 +88,10 @@ function isInLoop(exit: Exit, exits: readonly Exit[]): boolean {
 function exitOf(line: string, number: number, { service }: ServiceStatus, report: HostReport): Exit {
   const logged = (keyword: string): readonly string[] =>
     report.after("report", service.desired.name, keyword, String(number)).map((each) => maskPasswords(each));
-  const [time, reported = "", word = ""] = line.split(" ");
+  const [time, reported = "", word = "", note] = line.split(" ");
   const value = (reported === "signal" ? signalNames[Number(word) - 1] : undefined) ?? word;
-  const kind = kindOf(reported, value, Number(time), report);
+  // systemd ends a start that has timed out with SIGTERM too, but that is no stop.
+  const kind = note === "overdue" ? reported : kindOf(reported, value, Number(time), report);
   const descriptions: Readonly<Record<string, string>> = {
     oom: "killed by the kernel's OOM killer",
     signal: `killed by SIG${value}`,

@@ -45,7 +45,7 @@ function hasQuorumWithout(
   return toleratedByVotes(reached, voters.length, options) >= 0;
 }
 
-const networkSymptom = /timed out|refused|reset|No route to host/;
+const networkSymptom = /timed out|refused|reset|No route to host|Failed connect/;
 
 /** Whether the log names a cause other than the network. */
 function hasOtherCause({ known, logged }: Trouble): boolean {

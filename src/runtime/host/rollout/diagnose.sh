@@ -126,7 +126,7 @@ uptime_of() {
 }
 
 # Prints the time of each event in seconds since 1970 or else 0, and `started`, `stopped`, `oom`, `status NUMBER`, or `signal`
-# with a name or a number. Only systemd distinguishes a stop from other ends.
+# with a name or a number. Only systemd distinguishes a stop from other ends. `overdue` follows if it has ended a slow start.
 # A start is only listed if it is the journal's last event, which shows that the latest run hasn't ended.
 list_ends() {
   local how time
@@ -143,7 +143,8 @@ ends_in_journal() {
     /: Stopping / || (/: [Cc]ontrol process exited, code=killed,? status=15/ && !is_overdue) { is_stopping = 1; last = ""; print $1 "|stopped" }
     /killed by the OOM killer/ { is_oom = 1 }
     /process exited, code=/ && !is_stopping && match($0, /status=[0-9]+/) {
-      print $1 "|" (is_oom ? "oom" : (/code=exited/ ? "status " : "signal ") substr($0, RSTART + 7, RLENGTH - 7)); last = ""
+      how = (/code=exited/ ? "status " : "signal ") substr($0, RSTART + 7, RLENGTH - 7) (is_overdue ? " overdue" : "")
+      print $1 "|" (is_oom ? "oom" : how); last = ""
     }
     END { if (last) print last }'
 }

@@ -156,6 +156,16 @@ test("shows the uptime and the recent crashes of healthy services", async () => 
   expect(status.problems).toEqual([]);
 });
 
+test("a blocked port outranks the logged failure to connect to it", async () => {
+  const log = [
+    "WARN Learner: Exception when following the leader",
+    "java.io.IOException: Failed connect to /10.0.0.3:2888",
+    "at org.apache.zookeeper.server.quorum.Learner.connectToLeader(Learner.java:354)",
+  ].map((line) => fact(`recent ${line}`));
+  const { text } = await statusOf(["starting", fact("unreached z3 2888"), fact(`written ${now}`), ...log]);
+  expect(text).toContain("the network: it can't connect to port 2888 of z3");
+});
+
 test("blames the network if only the leader is unreachable", async () => {
   expect((await statusOf(["starting", fact("unreached z3 2888")])).text).toContain("can't connect to port 2888 of z3");
 });

@@ -66,6 +66,11 @@ test.each(["signal TERM", "signal 2", "status 143"])("%s is a stop", (how) => {
   expect(diagnose("mesos-master", [[60, how]])).toMatchObject({ crashes: 0, ended: null });
 });
 
+test("SIGTERM after a start timeout is no stop", () => {
+  const found = diagnose("mesos-master", [[60, "signal 15 overdue"]]);
+  expect(found).toMatchObject({ crashes: 1, ended: { how: "killed by SIGTERM" } });
+});
+
 test("exits by design are a crash loop if they keep recurring, unless a run on the masters has caused them", () => {
   const ends = series("status 103", ...elected);
   expect(diagnose("marathon", ends)).toMatchObject({
