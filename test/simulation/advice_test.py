@@ -53,6 +53,7 @@ class AdviceTest(unittest.TestCase):
         text = f"[[Again]] with {offer('unsafe')}"
         self.assertEqual(render(text, PLAYBOOK, NOTHING), "Run the playbook again with -e mesosc_unsafe=true")
         self.assertEqual(render(text, APPLY, NOTHING), "Run `mesosc apply` again with --set unsafe=true")
+        self.assertRegex(render("[[Former_logs x=m1]]", APPLY, NOTHING), "^If a master ran on m1")
 
     def test_a_flag_keeps_the_names_of_this_run(self) -> None:
         options = Options({"mesosc_down": "a", "mesosc_resync": "z1"}.get)

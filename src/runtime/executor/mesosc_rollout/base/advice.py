@@ -112,7 +112,7 @@ def render(message: str, terms: Mapping[str, str], options: Options) -> str:
         if template is None or not value.isprintable():
             return match[0].replace(_KEY, "")
         text = template.format(argument=argument, value=shlex.quote(value))
-        return text[0].upper() + text[1:] if match[1].istitle() else text
+        return text[0].upper() + text[1:] if match[1][0].isupper() else text
 
     return _PLACEHOLDER.sub(words, message)
 
