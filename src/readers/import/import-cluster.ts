@@ -1,4 +1,19 @@
 // Generates a cluster file from the files of a running cluster, and verifies that the two are equivalent.
+//
+// Suppose that the hosts zk1, zk2 and zk3 each have a `myid`, and a zoo.cfg with `dataDir=/var/lib/zk` and three `server.N`
+// lines:
+//
+//     nodes/imported-node.ts   reads the daemons of each host          zk1 runs ZooKeeper with the ID 1
+//     roles/infer-roles.ts     groups the daemons into roles           the ensemble `main` on all three
+//     header.ts                chooses the OS and the versions         if the files show none: "TODO: Which operating system …?"
+//     complete-source.ts       adds settings until the daemons match   `ensemble main on zk* { dataDir = "/var/lib/zk" … }`
+//     allow-errors.ts          adds `allow` comments for the errors    none here
+//     imported-record.ts       builds the deployed state               each server's present configuration
+//     report/                  compares it with the new cluster file   what a rollout would change
+//
+// A node is a host with its daemons. A record is a configuration as data, as the state file stores it. A question is an
+// assumption that the user has to confirm. plain/ prepares files that aren't copies of whole hosts, such as a loose zoo.cfg or a
+// Compose file.
 import { analyze, type Analysis, type AnalysisInput } from "../../compiler/analysis.ts";
 import { parseFiles } from "../../compiler/link/includes.ts";
 import { link } from "../../compiler/link/link.ts";
@@ -54,12 +69,16 @@ export interface Imported extends Pick<Analysis, "diagnostics" | "allowed"> {
   readonly otherMembers: readonly string[];
   /** Configuration that was read but not imported. */
   readonly skipped: readonly Skipped[];
-  /** The deployed state. Undefined if the cluster file can't be linked, or if its nodes aren't today's hosts. */
+  /**
+   * The deployed state. Undefined if the cluster file can't be linked, or if it has new hosts for servers that share one or are
+   * only in a template.
+   */
   readonly deployed: ClusterRecord | undefined;
   /** Undefined if the cluster has errors that cannot be allowed, so that nothing can be compiled. */
   readonly comparison: readonly ServiceComparison[] | undefined;
 }
 
+/** Imports a cluster from the files of each of its hosts. */
 export async function importCluster(
   sources: AsyncIterable<NodeSource> | Iterable<NodeSource>,
   options: ImportOptions,
@@ -69,10 +88,16 @@ export async function importCluster(
   return importHosts(nodes, options);
 }
 
+/**
+ * Imports hosts that were already read. A cluster file allows one ZooKeeper server on each host. So an ensemble is left out if
+ * one host's files have several of its servers. If they are in separate directories, but all list `localhost`, each gets a new
+ * host.
+ */
 export function importHosts(nodes: readonly ImportedNode[], options: ImportOptions): Imported {
   return importNodes(withSeparateHosts(withoutColocated(nodes)), options);
 }
 
+/** Imports nodes that already have at most one server of each ensemble. `hasNewHosts` is set if some were made up for that. */
 export function importNodes(
   { nodes, questions: earlier, hasNewHosts }: ArrangedNodes,
   { name, targets, pem, ssh }: ImportOptions,
@@ -104,6 +129,7 @@ export function importNodes(
   };
 }
 
+/** Infers the roles. Of several independent Mesos clusters, it keeps the one with the most masters. */
 export function oneCluster(nodes: readonly ImportedNode[]): ImportedCluster {
   const all = inferRoles(nodes);
   const separated = separateClusters(all, nodes);

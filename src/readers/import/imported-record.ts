@@ -1,4 +1,8 @@
 // Builds the deployed state of an imported cluster from the configuration of the daemons on its hosts.
+//
+// A record is a configuration as data. `written` is always the record of the cluster file that the import has written. A
+// difference between the two shows up in `mesosc plan` as a change, so the functions here remove the differences that are only in
+// spelling. For example, zk1's own line `server.1=0.0.0.0:2888:3888` is recorded with the host zk1.
 import { serverKey } from "../../compiler/record/server-line.ts";
 import { withUnknownKeys } from "../hosts/files/omitted-keys.ts";
 import type { DaemonArguments } from "../hosts/daemon-arguments.ts";
@@ -44,6 +48,7 @@ export function withoutIgnoredOptions(cluster: ImportedCluster): ImportedCluster
   const strip = (daemon: ImportedDaemon): ImportedDaemon => {
     const { target, version, unknownVersion, options, lines } = daemon;
     const isCertain = version !== undefined && unknownVersion === undefined && target.releases.includes(version);
+    // `lines` has an entry for each option that the version may not have.
     if (lines.size === 0 || !isCertain) return daemon;
     const known = [...options].filter(([name, given]) => resolveOption(target, version, name, given) !== undefined);
     return { ...daemon, options: new Map(known) };
@@ -61,7 +66,11 @@ function hostRecord(node: ImportedNode, written: NodeRecord | undefined, hostNam
   return { name, address, os: written?.os ?? platform?.name, services };
 }
 
-/** The record gets the name of the generated service, because the rollout handles the predecessor as a part of that service. */
+/**
+ * Adds the predecessor: the unit, container or process that runs the daemon now, unless it already has the generated service's
+ * name. The rollout handles the predecessor as a part of that service, so the record gets its name. It gets no init system,
+ * because the generated service isn't installed yet.
+ */
 function withPredecessor(
   record: ServiceRecord,
   daemon: ImportedDaemon,
@@ -83,7 +92,7 @@ function runningRecord(
   const { options: configured, ...record } = withStrayCharacters(daemonRecord(given, daemon.version, address), written);
   const ownLine = serverKey(record.id);
   const options = Object.entries(configured).map(([name, value]): NamedValue => {
-    // An alias of an ensemble keeps the names that a client uses.
+    // The cluster file can keep a client's own names for the servers, such as `localhost`. They then mustn't become node names.
     const kept = written?.options[name];
     if (isServerList(value) && kept !== undefined && isSameValue(sorted(value), sorted(kept)) === true)
       return [name, value];
@@ -92,8 +101,10 @@ function runningRecord(
   // ZooKeeper ignores the list if it has only one server.
   const writtenServers = serversIn(written?.options ?? {});
   if (writtenServers.length === 1 && serversIn(configured).length < 2) options.push(...writtenServers);
+  // A daemon reports 1.11.0 even if its package is 1.11.0-0.9.0, so the deployed version is unknown in that case.
   const release = lacksSuffixOf(record.release, written?.release) ? undefined : record.release;
   const running = { ...record, release, role: written?.role, options: Object.fromEntries(options) };
+  // Private keys aren't copied from the hosts, so their settings are recorded with an unknown value.
   return withUnknownKeys(running, daemon, written);
 }
 
@@ -103,6 +114,7 @@ function withoutLookedUpName(daemon: DaemonArguments, written: ServiceRecord): D
   return { ...daemon, options: new Map([...daemon.options].filter(([name]) => name !== "hostname")) };
 }
 
+/** `withHosts` also sorts a list of servers, which is all that it does if no host is renamed. */
 function sorted(value: RecordValue): RecordValue {
   return withHosts(value, (host) => host);
 }

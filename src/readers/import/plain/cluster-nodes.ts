@@ -1,4 +1,9 @@
 // Turns the hosts in a user's files into the nodes of a cluster file, in which each server has a node of its own.
+//
+// A host starts out with the name of its directory, file or container. A `line` is a `server.N` line of the ensemble's list.
+//
+//     s1/, s2/ and s3/, whose lines all have `localhost`   the nodes s1, s2 and s3, and `server.1=s1:…` in place of `localhost`
+//     only repo/, with `myid` 2 and `server.2=zk2:…`       the node zk2
 import { printServerValue } from "../../../compiler/record/server-line.ts";
 import { deriveNodeName, isReachable, shortName } from "../nodes/host-names.ts";
 import type { ImportedDaemon, ImportedNode } from "../nodes/imported-node.ts";
@@ -7,7 +12,7 @@ import type { PlainCluster } from "./plain-clusters.ts";
 import type { PlainHost } from "./read-host.ts";
 import { idsOnSharedHosts, linesIn, namesHost, type Server, type ServerLine } from "./server-lines.ts";
 
-/** Returns the daemon that the server's node gets, or undefined to leave it out. */
+/** Returns the daemon that the server's node gets, or undefined to leave it out. `check` replaces a wrong ID this way. */
 export type ServerDaemon = (server: Server, ensemble: PlainEnsemble) => ImportedDaemon | undefined;
 
 export function nodesOf(
@@ -24,8 +29,11 @@ export function nodesOf(
       const own = daemonOf(server, ensemble);
       const renamed = own === undefined ? [] : [withHosts(own, newHosts)];
       const daemons = node.daemons.flatMap((daemon) => (daemon === server.daemon ? renamed : daemon));
-      // The address may be that of the line that `myid` selects.
-      const keepsAddress = shared.size === 0 && (own?.id === server.daemon.id || node.daemons.length > 1);
+      // The node's address can come from the line that `myid` selects, so with a corrected ID, it may be another server's. But it
+      // can also come from a second daemon, such as a master's `ip`.
+      const isOwnAddress = own?.id === server.daemon.id || node.daemons.length > 1;
+      // If any servers share a host, the whole ensemble is declared on new hosts, whose addresses the user supplies.
+      const keepsAddress = shared.size === 0 && isOwnAddress;
       const name = names.get(ensemble.ids.get(server) ?? NaN) ?? node.name;
       nodes.set(server.host, { ...node, name, daemons, address: keepsAddress ? node.address : undefined });
     }
@@ -33,7 +41,11 @@ export function nodesOf(
   return withUniqueNames(nodes);
 }
 
-/** The names of the servers that have files, by ID. The directory of a single file can have any name, so its server is named as in the list. */
+/**
+ * The names of the servers that have files, by ID. With several hosts (`areHostsNamed`), their directories or containers tell
+ * them apart, so those names stay. The directory of a single host can have any name, so its server is named after its line
+ * instead, unless that line already has the host's name or address (`namesHost`).
+ */
 function nameServers({ lines, ids }: PlainEnsemble, areHostsNamed: boolean): ReadonlyMap<number, string> {
   const shared = idsOnSharedHosts(lines);
   const names = new Map<number, string>();

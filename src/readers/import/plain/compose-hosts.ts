@@ -1,4 +1,13 @@
 // Reads the hosts of each Compose project, once for each profile and each overlay that can start them.
+//
+// Each service that runs a daemon becomes a host. An alternative is one way to start a project: with a profile, or with an
+// overlay, which is a further file on top of it. If /repo/compose.yaml has the service zk1, and compose.prod.yaml changes it, the
+// hosts are:
+//
+//     { path: "/repo/compose.yaml", service: "zk1", node, … }
+//     { path: "/repo/compose.prod.yaml", service: "zk1", node, alternative: { profiles: [], overlay, … }, … }
+//
+// `search.hasAlternatives` is set for `check`. Without it, as for `import`, only the first of these is read.
 import { groupBy } from "../../../support/group-by.ts";
 import { maxRepeatedSize } from "../../../support/limits.ts";
 import { tryTo } from "../../../support/try-to.ts";
@@ -28,18 +37,21 @@ export function readComposeHosts(search: ComposeSearch, reader: HostReader): Pla
   const { projects, overlays } = findComposeProjects(search, reader);
   const byBase = groupBy(overlays, ({ base }) => base);
   const read = projects.map((project) => ({ base: readHosts(project, reader), own: byBase.get(project) ?? [] }));
-  // A file that another one extends is a template, unless `docker compose up` starts it in that directory.
+  // A file that another one extends is a template, and is only read as a part of that one. The exception is a default project,
+  // which `docker compose up` finds by itself: if a file beside it extends it, both can be started, so `check` reads both.
   const extended = new Set(read.flatMap(({ base }) => listExtended(base)));
   const extendedBeside = new Set(
     read.flatMap(({ base }) => listExtended(base).filter((path) => folderOf(path) === base.folder)),
   );
   const isTemplate = ({ path, isDefault }: ProjectHosts): boolean =>
     extended.has(path) && !(isDefault && search.hasAlternatives && extendedBeside.has(path));
+  // Overlays are read together with their base, so a base is never dropped.
   return read
     .filter(({ base, own }) => own.length > 0 || !isTemplate(base))
     .flatMap(({ base, own }) => (search.hasAlternatives ? readAlternatives(base, own, reader) : base.hosts));
 }
 
+/** The other files that a project reads. A project without daemons checks none of theirs, so it doesn't make them templates. */
 function listExtended({ path, paths, hosts }: ProjectHosts): readonly string[] {
   return hosts.length === 0 ? [] : [...paths].filter((each) => each !== path);
 }
@@ -47,6 +59,7 @@ function listExtended({ path, paths, hosts }: ProjectHosts): readonly string[] {
 function readHosts(resolved: ResolvedProject, reader: HostReader): ProjectHosts {
   const { project, folder, path, paths } = resolved;
   const files = new Map(resolved.composeFiles.flatMap((each) => [...copiesOfMounts(each, reader)]));
+  // The project's directory becomes `/`, and `hasParents` keeps paths such as `../conf` readable. Each store records its reads.
   const mounted = (): MountedStore =>
     mount(reader.files.store, { tree: ["/", folder], files, hasParents: true }, reader.inputs);
   const store = mounted();
@@ -55,7 +68,10 @@ function readHosts(resolved: ResolvedProject, reader: HostReader): ProjectHosts 
   return { ...resolved, services, hosts };
 }
 
-/** Each alternative repeats its base, so they stop at a size that is proportional to that of the files. */
+/**
+ * The hosts of the base and of all its alternatives. Each alternative repeats its base, so they stop at a size that is
+ * proportional to that of the files. The report lists the remaining files as skipped.
+ */
 function readAlternatives(
   base: ProjectHosts,
   overlays: readonly ProjectOverlay[],
@@ -70,6 +86,7 @@ function readAlternatives(
   const addProfiles = (read: ProjectHosts, overlay?: ProjectOverlay): void => {
     const seen = new Set<string>();
     const sizeOfService = measure(read.paths) / read.project.services.size;
+    // Only then is a missing declaration an error. Otherwise, another file may supply it.
     const isStandalone = read.isDefault && overlays.length === 0 && !hasOtherComposeFile(read, reader);
     for (const { profiles, services } of selectProfiles(read.project, read.hosts)) {
       if (budget < 0) return void unchecked.push(read.path);
@@ -87,6 +104,7 @@ function readAlternatives(
     if (resolved === undefined) unchecked.push(overlay.path);
     else addProfiles(readHosts(resolved, reader), overlay);
   }
+  // The report collects the skipped files from all hosts, so one host is enough to carry them.
   const [first, ...others] = hosts;
   return first === undefined ? [] : [{ ...first, uncheckedAlternatives: unchecked }, ...others];
 }
@@ -107,17 +125,19 @@ function select(
   const isSelected = ({ service = "" }: PlainHost): boolean => names.has(service);
   const isMaster = ({ node }: PlainHost): boolean => node.daemons.some(({ target }) => target.role === "masters");
   const selected = hosts.filter(isSelected);
+  // If another profile has further masters, the selected ones mustn't be compared with the quorum.
   const lacksMasters = hosts.some((host) => isMaster(host) && !isSelected(host));
   const alternative =
     overlay === undefined && selected.length === hosts.length ? undefined : { profiles, overlay, lacksMasters };
   const running = services.filter(({ compose }) => names.has(compose?.name ?? ""));
-  const projectWords = running.flatMap(({ written }) => written?.commands[0] ?? []);
   const containers = running.flatMap(({ compose }) => compose?.facts ?? []);
+  // For the checks of the Compose file itself, such as for a network that it doesn't declare.
   const definition = { project, services: names, isStandalone };
   return selected.map(({ compose, container, ...host }) => ({
     ...host,
+    // Servers with different `project` keys never run together. No path or profile contains the separator.
     ...(alternative && { alternative, project: [path, ...profiles].join("\0") }),
-    ...(compose && { compose: { ...compose, projectWords, definition } }),
+    ...(compose && { compose: { ...compose, definition } }),
     ...(container && { container: { ...container, project: containers } }),
   }));
 }

@@ -1,4 +1,9 @@
 // Decides which Compose files are projects, which are parts of one, and which are overlays that run on top of one.
+//
+// With a complete compose.yaml, and a compose.prod.yaml that only sets a variable of one of its services, the result has one
+// project, and the overlay `{ path: "/repo/compose.prod.yaml", base: thatProject, isGuess: false }`. If `isGuess` is set, the
+// errors that `check` finds with the overlay become warnings. `reader.inputs` has the files that were recognized as configuring a
+// daemon.
 import { groupBy } from "../../../support/group-by.ts";
 import { memoize, memoizeText } from "../../../support/memoize.ts";
 import { tryTo } from "../../../support/try-to.ts";
@@ -46,7 +51,7 @@ export interface ComposeProjects {
 
 export function findComposeProjects(search: ComposeSearch, reader: HostReader): ComposeProjects {
   const candidates = new Set(search.candidates);
-  // A file that exceeds a limit stops the check only if it concerns a daemon.
+  // A file whose variables or YAML aliases expand beyond the size limit stops the check only if it concerns a daemon.
   const resolveAlone = (path: string): ResolvedProject | undefined =>
     reader.inputs.has(path)
       ? resolve(folderOf(path), [path], reader)
@@ -86,6 +91,8 @@ export function findComposeProjects(search: ComposeSearch, reader: HostReader): 
 
 /** As `docker compose --file BASE --file OVERLAY` reads them. */
 export function resolveOverlay({ path, base }: ProjectOverlay, reader: HostReader): ResolvedProject | undefined {
+  // `composeFiles` has the real path of each of `project.files`. Only the main ones are named: not an included file or a default
+  // override.
   const mainFiles = base.composeFiles.filter((_, index) =>
     base.project.mainFiles.includes(base.project.files[index] ?? ""),
   );
@@ -93,6 +100,10 @@ export function resolveOverlay({ path, base }: ProjectOverlay, reader: HostReade
   return resolved && { ...resolved, path };
 }
 
+/**
+ * Reads the named files, or else the default ones, as Compose would in `folder`. The Compose reader sees that directory as `/`,
+ * and a place is a path in that view. `readMounted` gives an error the user's path again.
+ */
 function resolve(folder: string, named: readonly string[], { files, inputs }: HostReader): ResolvedProject | undefined {
   const store = mount(files.store, { tree: ["/", folder], files: new Map(), hasParents: true }, inputs);
   const places = named.map((path) => toPlace(path, folder));
@@ -105,6 +116,7 @@ function resolve(folder: string, named: readonly string[], { files, inputs }: Ho
   return { project, folder, path, composeFiles, paths: store.used, isDefault: named.length === 0 };
 }
 
+/** In the folder /repo/app, the place of /repo/base.yaml is `/^/base.yaml`, because `parentName` stands for `..`. */
 function toPlace(path: string, folder: string): string {
   const common = findCommonFolder([folder, folderOf(path)]);
   const listBelow = (each: string): readonly string[] => each.slice(common.length).match(/[^/]+/g) ?? [];
@@ -116,6 +128,7 @@ function findOverlays(
   findDefault: (folder: string) => ResolvedProject | undefined,
   areNamed: boolean,
 ): readonly ProjectOverlay[] {
+  // A base is usually in the same directory. But if the user named the files one by one, any of them can be the base.
   const scopeOf = ({ path }: ResolvedProject): string => (areNamed ? "" : folderOf(path));
   const listBases = (
     own: ResolvedProject,
@@ -145,7 +158,7 @@ function findOverlays(
 /** More projects than this in one directory are a collection of examples, and comparing all pairs would be slow. */
 const maxBases = 20;
 
-/** Whether Compose would reject it alone or start nothing, or its tags would have no effect. */
+/** Whether Compose would reject it alone or start nothing, or it has an `!override` or `!reset` with nothing to replace. */
 function isFragment(resolved: ResolvedProject): boolean {
   const hasTag = ({ fields }: Layer): boolean => Object.values(fields).some((value) => value instanceof Replacement);
   const replaces = [...resolved.project.services.values()].some(([first]) => first !== undefined && hasTag(first));
@@ -186,6 +199,7 @@ function findBaseOfComplete(own: ResolvedProject, bases: readonly ResolvedProjec
   const [services, inBase] = [[...own.project.services], base.project.services];
   const variables = services.flatMap(([, layers]) => listVariables(layers));
   if (services.every(([name]) => inBase.has(name))) {
+    // With fewer than half of the base's variables, it adjusts the services. With more, it is taken for an independent copy.
     const count = services.flatMap(([name]) => listVariables(inBase.get(name) ?? [])).length;
     return variables.length * 2 < count ? { path: own.path, base, isGuess: true } : undefined;
   }

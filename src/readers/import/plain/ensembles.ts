@@ -1,4 +1,14 @@
 // Decides which ZooKeeper servers in a user's files form an ensemble, which line each one is, and what of that is a guess.
+//
+// zk1/zoo.cfg, zk2/zoo.cfg and zk3/zoo.cfg with the same three `server.N` lines form one ensemble. dev/zoo.cfg and prod/zoo.cfg
+// with those lines are two variants, and so two ensembles. Servers are linked if they list the same host and port, or one lists
+// the other. A series is a set of hosts whose names differ only in their digits. `host.service` is set for a container.
+//
+// The evidence for a server's ID comes in these kinds:
+//
+//     named    the line that has the host's name or address
+//     stated   its own list's named line or line with 0.0.0.0, or else `myid` (`daemon.id`), or else its only local line
+//     likely   the stated ID, or else the number in the host's name
 import { isWildcard } from "../../../compiler/model/network/loopback.ts";
 import { groupBy, groupsOfSeveral, without, type Group } from "../../../support/group-by.ts";
 import { isReachable } from "../nodes/host-names.ts";
@@ -12,7 +22,9 @@ export interface PlainEnsemble {
   readonly servers: Group<Server>;
   /** For each ID that most servers list, the line that most of them have. A standalone server has at most one. */
   readonly lines: readonly ServerLine[];
-  /** The line that is left for each server, even if its `myid` is wrong. A server that most lists omit has none. */
+  /**
+   * The ID of each server's line in `lines`, even if its `myid` is wrong. No two get the same, and a surplus server gets none.
+   */
   readonly ids: ReadonlyMap<Server, number>;
   /** The servers whose line neither their name nor their `myid` selects. */
   readonly guessedIds: ReadonlySet<Server>;
@@ -30,15 +42,17 @@ export function findPlainEnsembles(hosts: readonly PlainHost[], areRelated: bool
   const servers = hosts.flatMap((host) =>
     host.node.daemons.filter(({ target }) => target.role === "ensemble").map((daemon) => serverOf(host, daemon)),
   );
-  const projects = groupsOfSeveral(servers, ({ host }) => (host.service === undefined ? undefined : host.path));
+  // A scope has the servers that may belong together. `host.project` separates the containers of one file that never run
+  // together.
+  const containerFiles = groupsOfSeveral(servers, ({ host }) => (host.service === undefined ? undefined : host.path));
   const scopeOf = ({ host }: Server): string => {
-    if (host.project !== undefined || projects.has(host.path)) return host.project ?? host.path;
+    if (host.project !== undefined || containerFiles.has(host.path)) return host.project ?? host.path;
     return areRelated ? "" : parentOf(host);
   };
   const inScopes = [...groupBy(servers, scopeOf)].flatMap(([scope, own]) => {
     const linked = groupLinkedServers(own);
     const found =
-      projects.has(scope) || own[0].host.project !== undefined
+      containerFiles.has(scope) || own[0].host.project !== undefined
         ? linked.map((group): Parts => [group])
         : linked.flatMap((group) => separateVariants(group, areRelated));
     return found.map(createEnsemble);
@@ -76,12 +90,13 @@ function patternOf({ host }: Server): string {
 /** Files that list the same hosts can also be variants of one file, such as `dev/zoo.cfg` and `prod/zoo.cfg`. */
 function separateVariants(servers: Group<Server>, areRelated: boolean): readonly Parts[] {
   const alone = servers.map((server): Parts => [[server]]);
-  // Two hosts with one name are in different examples.
+  // Two hosts with one name, such as a/zk1 and b/zk1, are in different examples. That doesn't apply if each would be left alone.
   const examples = [...groupBy(servers, ({ host }) => parentOf(host)).values()];
   const hasNameTwice = groupsOfSeveral(servers, ({ host }) => host.node.name).size > 0;
   if (hasNameTwice && examples.length > 1 && examples.length < servers.length)
     return examples.flatMap((each) => separateVariants(each, false));
-  // A host has one server, unless each has a file of its own.
+  // Two servers that were read from one host's directory are variants, unless the user named both files. The same goes for more
+  // servers than the lists have room for. Each series is then tried by itself.
   const hasOwnFiles = new Set(servers.map(({ host }) => host.path)).size === servers.length;
   if (!(areRelated || hasOwnFiles) || !fitsOneEnsemble(servers)) {
     const series = [...groupBy(servers, patternOf).values()];
@@ -90,12 +105,10 @@ function separateVariants(servers: Group<Server>, areRelated: boolean): readonly
   const [first, ...others] = findCertainMembers(servers);
   const core: Group<Server> = first === undefined ? [servers[0]] : [first, ...others];
   const isOneForEachLine = servers.filter(({ lines }) => lines.length === servers.length).length * 2 > servers.length;
-  const isLikely =
-    areRelated ||
-    core.length > 1 ||
-    isOneForEachLine ||
-    new Set(servers.map(patternOf)).size === 1 ||
-    servers.filter((server) => statedIdOf(server) !== undefined).length > 1;
+  const isOneSeries = new Set(servers.map(patternOf)).size === 1;
+  const haveOwnIds = (): boolean => servers.filter((server) => statedIdOf(server) !== undefined).length > 1;
+  // Any one sign is enough to guess that the other servers belong to the core. dev/ and prod/ without a `myid` have none.
+  const isLikely = areRelated || core.length > 1 || isOneForEachLine || isOneSeries || haveOwnIds();
   return isLikely ? [[core, ...without(servers, core).map((server): Group<Server> => [server])]] : alone;
 }
 
@@ -106,8 +119,10 @@ function findCertainMembers(servers: Group<Server>): readonly Server[] {
   const series = [...groupsOfSeveral(servers, patternOf).values()];
   const [numbered] = series.toSorted((left, right) => right.length - left.length);
   const isIdentified = (server: Server): boolean => (namedIdOf(server) ?? statedIdOf(server)) !== undefined;
+  // The longest series is certain if it has a server for each line, or if each of its servers has an ID.
   if (numbered !== undefined && (numbered.length >= lines.length || numbered.every(isIdentified))) {
-    // Beside a series, `example/zoo.cfg` with the ID 1 is not a second server with that ID.
+    // Another server joins it if a line names that server, or if its ID fills a gap. Beside zk1 to zk3, `example/zoo.cfg` with
+    // the ID 1 does neither.
     const taken = new Set(numbered.map(likelyIdOf));
     const isAdditional = (server: Server): boolean =>
       namedIdOf(server) !== undefined ||
@@ -175,6 +190,7 @@ function isLacking(ensemble: PlainEnsemble, server: Server): boolean {
 /** Guesses that servers such as `east/zk1` and `west/zk2` belong together if their lists are linked and their IDs differ. */
 function joinAcrossDirectories(ensembles: readonly PlainEnsemble[]): readonly PlainEnsemble[] {
   const isIdentified = (server: Server): boolean => likelyIdOf(server) !== undefined;
+  // A file without `server.N` lines can still be the server that another list names. A container without any is standalone.
   const lacksList = ({ lines, servers: [{ host }] }: PlainEnsemble): boolean =>
     lines.length === 0 && host.service === undefined;
   const open = ensembles.filter((each) => (hasVacancy(each) || lacksList(each)) && each.servers.every(isIdentified));

@@ -1,4 +1,10 @@
 // Finds the reasons for which the settings of a container with a known image can differ from what its files show.
+//
+// For `command: sh /setup.sh` without that file, there are two doubts: "it has its own command", and "the text of its start
+// script isn't available". A doubt's `cause` decides which values the checks treat as guessed or unknown.
+//
+// `imageScript` matches the script with which an image writes its configuration, such as /docker-entrypoint.sh. `serverScript`
+// matches one that only starts the server, such as zkServer.sh.
 import type { ImageFacts } from "../../../compiler/targets/target.ts";
 import { collectedPathOf } from "../../hosts/containers/contained-service.ts";
 import type { Container } from "../../hosts/containers/docker-run.ts";
@@ -20,11 +26,13 @@ export function* findServiceDoubts(
 ): Iterable<Doubt> {
   if (container.environmentFiles.some((path) => files.resolve(path) === undefined))
     yield { cause: "unread-variables", reason: "an `env_file` is missing" };
+  // Confluent's image keeps the template of its configuration among its scripts. known-service.ts reports a mount of that.
   if ([...container.mounts.keys()].some((path) => imageScript.test(path) && !path.endsWith(".template")))
     yield { cause: "unread-script", reason: "a mount replaces a script of its image" };
   for (const { name } of compose?.keys ?? []) {
     const reason = `it uses \`${name}\``;
     if (name === "build") yield { cause: "guessed-image", reason };
+    // Both can mount files that aren't read here.
     if (name === "configs" || name === "volumes_from") yield { cause: "unread-options", reason };
   }
   yield* doubts;
@@ -32,7 +40,7 @@ export function* findServiceDoubts(
 
 const usualCommand = /^(?:\S*entrypoint\.sh )?\S*(?:zkServer\.sh start-foreground|docker\/run|zookeeper\/run\.sh)$/;
 
-/** For a container whose command replaces that of the image. `mountsConfiguration` is set if the image needn't write that file. */
+/** For a container whose command replaces that of the image. `mountsConfiguration` is set if the host provides zoo.cfg. */
 export function* findScriptDoubts(
   container: Container,
   image: ImageFacts,
@@ -45,6 +53,7 @@ export function* findScriptDoubts(
     return path === undefined ? undefined : files.read(path);
   });
   if (usualCommand.test(script.text.trim())) return;
+  // `names` has the words that may be settings which the script changes, and `reads` has the variables that it uses.
   yield { cause: "script", reason: "it has its own command", names: listMentions(script), reads: script.reads };
 
   const runsImageScript = imageScript.test(script.text);
@@ -55,10 +64,13 @@ export function* findScriptDoubts(
     yield { cause: "unread-script", reason };
     return;
   }
-  // The images with start rules configure the server in their command, and the others in their entry point.
+  // Whether the configuration exists before the custom command runs. The images with `rules`, which are conditions that they
+  // check at startup, write it in their own command. The others do so in their entry point, which is only needed if it isn't
+  // mounted.
   const isConfiguredBefore = (image.rules ?? []).length === 0 && (entryPoint === "" || mountsConfiguration);
   const change = findConfigurationChange(script);
-  // A file that exists when the image's script starts keeps that script from writing its own.
+  // A file that exists when the image's script starts keeps that script from writing its own. `>>` creates such a file if
+  // there is none yet.
   const hasOwnFile = change === "replaces" || (change === "appends" && !isConfiguredBefore && !mountsConfiguration);
   if (hasOwnFile) yield { cause: "unread-configuration", reason: "its start script provides the configuration" };
   else if (!runsImageScript && !isConfiguredBefore)

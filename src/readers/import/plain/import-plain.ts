@@ -1,4 +1,8 @@
 // Imports the largest cluster in a user's files.
+//
+// Plain files are those that a user keeps, such as a zoo.cfg or a Compose file in a repository, rather than copies of whole
+// hosts. For zk1/zoo.cfg to zk3/zoo.cfg, the result has the cluster file `node zk[1..3]`, `ensemble main on zk* { … }`. A `line`
+// is one of an ensemble's `server.N` lines.
 import { joinNames } from "../../../compiler/link/names/collapse-ranges.ts";
 import { pluralize } from "../../../compiler/diagnostics/wording.ts";
 import { groupBy } from "../../../support/group-by.ts";
@@ -18,6 +22,7 @@ import { zooCfgMountPath } from "./recognize.ts";
 import type { PlainFiles } from "./plain-files.ts";
 import { aboutSharedHost } from "./shared-hosts.ts";
 
+/** Imports the first cluster, and adds a question that names the others. */
 export function importPlain(
   [cluster, ...others]: readonly [PlainCluster, ...PlainCluster[]],
   { shown }: PlainFiles,
@@ -41,6 +46,7 @@ export function importPlain(
       withoutPlaceholderHosts(withoutUnknownInstallation(withDoubtfulPackaging(daemon))),
     ),
   }));
+  // Servers that share a host get new ones, and a template doesn't name its hosts. Either way, there is no deployed state.
   return importNodes({ nodes, questions, hasNewHosts: shared.length + templates.length > 0 }, options);
 }
 
@@ -51,14 +57,17 @@ function withListedAddresses(
 ): ReadonlyMap<PlainHost, ImportedNode> {
   const result = new Map(nodes);
   for (const { servers, ids } of ensembles.filter((each) => !sharesHost(each))) {
+    // A server can list itself as 0.0.0.0 or `localhost`, which counts as neither. A single remaining line is too little
+    // evidence.
     const lists = servers
       .map(({ lines }) => lines.filter(({ host }) => isReachable(host)))
       .filter(({ length }) => length > 1);
     const addresses = lists.find((lines) => lines.every(({ host }) => isAddress(host)));
     if (addresses === undefined || !lists.some((lines) => lines.every(({ host }) => !isAddress(host)))) continue;
-    for (const [{ host }, id] of ids) {
-      const [node, line] = [nodes.get(host), addresses.find((each) => each.id === id)];
-      if (node !== undefined && line !== undefined) result.set(host, { ...node, address: line.host });
+    for (const [server, id] of ids) {
+      const node = nodes.get(server.host);
+      const line = addresses.find((each) => each.id === id);
+      if (node !== undefined && line !== undefined) result.set(server.host, { ...node, address: line.host });
     }
   }
   return result;
@@ -82,6 +91,7 @@ function aboutTemplate({ lines }: PlainEnsemble): Question {
   };
 }
 
+/** A placeholder in the line `server.2` was read as the host `unknown-host-2`. That becomes `zk2`. */
 function withoutPlaceholderHosts(daemon: ImportedDaemon): ImportedDaemon {
   const options = new Map(daemon.options);
   for (const [name, given] of options) {
@@ -104,8 +114,10 @@ function withoutUnknownInstallation(daemon: ImportedDaemon): ImportedDaemon {
 /** A loose zoo.cfg was read as if a package had installed it, which only its path or a start file can confirm. */
 function withDoubtfulPackaging(daemon: ImportedDaemon): ImportedDaemon {
   if (daemon.target.role !== "ensemble" || daemon.definedIn !== undefined) return daemon;
+  // `file` is the user's own path, such as /repo/z1/etc/zookeeper/conf/zoo.cfg, which mirrors the package's.
   const isPackaged = [...daemon.options.values()].some(({ file }) => file.endsWith(zooCfgMountPath));
   if (isPackaged) return daemon;
+  // `packaged` has the text of the package's default files. Variables that only come from there are removed again.
   const defaults = Object.values(daemon.layout.packaged ?? {}).join("\n");
   const environment = new Map(
     [...daemon.environment].filter(([name, value]) => !defaults.includes(`${name}=${value}`)),

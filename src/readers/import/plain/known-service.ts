@@ -1,4 +1,17 @@
-// Rewrites a Compose service as one of an image that mesosc has data on, with unknown values for what its files don't show.
+// Rewrites a container's `docker run` command so that the importer can read it: with a known image, and with unknown values for
+// the variables that the user's files don't determine.
+//
+//     before   docker run --env=ZOO_MY_ID=1 acme/zk
+//     after    docker run --env=ZOO_MY_ID=1 --env=ZOO_SERVERS=<unknownText> zookeeper
+//
+// The result also has doubts, which are reasons why the real settings can differ: here, "the image is only assumed to work like
+// zookeeper". A doubt's `names` are the settings that a start script may change, and `hidesDefaults` tests whether it makes the
+// image's defaults unknown. `facts` is mesosc's data on the image:
+//
+//     writes      the lines of each file that the image's script generates from variables. The first file is the configuration.
+//     template    the template of that configuration, if the image has one
+//     changes     how some of its tags differ
+//     ofAnybody   whether images with this name behave alike, whoever publishes them
 import type { Version } from "../../../compiler/catalog/version.ts";
 import type { DaemonTarget, ImageFacts, Targets } from "../../../compiler/targets/target.ts";
 import { effectiveVariables, hostPathOf, variablesOfImage } from "../../hosts/containers/contained-service.ts";
@@ -38,7 +51,8 @@ export function knownService(
   if (image === undefined || known === undefined) return undefined;
   const { facts } = known;
 
-  // A script that replaces the command of a ZooKeeper image usually ends with that command.
+  // A ZooKeeper image can have a custom command. Unless that only runs a client, it usually ends with the image's own command. It
+  // is therefore dropped below, and only causes doubts.
   const command = commandOf(container);
   const replacesScript = facts.writes !== undefined && command !== "";
   if (replacesScript && isClient(command)) return withoutDaemon(written);
@@ -51,6 +65,7 @@ export function knownService(
     ...findServiceDoubts(written, container, files),
     ...findUnreadConfiguration(facts, container, files),
   ].map((doubt) => withOnlySettings(doubt, facts, known.target));
+  // The options between `docker run` and the image. `container.words` are those after the image.
   const given = words.slice(2, words.length - container.words.length - 1);
   const options = given.filter((word) => !replacesScript || !word.startsWith("--entrypoint="));
   const mountsIdFile = pathOnHost(idFileOf(facts)?.path ?? "", facts, container, files) !== undefined;
@@ -61,6 +76,7 @@ export function knownService(
   const service = {
     ...written,
     commands: [["docker", "run", ...options, ...unknown, image, ...(replacesScript ? [] : container.words)]],
+    // The import's report mentions each service once, so the first doubt is enough.
     unused: [...(written.unused ?? []), ...doubts.slice(0, 1).map((doubt) => unseenSettings(written, doubt))],
   };
   const memory = given.findLast((word) => word.startsWith("--memory="))?.slice("--memory=".length);
@@ -170,6 +186,7 @@ function* findUnreadConfiguration(facts: ImageFacts, container: Container, files
     yield { cause, reason: "the template of its configuration is mounted" };
   const [configuration = ""] = Object.keys(facts.writes ?? {});
   const path = pathOnHost(configuration, facts, container, files);
+  // A relative mount such as `./conf` starts with the marker `copiedDirectory`. Without it, the path is that in `files`.
   const isMissing = path !== undefined && files.resolve(path.replace(copiedDirectory, "")) === undefined;
   if (isMissing) yield { cause, reason: "its configuration is mounted from the host" };
 }
@@ -177,6 +194,7 @@ function* findUnreadConfiguration(facts: ImageFacts, container: Container, files
 /** Undefined if the file isn't mounted, or is in a named volume, which starts empty. */
 function pathOnHost(path: string, facts: ImageFacts, container: Container, files: NodeFiles): string | undefined {
   const outside = hostPathOf(expandPath(path, facts, container, files), container);
+  // Only the container engine has the location of a named volume, so it is `unknownText`.
   return outside?.startsWith(`${unknownText}/`) === true ? undefined : outside;
 }
 
@@ -214,6 +232,7 @@ export function listVariableOf({ lists = {} }: ImageFacts): string | undefined {
 function similarImage(written: ServiceDefinition, container: Container, { daemons }: Targets): string | undefined {
   const { image, environment } = container;
   const { tag = "" } = parseImage(image);
+  // ZooKeeper's own versions are 3.x, and the images of Confluent Platform have 4.0.0 to 7.x.y.
   const hasVersion = /^(?:3\.\d|[4-7]\.\d+\.\d)/.test(tag) && image.includes("zookeeper");
   for (const target of daemons.values()) {
     const byId = target.images.find((facts) => {

@@ -1,4 +1,8 @@
 // Finds the ZooKeeper servers that their server lists connect, even if those lists disagree.
+//
+// Two servers that both have `server.1=zk1:2888:3888` and two more lines are one group, even if their third lines differ. A
+// server that has no host in common with them, and that they don't list, is a group by itself. `lines` are a server's `server.N`
+// lines.
 import { isWildcard } from "../../../compiler/model/network/loopback.ts";
 import { groupBy, type Group } from "../../../support/group-by.ts";
 import { isAddress, isReachable, shortName } from "../nodes/host-names.ts";
@@ -16,6 +20,7 @@ interface Link {
 /** Servers are linked if they list the same host and port, or if one lists the other by name. */
 export function groupLinkedServers(servers: readonly Server[]): readonly Group<Server>[] {
   const partition = createPartition(servers);
+  // A server without peers has an empty key. It is its own key instead, so that standalone servers aren't linked.
   const sameLists = groupBy(
     servers,
     (server) =>
@@ -24,6 +29,7 @@ export function groupLinkedServers(servers: readonly Server[]): readonly Group<S
         .join() || server,
   );
   for (const same of sameLists.values()) partition.link(same);
+  // The pods of a Kubernetes workload share one `replicas` object. Other hosts have none, and `groupBy` leaves them out.
   for (const pods of groupBy(servers, ({ host }) => host.replicas).values()) partition.link(pods);
 
   // A wrong address can be that of another ensemble's server, so the strongest links come first.
@@ -36,7 +42,10 @@ export function groupLinkedServers(servers: readonly Server[]): readonly Group<S
   return partition.listGroups();
 }
 
-/** One more server than lines is a new server that the other lists lack. */
+/**
+ * Whether there are few enough servers for one ensemble. The longest list decides, because the others may be incomplete. It may
+ * lack one server, which is being added: three lines allow four servers, but not five.
+ */
 export function fitsOneEnsemble(servers: readonly Server[]): boolean {
   return servers.some(({ lines }) => servers.length <= lines.length + 1);
 }
@@ -86,13 +95,19 @@ function findLinks(groups: readonly Group<Server>[]): Link[] {
   });
 }
 
-/** A host whose short name fits can still be in another domain. */
+/**
+ * A server whose short name fits `host` can still be in another domain. An address has no domain, and has already matched in
+ * full.
+ */
 function mayHaveName({ host: { node } }: Server, host: string): boolean {
   const names = [node.name, node.address ?? node.name, ...node.addresses];
   return isAddress(host) || names.some((name) => isSameHost(name.toLowerCase(), host));
 }
 
-/** More different lists than this with one endpoint are examples, and comparing all pairs of them would be slow. */
+/**
+ * More different lists than this with one endpoint are a collection of unrelated samples, and comparing all pairs of them would
+ * be slow.
+ */
 const maxPeers = 20;
 
 /** Whether both lists have the same IDs, and no line that contradicts the other list. */
@@ -102,10 +117,11 @@ export function listsAgree({ lines: left }: Server, { lines: right }: Server): b
   return left.length === right.length && left.every((line, index) => agrees(line, right[index]));
 }
 
+/** Whether `left` certainly contradicts `right`, which is the reference, such as the line that most servers have. */
 export function linesDiffer(left: ServerLine, right: ServerLine): boolean {
   if ([left, right].some((each) => isPlaceholderHost(each.host) || !isValidLine(each))) return false;
   if (left.observes !== right.observes || left.ports.join() !== right.ports.join()) return true;
-  // A name and an address may be the same host, and so may `localhost` and any other name.
+  // A name and an address may be the same host, and a reference with `localhost` may mean any host.
   const areComparable = isAddress(left.host) === isAddress(right.host) && isReachable(right.host);
   return areComparable && !isSameHost(left.host, right.host);
 }

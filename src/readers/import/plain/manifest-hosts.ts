@@ -1,4 +1,9 @@
 // Reads each replica in the Kubernetes manifests of a directory as a host, and each zoo.cfg in a ConfigMap that none of them uses.
+//
+// A StatefulSet `zk` with three replicas of `zookeeper:3.9` becomes the hosts zk-0, zk-1 and zk-2, with `spelling: "manifest"`.
+// A workload is such a resource with pods, and its hosts share one `replicas` object. A container's `sources` are the ConfigMaps
+// that it uses, and its `facts` are the mounts, ports and variables of each pod. A doubt is a reason why a host's settings can
+// differ from what the files show. A project is a set of containers that run together.
 import { firstOfEach, groupBy, groupsOfSeveral } from "../../../support/group-by.ts";
 import { readContainers, type PodContainer } from "../../hosts/containers/kubernetes/containers.ts";
 import { seemsToRunEnsemble } from "../../hosts/containers/kubernetes/mentions.ts";
@@ -36,7 +41,7 @@ interface Directory {
 
 /** `paths` are the manifests to check. The others in the directory supply ConfigMaps, Services and clients. */
 export function readManifestHosts(folder: string, paths: readonly string[], reader: HostReader): readonly PlainHost[] {
-  // Standard input has nothing to do with the files in the working directory.
+  // A path without such an extension is standard input, which has nothing to do with the files in the working directory.
   const isInFolder = (path: string): boolean => isYamlName(path) || path.endsWith(".json");
   const [inFolder, piped] = [paths.filter(isInFolder), paths.filter((path) => !isInFolder(path))];
   const names = inFolder.length === 0 ? [] : [...(reader.files.store.entries(folder)?.keys() ?? [])];
@@ -72,6 +77,8 @@ function readTogether(
     read,
     mounted: (embedded) => withEmbeddedFiles(store, embedded, read),
   };
+  // Kustomize can change the files in `bases`, merges those in `patches` into others, and sets the replicas of the `scaled`
+  // workloads.
   const { bases, patches, scaled } = findKustomizeFiles(folder, reader.files);
   const { configMaps, containers } = readMounted(paths[0] ?? folder, store, reader.files, () => {
     const files = createNodeFiles(store);
@@ -88,6 +95,7 @@ function readTogether(
     return { configMaps: all, containers: found };
   });
 
+  // 1. The pods of the containers that run a daemon.
   const isChecked = ({ resource }: { readonly resource: Resource }): boolean => checked.has(pathOf(resource));
   const selected = containers.filter(({ workload, sources }) => isChecked(workload) || sources.some(isChecked));
   const daemons: Daemons = new Map(
@@ -95,17 +103,23 @@ function readTogether(
   );
   const replicas = groupIntoProjects(containers).flatMap((project) => listReplicas(project, daemons, directory));
 
-  // Only now is it known which files of the ConfigMaps no daemon has read.
+  // 2. Each zoo.cfg in a ConfigMap that no daemon has read. A container may still use it, unless it is a daemon without doubts.
   const opaque = containers.filter((each) => daemons.get(each)?.doubts?.length !== 0);
   const users = new Map(opaque.flatMap((user) => user.sources.map((configMap) => [configMap, user] as const)));
   const loose = configMaps.filter(isChecked).flatMap((each) => readUnusedFiles(each, users.get(each), directory));
-  const found = new Set([...replicas, ...loose].map((host) => host.replicas));
-  const ensembles = selected.filter((each) => !found.has(each.workload.replicas) && seemsToRunEnsemble(each));
+
+  // 3. The workloads that have no host so far, but seem to run ZooKeeper with an unknown image.
+  const withHosts = new Set([...replicas, ...loose].map((host) => host.replicas));
+  const ensembles = selected.filter((each) => !withHosts.has(each.workload.replicas) && seemsToRunEnsemble(each));
   const guessed = firstOfEach(ensembles, ({ workload }) => workload).flatMap((each) => guessServers(each, directory));
+
+  // 4. The remaining containers that seem to run a daemon are reported as skipped.
   const partlyRead = new Set(guessed.map(({ podContainer }) => podContainer));
   const unread = selected.filter(
     (each) => !daemons.has(each) && !partlyRead.has(each) && seemsToRunDaemon(each.service),
   );
+
+  // 5. A patch, or a zoo.cfg whose container already has hosts from step 1, is checked without counting as a further server.
   const fragments = new Set(
     loose.filter(({ podContainer }) => podContainer !== undefined && daemons.has(podContainer)),
   );
@@ -166,6 +180,7 @@ function listReplicas(project: readonly PodContainer[], daemons: Daemons, { path
         daemons: firstOfEach(host.node.daemons, ({ target }) => target).map((each) => ({ ...each })),
       },
       spelling: "manifest",
+      // Servers in different namespaces get different keys, so they form no ensemble. No path contains the separator.
       project: namespaces.size > 1 ? `${host.path}\0${resource.namespace}` : undefined,
       replicas,
       podContainer: container,
@@ -174,6 +189,7 @@ function listReplicas(project: readonly PodContainer[], daemons: Daemons, { path
     }));
   });
   if (first === undefined) return [];
+  // A file counts as checked if any host has it in `paths`, so the first host is enough.
   const clients = findClients(project, own).flatMap(listResources).map(pathOf);
   return [{ ...first, paths: [...new Set([...first.paths, ...clients])] }, ...others];
 }
@@ -241,7 +257,9 @@ function guessServers(podContainer: PodContainer, directory: Directory): readonl
   }));
 }
 
-/** A file without any host is listed as a whole. */
+/**
+ * Gives each file's unread containers to its first host, for the report. A file without any host is reported as a whole instead.
+ */
 function withUnreadServices(
   hosts: readonly PlainHost[],
   unread: readonly PodContainer[],

@@ -1,4 +1,10 @@
 // Decides which masters, agents and frameworks in a user's files form a Mesos cluster, and what of that is a guess.
+//
+// If m1/ and m2/ have a master's files, a1/ has an agent's, and all have the URL `zk://zk1:2181/mesos`, they form one group.
+//
+// A series is a set of hosts whose names differ only in their digits, such as m1 and m2, and `namePatternOf` is the same for all
+// of them. `host.service` is set for a container, such as a Compose service. Its scope is its file, and that of any other host is
+// the parent directory.
 import { groupBy, without, type Group } from "../../../support/group-by.ts";
 import { memoize } from "../../../support/memoize.ts";
 import { hostsUsedBy, isReachable, locationIn, shortName, zkServersIn } from "../nodes/host-names.ts";
@@ -44,8 +50,10 @@ function masterOn({ node }: PlainHost): ImportedDaemon | undefined {
 /** Masters certainly belong together if they have a ZooKeeper server in common, and either its path or a series of names. */
 function groupMasters(masters: Group<PlainHost>, evidence: Evidence): readonly Group<PlainHost>[] {
   const withoutUrl = masters.filter((host) => serversUsedBy(host).length === 0);
+  // A master without a URL has no server in common with any other, so its series is linked by name alone.
   const seriesWithoutUrl = new Set(withoutUrl.map(namePatternOf));
   const certain = groupByKeys(masters, (host) => {
+    // A template can be for any hosts, so it is at best likely to belong to the other masters.
     if (evidence === "certain" && standsForManyHosts(host)) return [];
     const series = seriesWithoutUrl.has(namePatternOf(host)) ? [namePatternOf(host)] : [];
     return [...series, ...listLocations(host), ...listSeriesKeys(host)];
@@ -59,6 +67,7 @@ function groupMasters(masters: Group<PlainHost>, evidence: Evidence): readonly G
   const quorumOf = (host: PlainHost): string | undefined => masterOn(host)?.options.get("quorum")?.text;
   for (const [host] of certain.filter(({ length }) => length === 1)) {
     const lacksUrl = withoutUrl.includes(host) || withoutUrl.includes(largest[0]);
+    // Two single masters with different URLs can be two clusters, even if their quorum is the same.
     const hasSameQuorum = quorumOf(host) === quorumOf(largest[0]) && (largest.length > 1 || lacksUrl);
     if (hasSameQuorum || host.service !== undefined || namePatternOf(host) === namePatternOf(largest[0]))
       partition.link([largest[0], host]);
@@ -101,8 +110,10 @@ function findMasters(
     const fitting = candidates.filter((group) => group.some((each) => listKeys(each).some((key) => own.includes(key))));
     if (fitting.length > 0) return closestTo(host, fitting, ([master]) => master, evidence);
   }
+  // No masters have the daemon's URL. Choosing some is then a guess, unless it has no URL or is in their Compose file.
   const hasUrl = host.node.daemons.some((daemon) => hostsUsedBy(daemon).length > 0);
   if (evidence === "certain" && hasUrl && host.service === undefined) return undefined;
+  // Masters in other directories are only chosen if there is just one such group.
   const likely = candidates === neighbors || onHosts.length === 1 ? candidates : [];
   return closestTo(host, likely, ([master]) => master, evidence);
 }
@@ -126,7 +137,11 @@ export function ensembleUsedBy(
   return closestTo(first, candidates, ({ servers: [{ host }] }) => host, evidence);
 }
 
-/** No file lists the masters. They are all there if the files have all of ZooKeeper, and probably if there are as many. */
+/**
+ * Whether the files have all masters, so that their number can be compared with the quorum. No file lists the masters. They are
+ * all there if the files also have every ZooKeeper server, and probably if there are at least as many masters as servers in their
+ * URL.
+ */
 export function hasAllMasters(
   hosts: readonly PlainHost[],
   ensembles: readonly PlainEnsemble[],
@@ -135,6 +150,7 @@ export function hasAllMasters(
   const masters = hosts.filter((host) => masterOn(host) !== undefined);
   const first = masters[0] && masterOn(masters[0]);
   if (first === undefined || masters.some(standsForManyHosts)) return false;
+  // A directory whose options fit several daemons may be a further master. Another Compose profile can have more of them too.
   if (hosts.some(({ guessedRole }) => guessedRole === "ambiguous")) return false;
   if (masters[0]?.alternative?.lacksMasters === true) return false;
   const servers = zkServersIn(first).length;
@@ -144,6 +160,7 @@ export function hasAllMasters(
   // The same script can start one master on each host.
   if (masters.length === 1 && masters[0]?.spelling === "script") return false;
   const isCompose = masters.some(({ service }) => service !== undefined);
+  // The files of a single master can stand for all of them, whereas a Compose file lists each container.
   if (masters.length === 1) return isCompose && hasEnsemble;
   return hasEnsemble || (masters.length >= servers && (isCompose || evidence === "likely"));
 }

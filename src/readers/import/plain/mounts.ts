@@ -1,4 +1,6 @@
 // Presents a user's files as the files of a host, each at its mount path, where the importer expects it.
+//
+// With `tree: ["/", "/repo/z1"]`, the importer reads /repo/z1/etc/hosts as `/etc/hosts`. Nothing is really mounted.
 import { mapText } from "../../../support/secret.ts";
 import { memoizeLast, memoizeText } from "../../../support/memoize.ts";
 import { tryTo } from "../../../support/try-to.ts";
@@ -21,7 +23,10 @@ export interface Mounts {
   /** One directory that is mounted as a whole, at `/` or at `/etc`. */
   readonly tree?: readonly [mountPath: string, path: string] | undefined;
   readonly files: FileMounts;
-  /** Whether `parentName` leads to the directories above the tree. */
+  /**
+   * Whether the directories above the tree are readable, as a Compose file with `../zoo.cfg` requires. `/` has no `..`, so
+   * `parentName` stands for it: with the tree /repo/app, `/^/zoo.cfg` is /repo/zoo.cfg.
+   */
   readonly hasParents?: boolean;
 }
 
@@ -39,6 +44,8 @@ export function mount(
   inputs: ReadonlyMap<string, RecognizedInput>,
 ): MountedStore {
   const [treeMountPath, treePath = ""] = tree ?? [];
+  // `added` only supplies directory listings. The dummy `/etc/.` makes `/` list `etc`, and is filtered from the listing of
+  // `/etc`.
   const mountPaths = [...files.keys(), ...(treeMountPath === "/etc" ? ["/etc/."] : [])];
   const added = storeOf(mountPaths.map((path) => ({ kind: "file", path, content: "" })));
   const inTree = (mountPath: string): string | undefined => {
@@ -77,7 +84,10 @@ export function mount(
   };
 }
 
-/** Adds files that are written inside those of `store`. Each one that is read is added to `read`. */
+/**
+ * A store that has only `files`, whose text is inside the files of `store`, such as a zoo.cfg in a Kubernetes ConfigMap. `store`
+ * just supplies the real path of the enclosing file. Each embedded file that is read is added to `read`.
+ */
 export function withEmbeddedFiles(
   store: MountedStore,
   files: ReadonlyMap<string, Traced>,
@@ -116,8 +126,12 @@ function convertLines(written: Traced, convert = withoutTemplateTags): Traced {
   return join(own.flat());
 }
 
+/**
+ * Replaces a template's tags, such as `{{ port }}`, with unknown values. "id" is a `myid`, and "url" a file with only a `zk://`
+ * URL.
+ */
 function readerFor(kind: RecognizedInput["kind"] | undefined): (text: string) => string {
-  // A manifest is parsed first, and its tags are replaced in each value.
+  // A Kubernetes manifest is parsed first, and its tags are replaced in each value.
   if (kind === "manifest") return (text) => text;
   if (kind === "properties") return propertiesWithoutPlaceholders;
   return kind === "id" || kind === "url" ? withoutPlaceholders : lastWithoutTags;

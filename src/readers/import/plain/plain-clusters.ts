@@ -1,4 +1,20 @@
 // Finds the clusters in a user's files. A repository can have several.
+//
+// "Plain" files are those that a user keeps, rather than copies of whole hosts. Suppose that /repo has zk1/, zk2/ and zk3/, each
+// with a `myid` and a zoo.cfg that lists all three:
+//
+//     search.ts, recognize.ts   find the inputs, by their content          /repo/zk1/zoo.cfg is a ZooKeeper configuration
+//     mounts.ts                 presents them as the files of a host       its mount path is /etc/zookeeper/conf/zoo.cfg
+//     plain-hosts.ts            reads each host with the importer          zk1 runs ZooKeeper with the ID 1
+//     ensembles.ts              groups the servers                         one ensemble of zk1, zk2 and zk3
+//     mesos-groups.ts           groups masters, agents and frameworks      none
+//     this file                 joins those groups into clusters           one cluster, without guesses
+//
+// `check` lints each cluster, and import-plain.ts imports the largest. A container counts as a host too. An alternative is one
+// way to start a Compose project, with a profile or a further file, and forms clusters of its own.
+//
+// Files often don't prove that hosts belong together. So the hosts are grouped twice: with all "likely" evidence, and then with
+// only the "certain" evidence. The difference is a guess, and `check` turns an error that depends on a guess into a warning.
 import type { Targets } from "../../../compiler/targets/target.ts";
 import { groupBy, without } from "../../../support/group-by.ts";
 import { findPlainEnsembles, withoutGuessedMembers, type PlainEnsemble } from "./ensembles.ts";
@@ -13,7 +29,7 @@ import type { PlainFiles } from "./plain-files.ts";
 import type { SkippedInput } from "./skipped-input.ts";
 import { findStockFiles } from "./stock-files.ts";
 
-/** What the user named, as absolute paths. */
+/** What the user named, as absolute paths. `stated` has the daemons' versions, if the user has given any. */
 export interface PlainOperands extends Pick<HostReader, "stated"> {
   readonly files: readonly string[];
   readonly folders: readonly string[];
@@ -35,7 +51,7 @@ export interface PlainClusters extends SearchResult {
   readonly stockFiles: ReadonlySet<string>;
 }
 
-/** `import` leaves out the containers of manifests and scripts. */
+/** Reads the named files, and searches the named directories. `import` leaves out the containers of manifests and scripts. */
 export function findPlainClusters(
   operands: PlainOperands,
   files: PlainFiles,
@@ -45,6 +61,7 @@ export function findPlainClusters(
   const { inputs: below, ...search } = searchDirectories(operands.folders, files, targets);
   const named = operands.files.flatMap((path) => recognizeFile(path, files.peek(path) ?? "", targets) ?? []);
   const found = [...new Map([...named, ...below].map((input) => [input.path, input])).values()];
+  // Such a file stays only if its text also passes as a daemon's own file.
   const toImportable = (input: RecognizedInput): readonly RecognizedInput[] | RecognizedInput =>
     startsContainers(input) ? (recognizeOwnFile(input.path, files.peek(input.path) ?? "", targets) ?? []) : input;
   const all = purpose === "check" ? found : found.flatMap(toImportable);
@@ -66,14 +83,20 @@ export function findPlainClusters(
       files,
       targets,
     );
+
+  // Unedited samples, such as zoo_sample.cfg, are skipped unless the user named them or there is no other configuration.
   const untouched = findStockFiles(all, search.serviceFiles, files);
   const samples = all.filter(({ path }) => untouched.has(path) && !operands.files.includes(path));
   const configured = read(without(all, samples));
-  const unused = configured.length === 0 ? [] : samples;
-  const hosts = unused.length < samples.length ? read(all) : configured;
+  const needsSamples = configured.length === 0 && samples.length > 0;
+  const unused = needsSamples ? [] : samples;
+  const hosts = needsSamples ? read(all) : configured;
+  // A sample that a unit or a container really starts is in use, so it doesn't count among the `stockFiles`.
   const started = hosts.flatMap(({ node, paths }) =>
     node.daemons.some(({ definedIn }) => definedIn !== undefined) ? paths : [],
   );
+
+  // A few files that the user named one by one probably belong together, even across directories.
   const areRelated = operands.folders.length === 0 && hosts.length <= maxRelated;
   const clusters = [...groupBy(hosts, (host) => host.alternative ?? "").values()]
     .flatMap((own) => clustersOf(own, findPlainEnsembles(own, areRelated), "likely"))
@@ -109,10 +132,12 @@ function clustersOf(
   });
 }
 
+/** Groups the hosts again with only certain evidence, and adds the result as `withoutGuesses` if it differs. */
 function recordGuesses(cluster: PlainCluster): PlainCluster {
   const ensembles = cluster.ensembles.flatMap(withoutGuessedMembers);
   const parts = clustersOf(cluster.hosts, ensembles, "certain").map((part) => ({
     ...part,
+    // A part with only some of the cluster's masters may lack the others, however complete it looks by itself.
     hasAllMasters:
       part.hasAllMasters && cluster.hasAllMasters && countMasters(part.hosts) === countMasters(cluster.hosts),
   }));

@@ -1,4 +1,8 @@
 // Groups the files that a search recognized into hosts, and reads each host with the importer.
+//
+// /repo/zk1/zoo.cfg and /repo/zk1/myid become the host `{ path: "/repo/zk1", paths: [both files], node }`, whose node zk1 runs
+// ZooKeeper. A directory with `etc` is a tree, which is read like the host's own file system. From any other, a host is assembled
+// by assuming that each file is where a package would install it. Each container is a host too, and has its name in `service`.
 import type { Targets } from "../../../compiler/targets/target.ts";
 import { groupBy } from "../../../support/group-by.ts";
 import { readComposeHosts } from "./compose-hosts.ts";
@@ -11,6 +15,7 @@ import { withSolrSettings } from "./stock-files.ts";
 import { assembleHosts, findHostFolder } from "./assemble-hosts.ts";
 import { readHostTree } from "./host-tree.ts";
 
+/** `stated` has the daemons' versions, if the user has given any. */
 interface HostSources extends Pick<HostReader, "stated"> {
   readonly inputs: readonly RecognizedInput[];
   /** No host's directory is above this one. */
@@ -34,7 +39,9 @@ export function readPlainHosts(sources: HostSources, files: PlainFiles, targets:
   const folderHosts = readHostFolders(daemonInputs, sources, reader);
 
   // Scripts and manifests come last, because a script that a host's service starts was read with that host.
-  return withStartedHosts([...composeHosts, ...folderHosts], reader)
+  const hosts = withStartedHosts([...composeHosts, ...folderHosts], reader);
+  // The zoo.cfg of the server that Solr embeds lacks `dataDir` and `clientPort`, which Solr supplies.
+  return hosts
     .filter(({ node }) => node.daemons.length > 0)
     .map((host) => withSolrSettings(markGuessedRole(host, reader), files));
 }
@@ -43,6 +50,7 @@ function readComposeProjects(sources: HostSources, reader: HostReader): readonly
   const { inputs, composeFiles, root, hasNamedFolders, hasAlternatives } = sources;
   const recognized = inputs.filter(({ kind }) => kind === "compose").map(({ path }) => path);
   const candidates = [...new Set([...recognized, ...composeFiles])];
+  // Without directories, the user has named each file, so files in different directories can belong to one project.
   return readComposeHosts({ candidates, root, areNamed: !hasNamedFolders, hasAlternatives }, reader);
 }
 
@@ -74,19 +82,24 @@ function isIdFile({ kind }: RecognizedInput): boolean {
   return kind === "id";
 }
 
-/** Merges the first assembled host into the tree's host, if they have the same directory and different daemons. */
+/**
+ * Merges the first assembled host into the tree's host, if they have the same directory and different daemons. Only the first can
+ * stand for the whole directory: the others are single files, such as zoo1.cfg and zoo2.cfg.
+ */
 function mergeHosts(treeHost: PlainHost, assembled: readonly PlainHost[]): readonly PlainHost[] {
   const [first, ...others] = assembled;
   if (first === undefined) return [treeHost];
   const daemons = [...treeHost.node.daemons, ...first.node.daemons];
   const hasDuplicateDaemon = new Set(daemons.map(({ target }) => target)).size < daemons.length;
   if (first.path !== treeHost.path || hasDuplicateDaemon) return [treeHost, ...assembled];
+  // The tree's list of unread files is dropped, because it can include those that the assembled host has read.
   const node = { ...treeHost.node, daemons, unread: first.node.unread };
   return [{ ...treeHost, node, paths: [...treeHost.paths, ...first.paths] }, ...others];
 }
 
 /** Marks a host whose daemon was inferred from file names. A container's daemon follows from its service instead. */
 function markGuessedRole(host: PlainHost, { inputs }: HostReader): PlainHost {
+  // With one file for each option, as in /etc/mesos-master, the recognized input is the directory.
   const guesses = host.paths.flatMap((path) => inputs.get(folderOf(path))?.guessedRole ?? []);
   return guesses.length === 0 || host.service !== undefined ? host : { ...host, guessedRole: guesses[0] };
 }

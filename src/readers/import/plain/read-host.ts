@@ -1,4 +1,8 @@
 // Reads one host from mounted files, and replaces the mount paths with the user's own paths.
+//
+// The importer expects a host's file system, so a `MountedStore` shows it each of the user's files at an assumed path, the mount
+// path. With /repo/zk1/zoo.cfg at /etc/zookeeper/conf/zoo.cfg, `readHost("/repo/zk1", …)` returns the node zk1 with a ZooKeeper
+// daemon, whose option `dataDir` has the `file` /repo/zk1/zoo.cfg.
 import type { Version } from "../../../compiler/catalog/version.ts";
 import type { Targets } from "../../../compiler/targets/target.ts";
 import { parentName, type Project } from "../../hosts/containers/compose/project.ts";
@@ -25,9 +29,9 @@ export interface PlainHost {
   readonly path: string;
   /** The files that it was read from. */
   readonly paths: readonly string[];
-  /** The name of its service in the Compose file at `path`. */
+  /** Set only for a container: its name in the Compose file, the Kubernetes manifest or the script at `path`. */
   readonly service?: string;
-  /** Set if `path` isn't a Compose file, or a daemon's own file. */
+  /** The kind of file at `path`, if it is a Kubernetes manifest or a script with `docker run`. Otherwise, undefined. */
   readonly spelling?: "manifest" | "script";
   /** Distinguishes the sets of containers in one file that never run together. */
   readonly project?: string | undefined;
@@ -114,6 +118,7 @@ export interface HostReader {
   readonly inputs: ReadonlyMap<string, RecognizedInput>;
 }
 
+/** With `services`, it reads only those containers, instead of searching the files for services. */
 export function readHost(
   path: string,
   store: MountedStore,
@@ -123,6 +128,7 @@ export function readHost(
   const source = { name: nodeNameOf(nameOf(path)), files: store, onlyServices: services };
   const node = readMounted(path, store, files, () => readNode(source, targets));
   const real = (mountPath: string): string => store.realPath(mountPath) ?? "";
+  // A missing file has no real path. In its mount path, `parentName` stands for a directory above a Compose file.
   const shown = (mountPath: string): string =>
     real(mountPath) === "" ? mountPath.replaceAll(`/${parentName}`, "/..") : files.shown(real(mountPath));
   const daemons = node.daemons.map((daemon): ImportedDaemon => ({
@@ -137,13 +143,18 @@ export function readHost(
   // The files of the servers that the importer left out are read again, as hosts of their own.
   const skipped = new Set(node.colocated.flatMap(({ options }) => [...options.values()].map(({ file }) => real(file))));
   const inUse = new Set(daemons.flatMap(({ options }) => [...options.values()].map(({ file }) => file)));
-  const isUsed = (each: string): boolean => inUse.has(each) || (!skipped.has(each) && !isConfiguration(each));
+  // The search for services also opens configuration files that no daemon uses. Leaving them out of `paths` lets them become
+  // hosts of their own. For containers, there is no such search.
   const isConfiguration = (each: string): boolean => services === undefined && /\.(?:cfg|properties)$/.test(each);
+  const isUsed = (each: string): boolean => inUse.has(each) || (!skipped.has(each) && !isConfiguration(each));
   const unread = node.unread.map((each) => ({ ...each, path: shown(each.path) }));
   return { node: { ...node, daemons, colocated: [], unread }, path, paths: [...store.used].filter(isUsed) };
 }
 
-/** Gives an exceeded limit the user's path. */
+/**
+ * Calls `read`. If a variable or a YAML alias expands beyond the size limit, the error is rethrown with the user's path in place
+ * of the mount path. An error without a position has the mount path "", and gets `hostPath`.
+ */
 export function readMounted<Result>(
   hostPath: string,
   store: MountedStore,

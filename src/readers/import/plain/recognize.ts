@@ -1,4 +1,8 @@
 // Recognizes the configuration files of daemons by their content, wherever they are and whatever their names.
+//
+// For example, /repo/zk1/myid becomes `{ kind: "id", path: "/repo/zk1/myid", mountPath: "/etc/zookeeper/conf/myid" }`. A
+// "manifest" is a Kubernetes manifest, "properties" is a zoo.cfg, and "options" is a directory with one file for each option of a
+// Mesos daemon.
 import { findOption } from "../../../compiler/link/roles/option-lookup.ts";
 import { isServerKey, serverKeyPattern } from "../../../compiler/record/server-line.ts";
 import type { DaemonTarget, Targets } from "../../../compiler/targets/target.ts";
@@ -49,6 +53,7 @@ export function recognizeOwnFile(path: string, content: string, targets: Targets
   return hasVariables && variableFiles(targets).has(mountPath) ? { kind: "variables", path, mountPath } : undefined;
 }
 
+/** Whether only `check` reads the containers of this file. That excludes a Compose file, which `import` reads too. */
 export function startsContainers({ kind }: RecognizedInput): boolean {
   return kind === "manifest" || kind === "script";
 }
@@ -72,7 +77,10 @@ function isUrl(text: string): boolean {
   return text.trimStart().startsWith("zk://") && !/\s/.test(withoutPlaceholders(text).trim());
 }
 
-/** At the start of a line or of the text, or in flow style. Nearly every manifest has `volumes` further inside. */
+/**
+ * A top-level key of a Compose file: unindented, after `{` or `,`, or as the first word of the text (`(?<![^])` is its start).
+ * Other indented keys don't count, because nearly every manifest has an indented `volumes`.
+ */
 const projectKey = /(?:^|[{,]\s*|(?<![^])\s+)["']?(?:services|include|networks|volumes)["']?:/m;
 
 /** A file that mentions no daemon can still include or override one, declare its networks, or take its image from `.env`. */
@@ -140,6 +148,7 @@ export function recognizeDirectory(
   files: readonly string[],
   targets: Targets,
 ): RecognizedInput | undefined {
+  // The files `?quiet` and `?no-quiet` set the flag `quiet`, which has no value.
   const names = files.filter(isOptionFile).map((name) => withoutTemplateSuffix(name).replace(/^\?(?:no-)?/, ""));
   // No option of these daemons has a dot, and most other files do.
   if (names.every((name) => name.includes(".") || name === "zk")) return undefined;
@@ -159,7 +168,7 @@ export function recognizeDirectory(
   const most = Math.max(...candidates.map(({ evidence }) => evidence));
   const best = candidates.filter(({ evidence }) => evidence === most);
   const named = best.find(({ target }) => isNamedAfter(path, target));
-  // Nothing counts agents, so that is the harmless choice.
+  // A wrongly assumed master could cause a false error about the quorum. No check counts agents, so they are the harmless choice.
   const chosen = named ?? best.find(({ target }) => target.role === "agents") ?? best[0];
   const isAmbiguous = named === undefined && best.some(({ target }) => target !== chosen?.target);
   return (

@@ -15,11 +15,17 @@ export interface ArrangedNodes {
   readonly hasNewHosts: boolean;
 }
 
-/** For the trees of hosts, of which several can be directories or containers on the same one. */
+/**
+ * Each node was read from a directory of its own, but several of them can run on one host. If s1, s2 and s3 all list
+ * `server.1=localhost:2881:3881` and so on, the result has the same three nodes without addresses, which list
+ * `server.1=s1:2881:3881`. All other nodes are unchanged.
+ */
 export function withSeparateHosts(nodes: readonly ImportedNode[]): ArrangedNodes {
   const sharing = new Set(nodes.filter(({ daemons }) => daemons.some(listsHostTwice)));
+  // `findPlainEnsembles` groups servers by their lists and their paths. These nodes have no paths, so their names stand in.
   const hosts = [...sharing].map((node) => ({ node, path: `/${node.name}`, paths: [] }));
-  const ensembles = findPlainEnsembles(hosts, true).filter(sharesHost);
+  const areRelated = true;
+  const ensembles = findPlainEnsembles(hosts, areRelated).filter(sharesHost);
   if (ensembles.length === 0) return { nodes, questions: [], hasNewHosts: false };
   return {
     nodes: [...nodes.filter((node) => !sharing.has(node)), ...nodesOf({ hosts, ensembles }).values()],
@@ -34,6 +40,10 @@ function listsHostTwice({ options }: ImportedDaemon): boolean {
   return groups.some((same) => new Set(same.map(({ ports }) => ports[0])).size > 1);
 }
 
+/**
+ * The question for an ensemble whose servers share a host. If no two `server.N` lines have the same host, they are the containers
+ * of one Compose file. `servers` are those whose files were read, so the list can have more, or be incomplete.
+ */
 export function aboutSharedHost({ servers, lines }: PlainEnsemble): Question {
   const shared = idsOnSharedHosts(lines);
   const repeated = [...new Set(lines.filter(({ id }) => shared.has(id)).map(({ host }) => host))];

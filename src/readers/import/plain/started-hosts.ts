@@ -1,4 +1,7 @@
 // Adds the containers that manifests and scripts start. Only `check` reads them, because a cluster file can't replace them.
+//
+// A manifest is a Kubernetes manifest. The script /repo/run.sh with `docker run --name zk1 zookeeper:3.9` adds the host
+// `{ path: "/repo/run.sh", service: "zk1", spelling: "script", node, … }`, where `spelling` is the kind of file.
 import { groupBy } from "../../../support/group-by.ts";
 import { readRunScript } from "../../hosts/containers/run-script.ts";
 import { createNodeFiles, nameOf } from "../../hosts/files/node-files.ts";
@@ -27,17 +30,26 @@ export function withStartedHosts(hosts: readonly PlainHost[], reader: HostReader
   return [...hosts.filter((host) => !isMounted(host)), ...started];
 }
 
+/**
+ * One host for each container that runs a daemon. A project is a set of containers that run together: each function or branch of
+ * an `if` in the script begins another.
+ */
 function readScriptHosts(path: string, reader: HostReader): readonly PlainHost[] {
+  // A store shows the script's directory as `/`, can also read above it, and records its reads in `used`. Each container gets a
+  // new one, so that its host has only the script and the files that it reads itself.
   const mounted = (): MountedStore =>
     mount(reader.files.store, { tree: ["/", folderOf(path)], files: new Map(), hasParents: true }, reader.inputs);
   const [store, file] = [mounted(), `/${nameOf(path)}`];
   const script = createNodeFiles(store).trace(file) ?? { text: "" };
+  // `readMounted` gives an error the user's path.
   const projects = readMounted(path, store, reader.files, () => readRunScript(file, script));
   return projects.flatMap(({ services, repeated }, index) =>
     readServiceHosts(path, [...services.values()], { mounted, used: store.used }, reader).map((host): PlainHost => ({
       ...host,
       spelling: "script",
+      // The number of running containers is unknown if a loop or a function can repeat one, or if the projects may run together.
       isCountUnknown: projects.length > 1 || repeated.has(host.service ?? ""),
+      // A key that keeps the projects' servers apart. No path contains the separator.
       project: projects.length > 1 ? `${path}\0${index}` : undefined,
     })),
   );
