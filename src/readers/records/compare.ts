@@ -1,4 +1,15 @@
 // Compares two records of a cluster: which services are added, changed and removed, and which settings differ.
+//
+// A record is the configuration of each service on each node, whether it comes from a cluster file, a state file or a host
+// (src/compiler/record/record.ts). Suppose that the second record adds `tickTime = 3s` to an ensemble on z1, z2 and z3:
+//
+//     this file             pairs the nodes and their services     zookeeper on z1 is in both records
+//     compare-settings.ts   visits each setting, with defaults     tickTime was 2000, and is 3000
+//     compare-values.ts     compares two normalized values         they differ
+//
+// Each server then has an entry of the kind "changed", with
+// `{ kind: "option", name: "tickTime", before: "2000", after: "3000" }`. A value that can't be compared, because a secret is
+// missing, is listed in `notCompared` instead.
 import type { DaemonTarget, Targets } from "../../compiler/targets/target.ts";
 import type { ClusterRecord, NodeRecord, ServiceRecord } from "../../compiler/record/record.ts";
 import { printSettingName } from "./setting-name.ts";

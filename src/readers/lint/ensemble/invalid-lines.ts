@@ -1,4 +1,9 @@
 // Reports the `server.N` lines that ZooKeeper rejects or can't use, as they are written.
+//
+// `server.2=zk2:2888` gives "`server.2` has only one port, so ZooKeeper doesn't start". That can depend on the version. A trait
+// is a behavior of some versions, such as "has-one-address-per-server", and `has(trait)` tests one version for it.
+// `judgeVersions` applies a predicate (`Fails`) to the versions that the server may have, and returns undefined if it holds for
+// no likely one.
 import myidDuplicate from "../../../compiler/checks/zookeeper/myid-duplicate.ts";
 import serverLineInvalid from "../../../compiler/checks/zookeeper/server-line-invalid.ts";
 import { replaceText, type Diagnostic, type Fix } from "../../../compiler/diagnostics/code.ts";
@@ -31,6 +36,7 @@ interface LineContext {
 /** A reason why some versions can't use a line. */
 interface Objection extends FaultWords {
   readonly fails: Fails;
+  /** The consequence in a version that accepts the line. With it, the line gets a warning even if every version starts. */
   readonly harm?: string | undefined;
   readonly fix?: Fix | undefined;
   /** The whole value by default. */
@@ -112,6 +118,7 @@ function* checkValue(key: string, text: string, context: LineContext): Iterable<
 
 function listObjections(value: ServerValue, place: Place, { server }: LineContext): readonly Objection[] {
   const { options } = server.daemon;
+  // The election algorithm 0 has no port of its own.
   const needsElectionPort = server.lines.length > 1 && options.get("electionAlg")?.text !== "0";
   // The value of a template differs from the text in its file.
   const isLiteral = spanText(place.value) === value.text;
@@ -122,6 +129,7 @@ function listObjections(value: ServerValue, place: Place, { server }: LineContex
     const fails: Fails = (has) => isRejected?.({ has, needsElectionPort }) ?? true;
     return { ...describe(fault, value), fails, harm, fix: isLiteral ? fix : undefined };
   });
+  // These traits are limitations of old versions. For `;2181`, it is "has-no-client-port-in-server-lines".
   const ofSyntax = findNewerSyntax(value).flatMap((trait): Objection[] => {
     const words = newerSyntaxWords[trait];
     if (words === undefined) return [];
@@ -165,8 +173,10 @@ function* checkSeveralAddresses({ server, subject, assumptions }: LineContext): 
   const line = server.lines.find(({ addresses, faults }) => addresses.length > 1 && faults.length === 0);
   const flag = `-D${daemon.target.propertyPrefix ?? ""}${enabling}=true`;
   if (line === undefined || daemon.written.jvm.some(({ text }) => text.toLowerCase() === flag.toLowerCase())) return;
+  const supportsFlag: Fails = (has) => !has("has-one-address-per-server");
+  const maySupportFlag = judgeVersions(daemon, assumptions, supportsFlag) !== undefined;
   // `checkValue` reports the versions that have no such flag.
-  if (judgeVersions(daemon, assumptions, (has) => !has("has-one-address-per-server")) === undefined) return;
+  if (!maySupportFlag) return;
   const hasUnknownFlags = daemon.unused.some(({ because }) => because === "unknown");
   const areFlagsKnown =
     host.container !== undefined &&

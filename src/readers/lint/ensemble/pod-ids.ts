@@ -1,4 +1,12 @@
 // Derives the server ID of each pod of a workload, and compares the IDs with each other and with the server list.
+//
+// A StatefulSet with `replicas: 3` and `ZOO_MY_ID: "1"` gives every pod the same ID, which is reported as `myid-duplicate`.
+// An error requires that the files show what it rests on. Otherwise, the finding is a warning:
+//
+//     server.isListKnown   no template or missing file can add a server line
+//     hasKnownList         in addition, no mistake in the list hides a server
+//     isCertain            in addition, the image is recognized, and no script can change the list
+//     isIdKnown            the image is recognized, and no script can change the ID
 import myidDuplicate from "../../../compiler/checks/zookeeper/myid-duplicate.ts";
 import type { Diagnostic } from "../../../compiler/diagnostics/code.ts";
 import { formatList } from "../../../compiler/diagnostics/wording.ts";
@@ -26,18 +34,23 @@ export function* checkPodIds(workload: ServerWorkload): Iterable<Diagnostic> {
   if (isStandalone) return;
   const { id } = server.daemon;
   const [variable] = variablesFor(server.daemon, "myid");
-  const isKnown = server.host.container !== undefined && certaintyOf(server, "myid") === "known";
-  const severity = isKnown && hasKnownList ? "error" : "warning";
+  const isIdKnown = server.host.container !== undefined && certaintyOf(server, "myid") === "known";
+  const severity = isIdKnown && hasKnownList ? "error" : "warning";
 
   if (id !== undefined) {
+    // The ID is a literal, or the image's default.
     if (count > 1) yield reportSharedId(workload, String(id), locateId(subject)?.value, severity);
   } else if (variable === undefined || mayScriptSetId(server, variable)) {
+    // A script may set the ID. That is wrong if it sets a constant, as in `echo 1 > /data/myid`. If the image's variable for the
+    // ID is unknown, the last argument makes the container's variables count as such statements too.
     const mentioned = count > 1 ? findMentionedValue(container, "myid", variable !== undefined) : undefined;
     if (mentioned !== undefined)
       yield reportSharedId(workload, mentioned.text, locateText(subject, mentioned), "warning");
   } else if (server.host.container?.variables.has(variable) === true) {
+    // The variable is set, but not to a literal number.
     yield* checkIdsFromFields(workload, variable);
-  } else if (count > 1 && isKnown && hasKnownList) {
+  } else if (count > 1 && isIdKnown && hasKnownList) {
+    // Nothing sets the ID.
     yield finding(myidWrong, locateDaemon(subject), {
       message: `the replicas of ${name} have no server ID`,
       label: `without \`${variable}\``,
@@ -68,7 +81,11 @@ function reportSharedId(
   });
 }
 
-/** Reports the first pod whose name or index gives it a wrong ID. */
+/**
+ * Reports the first pod whose name or index gives it a wrong ID. A variable gets such a field through `fieldRef`. Its value
+ * differs between the pods, so the workload's own `variables` have `unknownText` in its place, and `variablesIn` has it for one
+ * pod.
+ */
 function* checkIdsFromFields(workload: ServerWorkload, variable: string): Iterable<Diagnostic> {
   const { container, server, subject, count, isCertain } = workload;
   // The ID of a single pod is checked like that of any other server, unless it comes from a field.
@@ -93,7 +110,7 @@ function findIdProblem(
     const message = `the pods of ${name} get a server ID that is not a number, such as ${id.replaceAll(unknownText, "…")}`;
     return { message, label: "expected a number", help: suggestDistinctIds(workload) };
   }
-  // The check of the count reports the pods that the list has no line for.
+  // If there are more pods than lines, replicas.ts reports that.
   if (!/^\d+$/.test(id) || !hasKnownList || count > listed.length) return undefined;
   const own = server.lines.filter(({ host }) => pod.ownNames.includes(shortName(host)));
   const candidates = own.length > 0 ? own : server.lines;

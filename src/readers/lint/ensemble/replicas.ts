@@ -1,4 +1,9 @@
 // Compares the number of replicas of a Kubernetes workload with the server list that all of them share.
+//
+// `replicas: 2` with three server lines gives "zk has 2 replicas, but its server list has 3 servers". If a script builds the
+// list, `hasKnownList` is false, and `listed` has the hosts that the script mentions. `isCertain` means that both the list and
+// the image are known. Only then can a finding be an error, and only then does an empty list prove that the servers are
+// standalone.
 import ensembleEven from "../../../compiler/checks/zookeeper/ensemble-even.ts";
 import { replaceText, type Diagnostic } from "../../../compiler/diagnostics/code.ts";
 import { formatList, pluralize } from "../../../compiler/diagnostics/wording.ts";
@@ -24,7 +29,7 @@ const podName = /^(.*)-(\d+)$/;
 
 export function* checkReplicas(workload: ServerWorkload): Iterable<Diagnostic> {
   const { count, server, listed, hasKnownList, isCertain, isOnlyWorkload } = workload;
-  // A container that only mounts a zoo.cfg can be a client.
+  // `service` is set if the container itself was recognized as a server. One that only mounts a zoo.cfg can be a client.
   const runsServers = server.host.service !== undefined || seemsToRunEnsemble(workload.container);
   if (listed.length > 0) {
     yield* compareWithList(workload);
@@ -34,6 +39,7 @@ export function* checkReplicas(workload: ServerWorkload): Iterable<Diagnostic> {
   } else if (isCertain && count > 1) {
     yield reportStandalone(workload);
   } else if (isOnlyWorkload && runsServers && count % 2 === 0) {
+    // Without a list, the replicas are all the voters only if no other workload adds any.
     yield reportEvenCount(workload);
   }
 }
@@ -41,7 +47,9 @@ export function* checkReplicas(workload: ServerWorkload): Iterable<Diagnostic> {
 function* compareWithList(workload: ServerWorkload): Iterable<Diagnostic> {
   const { count, listed, isOnlyWorkload } = workload;
   const pods = findListedPods(workload);
-  // A longer list can be right, because it can include servers of other workloads, or outside Kubernetes.
+  // A list with more servers than replicas is wrong only if all of them are this workload's pods, because others can run
+  // elsewhere. That is assumed too if the list has no pod's name, and no other workload exists. But a single replica may be one
+  // of several servers that are each deployed separately.
   const mayListPodsByOtherNames = pods.all.length === 0 && isOnlyWorkload && count > 1;
   // A StatefulSet of the same name can run in several namespaces or clusters.
   const distinctPods = new Set(pods.all.map(({ host }) => shortName(host)));
@@ -81,6 +89,7 @@ function reportWrongCount(workload: ServerWorkload, pods: ListedPods): Diagnosti
     label: describeWrongCount(count, listed, lacksQuorum),
     help: `${condition}set \`replicas: ${listed}\`, or list one server for each pod`,
     related: [{ span: related?.span ?? span, message: "the server list" }],
+    // `written` is the value of `replicas`. Without that key, there is nothing to replace.
     fix: isBase ? undefined : written && replaceText(span, String(listed)),
     severity: isCertain && isFatal ? "error" : "warning",
   });

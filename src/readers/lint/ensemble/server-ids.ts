@@ -1,4 +1,8 @@
 // Reports server IDs that are missing, duplicate, or not the one that the server list has for the host.
+//
+// `server.daemon.id` is the ID that a server has, from `myid` or its image's variable. `context.ids` has the ID that it should
+// have: that of its line in the list, or of a line that no other server uses. If zk2 and zk3 both have the ID 2, the finding is
+// on zk3, with the help "give zk3 the ID 3".
 import type { Problem } from "../../../compiler/checks/check.ts";
 import myidDuplicate from "../../../compiler/checks/zookeeper/myid-duplicate.ts";
 import { replaceText, type Diagnostic } from "../../../compiler/diagnostics/code.ts";
@@ -27,6 +31,7 @@ interface WrittenId {
 
 export function* checkServerIds(context: EnsembleContext): Iterable<Diagnostic> {
   const written: WrittenId[] = [];
+  // Replicas share their settings, so pod-ids.ts checks their IDs. Only a container has a `service`.
   for (const server of context.servers.filter((each) => !isReplica(each))) {
     const span = locateId(context.subjectOf(server))?.value;
     if (span !== undefined) written.push({ server, span });
@@ -39,21 +44,22 @@ export function* checkServerIds(context: EnsembleContext): Iterable<Diagnostic> 
 }
 
 function* duplicateIds(same: readonly [WrittenId, ...WrittenId[]], { ids }: EnsembleContext): Iterable<Diagnostic> {
+  // The server that should have this ID keeps it.
   const holder = same.find(({ server }) => ids.get(server) === server.daemon.id) ?? same[0];
   const first = nameOf(holder.server);
   for (const { server, span } of same.filter((each) => each !== holder)) {
-    const free = ids.get(server);
+    const expected = ids.get(server);
     // Both services can get the variable from one anchor.
     const isShared = span.source === holder.span.source && span.start === holder.span.start;
     yield finding(myidDuplicate, span, {
       message: `${first} and ${nameOf(server)} have the same ZooKeeper server ID, ${String(server.daemon.id)}, so only one of them can join the ensemble`,
       label: `already used by ${first}`,
       help:
-        free === undefined
+        expected === undefined
           ? "give each server its own ID"
-          : `give ${nameOf(server)} the ID ${free}, which no other server has${remindOfKeptId(server, free)}`,
+          : `give ${nameOf(server)} the ID ${expected}, which no other server has${remindOfKeptId(server, expected)}`,
       related: isShared ? [] : [{ span: holder.span, message: `the ID of ${first}` }],
-      fix: free === undefined || isShared ? undefined : replaceText(span, String(free)),
+      fix: expected === undefined || isShared ? undefined : replaceText(span, String(expected)),
     });
   }
 }
@@ -61,8 +67,8 @@ function* duplicateIds(same: readonly [WrittenId, ...WrittenId[]], { ids }: Ense
 function* wrongId({ server, span }: WrittenId, context: EnsembleContext): Iterable<Diagnostic> {
   const { id } = server.daemon;
   const name = nameOf(server);
-  const free = context.ids.get(server);
-  const advice = free === undefined ? {} : adviseOnId({ server, span }, free, context);
+  const expected = context.ids.get(server);
+  const advice = expected === undefined ? {} : adviseOnId({ server, span }, expected, context);
   if (id === undefined) {
     const message = `the server ID of ${name} is not a number`;
     if (!isIdPlaceholder(spanText(span)))
@@ -74,7 +80,7 @@ function* wrongId({ server, span }: WrittenId, context: EnsembleContext): Iterab
   const own = ownLine(server, context.lines);
   if (selected === undefined) {
     // The ID is right, and the line that the list lacks is reported.
-    if (free === id) return;
+    if (expected === id) return;
     const listed = formatList(server.lines.map((line) => String(line.id)));
     const message = `the server ID of ${name}, ${id}, is not in its server list, which has ${listed}`;
     yield finding(myidWrong, span, { message, label: "not in the server list", ...advice });
@@ -91,13 +97,13 @@ function* wrongId({ server, span }: WrittenId, context: EnsembleContext): Iterab
 /** A server that has started once keeps its `myid`, so it is better to change the list if the image allows that. */
 function adviseOnId(
   { server, span }: WrittenId,
-  free: number,
+  expected: number,
   context: EnsembleContext,
 ): Pick<Problem, "help" | "fix"> {
   const subject = context.subjectOf(server);
   const numbered = numberServerList(server, context);
   if (numbered === undefined)
-    return { help: `use ${free}${remindOfKeptId(server, free)}`, fix: replaceText(span, String(free)) };
+    return { help: `use ${expected}${remindOfKeptId(server, expected)}`, fix: replaceText(span, String(expected)) };
   const list = spellVariable(subject, numbered.variable, numbered.text) + remindOfKeptConfiguration(subject);
   return {
     help: `the image doesn't rewrite \`myid\`, so keep the IDs and add them to the list of every server: ${list}`,
@@ -109,6 +115,7 @@ function numberServerList(server: Server, { servers, ids }: EnsembleContext): Se
   const list = findServerList(server);
   const { numberAfter } = list?.syntax ?? {};
   if (list === undefined || numberAfter === undefined || list.text.includes(unknownText)) return undefined;
+  // Maps the ID of each line to the ID that its server really has.
   const actual = new Map(servers.map((each) => [ids.get(each), each.daemon.id]));
   const entries = splitList(list, list.syntax).map(({ value, number }, index) => {
     const listed = Number(number ?? index + 1);
@@ -122,6 +129,7 @@ function numberServerList(server: Server, { servers, ids }: EnsembleContext): Se
 /** Continues an instruction to change the variable for the ID. */
 export function remindOfKeptId({ host, daemon }: Server, id: number | string): string {
   const path = host.container?.keptIdFile;
+  // If the ID comes from a file that the user mounts, and not from the variable, the instruction already changes that file.
   const isOwnFile = daemon.written.id && traceBack(daemon.written.id)?.settings.at(-1)?.form === "file";
   if (path === undefined || isOwnFile === true) return "";
   return `; if the server has started before, also write ${id} into \`${path}\`, because the image doesn't rewrite that file`;
@@ -143,9 +151,11 @@ function* missingVariable(server: Server, { servers, ids, subjectOf }: EnsembleC
   const [variable] = variablesFor(server.daemon, "myid");
   const { compose, container } = server.host;
   if (variable === undefined || compose === undefined || container === undefined) return;
+  // The service's command or one of its mounts may provide the file.
   if (compose.words.some((word) => word.includes("myid"))) return;
   // The variable can come from the environment in which Compose runs.
   if ((container.variables.get(variable) ?? "") !== "" || compose.unsetVariables.has(variable)) return;
+  // A script or an unread file may set the variable, or the image's default may happen to be the right ID.
   if (certaintyOfVariable(server.host, variable) === "unknown" || (id !== undefined && id === ids.get(server))) return;
   // A directory of the host can have the file already, so this is only suspicious if another server has an ID.
   const mayHaveFile = server.host.container?.mountsIdFile === true;

@@ -1,4 +1,16 @@
-// Reports what only separate files can get wrong about an ensemble, starting with lines that disagree.
+// Runs the checks that compare the servers of an ensemble, or the pods of a Kubernetes workload, and reports lines that disagree.
+//
+// Suppose that zk1/, zk2/ and zk3/ each have a zoo.cfg and a `myid`. zk2 has a wrong port for server.1, and zk3 has the ID 2:
+//
+//     import/plain/ensembles.ts   groups the three servers     `lines` from zk1 and zk3, and the `ids` 1, 2 and 3
+//     this file                   compares each list           `server.1` differs: zk2 has zk1:2889:3888 instead of zk1:2888:3888
+//     server-ids.ts               compares each `myid`         zk2 and zk3 have the same ID; give zk3 the ID 3
+//
+// invalid-lines.ts checks each line by itself. replicas.ts and the `pod-…` files check a workload, whose pods share one list.
+//
+//     context.lines   the usual list: for each ID that most servers list, the line that most of them have
+//     context.ids     the ID that each server should have, from its place in that list. `daemon.id` is the one in its `myid`.
+//     reachable       a host that other servers can connect to, unlike `localhost` or `0.0.0.0`
 import { replaceText, type Diagnostic, type Related, type Severity } from "../../../compiler/diagnostics/code.ts";
 import { formatList } from "../../../compiler/diagnostics/wording.ts";
 import { serverListMismatch } from "../codes.ts";
@@ -78,13 +90,15 @@ function* differentLine(line: ServerLine, server: Server, context: EnsembleConte
     });
     return;
   }
+  // If `myid` is wrong, the two IDs differ. The user may have meant either line as the server's own, so both get the milder
+  // rules.
   const isOwn = line.id === ids.get(server) || line.id === server.daemon.id;
   const severity = isOwn ? judgeOwnLine(line, usual, server, context) : judgePeerLine(line, usual, context);
   if (severity === undefined) return;
   const span = spanOfLine(server, line.key, context);
   const countLists = ({ text }: ServerLine): number =>
     servers.filter((each) => each.lines.some((other) => other.id === line.id && other.text === text)).length;
-  // In a tie, either line can be the wrong one.
+  // In a tie, either line can be the wrong one, so there is no fix, unless the usual line has the name of a checked server.
   const isOutvoted = countLists(usual) > countLists(line) || servers.some((each) => namesHost(usual, each));
   yield finding(serverListMismatch, span, {
     message: `\`${line.key}\` differs between the servers: ${nameOf(server)} has ${line.text} instead of ${usual.text}`,
@@ -106,9 +120,10 @@ function judgeOwnLine(
   const isContainer = server.daemon.container !== undefined;
   const ports = isContainer ? usual.ports : line.ports;
   if (linesDiffer({ ...line, host: usual.host, ports }, usual)) return "error";
+  // `0.0.0.0`, `localhost` and the server's own host name are all valid ways to name itself.
   const isOwnName = !isReachable(line.host) || (!isAddress(line.host) && namesHost(line, server));
   if (isOwnName || !linesDiffer({ ...line, ports }, usual)) return undefined;
-  // The other lines are reported already.
+  // If another line of this list differs too, the list already has a finding, whose help covers this line.
   if (
     server.lines.some(
       (own) => own !== line && context.lines.some((each) => each.id === own.id && linesDiffer(own, each)),
@@ -132,6 +147,7 @@ function judgePeerLine(line: ServerLine, usual: ServerLine, { lines }: EnsembleC
       shortName(line.host) === shortName(usual.host) && !linesDiffer({ ...line, host: usual.host }, usual);
     return isOtherDomain ? "warning" : "error";
   }
+  // `linesDiffer` ignores the hosts if one is a name and the other an address, so `127.0.0.1` for `zk2` arrives here.
   // A local address leads to the other server only if both run on one host.
   const isRemote = isReachable(usual.host) && !isPlaceholderHost(usual.host) && !idsOnSharedHosts(lines).has(usual.id);
   return isRemote && isValidLine(line) && !isReachable(line.host) ? "warning" : undefined;

@@ -1,4 +1,7 @@
 // Reports the variables that have no effect: misspelled ones, those of other tags or images, and those that a mounted file overrides.
+//
+// `ZOO_TICK_TIM: 3000` gives "the image zookeeper:3.9.3 ignores `ZOO_TICK_TIM`". `ImageFacts` is an entry of `images` in the
+// daemon's target.yaml. Its `writes` has the files that the image generates from variables, starting with zoo.cfg.
 import environmentUnknown from "../../../compiler/checks/options/environment-unknown.ts";
 import { replaceText, type Diagnostic } from "../../../compiler/diagnostics/code.ts";
 import { mistyped } from "../../../compiler/diagnostics/nearest.ts";
@@ -37,6 +40,7 @@ export function* ignoredVariables(
   const shown = subject.daemon.container?.image.replaceAll(unknownText, "…") ?? "";
   const own = variablesOfImage(image);
   for (const name of container.variables.keys()) {
+    // The container's own start script may set this variable (`names`), or read it (`reads`).
     const isForScript = subject.host.doubts?.some(
       ({ names, reads }) => names?.has(name) === true || reads?.has(name) === true,
     );
@@ -65,6 +69,7 @@ function explainOtherTag(subject: Subject, name: string, image: ImageFacts): Ign
   const reader = later.find((each) => readsVariable(factsOfTag(target, each), name));
   const upgrade = reader && `use a later tag that reads the variable, such as \`${reader}\``;
   const option = findIntendedOption(subject, name, [image, ...target.images]);
+  // A value that equals the image's default changes nothing, whether or not it is read.
   if (option === undefined)
     return { help: upgrade, matters: readVariable(subject, name) !== image.environment?.[name] };
   const help = [instructionFor(subject, name, option), upgrade].filter((each) => each !== undefined).join(", or ");
@@ -86,7 +91,9 @@ function explainMountedFile(subject: Subject, name: string, image: ImageFacts): 
   const [lines = [], ...others] = Object.values(image.writes ?? {});
   const isUsedBy = (texts: readonly string[]): boolean =>
     texts.some((text) => text.match(/\w+/g)?.includes(name) === true);
+  // The mount replaces only zoo.cfg. A variable that also goes into another file, such as `myid`, still has an effect.
   if (!isUsedBy(lines) || isUsedBy(others.flat())) return undefined;
+  // A switch is a yes-or-no variable that enables lines, so its value isn't that of an option.
   const option = image.switches?.includes(name) === true ? undefined : findIntendedOption(subject, name, [image]);
   const lacksServers = name === listVariableOf(image) && linesIn(daemon.options).length === 0;
   const matters = option === undefined ? lacksServers : wouldChange(subject, name, option);
@@ -98,8 +105,10 @@ function explainMountedFile(subject: Subject, name: string, image: ImageFacts): 
 /** A variable of another image, a misspelled one, or one that is named after an option. */
 function explainForeign(subject: Subject, name: string, image: ImageFacts): Ignored | undefined {
   const { daemon, host } = subject;
+  // Bitnami's images turn `ZOO_CFG_NAME` into an option. But `ZOO_CFG_EXTRA` is a variable of the official image.
   const isOption = hasOptionPrefix(image, name) && !name.endsWith("_EXTRA");
   const namesFile = image.fileSuffix !== undefined && name.endsWith(image.fileSuffix);
+  // The image's start script validates the `variables` of each rule, if the rule's variable `if` is set. It therefore reads them.
   const isChecked = image.rules?.some((rule) => rule.if === name || rule.variables.includes(name)) === true;
   if (!/^ZOO/i.test(name) || isOption || namesFile || isChecked) return undefined;
   const owner = daemon.target.images.find((each) => variablesOfImage(each).has(name));
@@ -115,7 +124,7 @@ function explainForeign(subject: Subject, name: string, image: ImageFacts): Igno
     const replacement = isMissed && owner === undefined ? meant : undefined;
     return { meant: isMissed ? meant : undefined, replacement, help: belongs, matters: isMissed && !isHarmless };
   }
-  // The data of an image without `changes` needn't have all of its variables.
+  // Only an image with `changes` is described tag by tag. Any other may read a variable that mesosc's data doesn't list.
   const matters = option !== undefined && image.changes !== undefined && wouldChange(subject, name, option);
   if (matters) return { help: instructionFor(subject, name, option) ?? belongs, matters };
   return owner && { help: belongs, matters };

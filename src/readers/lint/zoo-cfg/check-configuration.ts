@@ -1,4 +1,16 @@
 // Judges the files of a ZooKeeper server as its own parser does: first their bytes, and then the rules between settings.
+//
+// A `Subject` is one server with its host, and `Assumptions` has the versions that its files leave possible. configuration.ts
+// combines them for the checks, which run in three stages:
+//
+//     bytes   misread-text.ts      `dataDir=/data\`           a backslash makes `clientPort` part of the value of `dataDir`
+//             myid.ts              a blank after the ID       `myid` has a blank after the number
+//     keys    groups.ts            `weight.1=1` alone         `weight.1` is set without any group
+//             dynamic-file.ts      a setting in the wrong one of the two files
+//     rules   missing-options.ts   no `dataDir`               ZooKeeper requires `dataDir`
+//             rules.ts             settings that contradict each other
+//
+// A mistake is an error if every possible version fails on it. Otherwise, it is a warning that names the versions.
 import type { Diagnostic } from "../../../compiler/diagnostics/code.ts";
 import { groupBy } from "../../../support/group-by.ts";
 import { traceBack } from "../../hosts/syntax/trace-back.ts";
@@ -33,10 +45,14 @@ export function checkConfigurations(
 function* misreadFiles(configuration: Configuration, rawFileAt: (path: string) => RawFile): Iterable<Diagnostic> {
   const { written, realPathOf } = configuration.daemon;
   for (const [index, { content }] of written.propertyFiles.entries()) {
+    // The first file is zoo.cfg, and the second is the dynamic file that it names.
+    const isDynamic = index > 0;
     const path = content.origin?.kind === "file" ? realPathOf?.(content.origin.path) : undefined;
-    if (path !== undefined) yield* misreadText(configuration, rawFileAt(path), index > 0);
-    else if (content.origin?.kind === "embedded") yield* misreadEmbedded(configuration, content, index > 0);
+    if (path !== undefined) yield* misreadText(configuration, rawFileAt(path), isDynamic);
+    else if (content.origin?.kind === "embedded") yield* misreadEmbedded(configuration, content, isDynamic);
   }
+  // `settings` are the steps by which the ID reaches the server. A single one is the file `myid` itself, whose bytes can be read,
+  // unless it is a value in a Kubernetes manifest. If a step is a variable such as `ZOO_MY_ID`, the image writes the file.
   const position = written.id && traceBack(written.id);
   const path =
     position?.settings.length === 1 && configuration.host.spelling !== "manifest"

@@ -15,8 +15,17 @@ export interface Configuration extends Subject, Server {
   readonly readOption: (option: string) => string | undefined;
   /** Whether the files show that no line sets the option. */
   readonly lacks: (option: string) => boolean;
-  /** Undefined if no likely version fails. */
+  /**
+   * Applies `fails` to the versions that the server may have, and returns who fails:
+   * `{ severity: "warning", who: "ZooKeeper 3.5.0 or later" }`. The severity is "error" if all do. Undefined if no likely version
+   * fails. Likely versions are those that the user states or that the files suggest, or else all that fit the options
+   * (`assumptions`).
+   */
   readonly judge: (fails: (release: Release) => boolean) => Failure | undefined;
+  /**
+   * For a mistake that depends on the tag of a container's image. The result is `{ severity: "error", affected: "" }`, unless the
+   * tag has no version, and only some tags fail. It is then a warning, and `affected` is a clause that names them.
+   */
   readonly judgeTags: (fails: (image: ImageFacts) => boolean) => ReturnType<typeof judgeTags>;
 }
 
@@ -33,7 +42,8 @@ export function configurationOf(subject: Subject, assumptions: Assumptions): Con
   const { host, daemon } = subject;
   const server = serverOf(host, daemon);
   const unknown = new Set(unknownNames(daemon));
-  // The options of a container describe it from its host, with different ports and directories.
+  // The line in zoo.cfg comes first, because a container's `options` have been mapped to its host: with `-v /srv/zk:/data`,
+  // `dataDir` is /srv/zk there. `options` adds the settings that have no line, such as system properties.
   const writtenValue = (option: string): Setting | undefined =>
     daemon.written.properties.get(option)?.at(-1) ?? daemon.options.get(option)?.written;
   const readOption = (option: string): string | undefined => {
@@ -50,7 +60,8 @@ export function configurationOf(subject: Subject, assumptions: Assumptions): Con
     ...subject,
     ...server,
     readOption,
-    // A placeholder for the servers can stand for other lines too.
+    // The list is unknown if a file is missing, or if a placeholder such as `$SERVERS` stands for whole lines. Those can set any
+    // option.
     lacks: (option) => server.isListKnown && !unknown.has(option) && writtenValue(option) === undefined,
     judge: (fails) => judgeVersions(daemon, assumptions, (has, version) => fails(toRelease(has, version))),
     judgeTags: (fails) => judgeTags(daemon, assumptions, fails),

@@ -9,8 +9,10 @@ import type { Configuration } from "./configuration.ts";
 
 export function* invalidGroups(configuration: Configuration): Iterable<Diagnostic> {
   const { daemon, readOption } = configuration;
+  // `properties` has every line of the file. `options` lacks those that weren't imported, such as a group with an unknown value.
   const hasGroup = [...daemon.written.properties.keys()].some((key) => key.startsWith("group"));
   for (const key of daemon.options.keys()) {
+    // `readOption` is undefined for a value with a placeholder, and for one that no line sets.
     if (!isGroupOrWeightKey(key) || key.includes(unknownText) || readOption(key) === undefined) continue;
     if (!isJavaLong(key.slice(key.indexOf(".") + 1))) yield invalidKey(configuration, key);
     else if (key.startsWith("group")) yield* repeatedMember(configuration, key);
@@ -18,9 +20,14 @@ export function* invalidGroups(configuration: Configuration): Iterable<Diagnosti
   }
 }
 
-/** The ordinary checks never see a weight of 1, because import leaves out defaults. */
+/**
+ * Reports a weight of any value. The check `group-wrong`, which runs on the imported cluster file, would miss `weight.1=1`,
+ * because import leaves out defaults. `judge` returns the versions for which its predicate holds, or undefined if there are none.
+ */
 function* weightWithoutGroup(configuration: Configuration, key: string): Iterable<Diagnostic> {
   const { lines, lacks, judge } = configuration;
+  // `lines` are the `server.N` lines. With `oraclePath`, ZooKeeper ignores all weights. The trait marks 3.4 and earlier, which
+  // validate groups by a different rule.
   const failure = lines.length > 0 && lacks("oraclePath") && judge(({ has }) => !has("counts-group-members"));
   if (!failure) return;
   yield finding(groupWrong, locateOptionOrDaemon(configuration, key).value, {

@@ -1,4 +1,7 @@
 // Finds the places where Java's parser reads zoo.cfg or its dynamic file differently from how an editor shows them.
+//
+// If `dataDir=/data\` precedes `clientPort=2181`, the finding is "a backslash makes `clientPort` part of the value of `dataDir`".
+// A stray character is an invisible one or an unusual space. Membership keys are `server.N`, `group.N` and `weight.N`.
 import type { Diagnostic, Edit, Fix } from "../../../compiler/diagnostics/code.ts";
 import { textMisread } from "../codes.ts";
 import { isServerKey } from "../../../compiler/record/server-line.ts";
@@ -71,14 +74,17 @@ export function* misreadText(configuration: Configuration, file: RawFile, isDyna
 /** One finding for each entry, because the first mistake can cause the others. */
 function findMisreading(entry: Entry): Misreading | undefined {
   const inKey = findStrayInKey(entry);
-  const hasPlaceholder = withoutPlaceholders(entry.written).includes(unknownText);
-  if (inKey !== undefined || entry.name === undefined || entry.name.includes(unknownText)) return inKey;
+  if (inKey !== undefined) return inKey;
+  if (entry.name === undefined || entry.name.includes(unknownText)) return undefined;
   const swallowed = findSwallowedLine(entry);
-  // A comment after the value is the real mistake, whatever characters it has. The check of the value reports it.
-  if (swallowed !== undefined || (hasPathComment(entry) && entry.malformedEscapes.length === 0)) return swallowed;
-  const literal = findStrayInValue(entry);
+  if (swallowed !== undefined) return swallowed;
+  // In `dataDir=/data # C:\data`, the comment is the real mistake, which the check of the value reports. But a malformed `\u` in
+  // that comment keeps Java from reading the file at all.
+  if (hasPathComment(entry) && entry.malformedEscapes.length === 0) return undefined;
+  const inValue = findStrayInValue(entry);
+  if (inValue !== undefined) return inValue;
   // The text of a placeholder can have backslashes and blanks of its own.
-  if (literal !== undefined || hasPlaceholder) return literal;
+  if (withoutPlaceholders(entry.written).includes(unknownText)) return undefined;
   return findBackslashes(entry) ?? findUtf8Path(entry) ?? findTrailingBlank(entry);
 }
 
@@ -122,7 +128,7 @@ function findStrayInKey(entry: Entry): Misreading | undefined {
   const words = { ...consequence, cause, label: "ZooKeeper reads it as part of a key" };
   if (stray.start > 0 || file.encoding !== "UTF-8 with a mark")
     return { ...words, at: stray, help: "remove the character", fix: removeStrays(entry) };
-  // An editor hides the mark, but before a comment it only creates a key that nothing reads.
+  // Editors hide the byte order mark, so the fix adds a comment after it. Java reads that line as a key, which ZooKeeper ignores.
   const comment: Edit = { span: locate(stray), text: `# ZooKeeper${text.includes("\r\n") ? "\r\n" : "\n"}` };
   const fix = isDynamic ? undefined : { title: "Start the file with a comment", edits: [comment] };
   return { ...words, at: keyAt, help: howToSave, fix };
@@ -131,10 +137,11 @@ function findStrayInKey(entry: Entry): Misreading | undefined {
 /** Undefined if the garbled key is harmless. */
 function judgeStrayKey(entry: Entry): Consequence | undefined {
   const { configuration, name, key, isDynamic, malformedEscapes } = entry;
+  // ZooKeeper rejects any unknown key in a dynamic file, and parses the rest of a membership key as a number.
   if (isDynamic || isMembershipKey(key) || malformedEscapes.length > 0) return exits;
   const lost = name ?? swallowedKey(entry);
   if (lost === undefined || !isKnownOption(configuration.daemon.target, lost)) return undefined;
-  // Another line can have the same setting.
+  // Another line can have the same setting. That is only tested for the line's own key (`name`), and not for a swallowed one.
   const lines = configuration.daemon.written.properties.get(lost) ?? [];
   return lines.length > 1 && name !== undefined ? undefined : ifKeyIsLost(configuration, lost);
 }
@@ -169,9 +176,13 @@ function swallowedKey({ configuration, text, keyAt, valueAt }: Entry): string | 
 function findSwallowedLine(entry: Entry): Misreading | undefined {
   const { configuration, key, text, keyAt, valueAt, locate } = entry;
   const lost = swallowedKey(entry);
-  const offset = text.slice(keyAt.start, valueAt.end).search(lost === undefined ? /\\\s+#/ : /\\\s+[\w.-]+[ \t]*=/);
+  // The line after the backslash is a comment, or a setting such as `clientPort=2181`.
+  const continuation = lost === undefined ? /\\\s+#/ : /\\\s+[\w.-]+[ \t]*=/;
+  const offset = text.slice(keyAt.start, valueAt.end).search(continuation);
+  // Only a backslash at the very end of a line joins lines. Before a blank, it escapes that blank.
   if (offset < 0 || !/[\r\n]/.test(text.charAt(keyAt.start + offset + 1))) return undefined;
   const at = { start: keyAt.start + offset, end: keyAt.start + offset + 1 };
+  // This value is wrong, and the next setting is missing. The message names the latter consequence if it is an error.
   const [wrong, missing] = [ifValueIsWrong(configuration, key), lost && ifKeyIsLost(configuration, lost)];
   return {
     ...(missing && missing.severity === "error" ? missing : wrong),
@@ -231,10 +242,11 @@ function findUtf8Path(entry: Entry): Misreading | undefined {
   };
 }
 
-/** The check of the server lines reports their blanks. */
+/** A blank is harmful after the value of a membership key, as in `group.1=1:2:3 `. Server lines have their own check. */
 function findTrailingBlank(entry: Entry): Misreading | undefined {
   const { configuration, key, text, valueAt, locate } = entry;
   if (isServerKey(key) || !hasHarmfulBlank(entry) || !isEffective(entry)) return undefined;
+  // ZooKeeper stopped trimming these values in 3.5, the first version with `dynamicConfigFile`.
   const consequence = toConsequence(configuration.judge(({ reads }) => reads("dynamicConfigFile")));
   const at = { start: withoutPadding(text, valueAt).end, end: valueAt.end };
   const fix = { title: "Remove the blank", edits: [{ span: locate(at), text: "" }], safe: true };

@@ -1,4 +1,7 @@
 // Reports the options that ZooKeeper requires, and that import would fill in silently.
+//
+// A zoo.cfg without `dataDir` gives "ZooKeeper requires `dataDir`, which isn't set". `judge` tests the versions that the server
+// may have. It returns `who` fails, with the severity "error" if all of them do, or undefined if no likely one does.
 import optionRequired from "../../../compiler/checks/options/option-required.ts";
 import type { Diagnostic, Fix } from "../../../compiler/diagnostics/code.ts";
 import type { ImageFacts } from "../../../compiler/targets/target.ts";
@@ -27,7 +30,8 @@ export function* missingOptions(configuration: Configuration): Iterable<Diagnost
   const { lacks, judge, host, lines } = configuration;
   // A file without any of these is the dynamic part of a configuration, or a set of overrides.
   if (["tickTime", ...suggestions.keys()].every(lacks)) return;
-  // A program that embeds a server, such as Solr, supplies both.
+  // A program that embeds a server, such as Solr, supplies `dataDir` and `clientPort`. It may supply any other option too, so all
+  // findings become warnings. Only a container has a `service`.
   const mayBeEmbedded = host.service === undefined && lines.length === 0 && lacks("dataDir") && lacks("clientPort");
   const isMissing = (option: string): boolean => lacks(option) && !isSwallowed(configuration, option);
   for (const [option, value] of suggestions) {
@@ -70,10 +74,13 @@ function* missingClientPort(configuration: Configuration, mayBeEmbedded: boolean
   if ((own.length > 0 ? own : lines).some(({ client, faults }) => client !== undefined || faults.length > 0)) return;
   const rejection = judge((release) => isRequired("clientPort", release));
   if (!lacks("secureClientPort") && rejection === undefined) return;
-  // The range of the option excludes 0 in these versions.
+  // The port is 0. The versions that require `clientPort` also reject that value, so the check of its range reports it.
   if (!lacks("clientPort") && rejection?.severity === "error") return;
-  // A script can append the port, or a server line with it, to the file of a standalone server.
+  // A script may append the port, or a server line with it, to the zoo.cfg of a standalone server outside a container. That case
+  // is only a warning, unless every possible version requires `clientPort`.
   const isCertain = rejection?.severity === "error" || host.service !== undefined || lines.length > 0;
+  // Some tags of an image write a default port, unless zoo.cfg is mounted. If such a tag is possible, the finding is a warning,
+  // and `affected` names the others.
   const { severity, affected } = configuration.judgeTags(
     (image) => host.container?.mountsConfiguration === true || !writesClientPort(image),
   );
@@ -82,6 +89,7 @@ function* missingClientPort(configuration: Configuration, mayBeEmbedded: boolean
   const inLine = line === undefined ? "" : "; from 3.5 on, the server's own line can end with `;2181` instead";
   yield finding(optionRequired, place?.value ?? locateDaemon(configuration), {
     message: `the server has no port for clients${affected}`,
+    // If the image has no variable for `clientPort`, changing the server line is easier than mounting a file.
     help:
       needsMount(configuration, "clientPort") && line !== undefined
         ? "end the server's own line with `;2181`"

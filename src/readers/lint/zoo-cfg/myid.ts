@@ -1,4 +1,8 @@
 // Judges the bytes of `myid`. ZooKeeper passes its first line to `Long.parseLong`, without trimming it.
+//
+// `1 ` gives "`myid` has a blank after the number, so ZooKeeper does not start". mesosc's own reader tolerates such characters,
+// so `daemon.id` is still 1. `judge` tests the versions that the server may have, and returns `who` fails, or undefined if none
+// does.
 import { replaceText, type Diagnostic, type Fix } from "../../../compiler/diagnostics/code.ts";
 import { myidWrong } from "../codes.ts";
 import { partOf, spanText, type Span } from "../../../compiler/text/source.ts";
@@ -16,8 +20,10 @@ export function* misreadId(
   { source, encoding }: RawFile,
 ): Iterable<Diagnostic> {
   const { text } = source;
-  // A script that fills in the servers can also replace any text here.
+  // If a script fills in the server list, it may also replace any text here. So may one that replaces a word such as `MYID`.
   const mayBeReplaced = daemon.id === undefined && (!isListKnown || isIdPlaceholder(text));
+  // The other two conditions find templates: `${ID}` or `{{ id }}`, and a placeholder that was already replaced with
+  // `unknownText`.
   if (mayBeReplaced || withoutPlaceholders(text) !== text || text.includes(unknownText)) return;
   const [first = "", ...others] = text.split(/\r\n?|\n/);
   const whole: Span = { source, start: 0, end: text.length };
@@ -35,9 +41,10 @@ export function* misreadId(
     yield finding(myidWrong, span, { message, help: "keep only this server's ID", severity: "warning" });
     return;
   }
-  // If there is no number at all, the check of the ensemble reports it, and can suggest a free ID.
-  const isReportedElsewhere =
-    daemon.id === undefined && !isMarked && judge(({ isDistributed }) => !isDistributed) === undefined;
+  // If there is no number at all, the check of the ensemble reports it, and can suggest a free ID. But that check skips a
+  // standalone server, and doesn't explain an encoding.
+  const mayBeStandalone = (): boolean => judge(({ isDistributed }) => !isDistributed) !== undefined;
+  const isReportedElsewhere = daemon.id === undefined && !isMarked && !mayBeStandalone();
   const failure = judge(parsesId);
   if (failure === undefined || isReportedElsewhere) return;
   const marked = encoding === "UTF-16" ? "is in UTF-16" : "starts with a byte order mark";
@@ -63,6 +70,7 @@ export function* misreadIdVariable(configuration: Configuration): Iterable<Diagn
   yield finding(myidWrong, place.value, {
     message: `the image writes \`${first}\` into \`myid\`, so ${failure.who} does not start`,
     label: /^["']/.test(first) ? "the quotes are part of the value" : "expected only a number",
+    // Some images write `myid` only once, so the help may add that the existing file has to be corrected too.
     help: `write only ${daemon.id}${remindOfKeptId(configuration, daemon.id)}`,
     fix: spanText(place.value) === first ? replaceText(place.value, String(daemon.id)) : undefined,
     severity: failure.severity,
