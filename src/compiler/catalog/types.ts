@@ -1,4 +1,11 @@
 // Parses and formats values according to their option's type.
+//
+// Each file in types/ implements `ValueType` for some of the types that targets/ gives to options. For `tickTime = 3s`:
+//
+//     datum    the value as the cluster file has it, with its position    the word `3s`
+//     option   the option's type, unit and limits in one version          a duration, in milliseconds
+//     value    what `readValue` returns, through types/amount.ts          { kind: "duration", milliseconds: 3000 }
+//     text     what `printValue` returns for the daemon                   3000
 import { joinTexts, revealOutline, type Text } from "../../support/secret.ts";
 import type { Datum } from "./datum.ts";
 import type { Option, TypeName } from "./option.ts";

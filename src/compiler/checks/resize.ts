@@ -1,4 +1,6 @@
 // Changes the number of a role's members with an edit of its selector or its observers. No server gets a different ID.
+//
+// For `ensemble main on z[1..2]` and an unused node z3, `addNodes` offers "add z3 to tolerate 1 failure: write `on z[1..3]`".
 import { firstOfEach, groupBy } from "../../support/group-by.ts";
 import type { Edit, Fix } from "../diagnostics/code.ts";
 import { formatList } from "../diagnostics/wording.ts";
@@ -66,12 +68,16 @@ export function leaveOutLast(role: Role, cluster: Cluster): Resize | undefined {
   return member && leaveOut(role, [member], cluster);
 }
 
-/** Leaves out the nodes that a wildcard probably matches by accident, such as monitor1 for `m*`, if their number is odd. */
+/**
+ * Leaves out the nodes that a wildcard probably matches by accident, such as monitor1 for `m*`. The role has an even number of
+ * members, so only leaving out an odd number corrects it.
+ */
 export function leaveOutStray(role: Role, cluster: Cluster): Resize | undefined {
   const strays = findStrays(role, namedNodes(role));
   if (strays.length % 2 === 1) return leaveOut(role, strays, cluster);
 
-  // The count is already wrong, so weaker evidence is enough: one name that is unlike all others, whatever the wildcard.
+  // The even count already suggests a mistake, so weaker evidence is enough: one name that is unlike all others, whatever the
+  // wildcard.
   const byStem = groupBy(role.members, ({ node }) => stemOf(node));
   const [stray, other] = [...byStem.values()].filter(({ length }) => length === 1).flat();
   if (stray === undefined || other !== undefined || !isGlob(spanText(stray.span))) return undefined;
@@ -114,7 +120,7 @@ function combine(action: string, steps: readonly (Step | undefined)[]): Resize |
   return { help: `${action}: ${steps.map(({ shown }) => shown).join(" and ")}`, edits: steps.map(({ edit }) => edit) };
 }
 
-/** Existing files have a selector only in the cluster file that was imported from them. */
+/** Undefined if the check runs on files such as a zoo.cfg. Their selector is in a cluster file that exists only in memory. */
 function editableSelector(role: Role): SelectorSyntax | undefined {
   return existingFilesAt(role) === undefined ? role.syntax.selector : undefined;
 }
@@ -131,12 +137,16 @@ function findSuitableNodes(role: Role, cluster: Cluster): readonly string[] {
     if (!own.some(({ platform }) => platform.name === node.platform.name)) return false;
     if (cluster.idleNodes?.has(node) === true) return true;
     const members = membersOn(cluster, node);
-    // A node without members is set aside, and the role's own `except` may name any other node.
+    // A node that has no role, but isn't idle, is a client's host, or was excluded with `except`. And if this role has an
+    // `except` of its own, that may exclude any of the busy nodes.
     if (members.length === 0 || role.syntax.selector?.except.length !== 0) return false;
     if (members.some((member) => member.role.target === role.target)) return false;
+    // A control node with a different name is accepted only for a role with fewer than three members.
     if (isControlNode(node)) return isNamedAlike(node) || own.length < 3;
     return isNamedAlike(node) && (sharesWithAgents || !runs(node, "agents"));
   };
+  // Among nodes with like names, those that run ZooKeeper or a master come first. Among the rest, an idle node comes before one
+  // that already has such a role.
   const rank = (node: Node): number => {
     if (isNamedAlike(node)) return isControlNode(node) ? 0 : 1;
     return isControlNode(node) ? 3 : 2;
@@ -165,7 +175,8 @@ export function leaveOut(role: Role, members: readonly Member[], cluster: Cluste
   const selector = editableSelector(role);
   const [first, second] = members;
   if (selector === undefined || first === undefined) return undefined;
-  // `except` states that a node has no role on purpose.
+  // Shortening `m[1..4]` to `m[1..3]` works for one node. If that node has no other role, it would then be reported as unused,
+  // whereas `except` states that it has no role on purpose.
   const canShorten = second === undefined && membersOn(cluster, first.node).length > 1;
   const shortened = canShorten ? shortenSelector(selector, first.node.name) : undefined;
   const names = nodeNames(members);

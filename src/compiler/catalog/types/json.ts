@@ -1,4 +1,7 @@
 // JSON, written as a literal or as a string.
+//
+// `{ a: 1 }` and the same JSON in a string both become `{ kind: "json", json: { a: 1 } }`. A datum is such a value as the cluster
+// file has it, and a shape lists the fields that an option's JSON may have.
 import { diagnose } from "../../diagnostics/code.ts";
 import { wrongType } from "../codes.ts";
 import { partSpan, plainText, showDatum, type Datum } from "../datum.ts";
@@ -37,7 +40,7 @@ export const json: ValueType = {
   read(datum, option, report) {
     if (datum.kind === "word" && !datum.text.startsWith("/"))
       return rejectValue(datum, option, this.expects(option), report);
-    // A path to a file that the operator manages. The content of secrets and files is never a path.
+    // A path to a file that the operator manages. `plainText` is undefined for a secret or a file, whose content is never a path.
     const path = plainText(datum);
     if (path !== undefined && /^(?:file:\/\/)?\//.test(path) && !startsWithComment(path))
       return { kind: "text", text: path };
@@ -52,6 +55,7 @@ export const json: ValueType = {
     }
     const parts = parseJson(datum, option, report);
     if (parts === undefined) return undefined;
+    // `parts` has the positions for errors in the fields. Without a shape, there are none, so the text is converted directly.
     const read = option.shape === undefined ? (JSON.parse(datum.text) as Json) : readJson(parts, option, report);
     return read === undefined ? undefined : { kind: "json", json: read };
   },
@@ -64,9 +68,11 @@ function startsWithComment(text: string): boolean {
 
 /** Errors are reported without their position, because the message would quote the secret. */
 function readSecretJson(datum: Extract<Datum, { kind: "secret" }>, option: Option, report: Report): Value | undefined {
+  // The outline is the plain text, with a placeholder for each secret that is missing, as when `check` runs without it.
   const text = revealOutline(datum.text);
   const parts = jsonDatum({ ...datum, kind: "string", text }, text);
   let isValid = !(parts instanceof JsonError);
+  // Text with a placeholder can't be validated. If it parses anyway, it is compacted, as it would be with the secret.
   if (!isKnown(text)) return { kind: "text", text: isValid ? mapText(datum.text, compact) : datum.text };
   if (!(parts instanceof JsonError)) readJson(parts, option, () => void (isValid = false));
   return isValid
@@ -78,7 +84,7 @@ function compact(text: string): string {
   return JSON.stringify(JSON.parse(text));
 }
 
-/** Compact JSON; a secret if any string in it is. */
+/** Compact JSON. If any string in it is a secret, so is the result: `{"password":"x"}`, shown as `{"password":"(secret)"}`. */
 export function printJson(json: Json): Text {
   const secrets: Secret[] = [];
   const print = (printSecret: (secret: Secret) => string): string =>

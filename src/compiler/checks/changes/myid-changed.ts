@@ -54,8 +54,12 @@ masters on m*`,
   },
 });
 
-/** `{ zk1: 1, zk3: 3 }`: the previous ID of each member, and for new members a higher one, because a gap may be a retired server's. */
+/**
+ * A value for `ids` in which each member has its previous ID. A new member keeps its current ID, unless that is taken. It then
+ * gets one above the highest, because a gap may be a retired server's. After z1 = 1 and z2 = 3, it is `{ z1: 1, z2: 3, z3: 4 }`.
+ */
 export function keptIds(ensemble: Ensemble, previous: ReadonlyMap<string, number>): string {
+  // A session ID contains only the low byte of the server's ID, so that byte must be unique. The usual IDs end at 254.
   const taken = new Set(Array.from(previous.values(), (id) => id % 256));
   let free = (Math.max(0, ...taken) % 254) + 1;
   const entries = ensemble.servers.flatMap(({ id, member }) => {
@@ -66,6 +70,8 @@ export function keptIds(ensemble: Ensemble, previous: ReadonlyMap<string, number
     kept ??= free;
     taken.add(kept % 256);
     const { name, address } = member.node;
+    // If the nodes get their addresses from an external list, by position, a name moves to another host when that list changes.
+    // The address is then the stable key.
     return [`${address?.matchedBy === "position" ? `"${address.text}"` : name}: ${kept}`];
   });
   return `{ ${entries.join(", ")} }`;

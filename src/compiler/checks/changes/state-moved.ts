@@ -1,4 +1,7 @@
 // state-moved: a service whose state location differs from the previous compile.
+//
+// If several roles run the same daemon on a node, the first gets the package's service. Each other one is an additional instance,
+// whose service and directories are named after `role.instance`.
 import { advise, assignment } from "../../diagnostics/advice.ts";
 import { formatList } from "../../diagnostics/wording.ts";
 import { joinNames } from "../../link/names/collapse-ranges.ts";
@@ -32,7 +35,9 @@ ensemble main on m[1..3] { dataDir = "/data/zookeeper" }
   },
   good: ["/data/zookeeper", "/var/lib/zookeeper"],
   *compare(cluster, previous): Iterable<Loss> {
-    // `service-reassigned` reports the cause for these roles, and a setting wouldn't remove it.
+    // If a role gets the service of another, as when two ensembles are declared in a new order, the directories of both change.
+    // `service-reassigned` reports that cause, and a setting wouldn't remove it. So this skips the role that takes the service,
+    // if it had its `own` on the node, and the service's previous `owner`.
     const exchanges = findTakeovers(cluster, previous).filter(({ takesService }) => takesService);
     const exchanging = new Set(exchanges.flatMap(({ member, own, owner }) => [own && member.role, owner?.role]));
     for (const role of cluster.roles.filter((each) => !exchanging.has(each))) {
@@ -40,13 +45,15 @@ ensemble main on m[1..3] { dataDir = "/data/zookeeper" }
         const before = previousService(member, previous);
         const moved = before && movedState(member, before);
         if (moved === undefined) return [];
-        // A rollout moves state within one service. An additional instance is renamed along with its role.
+        // A rollout moves state only within one service. If the instance's name changes, as with a renamed role, the service is
+        // new.
         const movable = isMovable(role, moved.option) && before?.instance === role.instance;
         return [{ member, span: settingSpan(settingOf(member, moved.option), role), movable, ...moved }];
       });
       const merged = mergeNodes(moves, (move) => `${spanKey(move.span)} ${move.option} ${move.from} ${move.movable}`);
       for (const { option, from, span, nodes, movable } of merged) {
-        // If the role has become an additional instance, the old directory can be another role's on its new nodes.
+        // The role may have been extended to nodes on which the old directory belongs to another role. The help then limits the
+        // setting to the nodes that have state there.
         const isPartial = nodes.length < role.members.length && role.instance !== undefined;
         const words = movable
           ? movedWording(role, formatList(nodes), option, from)
@@ -74,7 +81,10 @@ function isMovable({ target }: Role, option: string): boolean {
   return target.stateDirectories.includes(option) && target.rollout.drained !== true;
 }
 
-/** The files that have their own directory only if this option is set. */
+/**
+ * The files that have their own directory only if this option is set: `version-2/log.*` for `dataLogDir`. Only such an option has
+ * `unset`, which names the option that applies otherwise.
+ */
 function ownFiles({ target }: Role, option: string): string | undefined {
   const { directory, files = [], unset } = target.rollout.data?.[option] ?? {};
   return unset && formatList(files.map((name) => `\`${directory ?? "."}/${name}\``));

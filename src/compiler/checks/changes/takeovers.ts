@@ -1,4 +1,11 @@
 // Finds the members that would get the service or the state of a different role.
+//
+// The first role that runs a daemon on a node gets the package's service, and has no `instance`. Later ones get services that are
+// named after them. So if `ensemble kafka` is inserted before `ensemble main`, each member of `kafka` has a takeover with
+// `takesService`, whose `taken` is main's previous service, and whose `owner` is main's member.
+//
+// `takenStates(member, service)` lists the member's directories and ZooKeeper paths in which that previous service had its state.
+// For another role's service, the member takes them over. For its own, it keeps them.
 import { memoize } from "../../../support/memoize.ts";
 import { membersOf, membersOn, type Cluster, type Member, type Role } from "../../model/cluster.ts";
 import { stateDirectoriesOf } from "../../model/state-directories.ts";
@@ -45,7 +52,8 @@ function fromSameDaemon(member: Member, neighbors: readonly Member[], previous: 
     if (taken === own) continue;
     const owner = neighbors.find((each) => previousService(each, previous) === taken);
     const takesService = taken.instance === member.role.instance;
-    // If the owner keeps a location, the two roles clash, or they have the same path in different ensembles.
+    // A location that the owner keeps isn't taken from it. Either both roles now use it, which is a clash and not a takeover, or
+    // they have the same path in different ensembles, which is harmless.
     const kept = owner === undefined ? [] : takenStates(owner, taken).map(({ location }) => location);
     const state = takenStates(member, taken).find(({ location }) => !kept.includes(location));
     if (takesService || state !== undefined) takeovers.push({ member, own, taken, owner, takesService, state });
@@ -88,6 +96,7 @@ function fromOtherNodes(
     if (taken === undefined || movedStates(owner, taken).length === 0) continue;
     for (const member of members.filter(({ role }) => role.target === owner.role.target && !reported.has(role))) {
       const own = previousService(member, previous);
+      // A member that stays at its own previous path takes nothing over, even if the owner had the same path.
       const hasMoved = own === undefined || movedStates(member, own).length > 0;
       const state = takenStates(member, taken).find(({ option }) => member.role.target.statePaths.includes(option));
       if (member !== owner && hasMoved && state !== undefined && mayShareEnsemble(member, owner, taken))

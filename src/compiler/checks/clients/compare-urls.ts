@@ -1,6 +1,9 @@
 // Compares the ZooKeeper URLs of a cluster, for the check `zk-mismatch`. A URL that locates the masters must match the
 // masters' own URL or, without that, the other URLs that locate them. A URL under which a role stores its state must match
 // an ensemble, and the role's other members.
+//
+// An alias is an ensemble with `alias_of`, which lists the servers of another ensemble under different addresses. Existing files,
+// such as /etc/mesos/zk, are checked through a cluster file that is imported in memory. `existingFilesAt` is set only for those.
 import { firstOfEach, groupBy } from "../../../support/group-by.ts";
 import type { HostPort } from "../../catalog/value.ts";
 import { nearest } from "../../diagnostics/nearest.ts";
@@ -87,7 +90,10 @@ function findReference(uses: readonly ZkUse[], part: "servers" | "path"): ZkUse 
   return byFrequency.find(({ setting }) => !isWritten(setting)) ?? byFrequency[0];
 }
 
-/** Existing files may rely on the daemon's default, localhost, which works if ZooKeeper runs on the same host. */
+/**
+ * False for a URL that is only in the imported cluster file, and in none of the existing files. Those may rely on the daemon's
+ * default, localhost, which works if ZooKeeper runs on the same host.
+ */
 function isSetByUser(setting: Setting): boolean {
   return isWritten(setting) && existingFilesAt(setting.keySpan)?.sets(keyInSource(setting)) !== false;
 }
@@ -112,7 +118,10 @@ function compareWithMasters(use: ZkUse, masters: ZkUse, against: string, lookup:
   return { use, against, differences, expected };
 }
 
-/** Undeclared masters may use an undeclared ensemble, so a URL that stands in for theirs needs a server in common with one. */
+/**
+ * The declared ensemble that the masters use. If the masters aren't declared, their ensemble may not be either. The URL of an
+ * agent or a framework therefore selects a declared ensemble only if it has one of that ensemble's servers.
+ */
 function findMastersEnsemble({ role, servers }: ZkUse, lookup: Lookup): Ensemble | undefined {
   const ensemble = servers && lookup.findEnsemble(servers);
   if (ensemble === undefined || role.kind === "masters") return ensemble;
@@ -156,6 +165,7 @@ function compareWithStandIn(use: ZkUse, reference: ZkUse, lookup: Lookup): UrlMi
   return {
     ...mismatch,
     ensembleReference: hasOnlyWrongPath ? `${ensemble.name}${reference.path ?? ""}` : undefined,
+    // Without `servers`, the value is the address of one master, which is fine if the undeclared masters are only one.
     mayBeIntended: use.servers === undefined || (use.role !== reference.role && !isTypoOf(use, reference, lookup)),
   };
 }
@@ -233,14 +243,18 @@ function checkSameEnsemble(use: ZkUse, { servers }: Location, lookup: Lookup): U
 
 /**
  * Reports a URL that has only some of an alias's servers. A declared alias may have fewer servers than its ensemble, such as
- * one load balancer. In existing files, an alias only stands for a URL that names the servers differently from zoo.cfg.
+ * one load balancer. For existing files, nobody declared the aliases: import creates one for each URL that names the servers
+ * differently from zoo.cfg, even for an incomplete URL.
  */
 function compareWithAlias(use: ZkUse, lookup: Lookup): UrlMismatch | undefined {
   const servers = distinctServers(use.servers ?? []);
   const aliases = findAliases(lookup.ensembles, servers);
   const isExisting = existingFilesAt(use.setting.keySpan) !== undefined;
+  // The shortest alias comes first, so a URL that equals a declared alias passes. An imported URL always equals one, so it is
+  // compared with the longest.
   const alias = isExisting ? aliases.at(-1) : aliases[0];
   const original = alias && lookup.ensembles.find(({ name }) => name === alias.aliasOf);
+  // A URL with `localhost` uses the server on its own host, so it needn't list the others.
   if (alias === undefined || original === undefined || servers.some(({ host }) => isLoopback(host))) return undefined;
 
   // The alias doesn't show which of its servers are observers, so only the number can be compared.

@@ -1,5 +1,8 @@
 // Finds a server that is listed twice, for the check `zk-mismatch`. It covers the lists that can't be compared with a
 // managed ensemble: those of external ensembles and aliases, and URLs in a cluster without ensembles.
+//
+// An alias (`alias_of`) is an external ensemble that lists the servers of another ensemble under different addresses.
+// `existingFilesAt` is set if the cluster was imported in memory from a daemon's own files, such as /etc/mesos/zk.
 import { groupBy } from "../../../support/group-by.ts";
 import type { HostPort } from "../../catalog/value.ts";
 import { existingFilesAt } from "../../diagnostics/spell.ts";
@@ -19,6 +22,7 @@ export function* findRepeatedServers(cluster: Cluster): Iterable<Finding> {
   const identifyHost = sameHost(cluster);
   for (const ensemble of cluster.ensembles.filter(isUncompared)) {
     const servers = ensemble.servers.map(({ host, clientPort: port, span }) => ({ host, port, span }));
+    // Import derives an external ensemble from a URL, so the user has never seen that ensemble's name.
     yield* checkList(existingFilesAt(ensemble) ? "the ZooKeeper URL" : roleTitle(ensemble), servers, identifyHost);
   }
   if (cluster.ensembles.length > 0) return;
@@ -29,7 +33,7 @@ export function* findRepeatedServers(cluster: Cluster): Iterable<Finding> {
   }
 }
 
-/** In existing files, an alias is compared with the servers in zoo.cfg. */
+/** An imported alias is the exception: compare-urls.ts compares it with the servers in zoo.cfg, and reports the missing one. */
 function isUncompared(ensemble: Ensemble): boolean {
   return ensemble.external && (ensemble.aliasOf === undefined || existingFilesAt(ensemble) === undefined);
 }
