@@ -1,4 +1,20 @@
 // Types for declaring diagnostics. Each code has one declaration, used for messages, `explain`, the docs and editors.
+//
+// Suppose that a cluster file misspells an option as `maxClientCnxn`. The diagnostic passes through these files:
+//
+//     code.ts           `diagnose` combines the code `option-unknown`, the span and the data, and derives a fix
+//     describe.ts       calls the code's functions for the message, "unknown option `maxClientCnxn` for ZooKeeper 3.8.0",
+//                       and for the label, "did you mean `maxClientCnxns`?"
+//     formats/text.ts   prints them, with the underlined source line from snippet.ts
+//     fixes.ts          applies the fix, if the user asks for that
+//
+// The folder uses these terms:
+//
+//     code             the declaration of a kind of diagnostic, and its name
+//     span             a range in a source file
+//     notice           a diagnostic with the severity `information`
+//     advice           help that also has its recommended changes as data, so that tests can apply them (advice.ts)
+//     existing files   a daemon's own files, such as a zoo.cfg. Messages about them use their syntax (spell.ts).
 import { spanText, type Span } from "../text/source.ts";
 import type { ExistingFiles, Fact } from "../text/existing-files.ts";
 import type { Help } from "./advice.ts";

@@ -1,4 +1,20 @@
 // The manifest, mesosc.json: the files that mesosc wrote, with a digest of each. It is JSON with one line for each node.
+//
+// That line is the node's entry. For a ZooKeeper server, it looks like this, shortened and wrapped:
+//
+//     "z1":{"ids":{"main":1},"address":"192.0.2.1","os":"debian12","services":["zookeeper"],"releases":{"zookeeper":"3.8.0"},
+//       "fixed":{"zookeeper":{"zookeeper":{"dataDir":"/var/lib/zookeeper"}}},"programs":[{"name":"zookeeper","options":{…},…}],
+//       "files":[{"path":"/etc/mesosc/lib/guard.sh","mode":"0644","owner":"root","group":"root","sha256":"624b…",…},…]}
+//
+//     ids        the server ID in each ensemble
+//     fixed      the settings that can't simply change later, by daemon and service
+//     programs   the whole configuration of each service, whereas `services` only has their names
+//     bundles    the same for each set of node-level files, such as a firewall
+//     tar        the digest of the node's archive, if the output has archives
+//     more       the files that the playbook adds to the node's directory
+//
+// A `Digest` returns a file's SHA-256. If its second argument marks a secret, it returns an HMAC with the directory's key
+// instead.
 import { closeSync, lstatSync, openSync, readFileSync, readSync } from "node:fs";
 import { StringDecoder } from "node:string_decoder";
 import { bundleRecord } from "../generate/bundles.ts";
@@ -78,7 +94,7 @@ export interface Packed {
   readonly archive?: Content;
   /** Written in addition to the node's files, into the same directory. */
   readonly more?: readonly Output[];
-  /** See `settingsEncoder`. */
+  /** Replaces a bundle's long settings with an ID if an earlier node has the same ones (`settingsEncoder`). */
   readonly encodeBundle?: (bundle: object) => object;
 }
 
@@ -102,7 +118,7 @@ export function nodeEntry(
   return `${JSON.stringify(tree.node)}:${rest.slice(0, -1)},"files":[${files.join(",")}]}`;
 }
 
-/** The commands are for operators who deploy without the playbook. */
+/** `onChange` has the commands that activate a bundle's files, for operators who deploy without the playbook. */
 function bundleEntries(tree: NodeTree, digest: Digest): readonly object[] {
   return tree.bundles.map((bundle) => ({
     ...storedBundle(bundleRecord(bundle, fileDigests(tree)), secretDigests(digest)),
@@ -110,7 +126,10 @@ function bundleEntries(tree: NodeTree, digest: Digest): readonly object[] {
   }));
 }
 
-/** Cached, because nodes share most files. Files without secrets need no key. */
+/**
+ * The record of a file without secrets. Its digest doesn't depend on the HMAC key, so it is cached for all nodes that share the
+ * file.
+ */
 const publicRecord = memoize((file: TreeFile) => fileRecord(file, () => contentDigest(file)));
 
 function fileRecord(file: TreeFile, digest: Digest): string {
@@ -184,6 +203,7 @@ export function openManifest(root: string, shown: string): OpenManifest | Output
   const format = Number(/^[^]{0,200}?"format":\s*(\d+)/.exec(text)?.[1] ?? 1);
   if (format > recordFormat) return outputProblem(newer, { path });
   const value = parseJson(text);
+  // A project's settings, such as its `severities`, are also in a file named mesosc.json.
   if (looksLikeSettings(value)) return outputProblem(settings, { path });
   // The file may have been reformatted.
   const lines = layOut(value).split("\n");

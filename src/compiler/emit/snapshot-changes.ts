@@ -1,4 +1,15 @@
 // Describes the differences between the entries of two snapshots, with real values instead of a snapshot's variables.
+//
+// A snapshot has the files of all nodes as one text, with variables such as `{{address}}` for the values that differ by node.
+// Its entries are the single files of each node, and their `details` are the mode and the owner. For a new option,
+// `printChanges` returns:
+//
+//     z[1..3]: changed file /etc/zookeeper/conf/zoo.cfg
+//     @@ -7,0 +8 @@
+//     + maxClientCnxns=200
+//
+// `Kept` is a node that both snapshots have, as it is `before` and `after`. A `Placement` lists the nodes that a service has
+// `left` and `joined`. Snapshots escape `{{` and invisible characters, so that no content looks like a variable.
 import { groupBy } from "../../support/group-by.ts";
 import { visible } from "../diagnostics/visible.ts";
 import { joinNames } from "../link/names/collapse-ranges.ts";
@@ -35,7 +46,8 @@ function findHunks(node: Kept, placements: readonly Placement[]): readonly Hunk[
     if (from?.details === to?.details && from?.content === to?.content) return [];
     const heading = `${from === undefined ? "added" : to === undefined ? "removed" : "changed"} ${key}`;
     const mode = from?.details === to?.details ? [] : [`-${from?.details ?? ""}`, `+${to?.details ?? ""}`];
-    // A new service can also have files that aren't named after it. A single line may be another service's option.
+    // The content of a removed file is omitted. So is that of an added file on a node with a new service, which it probably
+    // belongs to. A file with a single line is shown anyway, because it may be a new option of another service.
     const isOmitted = to === undefined || (from === undefined && hasNewService && /\n./.test(to.content));
     const diff = [
       ...mode.filter((line) => line.length > 1).map(unescapeText),
@@ -64,6 +76,8 @@ function expectFiles({ before, after }: Kept, placements: readonly Placement[]):
   const names = [...before.services.keys(), ...after.services.keys()];
   for (const { service, left, joined } of placements) {
     if (!left.includes(before) && !joined.includes(after)) continue;
+    // The first node that the service has joined counts as the successor of the first that it has left, and so on. Without a
+    // predecessor, or if the node only loses the service, its files are expected to be as they are now, so none is reported.
     const origin = left[joined.indexOf(after)] ?? after;
     // Of the files that stay on the node, only the one that defines or disables the service is its own.
     const isOwn = (key: string): boolean =>

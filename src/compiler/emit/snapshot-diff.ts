@@ -1,4 +1,18 @@
 // Reads two snapshots to compare them node by node, because one setting on one node can move whole files to other sections.
+//
+// A snapshot has the files of all nodes as one text. Each section starts with `on`, and lists what its nodes have in common:
+//
+//     node z[1..3] at 192.0.2.[1..3]
+//
+//     on z[1..3]
+//     file /etc/zookeeper/conf/myid 0644 root:root
+//       | {{1}}
+//         {{1}} = [1..3] on z[1..3]
+//     link /var/lib/zookeeper/myid
+//       -> /etc/zookeeper/conf/myid
+//
+// `|` begins a line of a file, and `->` the target of a link. `{{1}}` is a numbered variable, whose values follow its line.
+// Reading this gives an entry for each node and each of its files, such as one for z2 whose content is "2\n".
 import { visible } from "../diagnostics/visible.ts";
 import { expandPattern } from "../link/names/patterns.ts";
 import { printChanges } from "./snapshot-changes.ts";
@@ -6,7 +20,11 @@ import { unescapeText, type Host } from "./snapshot-lines.ts";
 import { clusterOfSnapshot, printEntries, type Entry } from "./snapshot.ts";
 import { textDifference } from "./unified.ts";
 
-/** Empty if the snapshots are equal. `path` names `before`, which is empty for a snapshot that hasn't been written yet. */
+/**
+ * Lines such as "z[1..3]: changed file /etc/zookeeper/conf/zoo.cfg", each followed by its diff. Empty if the snapshots are
+ * equal.
+ * `path` names `before`, which is empty for a snapshot that hasn't been written yet.
+ */
 export function snapshotDifference(path: string, before: string, after: string): string {
   const old = before === "" ? [] : readIntactEntries(before);
   const cluster = clusterOfSnapshot(after) ?? "";
@@ -26,6 +44,7 @@ export function readIntactEntries(snapshot: string): readonly Entry[] | undefine
 
 /** The inverse of `printEntries`. Skips or misreads text that it didn't print. */
 function readEntries(snapshot: string): readonly Entry[] {
+  // A long list of nodes is printed as "these nodes:", with a line for each range. This turns it back into "a[1..9], b[1..9]".
   const text = snapshot.replaceAll(/these nodes:((?:\n +[\w[]\S*$)+)/gm, (_, list: string) =>
     list.trim().replaceAll(/\s+/g, ", "),
   );
@@ -40,6 +59,7 @@ function readEntries(snapshot: string): readonly Entry[] {
     const blocks = section.matchAll(/^(os|service|file|link|library) (\S+) ?(.*)\n((?: .*\n)*)/gm);
     for (const [, kind, name = "", details = "", body = ""] of blocks) {
       const lines = Array.from(body.matchAll(/^ {2}(?:\||->) ?(.*)\n((?: {4}.*\n)*)/gm), readLine);
+      // Each line gets a line break below. The last is dropped for a link, and for a file with the line "\ no final newline".
       const end = kind === "link" || /^ {2}\\/m.test(body) ? -1 : undefined;
       for (const host of hosts) {
         const content = lines.map((line) => `${line(host)}\n`).join("");

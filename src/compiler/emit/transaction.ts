@@ -1,4 +1,9 @@
 // Collects the changes of one compile in the staging directory, and then applies them to the output directory together.
+//
+// The staging directory is out/.mesosc (`Staging`), and its `target` is the output directory. New files are written to its
+// subdirectory stage/ (`Stage`). Each `Exchange` names one path, and says whether there is an `old` version to move out of the
+// output directory, and a `new` one to move in. For a changed file, it is
+// `{ name: "z1/etc/zookeeper/conf/zoo.cfg", old: true, new: true }`.
 import { statSync } from "node:fs";
 import { tryTo } from "../../support/try-to.ts";
 import type { FileComparison } from "./compare-node.ts";
@@ -20,6 +25,7 @@ export type RequireStaging = () => Staging;
 export class Transaction {
   readonly #old: OldTree;
   readonly #requireStaging: RequireStaging;
+  /** Whether the process may change its working directory while it writes files, which is faster. */
   readonly #mayChangeDirectory: boolean;
   readonly #exchanges: Exchange[] = [];
   readonly #batch: Output[] = [];
@@ -39,7 +45,10 @@ export class Transaction {
     return tryTo(this.#requireStaging) !== undefined;
   }
 
-  /** Call `flush` after the last node. */
+  /**
+   * Stages the `changed` files, and schedules the moves. Those use `replaced`, which has each changed file, or else its topmost
+   * directory that doesn't exist yet: all files of a new node z4 move as `z4`. Call `flush` after the last node.
+   */
   addNodeFiles({ changed, replaced, removed }: FileComparison): void {
     this.#batch.push(...changed);
     if (this.#batch.length >= batchSize) this.flush();
@@ -58,9 +67,13 @@ export class Transaction {
     return `${this.#openStage().path}/${name}`;
   }
 
-  /** Schedules moving a staged file or directory into place, before or after the changes that are scheduled so far. */
+  /**
+   * Schedules moving a staged file or directory into place, before or after the changes that are scheduled so far.
+   * .gitignore goes first, so that Git ignores a new secret even if the compile is killed.
+   */
   replace(name: string, position: "first" | "last" = "last"): void {
     const { root, names } = this.#old;
+    // `names` lists the output directory. If it was empty, no path has to be looked up.
     const replacement = { name, old: names.size > 0 && pathExists(`${root}/${name}`), new: true };
     if (position === "first") this.#exchanges.unshift(replacement);
     else this.#exchanges.push(replacement);

@@ -1,6 +1,20 @@
 // Writes a cluster to the output directory, either completely or not at all.
 //
 // This file creates and locks the directory, and reports system errors. update-files.ts changes the files in it.
+// Suppose that out/ has the three servers z1, z2 and z3, and the cluster file changes `maxClientCnxns`:
+//
+//     staging.ts        locks out/.mesosc, and rolls back any interrupted compile
+//     manifest.ts       reads out/mesosc.json, which has a digest of each file that mesosc wrote
+//     compare-node.ts   finds that each node's zoo.cfg differs, and checks that nobody has edited the old one
+//     stage.ts          writes the three new files to out/.mesosc/stage
+//     exchange.ts       writes a journal, and then moves the staged files into place
+//
+// The result counts 3 written and 24 unchanged files. The folder uses these terms:
+//
+//     entry      a node's line in the manifest
+//     foreign    a file in the output directory that mesosc didn't write
+//     bundle     node-level files that belong to no service, such as a firewall
+//     snapshot   all nodes' files as one text for code review, which replaces the directory (snapshot.ts)
 import { mkdirSync, rmdirSync } from "node:fs";
 import { dirname } from "node:path";
 import { trimTrailingSlashes } from "../../support/trailing-slashes.ts";

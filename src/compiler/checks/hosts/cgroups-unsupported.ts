@@ -1,4 +1,10 @@
 // cgroups-unsupported: a daemon or option that doesn't support the host's cgroups version.
+//
+// The target data lists what a daemon doesn't support. Each entry is a `CgroupsLimit`, which is unrelated to resource limits:
+//
+//     { on: ["v2"], until: "1.11.0-0.5.0", when: { option: "containerizers", is: ["docker"] } }
+//
+// Without `when`, the daemon doesn't start at all. The "words" of a setting are its value, or the items of its list.
 import { listOf } from "../../catalog/condition.ts";
 import { advise, assignment, clusterOwner, either, removal, type Advice } from "../../diagnostics/advice.ts";
 import { formatList } from "../../diagnostics/wording.ts";
@@ -19,6 +25,8 @@ import { existingFilesAt, spell } from "../../diagnostics/spell.ts";
 export default declareRoleCheck({
   code: "cgroups-unsupported",
   severity: "error",
+  // The check also runs on a daemon's own files, such as a zoo.cfg. `existingFilesAt` describes those files, and is undefined
+  // for a cluster file that the user wrote.
   existingFiles: { needs: ["operating system"] },
   title: "unsupported cgroups version",
   why: `Debian 11, Ubuntu 22.04, Enterprise Linux 9 and their successors boot with cgroups v2 only. Apache Mesos requires v1 to limit the resources of containers and to run Docker. Without it, the agent exits immediately and logs "Failed to find a mounted cgroups hierarchy for the 'cpu' subsystem" or "Failed to initialize systemd".
@@ -49,6 +57,7 @@ agents on a[1..2] {
         const words = setting === undefined ? [] : wordsIn(limit, setting);
         const key = setting === undefined ? "" : keyInSource(setting);
         const what = spell(setting?.keySpan, key, words.length === 0 ? undefined : words.join(","));
+        // If only some items of a list are unsupported, the advice keeps the others. Otherwise, it removes the whole setting.
         const isList = setting?.value.kind === "list" && limit.when?.is !== undefined;
         yield {
           span: spanOf(limit, member),
@@ -67,7 +76,10 @@ agents on a[1..2] {
   },
 });
 
-/** Undefined if another setting or item requires one of the words, or is only valid because they disable it. */
+/**
+ * The advice to drop items from a list: without `docker`, `[docker, mesos]` becomes "set `containerizers = [mesos]`".
+ * Undefined if that would cause another error, as when a remaining item or another setting requires (`has`) a dropped item.
+ */
 function withoutWords(member: Member, setting: Setting, words: readonly string[]): Advice | undefined {
   const { role } = member;
   const isRequired = [...relationsOf(role, "requires")].some(
@@ -82,7 +94,11 @@ function withoutWords(member: Member, setting: Setting, words: readonly string[]
   return advise`set ${assignment(role, keyInSource(setting), `[${rest.join(", ")}]`)}`;
 }
 
-/** Whether an ignored setting that lacks a required option takes effect if the list has only these items. */
+/**
+ * Whether reducing the list to `items` activates a setting that lacks a required option.
+ * For example, the agent ignores `network_cni_config_dir` with `containerizers = docker`. Without that line, the setting takes
+ * effect, and requires a further option.
+ */
 function enablesIncompleteSetting(member: Member, list: Setting, items: readonly string[]): boolean {
   const settings = new Map(member.settings);
   if (items.length === 0) settings.delete(list.option.name);
@@ -112,6 +128,7 @@ function remedies(
 ): Advice | undefined {
   const version = suggestVersion(cluster, member, (each) => works(limit, each));
   const boot = otherCgroups(limit, member);
+  // Only a cluster file has the setting `cgroups`.
   const declare =
     boot && !existingFilesAt(member.role) ? advise` and set ${assignment(clusterOwner, "cgroups", boot.cgroups)}` : "";
   const needsNewerSystem = boot === undefined && works(limit, { ...member, node: { ...member.node, cgroups: "v2" } });
@@ -130,14 +147,15 @@ function settingFor({ when }: CgroupsLimit, member: Member): Setting | undefined
 function isLimited(limit: CgroupsLimit, member: Member): boolean {
   const { cgroups } = member.node;
   if (cgroups === undefined || !limit.on.includes(cgroups)) return false;
-  // A default value adapts to the host.
+  // An option only counts if the member has a setting for it, because the daemon's own default adapts to the host.
   return (limit.when === undefined || settingFor(limit, member) !== undefined) && applies(limit, member);
 }
 
 /** Whether the daemon starts and supports the option that the limit refers to. */
 function works({ when }: CgroupsLimit, member: Member): boolean {
-  const isSame = (limit: CgroupsLimit): boolean => (limit.when ?? when)?.option === when?.option;
-  return !member.role.target.cgroups.some((limit) => isSame(limit) && isLimited(limit, member));
+  // A limit without `when` keeps the daemon from starting, so it affects every option.
+  const affectsOption = (limit: CgroupsLimit): boolean => (limit.when ?? when)?.option === when?.option;
+  return !member.role.target.cgroups.some((limit) => affectsOption(limit) && isLimited(limit, member));
 }
 
 /** A cgroups mode that the daemon supports, and the kernel options that enable it. */

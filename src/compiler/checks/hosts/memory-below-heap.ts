@@ -12,6 +12,8 @@ import { existingFilesAt, spell } from "../../diagnostics/spell.ts";
 export default declareRoleCheck({
   code: "memory-below-heap",
   severity: "warning",
+  // The check also runs on a daemon's own files, such as a zoo.cfg. `existingFilesAt` describes those files, and is undefined
+  // for a cluster file that the user wrote.
   existingFiles: {},
   title: "memory limit below the heap size",
   why: `The JVM needs its heap, and several hundred megabytes for threads, classes and buffers. If the unit's limit is lower, the service starts normally, and the kernel kills it when the heap has grown. All servers of an ensemble hold the same data, so they reach the limit together. With \`LimitAS\` or \`LimitDATA\` below the heap, the JVM can't allocate it. Above \`MemoryHigh\`, the kernel slows the service down.
@@ -31,12 +33,16 @@ ensemble main on m[1..3] { jvm { heap = 4GB }  service { MemoryMax = 4GB } }
       const limit = limits.find(({ text }) => (parseSize(`${text.split(":")[0]}B`) ?? Infinity) <= heap.bytes);
       if (limit?.valueSpan === undefined) continue;
       const { name } = limit.option;
+      // `key` is the setting or variable that sets the heap, such as `heap`, `options` or `JVMFLAGS`. Messages name it unless
+      // it is the obvious `heap`. They omit it for existing files, which may not have a setting with that name.
       const isDefault = heap.key === undefined;
       const origin = isDefault || heap.key === "heap" || existingFilesAt(member.role) ? "" : ` from \`${heap.key}\``;
-      // A small data set may never fill the default heap, but the JVM reserves its address space at startup.
+      // `MemoryHigh` only slows the service down. A small data set may never fill the default heap, but the JVM reserves the
+      // address space for it at startup, which `LimitAS` restricts.
       const canWork = name === "MemoryHigh" || (isDefault && name !== "LimitAS");
       const image = existingFilesAt(limit.valueSpan)?.image;
       if (image !== undefined) {
+        // `memoryLimit` is the limit as the container's file spells it, such as `512m`.
         yield inContainer(limit.valueSpan, image.memoryLimit ?? limit.text, heap);
         continue;
       }
@@ -53,7 +59,11 @@ ensemble main on m[1..3] { jvm { heap = 4GB }  service { MemoryMax = 4GB } }
 
 const megabyte = 2 ** 20;
 
-/** The import presents a container's limit as that of a unit, and the default heap of its image as a setting. */
+/**
+ * The finding for an existing container, such as a Compose service. Such files are checked by converting them to a cluster
+ * file, which has the container's limit as that of a unit, and the image's default heap as a setting. `sets` shows whether the
+ * user's files have the heap.
+ */
 function inContainer(span: Span, limit: string, heap: Heap): Finding {
   const suffix = existingFilesAt(span)?.image?.megabyteSuffix ?? "m";
   const isDefault = existingFilesAt(span)?.sets(["jvm", "heap"]) === false;

@@ -1,4 +1,12 @@
 // Moves a cluster's diagnostics out of the files that it inherits, so that staging's problems are fixed in staging.
+//
+// Suppose that prod.mesos has `MemoryMax = 6GB`, and staging.mesos includes it, and amends the heap to 8GB. The check reports
+// `MemoryMax` in prod.mesos. `relocate` moves that warning to `amend ensemble main` in staging.mesos, and adds the help:
+//
+//     to change it for this cluster only, edit this amendment: `amend ensemble main { service { MemoryMax = … } }`
+//
+// The inherited files (`sources`) are either a complete cluster, which is the `base`, or a template, which isn't checked by
+// itself.
 import { either, remediesOf } from "../../diagnostics/advice.ts";
 import type { Diagnostic, Fix } from "../../diagnostics/code.ts";
 import { describe, helpOf, messageOf } from "../../diagnostics/describe.ts";
@@ -20,9 +28,11 @@ export function relocate(
   { inheritance, amendments }: Linked,
 ): readonly Diagnostic[] {
   if (inheritance === undefined) return diagnostics;
+  // A diagnostic moves to the `anchor` if no amendment concerns its declaration. That is `amend cluster`, if there is one.
   const { sources, anchor } = inheritance;
   const sharedByKey = new Map(shared.map((diagnostic) => [keyOf(diagnostic), diagnostic]));
-  // A template has no diagnostics of its own, and a safe fix only changes its notation.
+  // Fixes that edit an inherited file are dropped, except for the safe fixes of a template. They only change its notation, and
+  // a template has no run of the checks in which they could be offered instead.
   const isForTemplate = (fix: Fix | undefined): boolean => fix?.safe === true && inheritance.base === undefined;
   const ownFix = (fix: Fix | undefined): Fix | undefined =>
     !isForTemplate(fix) && fix?.edits.some(({ span }) => sources.has(span.source)) === true ? undefined : fix;
@@ -34,14 +44,15 @@ export function relocate(
     const same = sharedByKey.get(keyOf(diagnostic));
     if (same !== undefined) return [{ ...diagnostic, fix: same.fix, otherFix: same.otherFix }];
     const declaration = declarationAround(span, files);
-    // Other clusters may use the declaration.
+    // Other clusters may use an inherited declaration. But an unused node is a host of this cluster, so it is still reported.
     if (code.code === unusedDeclaration.code && declaration?.kind !== "node") return [];
     const change = declaration && amendments.get(declaration)?.written.at(-1);
     const { label = "written here" } = describe(diagnostic);
     const help = helpOf(diagnostic);
     const ownChange = change === undefined || sources.has(change.span.source) ? undefined : change;
     const advice = declaration && amendAdvice(declaration, ownChange, diagnostic, files);
-    // Help such as "remove it" would otherwise read as advice to edit the inherited file.
+    // Help such as "remove it" would otherwise read as advice to edit the inherited file. The help of `baseCodes`, which
+    // compare the cluster with its base, already names the amendment to write.
     const lines = either([help, !baseCodes.has(code.code) && advice], "\n");
     return [
       {
@@ -80,7 +91,7 @@ function listsIn(declaration: DeclarationSyntax): readonly SettingSyntax[] {
   return items.filter((item) => item.kind === "setting").filter(({ value }) => value?.kind === "list");
 }
 
-/** A file can amend a declaration only once, and an amendment of the cluster has the new name. */
+/** Says which amendment to write. `ownChange` is this cluster's existing amendment of the declaration, if it has one. */
 function amendAdvice(
   declaration: DeclarationSyntax,
   ownChange: DeclarationSyntax | undefined,
@@ -91,10 +102,13 @@ function amendAdvice(
   const dropped = part.replace(/(\S+) = \u2026(?= \})/, "drop $1");
   const orDrop = (title: string): string =>
     dropped !== part && isObsolete(diagnostic, part) ? `\nto remove it, write \`amend ${title}${dropped}\`` : "";
+  // A file can amend a declaration only once, so the existing amendment has to be edited. Its title is used, because an
+  // amendment of the cluster has the new name.
   if (ownChange !== undefined) {
     const title = titleOf(ownChange);
     return `to change it for this cluster only, edit this amendment${part && `: \`amend ${title}${part}\``}${orDrop(title)}`;
   }
+  // `titleToAmend` may add the old selector, and an amendment can't have two `on` clauses.
   const title = part === " on NODES" ? titleOf(declaration) : titleToAmend(declaration, files);
   return `to change it for this cluster only, write \`amend ${title}${part}\`${orDrop(title)}`;
 }
@@ -102,10 +116,12 @@ function amendAdvice(
 /** The codes for a setting whose nodes or option the derived cluster no longer has. */
 const obsoleteCodes = new Set(["unknown-name", "empty-selector", "option-too-new", "option-removed"]);
 
-/** Whether the inherited setting may have no valid value in this cluster. Without `ids`, servers would get new IDs. */
+/** Whether the inherited setting may have no valid value in this cluster, so that the help also suggests dropping it. */
 function isObsolete(diagnostic: Diagnostic, part: string): boolean {
+  // Dropping `ids` is never suggested, because the servers would get new IDs.
   if (obsoleteCodes.has(diagnostic.code.code)) return !part.includes(" ids = ");
   const changes = remediesOf(helpOf(diagnostic)).flat();
+  // A change without a value is the advice to remove that setting.
   return changes.some(({ key, value }) => value === undefined && part.includes(` ${key} = `));
 }
 

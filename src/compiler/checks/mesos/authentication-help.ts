@@ -1,4 +1,7 @@
 // The settings that a framework still needs to authenticate with the masters. Several checks share this help text.
+//
+// `contracts.registration` in the target data names the options. A daemon either has one option with both parts (`credential`,
+// as in an agent), or one for the `principal` and alternatives for its secret (`secrets`, as in Marathon).
 import { listOf } from "../../catalog/condition.ts";
 import { inVersionRange } from "../../catalog/version.ts";
 import { publicPrincipalsIn } from "../../catalog/types/credentials.ts";
@@ -55,12 +58,20 @@ const exampleSecret = 'secret("env:MESOS_SECRET")';
 /** An example of the masters' `credentials`. Unlike a word, `…` doesn't compile until the user has replaced it. */
 export const exampleCredentials = `[{ principal: …, secret: ${exampleSecret} }]`;
 
+/**
+ * The settings that a framework lacks. For Marathon with only `mesos_authentication = true`, they are:
+ *
+ *     mesos_authentication_principal = …  mesos_authentication_secret_file = secret("env:MESOS_SECRET")
+ */
 export function authenticationSettings(member: Member): Advice | undefined {
   const { principal, secrets = [], checkedIf } = member.role.target.contracts.registration ?? {};
   const lack = missingAbility(member, "authentication");
+  // `lack.ability` is the target's entry for this version. If there is one, the member only lacks settings (`unmet`).
   const isSupported = lack === undefined || lack.ability !== undefined;
+  // With `checkedIf`, as for M3s, the masters only check the credentials if another of their options asks for that.
   if (principal === undefined || checkedIf !== undefined || !isSupported) return undefined;
 
+  // The required settings besides the principal and the secret, such as `mesos_authentication = true`. `is` has the value.
   const flags = (lack?.unmet ?? []).filter(({ option }) => option !== principal && !secrets.includes(option));
   const settings = flags.map(({ option, is }): [string, string] => [option, listOf(is)[0] ?? "…"]);
   if (!isNameSet(member, principal)) settings.push([principal, "…"]);

@@ -1,4 +1,10 @@
 // Checks that the versions of two roles are compatible (`contracts.releases` in target.json).
+//
+// For example, Marathon 1.11.24 has the entry `{ of: "masters", accepts: { since: "1.5.0" }, otherwise: "Marathon exits"
+// }`. With masters at 1.4.0, `versionConflicts` returns a conflict that `needs` 1.5.0. A daemon "accepts" the versions that it
+// works with, and its maintainers may "support" fewer.
+//
+// An entry with `library: "also"` applies to the libmesos on the daemon's node too, and one with `"only"` to nothing else.
 import { compareVersions, inVersionRange, type VersionRange } from "../../catalog/version.ts";
 import { applies } from "../../model/conditions.ts";
 import { recommendedVersion, type RecommendedVersion } from "../../model/recommended-version.ts";
@@ -17,8 +23,9 @@ export interface VersionConflict {
   readonly member: Member;
   readonly other: Member;
   readonly accepts: VersionRange;
-  /** The nearest version that the member accepts and that the other role can install. */
+  /** The accepted version that is closest to the rejected ones, preferably one that the other role can install. */
   readonly needs: RecommendedVersion;
+  /** The consequence of the conflict, such as `Marathon exits`. */
   readonly otherwise: string;
   readonly severity: "error" | "warning";
 }
@@ -51,10 +58,13 @@ function acceptedBy(member: Member): readonly AcceptedVersions[] {
 function conflictOf(member: Member, other: Member, facts: AcceptedVersions): VersionConflict {
   const { accepts, otherwise, severity = "error" } = facts;
   const accepted = other.role.target.releases.filter((each) => inVersionRange(accepts, each));
+  // The releases are sorted oldest first. With a minimum version, the oldest accepted one is the closest. Otherwise, the newest
+  // is.
   const nearest = recommendedVersion(
     other.role.members,
     accepts.since === undefined ? accepted.toReversed() : accepted,
   );
+  // If the data lists no accepted release, the bound of the range is recommended. It has no remark about missing packages.
   const needs = nearest ?? { version: accepts.since ?? accepts.until ?? "", remark: "" };
   return { member, other, accepts, needs, otherwise, severity };
 }

@@ -1,4 +1,7 @@
 // firewall-jmx: JMX listens on a random port, which a firewall can't restrict.
+//
+// Remote JMX uses two ports: a client first asks the registry, and then connects to the RMI port, which is random unless it is
+// set. Without a registry port, JMX still listens on a random port, which accepts remote clients if `local.only` is false.
 import { advise, assignment, helpText, type Help } from "../../diagnostics/advice.ts";
 import { replaceText, type Fix } from "../../diagnostics/code.ts";
 import { addItem } from "../../syntax/edits.ts";
@@ -59,15 +62,18 @@ function findingsFor(member: Member): readonly Finding[] {
     fix,
   });
   const hasFirewall = member.node.firewall !== undefined;
+  // The registry has a port, but the RMI port doesn't. Nothing is reported if a secret among the JVM options may set it.
   if (registry !== undefined && !options.has(`-D${rmiPortProperty}`) && !mayHideProperty(member, rmiPortProperty)) {
     const found = finding(rmiPortHelp(member, registry.port));
-    const isOpen = options.has(`-D${registryProperty}`);
-    if (hasFirewall) return isOpen || !isNameSet(member, "JMXDISABLE") ? [found] : [];
-    // The options don't include Kafka's `JMX_PORT`, for which newer start scripts set both ports.
+    const isPassedToJava = options.has(`-D${registryProperty}`);
+    // If Java doesn't get the port as an option, the port is from a variable of the start script, which `JMXDISABLE` overrides.
+    if (hasFirewall) return isPassedToJava || !isNameSet(member, "JMXDISABLE") ? [found] : [];
     const message = `JMX of ${roleTitle(member.role)} accepts remote connections on a random port in addition to ${registry.port}`;
-    return isOpen ? [{ ...found, span: registry.span, message, label: "only the registry's port" }] : [];
+    // Without a firewall, Kafka's `JMX_PORT` isn't reported, because newer start scripts set both ports from it.
+    return isPassedToJava ? [{ ...found, span: registry.span, message, label: "only the registry's port" }] : [];
   }
   if (!hasFirewall || localOnly?.value !== "false") return [];
+  // The start script supplies the option, from its default (which has no span) or from `JMXLOCALONLY`. Any other is the user's.
   const isScript = localOnly.span === undefined || localOnly.key === "JMXLOCALONLY";
   if (!isScript) return [finding(`remove "${localOnly.word}"`)];
   const setting = assignment(member.role, ["environment", "JMXLOCALONLY"], "true");
@@ -81,6 +87,7 @@ function rmiPortHelp(member: Member, port: number): string {
 }
 
 function localOnlyFix({ role, environment, unsetVariables }: Member): Fix | undefined {
+  // The user has written `JMXLOCALONLY = unset`, which a second setting would contradict.
   if (unsetVariables.has("JMXLOCALONLY")) return undefined;
   const own = environment.find(({ name }) => name === "JMXLOCALONLY");
   if (own === undefined) {

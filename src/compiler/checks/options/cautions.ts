@@ -1,4 +1,8 @@
 // Finds settings that the option data marks as fatal, ineffective, insecure or risky.
+//
+// Such a mark is a caution. For example, the agent's `work_dir` has
+// `risky: [{ when: { below: /tmp }, why: "risks losing …" }]`, so `cautionsOf(role, "risky")` yields that caution with the
+// setting `work_dir = "/tmp/mesos"`.
 import { listOf } from "../../catalog/condition.ts";
 import { type Caveat, type OptionFacts, optionIn } from "../../catalog/option.ts";
 import { featureOf, type Member, type Role, type Setting } from "../../model/cluster.ts";
@@ -20,13 +24,15 @@ interface Cautioned<Kind extends CautionKind> extends MemberSetting {
 }
 
 /**
- * The explicit settings, variables and system properties of a role with a caution of this kind. `fatal` includes all
- * derived settings. `risky` includes those of `tls = true`, because an override can remove an option that they depend
- * on.
+ * The explicit settings, variables and system properties of a role with a caution of this kind. `fatal` includes all derived
+ * settings. `risky` includes those that `tls = true` derives, because the user can remove an option that they depend on:
+ * `sslQuorum` becomes risky with `ssl.quorum.trustStore.location = unset`.
  */
 export function* cautionsOf<Kind extends CautionKind>(role: Role, kind: Kind): Generator<Cautioned<Kind>> {
   for (const found of findCautions(role, kind)) {
     const { caution, span } = found;
+    // `files` is set if the check runs on a daemon's own files, such as a zoo.cfg. A caution about one packaging then only
+    // counts if the files show their packaging, and the settings in its text are rewritten in the syntax of those files.
     const files = existingFilesAt(span);
     if (files === undefined) yield found;
     else if (files.shows("packaging") || !listOf(caution.when).some(({ packaging }) => packaging !== undefined))
@@ -34,7 +40,10 @@ export function* cautionsOf<Kind extends CautionKind>(role: Role, kind: Kind): G
   }
 }
 
-/** The options whose absence can make a caution apply. */
+/**
+ * The options that a caution rules out: it applies only because they are absent, so setting one of them may end it.
+ * That is so for `unless: { option }`, and for `when: { option, not: VALUE }`, which an absent option can satisfy too.
+ */
 export function optionsRuledOut({ when, unless }: Caveat): readonly string[] {
   const differing = listOf(when).filter(({ not }) => not !== undefined);
   return [...differing, ...listOf(unless)].flatMap(({ option }) => option ?? []);
@@ -97,8 +106,9 @@ function cautioned<Kind extends CautionKind>(
 }
 
 /**
- * The environment variables whose data has `fact`, converted to settings. Applies only to daemons that have the same
- * version numbers as the library that reads the variables.
+ * The environment variables whose data has `fact`, converted to settings.
+ * The data on a library's variables, such as `LIBPROCESS_IP`, uses the versions of the `program` that ships the library. So
+ * this only covers that program's daemons (masters and agents): Marathon's version says nothing about its libprocess.
  */
 export function variablesWith(role: Role, fact: keyof OptionFacts): readonly MemberSetting[] {
   const lists = role.target.variables.filter(({ program }) => program === role.target.program);

@@ -30,6 +30,8 @@ import { forClusterFiles } from "../../diagnostics/advice.ts";
 export default declareCheck({
   code: "environment-unknown",
   severity: "warning",
+  // The check also runs on a daemon's own files, such as a zoo.cfg. `existingFilesAt` describes those files, and is undefined
+  // for a cluster file that the user wrote.
   existingFiles: {},
   title: "unknown environment variable",
   why: `Masters, agents and frameworks communicate through libprocess, a library that reads its address and TLS settings from environment variables. It silently ignores a variable that is misspelled or that its version doesn't support. As a result, an address isn't advertised, or connections that should be encrypted are not.
@@ -63,9 +65,13 @@ function* misplacedSettings(role: Role, { roles }: Cluster): Generator<Finding |
       yield* optionAsVariable(written.key, written.keySpan, role, files);
       continue;
     }
+    // Returns the message and the fix if the key is probably a setting. Only roles are offered as its place, not the cluster
+    // block.
     const misplaced = explainFreeFormKey(written, { cluster: undefined, roles });
     if (misplaced === undefined) continue;
     const [span, fix] = [written.keySpan, misplaced.fix];
+    // `maxClientCnxns` is certainly a mistake, and gets this warning. `heap` may be intended, and gets a notice with another
+    // code.
     yield misplaced.isCertain ? { span, ...misplaced } : diagnose(settingMisplaced, span, misplaced, { fix });
   }
 }
@@ -88,7 +94,10 @@ function* optionAsVariable(
   };
 }
 
-/** Each variable of a role, with one member for each combination of a value, an installation and a version of libprocess. */
+/**
+ * Each variable of a role, with one member for each combination of a value, an installation and a version of libprocess.
+ * `library` is the master or agent whose package provides the member's libprocess. It can only be undefined without masters.
+ */
 function variablesOf({ members }: Role, cluster: Cluster) {
   return firstOfEach(
     members.flatMap((member) =>
@@ -107,6 +116,7 @@ function variablesOf({ members }: Role, cluster: Cluster) {
 
 /** Omits the value of the user's own variables, which isn't checked, and can differ on thousands of nodes. */
 function comparedValue({ name, text }: EnvironmentVariable, { role: { target } }: Member): string {
+  // `target.java` lists the supported Java versions. In a daemon that runs on Java, the start script may read any variable.
   const isChecked = target.java.length > 0 || target.variables.some(({ known }) => known.has(name));
   return isChecked ? String(text) : "";
 }
@@ -150,12 +160,15 @@ function placeOf(name: string, member: Member): Pick<Finding, "label" | "help"> 
   const { packagings } = member.role.target;
   // A single word, such as `Environment`, is a plausible name for the user's own variable.
   const help = /[a-z][A-Z]/.test(name) ? reservedDirectives.get(name) : undefined;
+  // The help is about the cluster file's settings, so existing files don't get it.
   if (help !== undefined) return { label: "a systemd directive", help: forClusterFiles(member.role, help) };
   const reads = (layout: LayoutFacts | undefined): boolean => variablesReadBy(layout).includes(name);
   const other = Object.keys(packagings).find((packaging) => packagings[packaging]?.some(reads));
-  // A daemon with a launch of its own can have any start script.
+  // Without `scriptJvmOptions`, the data doesn't describe the start script, as with `packaging = custom`. It may read any
+  // variable.
   if (other === undefined || reads(layoutOf(member)) || layoutOf(member)?.scriptJvmOptions === undefined)
     return undefined;
+  // Existing files may not show their packaging, in which case it is unknown which start script runs.
   const files = existingFilesAt(member.role);
   if (files !== undefined)
     return files.shows("packaging") ? { label: "read by another start script", help: "remove it" } : undefined;
@@ -172,7 +185,7 @@ function variablesReadBy({ scriptJvmOptions = [], startWords = [] }: Partial<Lay
   ]);
 }
 
-/** Compares a variable with those that Java and the daemon's start script read. */
+/** For a daemon that runs on Java: compares a variable with those that Java and the start script read. */
 function misspelling(
   { name, keySpan }: EnvironmentVariable,
   member: Member,

@@ -21,6 +21,8 @@ export default declareRoleCheck({
   code: "option-required",
   severity: "error",
   allowable: false,
+  // The check also runs on a daemon's own files, such as a zoo.cfg. `existingFilesAt` describes those files, and is undefined
+  // for a cluster file that the user wrote.
   existingFiles: {},
   title: "missing required option",
   why: `mesosc derives most required options, but you have to set a few yourself. If one is missing, the daemon exits at startup and the service enters a restart loop.
@@ -51,9 +53,11 @@ function* missingOptions(role: Role): Generator<Finding> {
   if (existingFilesAt(role) !== undefined) return;
   const required = optionsWith(role.target, "required");
   for (const member of role.members) {
+    // `isSet` also finds system properties and variables. It is undefined if a secret among the JVM options may set the option.
     for (const unset of member.unsetOptions.values()) {
       if (!isRequired(unset.option, member) || isSet(member, unset.option.facts) !== false) continue;
       const { omittedIf } = unset.option.facts;
+      // ZooKeeper's `clientPort = 0` omits the option, unless the version requires it unconditionally.
       const canDisable = omittedIf !== undefined && !unset.option.required;
       yield {
         span: unset.valueSpan,
@@ -76,7 +80,14 @@ function* missingOptions(role: Role): Generator<Finding> {
   }
 }
 
-/** Options, or specific values of options, that another setting requires. */
+/**
+ * Options, or specific values of options, that another setting requires. For example, `isolation` has this relation:
+ *
+ *     { option: isolation, has: filesystem/linux, when: { is: [gpu/nvidia] } }
+ *
+ * For `isolation = [gpu/nvidia]`, `word` is the item `gpu/nvidia`, and the label is "requires `filesystem/linux` in
+ * `isolation`".
+ */
 function* missingDependencies(role: Role, cluster: Cluster): Generator<Finding> {
   for (const { member, setting, relation, word } of relationsOf(role, "requires")) {
     const { option, has } = relation;
@@ -85,6 +96,7 @@ function* missingDependencies(role: Role, cluster: Cluster): Generator<Finding> 
     const facts = role.target.options.get(option);
     if (facts === undefined || !inVersionRange(facts, member.version)) continue;
     if (isSatisfied(relation, member)) continue;
+    // The message shows the value that causes the requirement, unless that value is just `true`.
     const isShown = is !== undefined && !listOf(is).includes("true");
     const wanted = value === undefined ? spell(role, option) : `\`${value}\` in ${spell(role, option)}`;
     const isSimple = value !== undefined && facts.type !== "list" && !member.settings.has(option);
@@ -99,6 +111,7 @@ function* missingDependencies(role: Role, cluster: Cluster): Generator<Finding> 
         (value === undefined ? `add ${spell(role, option, "…")}` : valueAdvice(cluster, member, facts, value)),
       fix: isSimple ? addSetting(role, `${option} = ${quoteValue(value)}`) : undefined,
     };
+    // Existing files may not show the JVM flags. If such a flag could set the option, the error becomes a notice.
     yield unlessSetByJvm(member, found, [option]);
   }
 }
@@ -124,6 +137,7 @@ function valueAdvice(cluster: Cluster, member: Member, facts: OptionFacts, value
   addRequired();
   const list = advise`set ${assignment(member.role, facts.name, `[${[...items].map(quoteValue).join(", ")}]`)}`;
 
+  // An added item such as `cgroups/devices` may not support the host's cgroups, so the advice checks the extended list.
   const settings = new Map(member.settings);
   const setting = settings.get(facts.name);
   if (setting !== undefined)

@@ -29,6 +29,8 @@ import { unlessSetByJvm } from "../unseen-jvm-flags.ts";
 export default declareRoleCheck({
   code: "setting-ineffective",
   severity: "warning",
+  // The check also runs on a daemon's own files, such as a zoo.cfg. `existingFilesAt` describes those files, and is undefined
+  // for a cluster file that the user wrote.
   existingFiles: {},
   title: "ineffective setting",
   why: `Some settings are accepted without an error but have no effect, either because the version never uses them or because they require another setting. Chronos sends mail only if \`mail_server\` is host:port and \`mail_from\` is set. Mesos before 1.4.2 ignores \`framework_sorter\`. ACLs only work with the \`local\` authorizer.
@@ -44,9 +46,11 @@ framework chronos on m[1..2] { mail_server = "mail.example.com:25" }
                                              ^^^^^^^^^^^^^^^^^^^^^ no effect`,
   good: [':25"', ':25"  mail_from = "chronos@example.com"'],
   *checkRole(role) {
+    // A caution is an entry in the option data that says when a setting is ineffective, and why.
     const cautions = firstOfEach(cautionsOf(role, "ineffective"), ({ setting }) => setting);
     for (const { setting, member, caution, span } of cautions) {
       const found = { ...noEffect(span, writtenKey(setting), member, caution.why), severity: caution.severity };
+      // Existing files may not show the JVM flags. If such a flag could set a missing option, the warning becomes a notice.
       yield unlessSetByJvm(member, found, optionsRuledOut(caution));
     }
     yield* ignoredProperties(role);
@@ -56,10 +60,16 @@ framework chronos on m[1..2] { mail_server = "mail.example.com:25" }
       yield* unreadScriptVariables(member);
     }
     for (const member of role.members) yield* ignoredServiceSettings(member);
+    // Users only write these settings in a cluster file.
     if (existingFilesAt(role) === undefined) yield* ignoredLaunchSettings(role);
   },
 });
 
+/**
+ * Settings such as `jvm { main_class }`, which describe how to launch a custom installation. Other packagings have a fixed
+ * command: "main_class has no effect on ZooKeeper with packaging debian". `generic` is the packaging that accepts such
+ * settings, and the help suggests it if it would accept this one.
+ */
 function* ignoredLaunchSettings(role: Role): Generator<Finding> {
   const { packagings } = role.target;
   const generic = launchPackaging(packagings);
@@ -79,6 +89,10 @@ function* ignoredLaunchSettings(role: Role): Generator<Finding> {
   }
 }
 
+/**
+ * System properties that have no effect because mesosc writes the file that would use them, such as `-Dzookeeper.root.logger`.
+ * The packaging lists them among its `reservedVariables`, with the setting to use `instead`.
+ */
 function* ignoredProperties(role: Role): Generator<Finding> {
   for (const member of membersWithJvmOptions(role)) {
     const setting = member.jvm.get("options");
@@ -108,6 +122,8 @@ function* overriddenJvmOptions(member: Member): Generator<Finding> {
     // The value of a system property may be confidential.
     const [name = "", other] = [option, winner].map((each) => (each.name.startsWith("-D") ? each.name : each.word));
     const cause = winner.key === option.key ? `a later ${other}` : `${other} from ${describeSource(winner)}`;
+    // The source of the option is named unless it is the obvious `jvm { options }`. Existing files may have no setting with its
+    // name.
     const subject =
       option.key === "options" || existingFilesAt(option.span) ? name : `${name} from ${describeSource(option)}`;
     yield { ...noEffect(option.span, subject, member, `${cause} takes precedence`), help: adviceFor(winner, member) };
@@ -151,6 +167,8 @@ function adviceFor({ name, span, variable, option }: JvmAssignment, { role }: Me
 /** Settings of the service that its start script or container doesn't pass on to the daemon. */
 function* ignoredServiceSettings(member: Member): Generator<Finding> {
   const layout = layoutOf(member);
+  // For example, Marathon's script raises `open_files` to 8192. That only overrides a value `below` 8192, and only works
+  // `asRoot`. A caveat about `user` doesn't apply if that user is root.
   for (const { setting, below, asRoot, why } of layout?.serviceCaveats ?? []) {
     const origin = setting === "user" ? member.userOrigin : member.service.get(setting)?.origin;
     if (layout === undefined || origin?.kind !== "written") continue;

@@ -1,4 +1,6 @@
 // setting-risky: a setting that the daemon accepts, but that is likely to cause a failure later.
+//
+// The option data has a "caution" for each risk, such as `{ when: { below: /tmp }, why: "risks losing …" }` for `work_dir`.
 import { ownCondition } from "../../catalog/condition.ts";
 import { spanText } from "../../text/source.ts";
 import { cautionsOf, optionsRuledOut } from "./cautions.ts";
@@ -17,6 +19,8 @@ const moveToPermanent = `${usePermanent}; if the daemon has already run, stop it
 export default declareRoleCheck({
   code: "setting-risky",
   severity: "warning",
+  // The check also runs on a daemon's own files, such as a zoo.cfg. `existingFilesAt` describes those files, and is undefined
+  // for a cluster file that the user wrote.
   existingFiles: {},
   title: "risky setting",
   why: `Some values are accepted without an error but cause failures later. For example:
@@ -34,6 +38,7 @@ masters on m[1..3] { log_auto_initialize = false }
   *checkRole(role) {
     const cautions = [...cautionsOf(role, "risky")];
     for (const { setting, member, caution, span } of cautions) {
+      // Of the settings that mesosc derives, `cautionsOf` only yields those of `tls = true`.
       if (!isWritten(setting)) {
         yield {
           span,
@@ -42,15 +47,18 @@ masters on m[1..3] { log_auto_initialize = false }
         };
         continue;
       }
+      // The condition on the setting's own value: it `is` one of some values, or it is a path `below` a temporary directory.
       const own = ownCondition(caution);
       const here = own?.is === undefined ? span : wordSpan(setting, role, wordIn(caution, setting));
       const isAboutValue = own?.is !== undefined || own?.below !== undefined;
       // The span of a variable or a system property doesn't include its value.
       const value = setting.keySpan === setting.valueSpan ? setting.text : spanText(here);
+      // Existing files are checked as a cluster file, which also spells out the defaults that the daemon runs with.
       const isDefault = existingFilesAt(span)?.sets(setting.option.name) === false;
       const message = `${isDefault ? "the default " : ""}${spellWritten(setting, isAboutValue ? value : undefined)} ${caution.why}`;
       const isVolatile = own?.below !== undefined && existingFilesAt(span) !== undefined;
       const found = { span: here, message, severity: caution.severity, help: isVolatile ? moveToPermanent : undefined };
+      // Existing files may not show the JVM flags. If such a flag could remove the risk, the warning becomes a notice.
       yield unlessSetByJvm(member, found, optionsRuledOut(caution));
     }
     for (const key of role.target.stateDirectories) {

@@ -1,4 +1,7 @@
 // The system properties that have no effect on a daemon, for `setting-ineffective`.
+//
+// For `-Dzookeeper.tickTime=3`, the reason is "ZooKeeper doesn't read this system property", and the help is "set
+// `tickTime = …` instead".
 import { familyOf, optionIn, type Option } from "../../catalog/option.ts";
 import { nearest, nearestByWords } from "../../diagnostics/nearest.ts";
 import type { Member } from "../../model/cluster.ts";
@@ -33,6 +36,7 @@ interface Cause {
 
 function causeOf({ property, value }: WrittenProperty, member: Member): Cause | undefined {
   const { target } = member.role;
+  // `read` is the option that the property sets. If there is none, `key` is the option that the user evidently meant.
   const read = optionOfProperty(target, property);
   const key = read ?? mistakenOption(target, property);
   const facts = key === undefined ? undefined : (target.options.get(key) ?? target.options.get(familyOf(key)));
@@ -42,14 +46,18 @@ function causeOf({ property, value }: WrittenProperty, member: Member): Cause | 
     const help = `remove it, or use one of the versions that \`mesosc explain ${target.name} ${facts.name}\` lists`;
     return { reason: `${daemonTitle(member)} doesn't have this option`, help };
   }
+  // Users can't set a `managed` option, because mesosc does, or because the service wouldn't run with it.
   const instead = facts.managed === undefined ? `set ${spell(member.role, key, "…")} instead` : "remove it";
   if (read === undefined) return { reason: `${target.title} doesn't read this system property`, help: instead };
-  // `overriddenJvmOptions` doesn't see settings whose value is a secret or a generated file.
+  // A setting for the same option overrides the property, unless the generated files omit it (`isPassed`). Usually, the
+  // property then isn't among the `writtenProperties`, and setting-ineffective.ts reports it. This finds the remaining
+  // settings, whose value is a secret or a generated file.
   const other = [...member.settings.values()].find(
     (each) => each.option.name === key || each.option.facts.systemProperty === property,
   );
   if (other !== undefined && isPassed(other))
     return {
+      // In a daemon's own files, such as a zoo.cfg, the setting is the user's.
       reason: existingFilesAt(member.role)
         ? `${spell(member.role, other.option.name)} takes precedence`
         : `mesosc passes its own value for \`${other.option.name}\`, which takes precedence`,

@@ -1,4 +1,8 @@
 // certificate-rejected: a certificate that peers reject, or that expires soon.
+//
+// Each problem becomes a sentence with the nodes: `{ of: "the certificate for", message: "expired on …" }` reads "the
+// certificate for m1 expired on …". If mesosc has issued the certificate, a problem with `isOutdated` is left to
+// `certificate-outdated`, which compares the names, and warns before the expiry.
 import { formatList } from "../../diagnostics/wording.ts";
 import { settingOf, type Member } from "../../model/cluster.ts";
 import { nodeHost } from "../../model/network/destinations.ts";
@@ -47,6 +51,7 @@ ensemble main on m[1..3] {
     yield* inspectVariableFiles(role, reader, (files) => variableProblems(files, reader.now));
     yield* inspectCertificates(role, reader, function* (file) {
       const [own, ...others] = file.pem.certificates;
+      // Only a keystore has `keys`. A truststore is skipped, and so is a keystore that `certificate-unusable` reports.
       if (own === undefined || file.facts.keys === undefined || findStoreProblem(file) !== undefined) return;
       if (isIneffective(file.setting, file.member)) return;
       yield* validityProblems(own, reader.now, "the certificate for");
@@ -58,7 +63,10 @@ ensemble main on m[1..3] {
   },
 });
 
-/** These are warnings, because libprocess and its clients verify certificates only if configured to. */
+/**
+ * For the certificate in an environment variable of Mesos, such as `LIBPROCESS_SSL_CERT_FILE`. These are warnings, because
+ * libprocess and its clients verify certificates only if configured to.
+ */
 function* variableProblems({ member, certificate }: VariableFiles, now: number): Generator<VariableProblem> {
   const own = certificate?.certificates[0];
   if (own === undefined) return;
@@ -100,7 +108,8 @@ function* addressProblems(own: Certificate, { facts, member }: CertificateFile):
   const names = subjectAltName.split(/,\s|\n/).map((name) => name.replace(/^[\w ]+[:=]/, ""));
   const address = nodeHost(member);
   const isByName = node.address?.kind === "name" || node.address === undefined;
-  // ZooKeeper also accepts a match after a forward or reverse DNS lookup.
+  // ZooKeeper also accepts a match after a DNS lookup. So a node with a name may match a certificate that has an IP address.
+  // A node with an IP address may match one that has a DNS name, or no IP address at all.
   const mayResolve =
     owner === undefined && (isByName ? /IP Address:/ : /^(?!.*IP Address:)|DNS:/s).test(subjectAltName);
   yield {
@@ -109,6 +118,8 @@ function* addressProblems(own: Certificate, { facts, member }: CertificateFile):
     isOutdated: true,
     label: `expected ${address}, found ${formatList(names)}`,
     help: `create one with \`subjectAltName = ${isByName ? "DNS" : "IP"}:${address}\``,
+    // `authorities` is the truststore with which the other servers verify this keystore. Without one, only clients may reject
+    // it.
     ...(mayResolve || facts.authorities === undefined ? { severity: "warning" } : {}),
   };
 }

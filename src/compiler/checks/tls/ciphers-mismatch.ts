@@ -40,6 +40,7 @@ framework mesos-dns on m[1..2] { mesosHTTPSOn = true }`,
     const variables = masters?.target.contracts.cipherVariables;
     if (masters === undefined || variables === undefined) return;
     for (const master of masters.members) {
+      // The second member is the one whose package provides the library for TLS, libprocess. A master provides its own.
       const list = cipherListOf(master, master, variables);
       if (list === undefined) continue;
       for (const role of [...agents, ...frameworks]) {
@@ -63,7 +64,7 @@ framework mesos-dns on m[1..2] { mesosHTTPSOn = true }`,
   },
 });
 
-/** Undefined if the member doesn't use TLS, or if its ciphers are unknown. */
+/** The ciphers that the member offers to the master. Undefined if it doesn't use TLS, or if its ciphers are unknown. */
 function offeredBy(
   member: Member,
   master: Member,
@@ -71,13 +72,17 @@ function offeredBy(
   cluster: Cluster,
 ): readonly string[] | undefined {
   const { tls, ciphers = [] } = member.role.target.contracts;
-  const hasNewerProtocol = isNameSet(master, variables.unless);
+  // `unless` is the variable that enables TLS 1.3, to which the cipher list doesn't apply.
+  const masterHasTls13 = isNameSet(master, variables.unless);
+  // Without an option of its own for TLS, the daemon uses libprocess, and so needs the same variable for TLS 1.3.
   if (tls === undefined) {
-    if (hasNewerProtocol && isNameSet(member, variables.unless)) return undefined;
+    if (masterHasTls13 && isNameSet(member, variables.unless)) return undefined;
     const list = cipherListOf(member, libraryOf(cluster, member) ?? master, variables);
     return list && ciphersIn(list.text);
   }
-  if (hasNewerProtocol || hasValue(member, tls, "true") !== true) return undefined;
+  // The other daemons are written in Go, and need no setting for TLS 1.3.
+  if (masterHasTls13 || hasValue(member, tls, "true") !== true) return undefined;
+  // Some ciphers depend on a variable: `{ name: "GODEBUG", has: "tlsrsakex=1" }`.
   const isEnabled = ({ name, has }: { name: string; has: string }): boolean =>
     member.environment.some((each) => each.name === name && String(each.text).includes(has));
   return ciphers
