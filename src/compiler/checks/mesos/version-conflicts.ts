@@ -1,10 +1,12 @@
 // Checks that the versions of two roles are compatible (`contracts.releases` in target.json).
 //
-// For example, Marathon 1.11.24 has the entry `{ of: "masters", accepts: { since: "1.5.0" }, otherwise: "Marathon exits"
-// }`. With masters at 1.4.0, `versionConflicts` returns a conflict that `needs` 1.5.0. A daemon "accepts" the versions that it
-// works with, and its maintainers may "support" fewer.
+// For example, Marathon 1.11.24 has this entry:
 //
-// An entry with `library: "also"` applies to the libmesos on the daemon's node too, and one with `"only"` to nothing else.
+//     { of: "masters", accepts: { since: "1.5.0" }, library: "also", otherwise: "Marathon exits" }
+//
+// With masters at 1.4.0, `versionConflicts` returns a conflict that `needs` 1.5.0. A daemon "accepts" the versions that it
+// works with, and its maintainers may "support" fewer. With `library: "also"`, the range applies to the libmesos on the
+// daemon's node too, and with `"only"`, to nothing else.
 import { compareVersions, inVersionRange, type VersionRange } from "../../catalog/version.ts";
 import { applies } from "../../model/conditions.ts";
 import { recommendedVersion, type RecommendedVersion } from "../../model/recommended-version.ts";
