@@ -1,4 +1,7 @@
 // Decides which findings of the ordinary checks hold if the files don't state the versions or the operating system.
+//
+// The ordinary checks are those for cluster files. An assumption is one choice of the versions and the operating system, and a
+// `Relocated` is a finding that has been moved to the user's own files.
 import { compareVersions, type Version } from "../../compiler/catalog/version.ts";
 import { memoizeText } from "../../support/memoize.ts";
 import type { Assumption, Assumptions } from "./assumptions.ts";
@@ -17,11 +20,12 @@ export function acrossVersions(
   assumptions: Assumptions,
   checkUnder: CheckUnder,
 ): readonly Relocated[] {
+  // The newest assumption comes first, and the oldest second. The rest replace the oldest if its versions don't fit together.
   const [newest, ...others] = assumptions.all;
   if (newest === undefined) return [];
   const underOldest = firstResult(others, checkUnder) ?? underNewest;
   const confirmed = new Set(underOldest.map(keyOf));
-  // A value that the oldest version rejects gets no further warning there, but is no better.
+  // If the oldest version rejects a value, its error hides the warnings at that place. Such an error confirms them too.
   const rejected = new Set(underOldest.filter(isError).map(placeOf));
   const holds = (each: Relocated): boolean =>
     confirmed.has(keyOf(each)) || (each.severity === "warning" && rejected.has(placeOf(each)));
@@ -33,8 +37,9 @@ export function acrossVersions(
   const errors = [...underNewest.filter(isError), ...oldErrors.filter((each) => !inNewest.has(keyOf(each)))];
 
   const errorKeys = (found: readonly Relocated[]): ReadonlySet<string> => new Set(found.filter(isError).map(keyOf));
-  const errorsUnder = memoizeText((stated) => {
-    const [program = "", version = ""] = stated.split(" ");
+  // The errors if one program has a different version, as in "zookeeper 3.5.9", and everything else is the newest.
+  const errorsUnder = memoizeText((programAndVersion) => {
+    const [program = "", version = ""] = programAndVersion.split(" ");
     const isNewest = newest.versions.get(program) === version;
     const versions = new Map([...newest.versions, [program, version]]);
     return errorKeys((isNewest ? undefined : checkUnder({ ...newest, versions })) ?? underNewest);
@@ -44,11 +49,15 @@ export function acrossVersions(
   const judged = errors.flatMap((error) => {
     const { daemon } = error.subject;
     const { likely, possible } = possibleVersionsOf(daemon, assumptions);
-    if (certain.has(keyOf(error)) && likely === possible) return error;
+    // If the files only suggest a version, as the tag `dev` does, more versions are possible than the assumptions cover.
+    const isVersionGuessed = likely !== possible;
+    if (certain.has(keyOf(error)) && !isVersionGuessed) return error;
     const fails = asRange(possible, (version) => errorsUnder(`${daemon.target.program} ${version}`).has(keyOf(error)));
     const failure = judgeVersions(daemon, assumptions, (_traits, version) => fails(version));
-    // If all versions of this daemon agree, the operating system or the version of another daemon makes the difference.
+    // Either no likely version fails, or every possible one does, so the message can't name versions. An error that holds under
+    // only one assumption is then due to the operating system or to another daemon's version, and is dropped.
     if (failure === undefined || failure.severity === "error") return certain.has(keyOf(error)) ? error : [];
+    // `who` is a phrase such as "ZooKeeper 3.5.0 or later".
     return { ...error, severity: "warning" as const, message: `${error.message}; this affects ${failure.who}` };
   });
   return [...judged, ...notices];

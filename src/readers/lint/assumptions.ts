@@ -1,4 +1,7 @@
-// Lists the versions and operating systems that a user's files leave possible. A finding must hold for all of them.
+// Lists the versions and operating systems that a user's files leave possible, and picks a few combinations of them to check.
+//
+// A lone zoo.cfg yields the newest ZooKeeper on the newest Ubuntu, then the oldest ZooKeeper that has its options on Debian 10,
+// and then a few versions between them. A finding must hold at both ends (across-versions.ts).
 import type { Version } from "../../compiler/catalog/version.ts";
 import { findOption } from "../../compiler/link/roles/option-lookup.ts";
 import type { Targets } from "../../compiler/targets/target.ts";
@@ -20,7 +23,7 @@ export interface Assumptions {
   readonly unknownVersions: ReadonlyMap<string, Version>;
   /** By program, every version that fits the daemons' options and layouts, from the oldest to the newest. */
   readonly plausible: ReadonlyMap<string, readonly Version[]>;
-  /** The programs whose daemons have different versions. An assumption applies only to those that have none. */
+  /** The programs whose daemons have different versions. There, the assumed version applies only to daemons without their own. */
   readonly mixed: ReadonlySet<string>;
   readonly isPlatformUnknown: boolean;
   /** What the user gave on the command line, which overrides the files. */
@@ -49,13 +52,17 @@ export function assumptionsFor(
       unknownVersions.set(program, newest);
   }
   const known = stated.get("os") ?? nodes.find(({ platform }) => platform !== undefined)?.platform?.name;
+  // `lacks` has the packagings that a platform can't run, such as `container` on Debian 7.
   const usable = [...platforms.values()].filter((platform) =>
     daemons.every(
       (daemon) => canRun(platform, daemon) && platform.lacks?.[daemon.container?.packaging ?? ""] === undefined,
     ),
   );
-  const debian = usable.filter(({ family }) => family === usable.at(-1)?.family);
-  const systems = known === undefined ? [usable.at(-1), debian[0]].flatMap((each) => each?.name ?? []) : [known];
+  // The platforms are in the order of their file names. So the last is the newest Ubuntu, and the first of its family is
+  // `debian10`.
+  const sameFamily = usable.filter(({ family }) => family === usable.at(-1)?.family);
+  const systems = known === undefined ? [usable.at(-1), sameFamily[0]].flatMap((each) => each?.name ?? []) : [known];
+  // Each combination costs a whole analysis, so the lists are paired by index: newest with newest, and oldest with oldest.
   const count = Math.max(systems.length, ...[...choices.values()].map(({ length }) => length));
   const all = Array.from({ length: count }, (_, index) => ({
     platform: systems[index] ?? systems[0] ?? "",
@@ -72,7 +79,7 @@ function possibleVersions(daemons: readonly ImportedDaemon[]): readonly Version[
   return (first && namedVersions(first)) ?? fittingVersions(daemons);
 }
 
-/** A dynamic file is evidence of the version just like an option. */
+/** The versions that have the daemons' options. A `dynamicConfigFile` in zoo.cfg counts too, and excludes ZooKeeper 3.4. */
 function fittingVersions(daemons: readonly ImportedDaemon[]): readonly Version[] {
   const versions = plausibleVersions(daemons);
   const dynamic = daemons.find(({ written }) => written.properties.has("dynamicConfigFile"));
@@ -83,13 +90,18 @@ function fittingVersions(daemons: readonly ImportedDaemon[]): readonly Version[]
 /** The versions that a daemon's own files suggest, if any. A tag such as `3.9` stands for whichever version was pulled. */
 export function namedVersions(daemon: ImportedDaemon): readonly Version[] | undefined {
   const { target, container, unknownVersion } = daemon;
+  // An image with the tag `latest` has the version that a pull yields today.
   const version = daemon.version ?? (container && versionOfLatest(container.image, target));
   if (version === undefined) return undefined;
+  // `unknownVersion` is set if the stated version is incomplete, like `3.9`, or unsupported. Without it, no release matches.
   const series = target.releases.filter((each) => each.startsWith(`${unknownVersion ?? ""}.`));
   return series.length > 0 ? series : [version];
 }
 
-/** Both ends, and the ends of a few series for the case that the oldest version doesn't fit the other daemons. */
+/**
+ * The newest version, the oldest, and then the last versions of a few series, such as 3.5 and 3.6. These replace the oldest if it
+ * can't be installed together with the other daemons.
+ */
 function representatives(versions: readonly Version[]): readonly Version[] {
   const lastOfSeries = [...groupBy(versions, (version) => version.split(".").slice(0, 2).join(".")).values()].map(
     (own) => own.at(-1),

@@ -9,6 +9,17 @@
 //   certaintyOf(server, "myid")       unknown, because the script mentions its variable
 //   certaintyOf(server, "tickTime")   known, because the Secret can't override `env`; guessed with `image: acme/zookeeper`
 //   certaintyOf(server, "initLimit")  unknown, because the Secret can set it; known without `envFrom`
+//
+// The answer depends on the host's doubts: the reasons why a container's settings can differ from its files. For the cause of
+// each, `effects` gives the certainty of a value that the files set (`written`), and of one that they don't (`unset`). For
+// example:
+//
+//   cause                  example                                            written   unset
+//   unread-variables       `envFrom` with a Secret                            known     unknown
+//   base                   a manifest that Kustomize can still change         guessed   guessed
+//   edited-configuration   a start script that runs `sed` on zoo.cfg          guessed   guessed
+//   guessed-image          an image that only resembles a known one           guessed   unknown
+//   unread-script          a start script whose text isn't available          unknown   unknown
 import { isServerKey, serverKey } from "../../compiler/record/server-line.ts";
 import { effects, hidesDefaults, type Certainty, type Doubt } from "../hosts/containers/doubt.ts";
 import { unknownText } from "../hosts/syntax/shell-words.ts";
@@ -19,7 +30,7 @@ import { variablesFor } from "./variables.ts";
 /** `setting` is an option such as `dataDir`, or `myid` for the ID, or `server.N` for the server list. */
 export function certaintyOf({ host, daemon }: Pick<Server, "host" | "daemon">, setting: string): Certainty {
   const isUnknown = daemon.unused.some(({ names, because }) => because === "unknown" && names.includes(setting));
-  // A directory option is unknown to the importer if only its location on the host is.
+  // The configuration file takes precedence, because the importer also calls a directory unknown if only its host path is.
   const inFile = daemon.written.properties.get(setting)?.at(-1)?.text;
   if (inFile === undefined ? isUnknown : inFile.includes(unknownText)) return "unknown";
   const { doubts = [], container } = host;
@@ -30,6 +41,7 @@ export function certaintyOf({ host, daemon }: Pick<Server, "host" | "daemon">, s
   if (!isId && container?.mountsConfiguration === true) return applyDoubts(doubts, "written");
   const variables = variablesFor(daemon, isServerKey(setting) ? serverKey(1) : setting);
   const variable = variables.find((name) => container?.variables.has(name) === true) ?? variables[0];
+  // No variable sets this option, so it doesn't matter that some variables are unknown.
   if (variable === undefined)
     return applyDoubts(
       doubts.filter(({ cause }) => cause !== "unread-variables"),
@@ -48,7 +60,10 @@ export function certaintyOfVariable({ doubts = [], container }: PlainHost, name:
   return applyDoubts(doubts, value === undefined ? "unset" : "written");
 }
 
-/** Whether the container starts as the data on its image says. Unknown if a script may not even run the image's own. */
+/**
+ * Whether the container starts as the target's data on its image describes. Unknown if a script may not even run the image's
+ * entry point. A Kustomize base and an edited zoo.cfg don't count, because they concern the settings.
+ */
 export function certaintyOfImage({ doubts = [], container }: PlainHost): Certainty {
   if (container === undefined) return "unknown";
   return applyDoubts(
@@ -57,7 +72,10 @@ export function certaintyOfImage({ doubts = [], container }: PlainHost): Certain
   );
 }
 
-/** The doubts that affect even the values that the user's files set, so that no finding about the host is an error. */
+/**
+ * The doubts that affect even the values that the user's files set, so that no finding about the host is an error. In the table
+ * above, those are all but the first.
+ */
 export function listGuesses({ doubts = [] }: PlainHost): readonly Doubt[] {
   return doubts.filter(({ cause }) => effects[cause].written !== "known");
 }

@@ -1,4 +1,5 @@
-// Reports a mistake that the profiles or overlays of a Compose project share once, and blames no guessed overlay for an error.
+// Merges the findings for the alternatives of a Compose project: the ways to start it, with different profiles or overlays. An
+// overlay is a file such as compose.prod.yaml, which is applied on top of a base file. Each alternative is checked separately.
 import type { Diagnostic } from "../../compiler/diagnostics/code.ts";
 import { isError } from "../../compiler/reporting.ts";
 import { groupBy } from "../../support/group-by.ts";
@@ -11,6 +12,7 @@ interface Checked {
   readonly diagnostics: readonly Diagnostic[];
 }
 
+/** Reports a mistake in compose.yaml once, although the alternative with compose.prod.yaml has it too. */
 export function mergeAlternatives<Result extends Checked>(
   results: readonly Result[],
   sourceOf: Subject["sourceOf"],
@@ -25,13 +27,15 @@ export function mergeAlternatives<Result extends Checked>(
     const added = [...groupBy(result.diagnostics, identify)].flatMap(([place, group]) => {
       const count = counts.get(place) ?? 0;
       counts.set(place, Math.max(count, group.length));
+      // If a place has more findings than before, there is no telling which one is new, so all are kept.
       return group.length > count ? group : [];
     });
+    // A cluster without alternatives keeps all its findings. They were counted, so that no alternative repeats them.
     if (alternative === undefined) return result;
     const { overlay } = alternative;
     return {
       ...result,
-      diagnostics: added.map((each) => (overlay === undefined ? each : blameOverlay(each, overlay, sourceOf))),
+      diagnostics: added.map((each) => (overlay === undefined ? each : lowerIfUncertain(each, overlay, sourceOf))),
     };
   });
 }
@@ -40,8 +44,12 @@ function identify({ code, span }: Diagnostic): string {
   return `${code.code} ${code.severity} ${span.source.uri}:${span.start}`;
 }
 
-/** If the overlay has none of a finding's lines, one more overlay can correct it, such as the default override. */
-function blameOverlay(
+/**
+ * Turns an error into a warning with a note, if the user may never run this combination of files. That is so if the overlay could
+ * also run alone or on a different base (`isGuess`). It is also so if the overlay has none of the finding's lines, because a
+ * further overlay, such as compose.override.yaml, may correct them.
+ */
+function lowerIfUncertain(
   diagnostic: Diagnostic,
   { path, base, isGuess }: Overlay,
   sourceOf: Subject["sourceOf"],

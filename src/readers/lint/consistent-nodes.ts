@@ -1,4 +1,5 @@
 // Prepares the nodes of a cluster for the ordinary checks, without the contradictions that were reported already.
+// The ordinary checks are those for cluster files, and a cluster file can't express servers that disagree.
 import { parsePort, printServerValue } from "../../compiler/record/server-line.ts";
 import { versionOfLatest } from "../hosts/containers/container-images.ts";
 import { isReachable } from "../import/nodes/host-names.ts";
@@ -12,6 +13,7 @@ import { findInvalidKeys, isValidLine, lineOf, type Server, type ServerLine } fr
 import { findListFault, hasUsableList } from "./ensemble/list-separators.ts";
 import { imageOf } from "./variables.ts";
 
+/** If two servers have `server.3=z3:2888:3888` and the third has a different host there, all three get the majority's line. */
 export function consistentNodes(cluster: PlainCluster): ReadonlyMap<PlainHost, ImportedNode> {
   const nodes = nodesOf(cluster, (server, ensemble) => {
     const daemon = withCommonList(server, ensemble);
@@ -27,7 +29,8 @@ export function consistentNodes(cluster: PlainCluster): ReadonlyMap<PlainHost, I
 
 /** Gives the server the list that most servers have, and a free ID in it. Undefined if that list has no line for it. */
 function withCommonList(server: Server, { servers, lines, ids }: PlainEnsemble): ImportedDaemon | undefined {
-  // No check has anything to report about three servers.
+  // Without a usable list, a made-up one of three servers stands in, because that size causes no finding. Further servers have no
+  // line in it, and are left out.
   if (!servers.some(hasUsableList)) {
     const id = servers.indexOf(server) + 1;
     return id > 3 ? undefined : withLines(server, [1, 2, 3].map(madeUpLine), id);
@@ -44,11 +47,12 @@ function withClientPort(daemon: ImportedDaemon): ImportedDaemon {
   return { ...daemon, options: new Map([["clientPort", port], ...daemon.options]) };
 }
 
-/** Keeps the server's role and as much of its address as possible. Import ignores a local address, except in a server's own line. */
+/** Keeps the server's role and as much of its address as possible. `hasFiles` is true if that server's own files were read. */
 function repairLine(line: ServerLine, hasFiles: boolean): ServerLine {
   const { id, addresses, faults } = line;
   const [first] = addresses;
   const hasHost = !faults.some(({ kind }) => kind === "invalid-host" || kind === "unclosed-bracket");
+  // Import ignores a local address such as 0.0.0.0, except in a server's own files. So other servers get a made-up host.
   const host = hasHost && (hasFiles || isReachable(first.host)) ? first.host : madeUpLine(id).host;
   if (isValidLine(line)) return lineOf(id, printServerValue(line, host, line.ports));
   const [quorum = 0, election = 0] = line.ports.map(parsePort);
@@ -81,7 +85,8 @@ function withLatestVersion(daemon: ImportedDaemon): ImportedDaemon {
 function withMemoryLimit(daemon: ImportedDaemon, { container: given }: PlainHost): ImportedDaemon {
   const { container, target, jvm } = daemon;
   const hasHeap = jvm.some((word) => word.startsWith("-Xmx"));
-  // `KAFKA_HEAP_OPTS` replaces the default heap, which the checks would assume. The JVM then fits its heap to the limit.
+  // `KAFKA_HEAP_OPTS` replaces the default heap, and the JVM then fits its heap to the limit, so there is nothing to compare. The
+  // checks would still assume the default `-Xmx`, and wrongly report that it overrides `-XX:MaxRAMPercentage=75`.
   if (!hasHeap && given?.variables.has("KAFKA_HEAP_OPTS") === true)
     return { ...daemon, jvm: jvm.filter((word) => !word.includes("RAMPercentage=")) };
   const [, amount, unit = ""] = /^(\d+(?:\.\d+)?)([kmg]?)i?b?$/i.exec(given?.memory ?? "") ?? [];
@@ -93,6 +98,7 @@ function withMemoryLimit(daemon: ImportedDaemon, { container: given }: PlainHost
   return {
     ...daemon,
     init: "systemd",
+    // The checks ignore a unit's limit if the packaging is an image, which only ZooKeeper has.
     container: { ...container, packaging: target.role === "ensemble" ? "tarball" : container.packaging },
     behavior: new Map([...daemon.behavior, ["MemoryLimit", `${Math.round(megabytes)}M`]]),
     jvm: heap === undefined ? jvm : [...jvm, `-Xmx${heap}`],

@@ -13,7 +13,17 @@ import type { Imported, Origin } from "./origin.ts";
 import { givenName, placeOfSetting } from "./setting-places.ts";
 import { howToSet, inDaemonNotation, spellName, spellSetting, spellVariable } from "./spelling.ts";
 import { rejectsUnknown } from "./unread-options.ts";
+import { usesJavaProperties } from "./values.ts";
 
+/**
+ * `origin` has the daemons behind one place in the imported cluster file, and a `Subject` is one of them with its files. The
+ * result is undefined if none of them has files. For a Compose service of `zookeeper:3.9`:
+ *
+ *   name("tickTime")                ZOO_TICK_TIME
+ *   value("tickTime", "2s")         2000
+ *   setting("tickTime", "2s")       `ZOO_TICK_TIME: 2000`
+ *   instruction("tickTime", "2s")   set `ZOO_TICK_TIME: 2000`
+ */
 export function existingFilesOf(origin: Origin, imported: Imported): ExistingFiles | undefined {
   const subjects = origin.members.flatMap((member) => imported.subjectOf(member) ?? []);
   const [first] = subjects;
@@ -23,7 +33,8 @@ export function existingFilesOf(origin: Origin, imported: Imported): ExistingFil
   const subjectFor = (option: string): Subject => writerOf(option) ?? first;
   const { daemon, host } = first;
   const stated = imported.assumptions.stated.get(daemon.target.program);
-  const version = stated ?? daemon.version ?? daemon.target.defaultRelease;
+  // Looking up an option requires a supported release. Messages instead show what the files state, such as the incomplete `3.9`.
+  const release = stated ?? daemon.version ?? daemon.target.defaultRelease;
   return {
     host: host.node.name,
     version: stated ?? daemon.unknownVersion ?? daemon.version,
@@ -39,7 +50,7 @@ export function existingFilesOf(origin: Origin, imported: Imported): ExistingFil
     },
     value: (option, value) => inNotationOf(first, option, value),
     isSystemProperty: (option) => isSystemProperty(daemon.target, option) && optionNamed(daemon, option) !== undefined,
-    toleratesInvalid: (option) => toleratesInvalid(daemon, option, version),
+    toleratesInvalid: (option) => toleratesInvalid(daemon, option, release),
     toleratesUnknown: (option) => !rejectsUnknown(subjectFor(option).daemon, option),
   };
 }
@@ -55,14 +66,16 @@ function shows(fact: Fact, { daemon, host }: Subject, imported: Imported): boole
     case "operating system":
       return !isPlatformUnknown && container === undefined;
     case "packaging":
-      // An image has its own build of the daemon, and a lone file can belong to any package.
+      // Files at the paths of the system's own package don't identify that package unless the system is known. An image has its
+      // own build of the daemon, so it only counts if the target names a packaging for it.
       return container === undefined
         ? !isPlatformUnknown || layout.ofPlatform !== true
         : container.packaging !== undefined;
     case "all masters":
       return imported.hasAllMasters;
     case "JVM options":
-      return target.propertyPrefix === undefined || host.service !== undefined || jvm.length > 0;
+      // A lone zoo.cfg doesn't show them. A container does, and so does a start file from which any were read.
+      return !usesJavaProperties(target) || host.service !== undefined || jvm.length > 0;
   }
 }
 
@@ -73,6 +86,7 @@ function imageOf(subject: Subject): Image | undefined {
   } = subject;
   const limit = locateNames(subject, ["memory"])?.value;
   if (container === undefined) return undefined;
+  // For a product that bundles ZooKeeper, such as Confluent's, each entry has its first tag (`since`) with a ZooKeeper `release`.
   const newest = bundledVersions(container.image, target)?.at(-1);
   return {
     // In a manifest, `m` means a thousandth of a byte.
@@ -134,10 +148,11 @@ function spellInSection(subject: Subject, path: SectionKey, written: string): st
 }
 
 function toleratesInvalid({ target, options }: ImportedDaemon, option: string, version: Version): boolean {
-  if (target.propertyPrefix === undefined || target.options.get(option)?.exitsIf === "below-minimum") return false;
+  // Only ZooKeeper tolerates any invalid value. `exitsIf` marks the properties for which it enforces a minimum.
+  if (!usesJavaProperties(target) || target.options.get(option)?.exitsIf === "below-minimum") return false;
   // A standalone server doesn't use these limits.
   const flag = findOption(target, version, "standaloneEnabled") && options.get("standaloneEnabled")?.text;
   if (option === "initLimit" || option === "syncLimit") return linesIn(options).length < 2 && flag !== "false";
-  // ZooKeeper raises a count below 3.
+  // ZooKeeper raises a count below 3, and falls back to the default if a system property is invalid.
   return option === "autopurge.snapRetainCount" || isSystemProperty(target, option);
 }

@@ -9,7 +9,14 @@ import type { SkippedInput } from "../import/plain/skipped-input.ts";
 import { findMainDoubt } from "./certainty.ts";
 import { skipDocuments, skipNamed, skipUnused } from "./skip-reasons.ts";
 
-/** `partlyChecked` has the daemons on which the checks themselves stopped. Each file or service is listed once. */
+/**
+ * For `mesosc check Dockerfile`, the result is `[{ path: "/…/Dockerfile", reason: "container-script" }]` if that file builds a
+ * daemon's image. Each file or service is listed once.
+ *
+ * `named` has the files on the command line. In `found`, `inputs` are the files that were recognized, `clusters` were read from
+ * them, and `skipped` is what the search of directories has passed over. `partlyChecked` has the daemons on which the checks
+ * stopped.
+ */
 export function findSkipped(
   named: readonly string[],
   found: PlainClusters,
@@ -18,18 +25,21 @@ export function findSkipped(
 ): readonly SkippedInput[] {
   const used = new Set(found.clusters.flatMap(({ hosts }) => hosts.flatMap(({ paths }) => paths)));
   const usedFolders = new Set([...used].map(folderOf));
+  // Compose files with more profiles or overlays than mesosc checks.
   const unchecked = found.clusters.flatMap(({ hosts }) => hosts.flatMap((host) => host.uncheckedAlternatives ?? []));
   const isNamed = new Set(named);
   const recognized = new Set(found.inputs.map(({ path }) => path));
+  // An "options" input is a directory with a file for each option, such as /etc/mesos-master. It is in use if any of them is.
   const unusedInputs = found.inputs
     .filter(({ kind, path }) => kind !== "options" || !usedFolders.has(path))
     .flatMap((input) => (used.has(input.path) ? [] : skipUnused(input, isNamed.has(input.path), sourceOf)));
   const unrecognized = named.filter((path) => !recognized.has(path)).map((path) => skipNamed(path, sourceOf(path)));
-  // The valid documents of a manifest can be in use.
+  // A Kubernetes manifest that is in use can still have documents that can't be parsed.
   const documents = found.inputs.flatMap(({ kind, path }) =>
     kind === "manifest" && used.has(path) ? skipDocuments(path, sourceOf(path).text) : [],
   );
-  // The search can't foresee which files a daemon refers to, such as an `env_file` or a unit.
+  // The search can pass over a file that a daemon then refers to, such as an `env_file` or a unit. That file isn't skipped,
+  // unless its content couldn't be read.
   const whole = [...found.skipped, ...unusedInputs, ...unrecognized].filter(
     ({ path, reason }) => !used.has(path) || reason === "too-large" || reason === "unreadable",
   );
@@ -51,6 +61,8 @@ function skippedParts({ hosts, ensembles }: PlainCluster): readonly SkippedInput
     unreadServices.map(({ name: service }): SkippedInput => ({ path, service, reason: "unknown-image" })),
   );
   const incomplete = hosts.flatMap((host) => {
+    // A doubt is a reason why a container's settings are uncertain, such as "it uses `build`". The main one hides the most
+    // checks.
     const doubt = (host.container ?? host.podContainer) && findMainDoubt(host);
     return doubt === undefined ? [] : { ...skipHost(host, "partly-checked"), detail: doubt.reason };
   });

@@ -1,4 +1,22 @@
 // Checks the files that a user already has, such as a zoo.cfg or a Compose file, with the checks for cluster files.
+//
+// Suppose that a Compose service of `zookeeper:3.9` has `ZOO_TICK_TIME: 2s`. The result is an error on that line, with the advice
+// to set `ZOO_TICK_TIME: 2000`. The files take these steps:
+//
+//   ../import/plain       finds the hosts, and groups them into clusters: here, one ZooKeeper server with `tickTime=2s`
+//   check-cluster.ts      runs the checks for each cluster. Those in zoo-cfg/, ensemble/ and container/ read the files directly.
+//   assumptions.ts        lists the versions that the files leave possible: every 3.9.x
+//   ordinary-checks.ts    imports the cluster as a cluster file in memory, and runs the compiler's checks on it
+//   relocate.ts           moves their findings to the user's files
+//   locate.ts             traces `tickTime` back to `ZOO_TICK_TIME`, and spelling.ts writes advice in that syntax
+//
+//   plain             read from a user's own files, as in `PlainHost`. A container counts as a host.
+//   subject           one daemon, with its host and its files
+//   ordinary checks   the checks for cluster files, in src/compiler/checks
+//   assumption        one choice of the versions and the operating system
+//   doubt             a reason why a container's settings can differ from its files, such as a start script (certainty.ts)
+//   `unknownText`     a marker for the part of a value that the files don't show, such as a template's placeholder
+//   skipped           input that seems to concern a daemon, but that wasn't checked, or only in part
 import type { Version } from "../../compiler/catalog/version.ts";
 import type { Diagnostic } from "../../compiler/diagnostics/code.ts";
 import { hideInformationIfErrors } from "../../compiler/reporting.ts";

@@ -41,6 +41,7 @@ function locatePortInServerLine(subject: Subject): Place | undefined {
   const { text: port, written } = options.get("clientPort") ?? {};
   if (port === undefined || written !== undefined) return undefined;
   const servers = listServers(options);
+  // If no line has the server's ID, as when `myid` is missing, the first line is used, provided that it ends with the port.
   const line = servers.findLast((server) => server.id === id) ?? servers[0];
   if (line?.text.endsWith(port) !== true) return undefined;
   const span = locateOptionPart(subject, line.key, { start: line.text.length - port.length, end: line.text.length });
@@ -62,10 +63,12 @@ export function locateOptionOrDaemon(subject: Subject, option: string): Place {
   return { name: span, value: span };
 }
 
+/** For `tickTime` in a container, the variable `ZOO_TICK_TIME` and the position of its value. Undefined for a default. */
 export function findOptionSetting(daemon: ImportedDaemon, option: string): UserSetting | undefined {
   const { written } = daemon.options.get(option) ?? {};
   if (written === undefined) return undefined;
-  // An image can write a fixed value if a variable is set.
+  // An image can write a fixed value if a variable is set, as Bitnami's does for `serverCnxnFactory` if TLS is enabled. No file
+  // of the user has that value, so the variable stands for it.
   const variables = (): readonly string[] => (daemon.container === undefined ? [] : variablesFor(daemon, option));
   return findUserSetting(written) ?? findNamed(daemon, variables());
 }
@@ -114,7 +117,9 @@ export function locateDaemon(subject: Subject): Span {
   return { source: sourceOf(host.paths[0] ?? host.path), start: 0, end: 0 };
 }
 
-/** `keys` are those of a Compose service. The span stays in the service, even if a variable has the image's name. */
+/**
+ * `keys` are those of a Compose service. For `image: ${ZK_IMAGE}`, `isPart` selects that reference instead of its value in .env.
+ */
 export function locateImage(subject: Subject, keys: ReadonlyMap<string, Traced>): Span | undefined {
   const image = keys.get("image") ?? keys.get("build");
   const position = image && traceBack(image, { isPart: true });
@@ -141,13 +146,18 @@ function findNamed({ written }: ImportedDaemon, names: readonly string[]): UserS
   return undefined;
 }
 
-/** An image or a start script passes a value on under its own names, as in `tickTime=$ZOO_TICK_TIME`. */
+/**
+ * An image or a start script passes a value on under its own names, as in `tickTime=$ZOO_TICK_TIME`. `settings` then has
+ * `tickTime` and `ZOO_TICK_TIME`, in that order. The user's setting is the first whose name is in one of the user's files, or
+ * else the last.
+ */
 function findUserSetting(written: Traced): UserSetting | undefined {
   const position = traceBack(written);
   if (position === undefined) return undefined;
   const { settings } = position;
   const innermost = settings.at(-1);
   const isNamedByUser = ({ name }: SettingOrigin): boolean => traceBack(name) !== undefined;
+  // A file such as /etc/mesos-master/quorum is the setting itself, although its name is in no file's text.
   const origin = innermost?.form === "file" ? innermost : (settings.find(isNamedByUser) ?? innermost);
   return origin && { origin, position };
 }

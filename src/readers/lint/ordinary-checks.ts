@@ -1,4 +1,8 @@
 // Imports a cluster in memory, runs the ordinary checks on it, and moves their findings to the user's files.
+//
+// The ordinary checks are those for cluster files. For a zoo.cfg with `minSessionTimeout=4000` and `maxSessionTimeout=1000`, they
+// report `zk-session-timeouts` in the imported text, and the result has that error at the `4000` in zoo.cfg. They run once for
+// each assumption that is needed, which is one choice of the versions and the operating system.
 import { findProblems, type AnalysisInput } from "../../compiler/analysis.ts";
 import type { Option } from "../../compiler/catalog/option.ts";
 import type { Diagnostic } from "../../compiler/diagnostics/code.ts";
@@ -53,8 +57,9 @@ interface Checked {
 }
 
 /**
- * A finding about `"${node.master}"` doesn't show which node has the wrong value, so each value gets an `on` block instead.
- * The time for those blocks grows with the product of their number and the number of hosts.
+ * A finding about `"${node.master}"` doesn't show which node has the wrong value, so each value gets an `on` block instead. The
+ * time for those blocks grows with the product of their number and the number of hosts. Above this limit, the values move to the
+ * nodes after all.
  */
 const maxBlocksTimesHosts = 5000;
 
@@ -67,7 +72,7 @@ export function ordinaryFindings({ nodes, assumptions, hasAllMasters, sourceOf, 
   const hosts = new Map([...nodes].map(([host, { name }]) => [name, host]));
   const subjectOf = ({ node, daemon }: ImportedMember): Subject | undefined => {
     const host = hosts.get(node.name);
-    // The user's own daemon has the lines that `consistentNodes` replaced.
+    // `nodes` has repaired copies, whose server lines can be made up. Findings have to be located in the daemon as it was read.
     const original = host?.node.daemons.find(
       ({ target, service }) => target === daemon.target && service === daemon.service,
     );
@@ -76,13 +81,16 @@ export function ordinaryFindings({ nodes, assumptions, hasAllMasters, sourceOf, 
   const files = createExtractedFiles();
   const inputFor = (text: string): AnalysisInput => clusterFileOf(text, targets, files, undefined);
   const complete = completeSource(cluster, headerFor(newest), files, (text) => linkClusterFile(inputFor(text)));
+  // Import abbreviates or omits ZooKeeper URLs. These two functions write out those that may be wrong, so that they are checked.
   const withUrls = withEveryMastersUrl(withWrongPorts(complete.settings, cluster), cluster);
   const settings = withOtherOptions(withUrls, newest);
   const imported: Imported = { cluster, settings, subjectOf, assumptions, hasAllMasters };
 
-  // 2. Check the cluster file, first with the newest versions. Other versions that lose a role can't be installed together.
+  // 2. Check the cluster file, first with the newest versions. If fewer roles can be checked with other versions, those versions
+  // don't fit together, and `acrossVersions` tries the next assumption instead.
   const check = (assumption: Assumption): Checked => {
     const text = writeSource(cluster, headerFor(assumption), settings, maxBlocksTimesHosts / nodes.size);
+    // These override every daemon's version, like `--as`. That would be wrong for a program whose daemons have different ones.
     const versions = new Map([...assumption.versions].filter(([program]) => !assumptions.mixed.has(program)));
     return checkImported(inputFor(text), versions, imported);
   };
@@ -158,12 +166,16 @@ function withOtherOptions(settings: DaemonSettings, { versions }: Assumption): D
         // An image's own default for an option of another version is not the user's mistake.
         const isOfOtherVersion = option === undefined && isKnownOption(target, name) && isByUser(daemon, name);
         if (isOfOtherVersion) all.set(name, toWordOrString(given.text ?? "true"));
+        // Import has split the value into keys such as `resources cpus`, which the original text replaces. A `file:` value only
+        // refers to the text.
         if (option !== undefined && isStructured(option) && given.text?.startsWith("file:") === false) {
           for (const key of own.keys()) if (key.startsWith(`${option.name} `)) all.delete(key);
           all.set(option.name, toWordOrString(given.text));
         }
       }
       for (const name of options.keys()) {
+        // A reading exists if the daemon's notation differs from the language's. "respelled" has an equivalent, such as `true`
+        // for `TRUE`. Any other value is invalid, which is reported elsewhere, or can't be expressed.
         const reading = readOptionValue(daemon, name);
         if (reading !== undefined)
           all.set(name, reading.kind === "respelled" ? toWordOrString(reading.text) : unknownValue);

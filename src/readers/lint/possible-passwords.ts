@@ -1,4 +1,5 @@
-// Finds the words of a quoted line that may be passwords although no name says so, as in `echo hunter2 | docker login`.
+// Finds the words that may be passwords although no name says so, in a line of the user's file that a diagnostic shows. For
+// `echo hunter2 | docker login`, the result is the range of `hunter2`.
 import type { Range } from "../../compiler/text/source.ts";
 import { harmless } from "../../support/password-patterns.ts";
 import { isRelatedToPasswords } from "../../support/plain-passwords.ts";
@@ -12,7 +13,9 @@ export interface QuotedLine {
 }
 
 export interface PossiblePassword extends Range {
-  /** Otherwise, it is more likely an ordinary word, which a message can have for other reasons. */
+  /**
+   * Every result is masked in the line itself. Only a likely one is masked in messages too, where it could be an ordinary word.
+   */
   readonly isLikely: boolean;
 }
 
@@ -26,6 +29,8 @@ const wordPattern = /[^\s"',;&|[\]{}]+/g;
 export function findPossiblePasswords({ text, marks, isInvalid }: QuotedLine): readonly PossiblePassword[] {
   const words = Array.from(text.matchAll(wordPattern), (match) => readWord(match[0], match.index, text));
   const isSuspect = isInvalid || words.some(hintsAtCredentials);
+  // Both have a 1 for each marked character. `subject` has only the marks on a single word, which is what the diagnostic is
+  // about.
   const [subject, underlined] = [new Uint8Array(text.length), new Uint8Array(text.length)];
   for (const { start, end } of isInvalid ? [] : marks) {
     underlined.fill(1, start, end);
@@ -35,14 +40,17 @@ export function findPossiblePasswords({ text, marks, isInvalid }: QuotedLine): r
   const found: PossiblePassword[] = [];
   for (const [index, { start, end, name, value }] of words.entries()) {
     const range = { start: start + name.length, end };
+    // `bob:abc@zk1` is masked even in the subject. The image `zookeeper:3.9@sha256:…` has the same form, but no password.
     const credentials = /^[\w.-]+:[^@/]+(?=@(?!sha\d+:))/.exec(value)?.[0];
     if (credentials !== undefined) found.push({ ...range, end: range.start + credentials.length, isLikely: true });
     if (value === "" || subject.subarray(start, end).includes(1)) continue;
 
     const isUnnamed = !name.endsWith("=") || isInvalid;
     const before = words[index - 1]?.name ?? "";
+    // In `PASSWORD: hunter2`, the previous word is the name of this value.
     const key = before.endsWith(":") ? before + name : name;
     const isDoubtful = (isSuspect && isUnnamed) || isRelatedToPasswords(key);
+    // A message can only repeat an underlined word, and one like `hunter2`, with letters and digits, is hardly an ordinary word.
     if (looksRandom(value)) found.push({ ...range, isLikely: true });
     else if (isDoubtful && !isOrdinary(value))
       found.push({ ...range, isLikely: underlined[start] === 1 && /[a-z]\d|\d[a-z]/i.test(value) });

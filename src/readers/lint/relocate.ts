@@ -1,4 +1,10 @@
 // Moves a diagnostic from the imported cluster file to the user's files, in the way that its code declares.
+//
+// The ordinary checks (those for cluster files) have run on a cluster file that was imported in memory. If they underline the
+// value of `minSessionTimeout` there, the result underlines the `4000` of `minSessionTimeout=4000` in each zoo.cfg that has it.
+//
+// A span's `Origin` has its daemons (`members`), the syntax of its `setting`, and its `key`: an option such as "tickTime", or a
+// section and a key such as ["jvm", "heap"]. A `Subject` is one daemon with its files.
 import {
   replaceText,
   type Diagnostic,
@@ -38,8 +44,11 @@ export function relocate(diagnostic: Diagnostic, file: FileSyntax, imported: Imp
   if (origin === undefined || files === undefined || rule.needs?.every((fact) => files.shows(fact)) === false)
     return [];
 
-  // An external ensemble repeats the servers of a URL, whose own setting has the same errors.
-  if (origin.key !== undefined && origin.setting === undefined && !("run" in diagnostic.code)) return [];
+  // Import copies addresses out of options, such as the servers of a URL into an external ensemble. A link error in such a
+  // copy repeats one in the option itself.
+  const isCopiedAddress = origin.key !== undefined && origin.setting === undefined;
+  const isFromCheck = "run" in diagnostic.code;
+  if (isCopiedAddress && !isFromCheck) return [];
 
   const option = typeof origin.key === "string" ? origin.key : (origin.key?.[0] ?? "");
   const subjects = origin.members
@@ -51,6 +60,7 @@ export function relocate(diagnostic: Diagnostic, file: FileSyntax, imported: Imp
     severity: severityOf(diagnostic, rule, files, option, places.length > 0),
     message: messageOf(diagnostic),
     label: describe(diagnostic).label,
+    // A code can replace its help for existing files, or omit it with `false`.
     help: rule.help === undefined ? helpOf(diagnostic) : rule.help || undefined,
   };
   return (places.length > 0 ? places : placeAtDaemon(rule, subjects)).map(({ subject, span }) => ({
@@ -67,12 +77,19 @@ interface Located {
   readonly span: Span;
 }
 
+/**
+ * For a finding that no line of the files has. One `about` the number of members goes to the last member's server list or quorum.
+ * Any other goes to the first daemon, so that it is reported only once.
+ */
 function placeAtDaemon({ about }: InExistingFiles, subjects: readonly Subject[]): readonly Located[] {
   if (about === "members") return subjects.slice(-1).map((subject) => ({ subject, span: placeOfMembers(subject) }));
   return subjects.slice(0, 1).map((subject) => ({ subject, span: locateDaemon(subject) }));
 }
 
-/** A placeholder stands for the value of an option that is unknown, or that `values.ts` has judged already. */
+/**
+ * False if the imported file has only a placeholder for the option. That is so if the files don't show the value, or if it has a
+ * reading other than "respelled", which means that it is invalid or that a cluster file can't express it.
+ */
 function hasKnownValue({ daemon }: Subject, option: string): boolean {
   const reading = readOptionValue(daemon, option);
   return (reading === undefined || reading.kind === "respelled") && !unknownNames(daemon).includes(option);
@@ -102,7 +119,9 @@ function placesOf(span: Span, origin: Origin, subjects: readonly Subject[]): rea
 /** The part of the user's setting that corresponds to a span of the imported one. */
 function correspondingSpan(span: Span, { key, setting }: Origin, subject: Subject): Span | undefined {
   const text = spanText(span).replaceAll(/^"|"$/g, "");
+  // The surrounding word selects one of several JVM options.
   const place = key === undefined ? undefined : placeOfSetting(subject, key, wordAround(span));
+  // Without a setting, the span is an address that import has copied out of the option, so its text is searched for there.
   if (place === undefined || setting === undefined) return place && narrowTo(place.value, text);
   if (span.end <= setting.key.span.end) return place.name;
   return isWholeValue(span, setting.value?.span) ? place.value : narrowTo(place.value, text);
@@ -145,11 +164,13 @@ function relocateFix(
     if (edit === undefined || second !== undefined || edit.text === "") continue;
     const span = correspondingSpan(edit.span, origin, subject);
     if (span === undefined) continue;
-    // Import can write a whole value differently, as it does a ZooKeeper URL.
+    // The user's text must equal the replaced text, or else the daemon's whole value, which import can write differently, as it
+    // does a ZooKeeper URL.
     const effective = isWholeValue(edit.span, origin.setting?.value?.span)
       ? subject.daemon.options.get(option)?.text
       : "";
     if (![spanText(edit.span).replaceAll('"', ""), effective].includes(spanText(span))) continue;
+    // Converts the replacement to the daemon's notation, such as `2000` for `2s`. A secret or a placeholder becomes `…` (U+2026).
     const text = files.value(option, edit.text);
     if (/^[^\s\u2026]+$/.test(text) && text !== spanText(span)) return replaceText(span, text);
   }

@@ -1,4 +1,12 @@
 // Finds the reason why no daemon was read from a file, or from a document of a manifest.
+//
+//   kubernetes         a Helm chart or another template of a manifest
+//   container-script   a Dockerfile, or a script whose containers are unknown
+//   unknown-image      a container that seems to run a daemon, but whose image mesosc has no data on
+//   unrecognized       a format that mesosc can't read
+//   unused             a known format, from which no daemon was read
+//
+// `classifyUnused` returns "container-script" or "unrecognized" if a text seems to configure a daemon, and otherwise undefined.
 import type { Source } from "../../compiler/text/source.ts";
 import { isYamlTemplate, listDocuments } from "../hosts/containers/compose/yaml-stream.ts";
 import { fieldsOf, parseYaml, textsOf, type YamlError } from "../hosts/containers/compose/yaml.ts";
@@ -12,6 +20,7 @@ const noServer = { reason: "unused", detail: "no server that mesosc recognizes" 
 
 /** For a file that the user named, but that wasn't recognized. */
 export function skipNamed(path: string, { text }: Source): SkippedInput {
+  // A file above the size limit isn't read, and has this marker as its text.
   if (text === unknownText) return { path, reason: "too-large" };
   if (findUnrelatedFormat(text) !== undefined) return { path, ...noServer };
   return { path, reason: classifyUnused(path, text) ?? "unrecognized" };
@@ -37,7 +46,7 @@ export function skipUnused(
     case "script":
       return [{ path, reason: classifyUnused(path, sourceOf(path).text) ?? "unused" }];
     default: {
-      // The template of an ID has nothing to check.
+      // A template of `myid`, such as myid.j2, has nothing to check.
       const isIdTemplate = kind === "id" && path !== withoutTemplateSuffix(path);
       return isIdTemplate ? [] : [{ path, reason: "unused" }];
     }
@@ -60,6 +69,7 @@ function skipInvalid(path: string, { problem, line }: YamlError): SkippedInput {
 function skipResources(path: string, text: string): SkippedInput | undefined {
   const resources = listDocuments(text).flatMap((each) => (each.form === "parsed" ? listItems(each.value) : []));
   const images = resources.flatMap(listImages);
+  // An image such as `{{ .Values.image }}` shows that the manifest is a template.
   if (images.some((image) => image.includes(unknownText))) return { path, reason: "kubernetes" };
   const isNameless = (each: unknown): boolean => textAt(each, "metadata.name") === "";
   if (resources.filter((each) => listImages(each).some(mentionsDaemon)).some(isNameless))

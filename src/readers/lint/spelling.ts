@@ -8,6 +8,7 @@ import { nameOf } from "../hosts/files/node-files.ts";
 import type { ImportedDaemon } from "../import/nodes/imported-node.ts";
 import { findOptionSetting, locateNames, locateOption, type Subject, type UserSetting } from "./locate.ts";
 import { isSystemProperty, optionNamed } from "./options.ts";
+import { usesJavaProperties } from "./values.ts";
 import { imageOf, variablesFor } from "./variables.ts";
 
 /** `value` is in the daemon's notation. The result is a noun, such as `` `tickTime=2000` ``. */
@@ -64,6 +65,7 @@ export function spellVariable(subject: Subject, name: string, value: string): st
 
 /** The name under which the user sets the option, such as `ZOO_TICK_TIME`. */
 export function spellName(subject: Subject, option: string): string {
+  // A Boolean value fits every kind of variable, so `imageForm` excludes none.
   return formOf(subject, option, "true").name;
 }
 
@@ -76,25 +78,29 @@ interface Form {
   readonly within?: string;
 }
 
+/** How the user has written the option, or else how to add it in the style of the other options. */
 function formOf(subject: Subject, option: string, value: string): Form {
   const { daemon, host } = subject;
   const own = findOptionSetting(daemon, option);
   if (own !== undefined) return writtenForm(own, daemon);
   const { systemProperty } = daemon.target.options.get(option) ?? {};
-  // ZooKeeper adds its prefix to each key of its file, so a line can't set a property without that prefix.
+  // ZooKeeper adds `zookeeper.` to each key of its file, so a line can't set a property without that prefix, like
+  // `jute.maxbuffer`.
   if (systemProperty === option) {
     const variable = imageOf(daemon)?.jvmVariable;
     return { kind: "line", prefix: "-D", name: option, within: variable ? `\`${variable}\`` : "the JVM options" };
   }
   const { model, hasPropertiesFile } = findStyle(daemon);
-  const isInCompose = host.service !== undefined && !hasPropertiesFile;
-  if (daemon.target.propertyPrefix !== undefined)
-    return isInCompose ? imageForm(subject, option, value) : { kind: "line", name: option };
+  // A container has a `service`. Unless it mounts a zoo.cfg, it is configured with variables.
+  const usesVariables = host.service !== undefined && !hasPropertiesFile;
+  if (usesJavaProperties(daemon.target))
+    return usesVariables ? imageForm(subject, option, value) : { kind: "line", name: option };
   const [variable] = variablesFor(daemon, option);
-  if (variable !== undefined && (model?.kind === "variable" || (model === undefined && isInCompose)))
+  if (variable !== undefined && (model?.kind === "variable" || (model === undefined && usesVariables)))
     return { kind: "variable", name: variable };
   if (model?.kind === "file") return { kind: "file", name: option };
-  return { kind: "line", name: model?.name.startsWith("--") === false ? option : `--${option}` };
+  const usesFlags = model === undefined || model.name.startsWith("--");
+  return { kind: "line", name: usesFlags ? `--${option}` : option };
 }
 
 interface Style {
@@ -119,7 +125,8 @@ const findStyle = memoize((daemon: ImportedDaemon): Style => {
 function writtenForm({ origin: { form, prefix, name }, position }: UserSetting, { realPathOf }: ImportedDaemon): Form {
   if (form === "variable") return { kind: "variable", name: name.text };
   if (form !== "file") return { kind: "line", name: prefix + name.text };
-  // The user's file can have a different name, such as that of a template.
+  // If the value is in the option's own file, the advice names the user's copy of it, which can be a template such as
+  // `quorum.j2`.
   const path = nameOf(position.path) === name.text ? realPathOf?.(position.path) : undefined;
   return { kind: "file", name: nameOf(path ?? name.text) };
 }
@@ -128,9 +135,11 @@ function writtenForm({ origin: { form, prefix, name }, position }: UserSetting, 
 function imageForm({ daemon }: Subject, option: string, value: string): Form {
   const image = imageOf(daemon);
   const { lists = {}, switches, jvmVariable, template } = image ?? {};
+  // A switch is a variable that only takes true or false, so it can't set any other value.
   const isBoolean = value === "true" || value === "false";
   const variable = variablesFor(daemon, option).find((name) => isBoolean || switches?.includes(name) !== true);
   if (variable !== undefined) return { kind: "variable", name: variable };
+  // A list such as `ZOO_CFG_EXTRA` adds its items to zoo.cfg. Some tags of an image ignore it.
   const extra = Object.keys(lists).find((name) => name.endsWith("_EXTRA") && !ignoresVariable(image, name));
   if (extra !== undefined) return { kind: "line", name: option, within: `\`${extra}\`` };
   const { target } = daemon;
@@ -142,6 +151,7 @@ function imageForm({ daemon }: Subject, option: string, value: string): Form {
   return {
     kind: "line",
     name: option,
+    // An image with a template rewrites zoo.cfg at every start, so the line has to go into that template.
     within: template === undefined ? mountedFile : `a mounted copy of \`${template}\``,
   };
 }

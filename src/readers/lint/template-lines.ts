@@ -1,4 +1,7 @@
 // Checks the literal parts of the lines in a template for zoo.cfg whose values the other checks treat as unknown.
+//
+// For example, `{% if x %}tickTime=2s{% endif %}` gets a warning for `2s`, and `server.{{ id }}={{ host }}:2888` gets one for its
+// missing port. `splitTemplate` replaces each character of a tag without output, such as `{% if x %}`, with `tagFiller`.
 import { wrongType } from "../../compiler/catalog/codes.ts";
 import type { Option } from "../../compiler/catalog/option.ts";
 import { expectedOf, readText } from "../../compiler/catalog/types.ts";
@@ -53,6 +56,10 @@ export function* checkTemplateLines(subject: Subject, propertiesFiles: ReadonlyS
   }
 }
 
+/**
+ * From a tag that text follows, up to the line's last tag. In `initLimit={% if big %}20{% else %}10{% endif %}`, that is the
+ * whole value, which becomes unknown. Tags at the start or the end of a line are only removed.
+ */
 const innerBlock = new RegExp(`${tagFiller}(?=.*[^${tagFiller}\\s])(?:.*${tagFiller})?`);
 
 /** Undefined for a line that the other checks read in full. */
@@ -68,10 +75,12 @@ function readSetting({ start, text, isConditional }: TemplateLine, source: Sourc
 
   const span = (first: number, end: number): Span => ({ source, start: start + first, end: start + end });
   const [literalKey = ""] = key.split(unknownText);
+  // A placeholder in the key has a different length in `line` than in the file, so the `=` is searched for instead.
   const separator = key === literalKey ? from + head.length : spaced.indexOf("=", from) + 1;
   const end = spaced.trimEnd().length;
   const place = {
     name: span(from, from + literalKey.length),
+    // The span stays within the line, even if it has no `=` or no value.
     value: span(Math.min(Math.max(from, separator), end), end),
   };
   return { key, value, place, isConditional };
@@ -109,6 +118,7 @@ function checkValue({ key, value, place }: TemplateSetting, { daemon }: Subject)
     { ...daemon, options: new Map([[key, { text, content: undefined, file: "" }]]) },
     key,
   );
+  // There is no reading if ZooKeeper's notation raises no objection. The option's type then decides.
   if (reading === undefined ? isAccepted(text, option) : reading.kind !== "invalid") return undefined;
   return finding(wrongType, place.value, {
     message: `\`${key}\` has a value that ${daemon.target.title} can't use, if the template renders this line`,
@@ -117,16 +127,18 @@ function checkValue({ key, value, place }: TemplateSetting, { daemon }: Subject)
   });
 }
 
-/** A cluster file writes an amount with a unit, so only `readOptionValue` can judge one. */
+/** `readText` expects the notation of cluster files, such as `2s`, and would reject zoo.cfg's `2000`. So amounts always pass. */
 function isAccepted(text: string, option: Option): boolean {
   return option.unit !== undefined || readText(text, option) !== undefined;
 }
 
 function checkServerValue({ key, value, place, isConditional }: TemplateSetting): Diagnostic | undefined {
-  // The server list has this line, with its literal ports.
+  // The other checks already see a line that is always rendered, and that has a literal key and literal ports, such as
+  // `server.1={{ host }}:2888:3888`.
   const isListed = !isConditional && !key.includes(unknownText) && value.endsWith(literalEnding(value));
   if (isListed || value === "") return undefined;
   const parsed = parseServerValue(fillServerValue(value, unknownText));
+  // Newer versions of ZooKeeper accept a `;` or a `|` at the end.
   const [fault] = parsed.faults.filter(({ kind }) => kind !== "final-semicolon" && kind !== "final-bar");
   if (fault === undefined) return undefined;
   const { cause, label, help } = faultFacts[fault.kind].describe(fault, parsed);

@@ -21,6 +21,10 @@ import { classifyUnused, configuresDaemon } from "../import/plain/skipped-input.
 import { finding } from "./finding.ts";
 import { toSpan } from "./source-span.ts";
 
+/**
+ * Reports the files on the command line from which no daemon was read, such as a Dockerfile, and the syntax errors in Compose
+ * files and Kubernetes manifests.
+ */
 export function* unusableFiles(
   files: readonly string[],
   { clusters, inputs }: PlainClusters,
@@ -33,11 +37,13 @@ export function* unusableFiles(
   for (const path of new Set([...named, ...composeFiles.map((input) => input.path)])) {
     const source = sourceOf(path);
     const kind = kinds.get(path) ?? findUnrelatedFormat(source.text);
-    // A manifest or a Compose file without a server that mesosc recognizes has no mistake, and is only listed as skipped.
+    // A manifest can have an invalid document beside those in use. Apart from syntax errors, a manifest, a Compose file or a
+    // script without a known server has no mistake, and is only listed as skipped.
     if (kind === "manifest") yield* invalidServers(source);
     else if (used.has(path)) continue;
     else if (kind === "compose") yield* invalidCompose(source);
     else if (kind !== "script") {
+      // Here, the file has no kind, or it is one part of a host's configuration, such as `myid` or a ZooKeeper URL.
       const message = `${source.uri} ${whyUnused(path, source, kind)}`;
       yield finding(fileUnrecognized, { source, start: 0, end: 0 }, { message });
     }
@@ -49,7 +55,9 @@ export function* unusableFiles(
 /** The overrides and included files of a host's Compose project from which nothing was read. */
 function listEmptyParts({ compose, node }: PlainHost): readonly string[] {
   const documents = [...(compose?.definition?.project.documents ?? [])];
-  return documents.flatMap(([place, own]) => (own.length === 0 ? (node.daemons[0]?.realPathOf?.(place) ?? []) : []));
+  const empty = documents.filter(([, parsed]) => parsed.length === 0);
+  // The project has the paths at which the files were read. Any daemon of the host can map those to the user's paths.
+  return empty.flatMap(([path]) => node.daemons[0]?.realPathOf?.(path) ?? []);
 }
 
 function isComposeName(name: string): boolean {
@@ -70,7 +78,10 @@ export function unreadableFiles(paths: readonly string[], sourceOf: (path: strin
 
 const maxListed = 5;
 
-/** The readers stop at the limit, so this is the only diagnostic. */
+/**
+ * For a variable or a YAML alias (`reference`) that expands to too much text. The readers stop there, so this is the only
+ * diagnostic. `shown` gives a path's name in messages, and `peek` reads the file.
+ */
 export function reportExpansion({ position, reference }: ExpansionError, { shown, peek }: PlainFiles): Diagnostic {
   const name = shown(position.path);
   const span = toSpan(position, { uri: name, name, text: withoutMark(peek(position.path) ?? "") });

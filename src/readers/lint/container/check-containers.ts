@@ -1,4 +1,17 @@
 // Compares what surrounds a server in a container with the server's effective configuration.
+//
+// Suppose that the Compose service `zk` has `ports: ["2182:2181"]` and `volumes: ["zk:/data"]`, and that the service `kafka` has
+// `KAFKA_ZOOKEEPER_CONNECT: zk:2182`:
+//
+//   context.ts              pairs the server with the facts about its container (`ContainedServer`)
+//   listeners.ts            finds its client port, 2181
+//   volumes.ts              reports that its transaction log in /datalog isn't in a volume
+//   project.ts              resolves the name `zk` among the containers that start together
+//   connection-strings.ts   finds `zk:2182` among the variables of `kafka`
+//   clients.ts              reports that a published port applies only on the host, and advises `zk:2181`
+//
+// A project is a set of containers that start together. A server's `lines` are the `server.N` lines of its configuration, and an
+// ensemble's `lines` are those that most of its servers have. A network is open if names from outside the project can resolve.
 import zkMismatch from "../../../compiler/checks/clients/zk-mismatch.ts";
 import type { Diagnostic } from "../../../compiler/diagnostics/code.ts";
 import type { Targets } from "../../../compiler/targets/target.ts";

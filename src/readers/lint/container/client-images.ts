@@ -13,22 +13,24 @@ import type { ContainerProject } from "./project.ts";
 /** Reports `KAFKA_ZOOKEEPER_CONNECT: zk:2181` in a container of `confluentinc/cp-kafka:8.0.0`. */
 export function* checkClientImages(project: ContainerProject, { clients }: Targets): Iterable<Diagnostic> {
   const images = [...clients.values()].flatMap(({ imagesWithoutZooKeeper = [] }) => imagesWithoutZooKeeper);
-  // A container that only runs the image's tools often has a dummy string, such as `ignored`.
+  // `strings` are the clients' connection strings. One that isn't certain is a mere list of addresses, which may not be for
+  // ZooKeeper. A container that only runs the image's tools often has a dummy string, such as `ignored`.
   const toServers = project.strings.filter(
     ({ client, addresses, isCertain }) =>
       isCertain && addresses.some(({ host }) => project.resolve(host.text.toLowerCase(), client)?.[0] !== undefined),
   );
-  const isBase = project.servers.some(({ host }) => host.doubts?.some(({ cause }) => cause === "base"));
+  // An overlay can still change such a manifest, including the client's image and variables.
+  const isKustomizeBase = project.servers.some(({ host }) => host.doubts?.some(({ cause }) => cause === "base"));
   for (const { client, list } of firstOfEach(toServers, (string) => string.client)) {
     const image = images.find((each) => includesImage(each, client.image));
     if (image === undefined || isGiven(image.requires, client)) continue;
-    const isCertain = startsFromVariables(client) && !isBase;
+    const failsToStart = startsFromVariables(client) && !isKustomizeBase;
     const subject = isLatest(client.image) ? `the newest ${imageName(client.image)}` : client.image;
     yield finding(clientIncompatible, locateOrDaemon(project.servers[0], list), {
-      message: `${client.name} ${isCertain ? "doesn't start" : "can't use this server"}, because ${subject} doesn't support ZooKeeper`,
+      message: `${client.name} ${failsToStart ? "doesn't start" : "can't use this server"}, because ${subject} doesn't support ZooKeeper`,
       label: `no ZooKeeper support since ${image.since}`,
       help: `use a tag of the ${image.last} series, or migrate the data out of ZooKeeper and set \`${image.requires}\``,
-      severity: isCertain ? "error" : "warning",
+      severity: failsToStart ? "error" : "warning",
     });
   }
 }

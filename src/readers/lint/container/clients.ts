@@ -1,4 +1,8 @@
 // Reports the connection strings in a project that don't match its servers.
+//
+// A project is a set of containers that start together. If its server `zk` has `ports: ["2182:2181"]`, the string `zk:2182` is
+// reported, with the fix `zk:2181`. A string `isCertain` if it is known to be for ZooKeeper, like a `zk://` URL or the value of
+// `KAFKA_ZOOKEEPER_CONNECT`. Any other list of addresses is only checked if all its hosts are servers.
 import type { Problem } from "../../../compiler/checks/check.ts";
 import type { Diagnostic } from "../../../compiler/diagnostics/code.ts";
 import { nearestNode } from "../../../compiler/diagnostics/nearest.ts";
@@ -97,6 +101,7 @@ function describeRepetition({ written, host, servers = [] }: ResolvedAddress, co
 function judgeAddress(address: ResolvedAddress, context: StringContext): Mistake | undefined {
   const { name, servers } = address;
   const { network } = context.client;
+  // With "shared", the client uses another container's network, so its own settings don't show what it can reach.
   if (network === undefined || network.mode === "shared") return undefined;
   if (!isReachable(name) || name === "host.docker.internal") return judgeHostAddress(address, context);
   // On the host's network, the names are those of the host.
@@ -139,6 +144,7 @@ function judgePort(address: ResolvedAddress, { client, isCertain }: StringContex
 
 function judgeNetwork({ host, name, servers = [] }: ResolvedAddress, { client }: StringContext): Mistake | undefined {
   const { networks: own, isOpen = true, extraHosts } = client.network ?? {};
+  // On an open network, such as an external one, the name may also resolve to something outside the project.
   if (own === undefined || isOpen || extraHosts?.has(name) === true) return undefined;
   const isApart = ({ facts: { network } }: ContainedServer): boolean =>
     network?.mode === "own" && network.networks?.some((each) => own.includes(each)) === false;
@@ -156,6 +162,7 @@ function judgeNetwork({ host, name, servers = [] }: ResolvedAddress, { client }:
 function judgeHostAddress(address: ResolvedAddress, { client, project }: StringContext): Mistake | undefined {
   const { written, host, name } = address;
   const used = readPort(address, client);
+  // If any containers share a network, `localhost` may be a server there.
   if (used === undefined || client.engine !== "docker" || hasSharedNetwork(project.containers)) return undefined;
   const listensOn = (server: ContainedServer): boolean => findListeners(server).clientPorts.includes(used);
   const isOnHost = (server: ContainedServer): boolean =>
@@ -192,10 +199,12 @@ function judgeUnknownHost({ written, host, name }: ResolvedAddress, context: Str
   const withoutNumbers = (text: string): string => text.replaceAll(/\d+/g, "0");
   const sibling = resolved.find((each) => each.servers?.[0] && withoutNumbers(each.name) === withoutNumbers(name));
   const { servers = [], lines = [] } = sibling?.servers?.[0]?.ensemble ?? {};
-  const isBeyondList = lines.length > 1 && servers.length >= lines.length;
+  // If all servers in the `server.N` lines of that ensemble are in this project, `zk4` next to `zk1` can't be a further one.
+  const isEnsembleComplete = lines.length > 1 && servers.length >= lines.length;
   const mayBeOutside = name.includes(".") || client.network?.isOpen !== false;
   const isListed = project.servers.some((server) => server.lines.some((line) => line.host === name));
-  if (mayBeOutside && (!isBeyondList || isListed)) return undefined;
+  // A name that could resolve outside the project is only reported in that case, and only if no server lists it either.
+  if (mayBeOutside && (!isEnsembleComplete || isListed)) return undefined;
 
   const names = omitted.map(({ facts }) => facts.name);
   const meant = nearestNode(name, names) ?? (names.length === 1 ? names[0] : undefined);

@@ -18,16 +18,23 @@ export interface Listeners {
   readonly ports: ReadonlySet<number> | undefined;
 }
 
+/**
+ * For the service `zookeeper:3.9` with its defaults, `clientPorts` is [2181], and `ports` adds the admin server's 8080. `lines`
+ * are the `server.N` lines, and `isListKnown` is false if a template or a missing file can have more of them.
+ */
 export const findListeners = memoize((server: ContainedServer): Listeners => {
   const { daemon, lines } = server;
+  // Without a known ID, any line may be the server's own. A single line is its own whatever the ID.
   const ownLines = lines.filter(({ id }) => daemon.id === undefined || id === daemon.id || lines.length === 1);
   const enabled = daemon.target.ports.filter((port) => mayBeEnabled(port, server));
   const readPorts = (ports: readonly PortFacts[]): readonly string[] =>
     ports.flatMap(({ setting, fallback }) => readSetting(server, setting) ?? fallback?.toString() ?? []);
+  // "sessions" marks `clientPort` and `secureClientPort`. A line can have the port too, as in `zk1:2888:3888;2181`.
   const forClients = [
     ...readPorts(enabled.filter(({ serves }) => serves === "sessions")),
     ...ownLines.flatMap(({ client }) => client?.port ?? []),
   ];
+  // A standalone server opens no quorum port and no election port.
   const forPeers = lines.length > 1 ? ownLines.flatMap(({ ports }) => ports) : [];
   const inJvm = listJvmVariables(server).flatMap((text) =>
     text.includes(unknownText) ? unknownText : (text.match(/\b\d{2,5}\b/g)?.filter(parsePort) ?? []),
@@ -74,6 +81,7 @@ export interface MeantListener {
   readonly howToEnable?: string | undefined;
 }
 
+/** The listener that the user probably meant by `port`, on which nothing listens: the admin server for 8080. */
 export function findMeantListener(server: ContainedServer, port: number): MeantListener | undefined {
   const meant = server.daemon.target.ports.find(({ fallback }) => fallback === port);
   if (meant === undefined) return undefined;
@@ -83,6 +91,7 @@ export function findMeantListener(server: ContainedServer, port: number): MeantL
   const version = server.daemon.container?.version;
   if (version !== undefined && !inVersionRange(meant, version))
     return { state: `${server.daemon.target.title} ${version} has no ${meant.purpose} port` };
+  // The advice meets the `when` condition, or else undoes the `unless` condition, which is `admin.enableServer=false`.
   const [required] = listOf(meant.when);
   const { option } = required ?? listOf(meant.unless)[0] ?? {};
   const [value = "true"] = listOf(required?.is);

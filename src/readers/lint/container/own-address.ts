@@ -49,19 +49,25 @@ export function* checkBoundAddresses(server: ContainedServer): Iterable<Diagnost
 /** The engine gives out these addresses, so the user may have looked the container's own up. */
 const enginePool = /^172\.(?:1[6-9]|2\d|3[01])\./;
 
+/** Whether the container certainly doesn't have this name or address, like 192.0.2.1 of the host that it runs on. */
 function isForeign(host: string, network: ContainerNetwork, { facts, ensemble }: ContainedServer): boolean {
   const isUnknown = [host, ...network.names, ...network.addresses].some((text) => text.includes(unknownText));
   if (isUnknown || isPlaceholderHost(host)) return false;
   const resolved = network.extraHosts.get(host) ?? host;
+  // An unreachable address is a loopback address or 0.0.0.0, which every container can bind.
   if (!isReachable(resolved) || resolved.includes(unknownText) || isOwnHost(network, host)) return false;
   if (isOwnHost(network, resolved)) return false;
   if (isAddress(resolved)) return network.addresses.length > 0 || !enginePool.test(resolved);
   if (resolved === "host-gateway" || host.endsWith(".docker.internal")) return true;
-  // `container-names.ts` reports the short names in a list whose servers share a project.
+  // A name that isn't the container's own. On an open network, such as an external one, it may have further names. A short name
+  // is left to `container-names.ts` if several servers are in the project.
   return facts.engine === "docker" && !network.isOpen && (host.includes(".") || ensemble.servers.length === 1);
 }
 
-/** This applies outside containers too, but only if the files or `--as` show the version. */
+/**
+ * Reports `server.1=0.0.0.0:2888:3888` on server 1, for the versions that send this address to the other servers. This applies
+ * outside containers too, but only if the files or `--as` show the version.
+ */
 export function* checkWildcardLines(
   ensemble: PlainEnsemble,
   assumptions: Assumptions,
@@ -70,7 +76,7 @@ export function* checkWildcardLines(
   for (const server of ensemble.servers) {
     const line = findOwnLine(server);
     if (line === undefined || !isWildcard(line.host)) continue;
-    // Only a server with a higher ID calls back, and on the same host it reaches the wildcard address.
+    // Only a server with a higher ID connects back to the address that it receives. On the same host, 0.0.0.0 works for that.
     if (!server.lines.some(({ id, host }) => id > line.id && isReachable(host))) continue;
     const { title, traits, releases } = server.daemon.target;
     const isAffected = (version: string): boolean =>
@@ -97,7 +103,8 @@ export function* checkWildcardLines(
 function findOwnLine(server: Server): ServerLine | undefined {
   const line = server.lines.find(({ id }) => id === server.daemon.id);
   if (line === undefined || server.lines.length < 2 || !isValidLine(line)) return undefined;
-  return (ownLine(server) ?? line) === line ? line : undefined;
+  const lineWithOwnName = ownLine(server);
+  return lineWithOwnName === undefined || lineWithOwnName === line ? line : undefined;
 }
 
 function locateHost(subject: Subject, { key, text, host }: ServerLine): Span {

@@ -1,4 +1,7 @@
 // Reports the data of a server that doesn't outlive its container, and data directories that are the same one.
+//
+// For example, `volumes: ["zk:/data"]` in the official image keeps the snapshots, but not the transaction log in /datalog.
+// `lines` are the `server.N` lines of a server, or those that most servers of an ensemble have.
 import pathClash from "../../../compiler/checks/hosts/path-clash.ts";
 import type { Diagnostic } from "../../../compiler/diagnostics/code.ts";
 import { formatList } from "../../../compiler/diagnostics/wording.ts";
@@ -34,7 +37,10 @@ export function* checkVolumes(server: ContainedServer, assumptions: Assumptions)
   yield* checkPersistence(server, directories, mounts);
 }
 
-/** ZooKeeper compares only the two paths. If they differ, it rejects a snapshot among the logs, which its first run leaves there. */
+/**
+ * Reports one volume that is mounted at both `dataDir` and `dataLogDir`. The two paths differ, so ZooKeeper requires that the log
+ * directory has no snapshots. Its first run writes one there, and its second start fails.
+ */
 function* checkSharedDirectory(
   server: ContainedServer,
   [snapshots, log]: readonly DataDirectory[],
@@ -60,6 +66,7 @@ function* checkSharedDirectory(
 export function* checkSharedVolumes(servers: readonly ContainedServer[]): Iterable<Diagnostic> {
   const uses = servers.flatMap((server) => {
     const { compose, spelling } = server.host;
+    // `spelling` is set for a container of a manifest or of a `docker run` script, which isn't part of a Compose project.
     if (compose === undefined || spelling !== undefined) return [];
     // Swarm can place each service on a different host, which has its own volumes.
     if (compose.keys.some(({ name }) => name === "deploy")) return [];
@@ -147,7 +154,7 @@ function* checkPersistence(
   }
 }
 
-/** An ensemble without volumes on a single host is a development set-up too. */
+/** An ensemble is a disposable development setup if one file declares all its servers, and none of them has a data volume. */
 const findTraits = memoize(({ servers, lines }: PlainEnsemble) => ({
   isDisposable:
     servers.length >= lines.length &&
@@ -160,11 +167,13 @@ const findTraits = memoize(({ servers, lines }: PlainEnsemble) => ({
 
 /** Undefined if the option isn't set, or if the files don't show the path. */
 function readDirectory(server: ContainedServer, option: "dataDir" | "dataLogDir"): string | undefined {
+  // `container` is only set if mesosc has data on the image. `podContainer` is set for any container of a Kubernetes manifest.
   const { container, podContainer } = server.host;
   const isImageKnown = container !== undefined;
   // The daemon's options have the paths on the host, so this comes from its configuration file.
   if (isImageKnown && certaintyOf(server, option) !== "unknown")
     return server.daemon.written.properties.get(option)?.at(-1)?.text;
+  // Otherwise, the path is taken from the pod's scripts, and for an unknown image also from its variables.
   return podContainer && findMentionedValue(podContainer, option, isImageKnown)?.text;
 }
 
