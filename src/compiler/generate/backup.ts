@@ -1,4 +1,7 @@
 // The backup script of a service, and the timer or cron entry that runs it. Their sources are in targets/runtime/host/backup.
+//
+// A `Quoter` quotes the values of a file, and records their origins: the places in the cluster file that `mesosc why` shows for a
+// line. `origin` is a value's own setting. `moreOrigins` are other settings that affect it, and only `why` computes them.
 import { memoize } from "../../support/memoize.ts";
 import { mapText, Secret, type Text } from "../../support/secret.ts";
 import { withArchive } from "../link/roles/after-command.ts";
@@ -45,15 +48,23 @@ export function afterCommandPath(service: string): string {
   return `/etc/mesosc/${service}-backup.after`;
 }
 
-/** The script with its library: a secret if it has the password of a key store. Undefined if the service has no backups. */
+/**
+ * The script with its library in one text, which `mesosc backups` runs on a host that lacks the deployed one. A secret if it has
+ * the password of a key store. Undefined if the service has no backups.
+ */
 export function backupScript(installation: Installation): Text | undefined {
   const settings = backupOf(installation.member, installation.cluster);
   if (settings === undefined) return undefined;
+  // "unmarked" is the real content, without the markers from which `why` reads the origins.
   const quoter = new Quoter("shell", "unmarked");
   const text = withLibrary(writeScript(installation, settings, quoter), codeOf(installation.member.init.backup));
   return quoter.hasSecret ? new Secret(text) : text;
 }
 
+/**
+ * A bundle is a set of files that changes without restarting a service. `backup { to = "/backup" }` yields `zookeeper-backup`,
+ * with the script, its library, a timer or a cron entry, and the settings `{ to: "/backup", every: "1h", keep: "48" }`.
+ */
 export function backupBundles(installations: readonly Installation[]): BundleDraft[] {
   return installations.flatMap((installation): BundleDraft[] => {
     const settings = backupOf(installation.member, installation.cluster);
@@ -153,13 +164,15 @@ function afterCommand(service: string, { after }: BackupSettings): string | unde
 function afterFiles({ member, layout }: Installation, { after, written }: BackupSettings): readonly BundleFile[] {
   if (!(after instanceof Secret) || member.role.kind !== "ensemble") return [];
   const { origin, secret } = written.get("after") ?? {};
+  // A command that is a single word gets the archive as its argument.
   const command = mapText(after, withArchive);
-  // If only a guess has made the command private, a snapshot still shows its other words.
+  // Without `secret`, the command uses no `secret(…)`, and is private only because it seems to contain a password. A snapshot,
+  // which is the text of all generated files with secrets masked, then still shows its other words.
   const text = secret === undefined ? Secret.maskedLike(command, after) : command;
   return [{ path: afterCommandPath(layout.service.name), write: (quoter) => `${quoter.quote({ text, origin })}\n` }];
 }
 
-/** `code` reads the files on each access. */
+/** The backup library. Cached, because `code` assembles it from its source files on each access. */
 const codeOf = memoize(({ code }: BackupSource) => code);
 
 /**
@@ -172,6 +185,7 @@ function settleSeconds(member: Member): number {
   return Math.ceil((2 * milliseconds) / 1000);
 }
 
+/** Where the cluster file sets the script's variables `address` and `port`. Empty for other variables, and for a default port. */
 function endpointOrigins(variable: string, member: Member, port: number | undefined): readonly Origin[] {
   const written = portsOf(member).find((each) => each.port === port && each.origin === "written");
   const span = { address: member.node.address?.span, port: written?.span }[variable];
@@ -181,6 +195,7 @@ function endpointOrigins(variable: string, member: Member, port: number | undefi
 /** `HOST PORT` of the other servers, if this one serves no clients while it is the leader. */
 function followersOf(member: Member): readonly string[] {
   const { role } = member;
+  // The health check has a `leads_port` only with `leaderServes = no`.
   if (role.kind !== "ensemble" || healthOf(member)?.leads_port === undefined) return [];
   const others = role.servers.filter((server) => server.member !== member);
   return others.map(({ clientHost, clientPort }) => `${clientHost} ${clientPort}`);

@@ -20,7 +20,10 @@ type Names = Readonly<
   Record<"name" | "table" | "rulesPath" | "temporaryPath" | "scriptPath" | "digestPath" | "dropInPath", string>
 >;
 
-/** The playbook writes this file (tasks/firewall.sh). */
+/**
+ * The file with the rules that apply only during a rollout, in addition to the node's own. src/runtime/host/rollout/firewall.sh
+ * writes it.
+ */
 export function temporaryRulesPath(bundle: string): string {
   return `/etc/mesosc/${bundle}.rollout.nft`;
 }
@@ -38,6 +41,11 @@ function namesFor(cluster: string): Names {
   };
 }
 
+/**
+ * A bundle is a set of files that changes without restarting a service. With `firewall = nftables`, a node of cluster `c` has
+ * one: `c-firewall`, with the rules /etc/mesosc/c-firewall.nft, the script that loads them, and the files that run it at boot.
+ * Its `settings` summarize the rules for plans, as in `"main clients": "2181/tcp from 198.51.100.0/24"`.
+ */
 export function firewallBundles(installed: readonly InstalledService[]): BundleDraft[] {
   const [first] = installed;
   const setting = first?.member.node.firewall;
@@ -52,6 +60,7 @@ export function firewallBundles(installed: readonly InstalledService[]): BundleD
   const file = (path: string, template: Template, mode = 0o644): BundleFile => ({
     path,
     mode,
+    // These two are mesosc's own code, with no values other than names, so a snapshot of the generated files omits their content.
     ...((template === script || template === initScript) && { isLibrary: true }),
     write(quoter) {
       quoter.addOrigin({ kind: "written", span: setting.span });
@@ -83,8 +92,9 @@ const setsOf = memoize((source: ConnectionSource) =>
 );
 
 /**
- * Omits a role with scattered addresses if the networks of clients contain all of them. Each agent admits all agents, so otherwise
- * the size of a cluster's tables grows with the square of their number.
+ * Omits a role if the networks of clients contain all its addresses, and those don't merge into a single range. Each agent admits
+ * all agents, so otherwise the size of a cluster's tables grows with the square of their number. A single range is short, and
+ * stays.
  */
 const listedSources = memoize(({ sources }: OwnPort): readonly ConnectionSource[] => {
   const networks = sources.filter(({ client }) => client !== undefined).flatMap(addressesOf);
@@ -159,6 +169,8 @@ function bootFiles(
     const wanted = link(`/etc/systemd/system/sysinit.target.wants/${name}.service`, `../${name}.service`);
     files.push(file(`/etc/systemd/system/${name}.service`, unit), wanted, file(dropInPath, dropIn));
   }
+  // upstart has a `job`. With SysV, a script is `enabled` by a command such as Debian's `update-rc.d`, or else `linked` by
+  // mesosc.
   const loader = firewallLoaderOf(member);
   if (loader?.kind === "job") files.push(file(`/etc/init/${name}.conf`, job));
   if (loader?.kind === "enabled-script") files.push(file(`/etc/init.d/${name}`, initScript, 0o755));
@@ -173,7 +185,10 @@ function link(path: string, target: string): BundleFile {
   return { path, kind: "link", write: () => target };
 }
 
-/** Such a command chooses the names of the links, so they aren't among the files. */
+/**
+ * A command such as `update-rc.d {service} defaults`. It chooses the names of the links in /etc/rc?.d, so they aren't among the
+ * files.
+ */
 function enableCommand(member: Member): string | undefined {
   const loader = firewallLoaderOf(member);
   return loader?.kind === "enabled-script" ? loader.enable : undefined;

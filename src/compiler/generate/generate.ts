@@ -2,6 +2,18 @@
 //
 // The result is a tree for each node: its files in memory, and the facts that are needed to deploy them. The next stage,
 // emit/write.ts, writes the trees to the disk.
+//
+// For a ZooKeeper server on Debian whose ensemble has a `backup` section:
+//
+//     service.ts        describes the service         runs `zkServer.sh start-foreground /etc/zookeeper/conf/zoo.cfg`
+//     daemon-files.ts   drafts the daemon's files     zoo.cfg, myid, log4j.properties and environment
+//     guard.ts          drafts the guard              /etc/mesosc/zookeeper-guard.sh, which prevents a start without data
+//     init-files.ts     drafts the service's files    zookeeper.service, and the link that enables it
+//     bundles.ts        drafts the bundles            `zookeeper-backup`, with its script and its timer
+//     render-file.ts    renders each draft            its content, in which a `Quoter` has quoted each value
+//
+// A member is one role on one node. An installation is a member with its layout: the paths and the command of its packaging. A
+// file's reader is the syntax for which its values are quoted. An origin is where a value comes from, which `mesosc why` shows.
 import type { CheckedCluster, Node } from "../model/cluster.ts";
 import { requiredCertificates } from "../model/tls/certificates.ts";
 import { nodeRecord } from "../record/record-of.ts";

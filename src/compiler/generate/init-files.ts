@@ -1,4 +1,8 @@
 // The files that make an init system run a service, or prevent it from running one.
+//
+// For ZooKeeper under systemd, those are zookeeper.service and its link in multi-user.target.wants. Each is a draft, whose
+// `write` renders the content later. It gets a `Quoter`, which quotes values, notes secrets, and records origins: the places in
+// the cluster file that `mesosc why` shows. `addMoreOrigins` is for those that only `why` computes.
 import { stateDirectoriesOf } from "../model/state-directories.ts";
 import { isOnCommandLine } from "../model/secret-settings.ts";
 import { secretVariablesOf, secretVariablesPath } from "../model/unit-directives.ts";
@@ -20,6 +24,7 @@ export type InitPart = "files" | "switchedOff";
 export function initFiles(installation: Installation, service: Service, part: InitPart): Draft[] {
   const files = selectInitFiles(installation, part);
   if (part === "switchedOff") return draftInitFiles(installation, service, files);
+  // `WantedBy` or `RequiredBy` in the `service` section takes effect only through a link, as in /etc/systemd/system/UNIT.wants.
   const links = installDirectories(installation.member).map((directory) => ({
     path: `${directory}/{service}.service`,
     link: "../{service}.service",
@@ -33,9 +38,11 @@ export function selectInitFiles({ member, platform }: Installation, part: InitPa
   return files.filter(({ when }) => when === undefined || Object.hasOwn(platform.inits, when));
 }
 
+/** Turns the init system's descriptions of files, such as `/etc/rc3.d/S8{order}{service}`, into drafts for this service. */
 export function draftInitFiles(installation: Installation, service: Service, files: readonly InitFile[]): Draft[] {
   const { member, platform } = installation;
   const { init, role } = member;
+  // SysV starts scripts in the order of their links' names, so a service's digit is the number of services that it must follow.
   const position = service.after.length;
   const { order, stopOrder } = orderDigits(position);
   const names: Readonly<Record<string, string>> = { service: service.name, order, stopOrder };
@@ -44,6 +51,7 @@ export function draftInitFiles(installation: Installation, service: Service, fil
 
   function createWriter({ path, link, reader, template: name = "" }: InitFile): Draft["write"] {
     const template = init.templates.get(name);
+    // Code that other scripts source is the same for all services, and is copied as it is.
     if (path.startsWith(libraryDirectory)) return () => template?.text ?? "";
     return (quoter) => {
       quoter.addOrigin({ kind: "written", span: role.span });
@@ -56,9 +64,11 @@ export function draftInitFiles(installation: Installation, service: Service, fil
       ]);
       for (const setting of member.settings.values())
         if (isOnCommandLine(installation, setting)) quoter.addOrigin(setting.origin);
-      // A template without a reader contains no values.
+      // The service's values don't pass through this quoter, so a secret among them has to be noted separately.
+      // `reader` is the syntax for which values are quoted, and a template without one contains no values.
       if (service.secret && reader !== undefined) quoter.addUnmarkedSecret();
       if (template === undefined) return "";
+      // `hide` is set if the content is rendered without its secrets, for a digest or a snapshot.
       const shown = quoter.hide === undefined ? service : withoutSecrets(service, quoter.hide);
       return serviceRenderer(template)(withOrigins(shown, quoter), platform, reader ?? "plain", position);
     };
@@ -66,6 +76,7 @@ export function draftInitFiles(installation: Installation, service: Service, fil
 
   return files.map((facts) => {
     const draft = createDraft(draftMetadata(facts, member, service.name, fill), createWriter(facts));
+    // `isLibrary` marks any script with no values other than the service's name. A snapshot omits its content.
     return facts.isLibrary === true ? { ...draft, isLibrary: true } : draft;
   });
 }
@@ -75,7 +86,13 @@ function secretsFile({ member }: Installation, { name: service }: Service): Draf
   if (variables.length === 0) return [];
   const facts = { path: secretVariablesPath(service), mode: "0600", reader: "envfile" } as const;
   const write: Draft["write"] = (quoter) => variables.map((each) => `${each.name}=${quoter.quote(each)}\n`).join("");
-  return [createDraft(draftMetadata(facts, member, service, String), write)];
+  // The path has no placeholders to fill.
+  return [
+    createDraft(
+      draftMetadata(facts, member, service, (text) => text),
+      write,
+    ),
+  ];
 }
 
 /** Most nodes have the same services as the previous node. */

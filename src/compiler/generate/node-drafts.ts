@@ -1,4 +1,8 @@
 // The files of one node, before their content is generated.
+//
+// A draft has a path and an owner, and renders its content on demand. A ZooKeeper server has drafts for its configuration
+// (zoo.cfg, myid), for its guard, which is the script that prevents a start without data, and for its unit. A bundle adds files
+// that belong to the node instead of a daemon, such as the backup script and its timer.
 import { membersOn, type Cluster, type Node } from "../model/cluster.ts";
 import { bundleDrafts } from "./bundles.ts";
 import { guardFiles } from "./guard.ts";
@@ -32,7 +36,10 @@ export function allDrafts(installed: readonly InstalledService[], daemons = daem
   return [...daemons, ...bundleDrafts(installed)];
 }
 
-/** `except` is passed to `daemonFiles`. */
+/**
+ * `except` names the options whose own files, such as /etc/mesos-slave/ip, are left out. common-drafts.ts generates those for
+ * each node, and shares the rest.
+ */
 export function daemonDrafts(installed: readonly InstalledService[], except?: ReadonlySet<string>): readonly Draft[] {
   // Several daemons can come from one package, whose unused services must be disabled only once.
   const services = new Set(installed.map(({ service }) => service.name));
@@ -46,6 +53,8 @@ export function daemonDrafts(installed: readonly InstalledService[], except?: Re
       ...keystoreFiles(daemon),
       ...initFiles(daemon, service, "files"),
     );
+    // A package can install further services, such as mesos-master on an agent. The part "switchedOff" has the files that keep
+    // one from running. Unlike the part "files", which defines a service, it contains none of this service's secrets.
     for (const name of layout.switchedOff ?? []) {
       if (services.has(name)) continue;
       services.add(name);
@@ -67,8 +76,8 @@ export function collectDrafts(installed: readonly InstalledService[], daemons?: 
 }
 
 /**
- * The script that builds a service's Java keystore, and its library. Init systems run it in place of a guard.
- * `templateName` overrides the script's own template.
+ * The script that builds a service's Java keystore, and its library. Init systems run it before each start, in place of a guard.
+ * `templateName` selects a different template, with which a plan reproduces the script of mesosc 0.5.
  */
 export function keystoreFiles({ member, service }: InstalledService, templateName?: string): Draft[] {
   const keystore = convertedKeystoreOf(member);
@@ -92,6 +101,7 @@ export function keystoreFiles({ member, service }: InstalledService, templateNam
       password: quoter.quote({ text: password === undefined ? "" : passedText(password), origin: password?.origin }),
     });
   const file = { path: keystoreScriptPath(service.name), reader: "shell" } as const;
+  // The last argument fills placeholders, and this path has none.
   const metadata = draftMetadata(file, member, service.name, (text) => text);
   const script = createDraft(metadata, write);
   return library === undefined ? [script] : [script, library];

@@ -22,8 +22,12 @@ export function serviceOf(installation: Installation, after: readonly string[]):
   const facts = layout.service;
   const fill = (text: string): string => fillPlaceholders(text, installation);
   const variables = generatedEnvironmentOf(member);
-  const own = variables.length === 0 || hasFileWith(layout, "environment") ? [] : variables;
-  const given = new Set([...variables.map(({ name }) => name), ...member.unsetVariables]);
+  // The service sets the variables itself, unless one of the daemon's files does.
+  const inService = variables.length === 0 || hasFileWith(layout, "environment") ? [] : variables;
+  // These replace the packaging's default variables, or remove them with `unset`.
+  const overridden = new Set([...variables.map(({ name }) => name), ...member.unsetVariables]);
+  // A word or a default variable is optional if its placeholder can lack a value: `LIBPROCESS_IP: "{ipv4}"` is omitted on a node
+  // without an IPv4 address.
   const command = facts.command.filter((word) => placeholdersKnown(word, installation)).map(fill);
   const daemonArguments = argumentsOf(installation, (setting) => isOnCommandLine(installation, setting));
   const { defaults = {}, form } = facts.arguments ?? {};
@@ -40,9 +44,9 @@ export function serviceOf(installation: Installation, after: readonly string[]):
     ],
     environment: [
       ...Object.entries(facts.environment ?? {})
-        .filter(([name, value]) => !given.has(name) && placeholdersKnown(value, installation))
+        .filter(([name, value]) => !overridden.has(name) && placeholdersKnown(value, installation))
         .map(([name, value]) => ({ name, value: fill(value) })),
-      ...own.map(({ name, text }) => ({ name, value: text })),
+      ...inService.map(({ name, text }) => ({ name, value: text })),
     ],
     environmentFile: facts.environmentFile === undefined ? undefined : fill(facts.environmentFile),
     user: serviceUser(member, layout),
@@ -56,19 +60,26 @@ export function serviceOf(installation: Installation, after: readonly string[]):
     ...(convertedKeystoreOf(member) && { buildsKeystore: true }),
     stateDirectories: state.length === 0 ? undefined : [...new Set(state)],
     after,
+    // Services of the host that must start first, such as `docker`.
     needs: facts.needs,
     kill: facts.kill ?? "group",
     successStatus: facts.successStatus ?? [],
+    // The package's other services, which must not run unless the cluster file assigns them to this node.
     switchedOff: layout.switchedOff ?? [],
-    secret: [...daemonArguments, ...own].some(({ text }) => text instanceof Secret),
+    secret: [...daemonArguments, ...inService].some(({ text }) => text instanceof Secret),
     ...limitsOf(member),
   };
   const unitLines = unitLinesOf(member, service);
   return unitLines.length === 0 ? service : { ...service, unitLines };
 }
 
+/**
+ * The cgroups that the daemon requires, but doesn't create, such as the one that an agent's `cgroups_root` names. A cgroup is
+ * created by making its directory. `option` has its name, and `unless` lists the settings that make it unnecessary, such as
+ * `launcher = posix`.
+ */
 function requiredCgroups({ member }: Installation): readonly string[] {
-  // The default of an option such as `launcher` depends on the host.
+  // `applies` is false if an `unless` is unknown, as the default of `launcher` is. In that case, the cgroup may still be needed.
   const isKnownToHold = (condition: Condition): boolean => meets(member, condition) === true;
   return member.role.target.requiredCgroups
     .filter(({ unless, ...facts }) => applies(facts, member) && !listOf(unless).some(isKnownToHold))
@@ -85,7 +96,10 @@ export function rewrittenFiles(installation: Installation): readonly string[] {
     .map(({ path }) => fillPath(path, installation));
 }
 
-/** Whether a source of values, such as `environment`, is written to one of the daemon's own files. */
+/**
+ * Whether a source of values is written to one of the daemon's own files. A file's `view` maps its template's variables to such
+ * sources: a file with `view: { jvm: "jvm.arguments", environment: "environment" }` has the source `environment`.
+ */
 export function hasFileWith({ files }: LayoutFacts, source: string): boolean {
   return files.some(({ view = {} }) => Object.values(view).includes(source));
 }
@@ -95,7 +109,10 @@ function wordsOf({ name, text }: Pick<Argument, "name" | "text">, form: Argument
   return form === "--name=value" ? [joinTexts([`--${name}=`, text])] : [`--${name}`, text];
 }
 
-/** The directory to create: a path, or the value of a setting. */
+/**
+ * The directory to create. `entry` is a path, or names the option that has one: `dataDir`, `setting:dataDir` or
+ * `{setting:dataDir}`.
+ */
 function directory(entry: string, installation: Installation): string[] {
   if (entry.startsWith("/"))
     return placeholdersKnown(entry, installation) ? [fillPlaceholders(entry, installation)] : [];

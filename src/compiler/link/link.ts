@@ -1,4 +1,17 @@
 // Links parsed cluster files: resolves names and values, and builds the cluster model.
+//
+//     node z[1..3] at 192.0.2.[1..3]
+//     ensemble main on z* { tickTime = 3s }
+//     client kafka at 198.51.100.0/24 { zk = main/kafka }
+//
+//     amend/     applies `amend` and `drop`           nothing changes here
+//     names/     groups declarations by kind          one ensemble and one client
+//     nodes/     creates the nodes                    z1 at 192.0.2.1, z2 and z3
+//     roles/     creates each role's members          three servers, each with `tickTime`, which values/ has resolved
+//     clients/   links the clients to the roles       kafka has a session with main, at the path /kafka
+//
+// keys/ and remedies/ only improve the diagnostics. A role is a daemon that is assigned to nodes, and a member is one role on one
+// node. A selector, such as `z*`, chooses a role's nodes. A span is a range in a source file.
 import { diagnose, type Diagnostic } from "../diagnostics/code.ts";
 import type { Cluster, Node } from "../model/cluster.ts";
 import type { FileSyntax } from "../syntax/syntax.ts";

@@ -9,11 +9,16 @@ export interface Inheritance {
   readonly sources: ReadonlySet<Source>;
   /** The main file of the cluster that this one is derived from. Undefined if the inherited files are only a template. */
   readonly base: FoundFile | undefined;
-  /** The amendment for diagnostics that belong to no other. It is `amend cluster`, if there is one. */
+  /** Where a diagnostic is reported if it belongs to no particular amendment. It is `amend cluster`, if there is one. */
   readonly anchor: DeclarationSyntax;
 }
 
-/** Undefined without amendments. */
+/**
+ * Suppose that staging.mesos includes prod.mesos, and has `amend cluster staging { }`. Then `sources` has prod.mesos and the
+ * files that it includes. `base` is prod.mesos too, provided that it declares a cluster and nodes.
+ *
+ * Undefined unless the cluster changes a declaration of a file that it includes.
+ */
 export function inheritanceOf(
   files: readonly FileSyntax[],
   includes: Includes,
@@ -22,7 +27,9 @@ export function inheritanceOf(
   if (amendments.size === 0) return undefined;
   const treeOf = includedBy(includes);
   const contains = ({ source }: FoundFile, other: Source): boolean => source === other || treeOf(source).has(other);
-  // For each change, the smallest included file that leads to the changed declaration.
+  // `amendments` maps a declaration, and each `amend` and `drop` of it, to one shared history, whose `written` lists them in
+  // order. The last entry is the final change, and the one before it is what that change inherits. Its `parent` is the smallest
+  // included file that leads to that entry. There is none if both entries are in the same file.
   const changes = [...new Set(amendments.values())].flatMap(({ written }) => {
     const [previous, change] = written.slice(-2) as [DeclarationSyntax, DeclarationSyntax];
     const parents = (includes.get(change.span.source) ?? []).filter((file) => contains(file, previous.span.source));
@@ -31,6 +38,7 @@ export function inheritanceOf(
   });
   const parents = new Set(changes.map(({ parent }) => parent.source));
   const sources = new Set([...parents].flatMap((source) => [source, ...treeOf(source)]));
+  // A change inside an inherited file is that file's own amendment, and not one of this cluster.
   const own = changes.filter(({ change }) => !sources.has(change.span.source));
   const first = own.find(({ change }) => change.kind === "cluster") ?? own[0];
   if (first === undefined) return undefined;

@@ -1,4 +1,14 @@
 // Links the `client` declarations, after the roles that they refer to.
+//
+// A client is software outside the cluster that connects to it. For `client kafka at 198.51.100.0/24 { zk = main/kafka }`:
+//
+//     this file      looks up the product         `kafka`, whose requirements are in targets/clients
+//     addresses.ts   reads what follows `at`      the network 198.51.100.0/24
+//     session.ts     reads `zk` and its options   a session with the ensemble main, at the path /kafka
+//     uses.ts        reads `uses`                 nothing here; `uses = [main]` would give access to that role's ports
+//
+// A product is a known kind of client. A session is its connection to ZooKeeper. A client with neither a session nor `uses` is
+// reported, because it connects to nothing.
 import { advise, assignment, either, removal, together, type Owner } from "../../diagnostics/advice.ts";
 import { diagnose } from "../../diagnostics/code.ts";
 import { nearest } from "../../diagnostics/nearest.ts";

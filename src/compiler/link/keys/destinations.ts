@@ -1,4 +1,9 @@
 // Selects the blocks of a cluster that a misplaced key was probably meant for, and moves the key there.
+//
+// An `Owner` is a declaration with a block, such as `ensemble main`. A `Home` is a kind of block that accepts a key: its `kind`,
+// the daemon (`target`) if it is a role's block, possibly a `section`, and the key's `meaning` there. That is a daemon's
+// "option", mesosc's own "setting", a "section", a "resource", a "label" such as `rack`, or a "product", which is a key of
+// `versions`.
 import type { Datum } from "../../catalog/datum.ts";
 import type { Option } from "../../catalog/option.ts";
 import { readValue } from "../../catalog/types.ts";
@@ -31,7 +36,10 @@ export interface Destination extends Home {
   readonly owner?: Owner | undefined;
 }
 
-/** The nearest of: the key's own declaration, the roles of its nodes, any declaration, and undeclared daemons. */
+/**
+ * The nearest of: the key's own declaration, the roles of its nodes, any declaration, and undeclared daemons. For `tickTime` in
+ * `masters`, the only home is an ensemble's block, and the result is that home with the title "ensemble main" and its `owner`.
+ */
 export function destinationsOf(
   written: WrittenKey,
   homes: readonly Home[],
@@ -41,8 +49,10 @@ export function destinationsOf(
   const candidates = { ...declared, roles: rolesNear(owner, declared.roles) };
   const all = homes.flatMap((home) => instancesOf(home, written, candidates));
   const own = all.find((each) => each.owner?.syntax === owner.syntax);
-  // `port` in the cluster block isn't evidently that of `ssh`.
+  // The key's own declaration wins, except for a key directly in the cluster block: `port` there can be meant for `ssh { }` of
+  // the same block, but just as well for a role.
   if (own !== undefined && (own.kind !== "cluster" || section !== undefined)) return [own];
+  // A node block has no particular owner, but every cluster has one. It isn't offered if the key's own declaration is.
   const present = all.filter((each) => each.owner !== undefined || (each.kind === "node" && own === undefined));
   const local = present.filter((each) => nodesIn(each.owner?.role, owner).length > 0);
   const nearest = [local, present, all].find(({ length }) => length > 0) ?? [];
@@ -77,7 +87,10 @@ function instancesOf(home: Home, { key, owner }: WrittenKey, { cluster, roles }:
   return instances.length > 0 ? instances : [{ ...home, title }];
 }
 
-/** The sections `resources`, `attributes` and `users` are also options. */
+/**
+ * The option that validates the value. A section keeps it, because `resources`, `attributes` and `users` are also options. A
+ * label or a resource has nothing to do with an option of the same name.
+ */
 function optionOf({ meaning }: Home, option: Option | undefined): Option | undefined {
   return meaning === "label" || meaning === "resource" ? undefined : option;
 }
@@ -111,11 +124,13 @@ export function fits({ value, item }: WrittenKey, { meaning, option }: Destinati
     return mapTypes.includes(option?.type) ? undefined : false;
   }
   const datum = value && literalDatum(value);
+  // The key has a plain value, which a section accepts only if it is also an option.
   if (meaning === "section" && option === undefined) return false;
   if (value === undefined || datum === undefined) return undefined;
   if (meaning === "resource") return /^[["\s]*\d/.test(spanText(value.span));
   // `docker = true` describes a host, although the option `docker` accepts any string.
   if (meaning === "option" && /^(?:true|false)$/.test(spanText(value.span))) return option?.type === "boolean";
+  // `zookeeper = 3.9.3` fits `versions`, but `zookeeper = true` doesn't.
   if (meaning === "product") return /^"?\d+\.\d/.test(spanText(value.span));
   return option === undefined || readValue(datum, option, () => undefined) !== undefined;
 }
@@ -139,6 +154,7 @@ export function moveTo(written: WrittenKey, destinations: readonly Destination[]
   const titles = destinations.map(({ title, section, owner }) =>
     section !== undefined && owner?.syntax === written.owner.syntax ? `\`${section}\`` : title,
   );
+  // If the key is the only item of its section, the whole section is removed, because some must not be empty.
   return { title: `Move it to ${formatList(titles)}`, edits: [...additions, removeItem(written.soleItemOf ?? item)] };
 }
 

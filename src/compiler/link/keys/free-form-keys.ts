@@ -1,6 +1,11 @@
 // Detects a setting that is written where users choose their own keys: among a node's labels, or in a section such as
 // `attributes`. `node a1 { work_dir = "/data" }` is valid, but only defines a label. Because any such key could be
 // intentional, the rules here are heuristics.
+//
+// A home is a kind of block that accepts the key, and a destination is a home that the key was probably meant for. `kind` is the
+// block's keyword, and `target` is the daemon of a role's block. `owner` is the declaration, if this cluster has one. `meaning`
+// is what the key is there, such as a daemon's "option". A destination is related if it is the key's declaration, or a role on
+// its nodes.
 import { memoize, memoizeText } from "../../../support/memoize.ts";
 import type { Fix, Words } from "../../diagnostics/code.ts";
 import { failureDomains } from "../../model/failure-domains.ts";
@@ -33,6 +38,7 @@ export function explainFreeFormKey(
 
   const allHomes = indexHomes(declared.roles)(setting);
   const homes = written.key === setting ? allHomes : allHomes.filter((home) => matchesPrefix(written.key, home));
+  // The key is no setting at all, or it is one in the very place where it is written, as `cpus` in `resources` is.
   if (homes.length === 0 || homes.some((home) => isAlreadyAt(meant, home))) return undefined;
 
   const destinations = destinationsOf(meant, homes, declared).filter((each) => isPlausible(written, each));
@@ -72,6 +78,7 @@ const indexHomes = memoize((roles: Declared["roles"]): ((key: string) => readonl
   return memoizeText((key: string) => homesOf(key, daemons));
 });
 
+/** `levelNames` are the settings that the cluster, a node and every role accept, such as `packaging`. */
 const hostFacts = new Set([...levelNames, ...failureDomains, "os", "cgroups", "firewall", "hostname", "ip", "docker"]);
 
 /** Some settings are also ordinary names in a section, as in `attributes { os = centos }`. But a rack is no resource. */
@@ -96,6 +103,7 @@ function isPlausible(written: WrittenKey, destination: Destination): boolean {
   if (owner === undefined || lacksOptionalSection(owner, section)) return false;
   const isLabel = written.section === undefined;
   const affectsSameNodes = isRelated(written, destination) || (isLabel && kind === "cluster");
+  // `fits` is undefined for a value such as a variable. A label then counts as plausible, but an entry of a section doesn't.
   return affectsSameNodes && (fits(written, destination) ?? isLabel);
 }
 
@@ -113,9 +121,11 @@ function isEvidentMistake({ key, section }: WrittenKey, destination: Destination
   if (section === "environment") return camelCase.test(key) && (meaning === "option" || directives.has(key));
   // Frameworks can read any attribute or resource, and a user can have any name.
   if (section !== undefined) return false;
-  // The key is a label. One such as `mem` or `hostname` may only be documentation.
+  // The key is a label, which may only be documentation. That is likely if it is no setting of a role, like the resource `mem`,
+  // or if it is an option that is a single word, like `hostname`.
   if (target === undefined || option === undefined) return false;
   if (meaning === "option" && !isCompound(key)) return false;
+  // `tickTime` and `heap` are evident. Other sections have ordinary words such as `keep`, which need the prefix: `backup_keep`.
   return [undefined, "jvm", "service"].includes(destination.section) || key.startsWith("backup");
 }
 
@@ -138,6 +148,7 @@ function canReferToLabel(written: WrittenKey, destination: Destination): boolean
   const isRoleSetting = destination.target !== undefined && destination.meaning !== "section";
   if (!isLabel || !isRoleSetting || !isRelated(written, destination)) return false;
   const isOnEveryMember = selectorFor(written, destination.owner?.role) === undefined;
+  // A setting that applies to the whole role can't depend on the node, and the role may not support a feature such as `tls`.
   return isOnEveryMember && !isForWholeRole(written.key, destination) && isAvailable(written, destination);
 }
 

@@ -1,5 +1,15 @@
 // Reports a known key that is written in the wrong block, such as `tickTime` in `masters`, with the block that it belongs in.
 // A key's "homes" are the kinds of block that accept it. Its "destinations" are the blocks that it was probably meant for.
+//
+// For `masters on z* { tickTime = 3s }`, the linker reports an unknown option, which these files then explain:
+//
+//     written-keys.ts   finds the key at the error     `tickTime`, whose owner is the declaration of the masters
+//     homes.ts          lists its homes                the block of an ensemble, where it is an option
+//     destinations.ts   selects among the declared     ensemble main
+//     move-advice.ts    writes the help and the fix    "remove it, or write `tickTime = …` in the block of ensemble main"
+//
+// The message becomes "`tickTime` belongs in ensemble main, not in masters". A node's block, and a section such as `attributes`,
+// accept any key, so the linker reports nothing there. free-form-keys.ts detects the misplaced keys in those.
 import { diagnose, reword, type Diagnostic } from "../../diagnostics/code.ts";
 import { groupBy } from "../../../support/group-by.ts";
 import { roleTitle } from "../../model/role-title.ts";

@@ -1,4 +1,7 @@
 // Writes the help for a misplaced key, and decides whether to offer a fix that moves the key.
+//
+// A destination is a block that the key was probably meant for. Its `meaning` is what the key is there: for example, a daemon's
+// "option", or a whole "section" such as `jvm { … }`. `written.owner` is the declaration that the key is in now.
 import { groupBy } from "../../../support/group-by.ts";
 import type { Fix } from "../../diagnostics/code.ts";
 import { featureLimit } from "../../model/conditions.ts";
@@ -18,6 +21,10 @@ export function adviseMove(written: WrittenKey, destinations: readonly Destinati
   return `${advice}; ${unavailable.title} can't have it, because ${reason} (see \`mesosc explain feature-unavailable\`)`;
 }
 
+/**
+ * For `tickTime = 3s` in `masters`, the fix "Move it to ensemble main". Undefined if the user has to choose, as between two
+ * ensembles, or if the key may have been meant for the block that it is in.
+ */
 export function moveIfUnambiguous(written: WrittenKey, destinations: readonly Destination[]): Fix | undefined {
   const isMeant = destinations.length === 1 ? isMeantForOnlyDestination : isMeantForEveryRole;
   if (!destinations.every((each) => isMeant(written, each))) return undefined;
@@ -28,14 +35,21 @@ export function moveIfUnambiguous(written: WrittenKey, destinations: readonly De
 function isMeantForOnlyDestination(written: WrittenKey, destination: Destination): boolean {
   const { syntax, role } = written.owner;
   if (isSameDeclaration(written, destination) || syntax.kind === "cluster") return true;
+  // A key in a client's block may describe the client's own software, so it is never moved to a daemon.
   if (syntax.kind === "client") return false;
+  // The key is in a node block. It is moved only to a role that runs on those nodes.
   if (role === undefined) return isRelated(written, destination);
-  // A key in a role may be meant for that role, which has another name for it. Only a distinctive key is moved.
+  // A key in a role may be meant for that role, which has another name for it. So only a distinctive key is moved: a setting of
+  // the cluster block itself, unlike `port` of its section `ssh`, or an option with several words (`isCompound`), like
+  // `tickTime`.
   if (destination.kind === "cluster") return destination.section === undefined;
   return destination.meaning === "option" && isCompound(written.key);
 }
 
-/** In the cluster block, `tls` or `heap` is meant for all roles. `port` isn't, because each daemon needs its own. */
+/**
+ * In the cluster block, `tls` or `heap` is meant for all roles. `port` isn't, because each daemon needs its own. If a section of
+ * the cluster block is among several destinations, the key can be meant either for that section or for the roles.
+ */
 function isMeantForEveryRole(written: WrittenKey, destination: Destination): boolean {
   if (written.owner.syntax.kind !== "cluster" || isSameDeclaration(written, destination)) return false;
   const { meaning, section } = destination;

@@ -1,4 +1,5 @@
 // Reads `firewall` and `source_addresses`. In a node's block, both names can also be labels.
+// A label is a key of the user's choice, which has no effect unless the file refers to it, as in `${node.firewall}`.
 import { plainText, type Datum } from "../../catalog/datum.ts";
 import { rejectValue } from "../../catalog/types/text.ts";
 import type { Report } from "../../catalog/value-type.ts";
@@ -27,7 +28,11 @@ interface FirewallContext {
 
 export const firewallSettings: readonly string[] = ["firewall", "source_addresses"];
 
-/** A node's entries are labels unless the cluster block has one of these settings, or the file declares a client. */
+/**
+ * The two settings are enabled if the cluster block has one of them, or if the file declares a client. Otherwise, both are labels
+ * in a node's block. Once they are enabled, `source_addresses` is always a setting, but a node's `firewall = ufw` can still be a
+ * label.
+ */
 export function createFirewallReader(
   cluster: Block,
   context: FirewallContext,
@@ -37,15 +42,19 @@ export function createFirewallReader(
   const isLabel = (entry: Entry, view: NodeView): boolean => {
     const datum = resolver.datum(entry.value, view);
     const text = (datum && plainText(datum)) ?? "";
+    // A valid value is the setting, even if the file also refers to it.
     if (isEnabled && (text === "nftables" || text === "none")) return false;
     if (uses.has("node.firewall")) return true;
+    // The node overrides the cluster's setting, so an invalid value is an error.
     if (cluster.settings.has("firewall")) return false;
     if (text === "nftables") report(diagnose(labelUnused, entry.keySpan, onlyLabel));
+    // A misspelling such as `nftable` counts as the setting, so that it is rejected instead of ignored.
     return !isEnabled || nearest(text, ["nftables"]) === undefined;
   };
   const read = (block: Block, view: NodeView): NodeFirewall => {
     const own = block.settings.get("firewall");
     const entry = own === undefined || isLabel(own, view) ? cluster.settings.get("firewall") : own;
+    // This follows `isLabel`, which warns about a `firewall = nftables` that has no effect.
     if (!isEnabled) return {};
     const kind = entry && readSetting(entry, languageOption("firewall"), view, context)?.text;
     const sources = block.settings.get("source_addresses") ?? cluster.settings.get("source_addresses");

@@ -99,22 +99,25 @@ function guessMeaning(key: string, { declared, daemons, domainsInUse }: Context)
 /** How many further labels with the same key a diagnostic points to. */
 const maxRelated = 3;
 
-/** Reports at most one warning and one notice for a key, because thousands of nodes can have the same label. */
+/**
+ * Reports at most one warning and one notice for a key, because thousands of nodes can have the same label. An evident mistake
+ * gets the warning `label-unused`. A label that could be intentional gets the notice `setting-misplaced`.
+ */
 function reportIneffective(labels: readonly Label[], guesses: Guesses, context: Context): void {
-  let hasReportedGuess = false;
+  let hasReportedNotice = false;
   for (const [index, label] of labels.entries()) {
     const words = describeLabel(label, guesses, context);
     if (words === undefined) continue;
-    const isGuess = words.isCertain === false;
-    if (isGuess && hasReportedGuess) continue;
+    const isUncertain = words.isCertain === false;
+    if (isUncertain && hasReportedNotice) continue;
 
     const others = labels.slice(index + 1, index + 1 + maxRelated);
     const related = others.map(({ keySpan }) => ({ span: keySpan, message: "also set here" }));
     const extras = "fix" in words ? { related, fix: words.fix } : { related };
-    context.report(diagnose(isGuess ? settingMisplaced : labelUnused, label.keySpan, words, extras));
-    // After a guess, a later label with the same key may still justify the warning.
-    if (!isGuess) return;
-    hasReportedGuess = true;
+    context.report(diagnose(isUncertain ? settingMisplaced : labelUnused, label.keySpan, words, extras));
+    // After a notice, a later label with the same key may still justify the warning.
+    if (!isUncertain) return;
+    hasReportedNotice = true;
   }
 }
 
@@ -132,7 +135,9 @@ function describeLabel(label: Label, guesses: Guesses, context: Context): (Words
   );
 }
 
-/** Describes a label that was meant to assign a role to the node, or to configure one of its roles. */
+/**
+ * Describes a label that was meant to set the node's membership (`role = observer`), or to configure a role (`tickTime = 3s`).
+ */
 function describeRoleLabel(
   { key, value, syntax }: Label,
   setting: string | undefined,
@@ -174,6 +179,7 @@ function describeAddress(key: string, value: ValueSyntax, { addresses, pattern }
 /** Moves the value of a label to the node's address: `node NAME at VALUE`. */
 function moveToAt(key: string, { pattern, block }: NodeSyntax): Fix | undefined {
   const item = block?.items.find((each) => each.kind === "setting" && each.key.text === key);
+  // The label can come from an `amend` in a different file from the node's name.
   if (item?.kind !== "setting" || item.value === undefined || item.span.source !== pattern?.span.source)
     return undefined;
   if (item.value.kind === "list" || item.value.kind === "map") return undefined;
@@ -262,11 +268,15 @@ function findSimilarSetting(key: string, daemons: readonly DaemonTarget[]): stri
 const findSimilarOption = memoizeByText(({ optionNames }: DaemonTarget, key) =>
   mistyped(
     key,
+    // A single word such as `port` is often similar by chance, and `server.N` stands for numbered options.
     optionNames.filter((each) => isCompound(each) && !each.endsWith(".N")),
   ),
 );
 
-/** Applies the rule for misplaced keys to a label that is named like a setting. */
+/**
+ * Describes a label that is named like a setting, if a block of this cluster plausibly was meant. `tickTime = 3s` on a ZooKeeper
+ * server gets "`tickTime` has no effect in a node block", with a fix that moves it to the ensemble.
+ */
 function describeSetting(
   key: string,
   setting: string | undefined,

@@ -1,4 +1,9 @@
 // Validates the addresses of a node declaration, and assigns them to its nodes.
+//
+// An address from a JSON file, or from a list that `-D` passes, can change without an edit of the cluster file. Such an address
+// gets `matchedBy`, with which the check `myid-unstable` decides whether server IDs could shift. It is "position" for one of
+// several addresses in a list or a range, and "name" if it was selected for its node alone. Only the source of a JSON file has
+// `readBy`.
 import { partSpan, plainText, showDatum, type Datum } from "../../catalog/datum.ts";
 import { wrongType } from "../../catalog/codes.ts";
 import { rejectValue } from "../../catalog/types/text.ts";
@@ -44,7 +49,7 @@ export function assignAddresses(
   const [first, second] = syntax.addresses;
   if (first === undefined) return () => undefined;
   if (second === undefined && resolver.dependsOnNode(first)) {
-    return (_index, node) => readOnly(resolver.datum(first, node), syntax, report);
+    return (_index, node) => readSingleAddress(resolver.datum(first, node), syntax, report);
   }
   const texts: AddressText[] = [];
   for (const term of syntax.addresses) {
@@ -71,8 +76,8 @@ function isFromJson({ span }: AddressText): boolean {
   return span.source.readBy !== undefined;
 }
 
-/** The address of one node. */
-function readOnly(datum: Datum | undefined, syntax: NodeSyntax, report: Report): Address | typeof invalid {
+/** The address that was selected for one node, from a map or with `${node.…}`. */
+function readSingleAddress(datum: Datum | undefined, syntax: NodeSyntax, report: Report): Address | typeof invalid {
   const texts = expandAddresses(datum, report);
   if (texts === undefined) return invalid;
   const [text] = texts;
@@ -102,7 +107,7 @@ function assignByName(
     report(diagnose(wrongType, object.span, object.span.source.readBy === undefined ? data : { ...data, hint }));
     return () => invalid;
   }
-  return (_index, { name }) => readOnly(values.get(name), syntax, report);
+  return (_index, { name }) => readSingleAddress(values.get(name), syntax, report);
 }
 
 function missingAddresses(
@@ -147,6 +152,8 @@ function reportCount(syntax: NodeSyntax, nodes: number, texts: readonly AddressT
   const span =
     first === undefined || last === undefined ? syntax.span : partOf(first.span, 0, last.span.end - first.span.start);
   const pattern = syntax.pattern?.text ?? "";
+  // A range may lack its brackets: `z1-3` for three addresses gives `z[1..3]`, and `192.0.2.1-3` for three nodes gives
+  // `192.0.2.[1..3]`.
   const [nameRange, addressRange] = [bracketRange(pattern, addresses), bracketRange(spanText(span), nodes)];
   const listed = texts.find(isFromJson);
   const data = {
@@ -158,7 +165,7 @@ function reportCount(syntax: NodeSyntax, nodes: number, texts: readonly AddressT
     isFromJson: listed !== undefined,
   };
   const related = listed && [{ span: listed.span, message: "the list starts here" }];
-  // A resized range gets no fix, because either of its ends may be the mistake.
+  // Only missing brackets get a fix. `resized` is merely shown in the help, because either end of the range may be the mistake.
   const [wrong, right] = nameRange === undefined ? [span, addressRange] : [syntax.pattern?.span, nameRange];
   const fix =
     listed !== undefined || wrong === undefined || right === undefined ? undefined : replaceText(wrong, right);

@@ -1,4 +1,16 @@
 // Creates the nodes: expands patterns, assigns addresses and looks up operating systems.
+//
+// For `node z[1..3] at 192.0.2.[1..3] { rack = r1 }`:
+//
+//     this file           expands the pattern             z1, z2 and z3, each with the label `rack`
+//     node-addresses.ts   assigns the addresses           192.0.2.1 for z1
+//     cluster-block.ts    determines the platform         the cluster's `os`, since the block has none
+//     firewall.ts         reads `firewall`                none
+//     selectors.ts        later resolves `on z*`          z1, z2 and z3
+//     labels.ts           reports ineffective labels      none, because `rack` is a failure domain
+//
+// A label, or custom setting, is a key of the user's choice in a node's block. A view supplies the values of `${node.…}`. The
+// head of a declaration is the part before its block: the name and the address.
 import { plainText, type Datum } from "../../catalog/datum.ts";
 import { emptyValue, wrongType } from "../../catalog/codes.ts";
 import { rejectValue } from "../../catalog/types/text.ts";
@@ -110,7 +122,9 @@ export function makeNodes(files: readonly FileSyntax[], context: NodesContext): 
 const nodeBlock = {
   title: "a node block",
   sections: sectionsIn.node,
+  // Any key can be a label, so there is no list of known settings.
   settings: { has: () => false },
+  // A node block can't contain `on NODES { … }`, so it needs no list of the keys that such a block must not set (`wholeRole`).
   narrowings: "refused",
   wholeRole: new Set<string>(),
 } as const;
@@ -146,6 +160,7 @@ function makeNode(
     lookUp: (key) => head.lookUp(key) ?? settings.get(key)?.text,
     itemsOf: (key) => settings.get(key)?.items,
   };
+  // `lacksOs`: no block sets `os`, so the default applies. `isAssumed`: `os` was rejected, and `platform` is only a stand-in.
   const { platform, lacksOs, isAssumed, cgroups } = context.platformOf(block, view);
   const { firewall, sourceAddresses } = context.firewallOf(block, view);
   const others = [...(address === invalid ? ["address"] : []), ...(isAssumed ? ["os"] : [])];
@@ -180,6 +195,7 @@ type CustomSettings = Pick<Node, "settings"> & Pick<NodeDraft, "invalidKeys">;
 
 /** Reads the custom settings of a block once for all its nodes, unless a value depends on the node. */
 function createSettingsReader(block: Block, context: NodesContext): (view: NodeView) => CustomSettings {
+  // `firewall` is a setting, but can also be a label (firewall.ts decides), so its value is always stored as one too.
   const isLabel = ({ key }: Entry): boolean => key === "firewall" || languageSetting(key, "node") === undefined;
   const entries = [...block.settings.values()].filter(isLabel);
   const isPerNode = entries.some(({ value }) => context.resolver.dependsOnNode(value));
