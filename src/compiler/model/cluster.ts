@@ -1,4 +1,14 @@
 // The cluster model: every reference is resolved, and every value records its origin.
+//
+// Linking builds it, and the checks and the generator read it. `ensemble main on m[1..3] { tickTime = 2s }` becomes:
+//
+//     Role      `main`, of the kind "ensemble". Its `target` is the data about ZooKeeper in targets/.
+//     Member    one for each of the nodes m1, m2 and m3, with its version, its packaging and its settings
+//     Setting   `tickTime`, with the text "2000" and the origin "written". `clientPort` is "2181", with the origin "default".
+//
+// The other files in this folder answer questions about the model. For example, member-settings.ts looks up an option with or
+// without the daemon's default, and layout-of.ts finds a member's layout: the files and the service of its packaging and
+// version.
 import type { Option } from "../catalog/option.ts";
 import type { Version } from "../catalog/version.ts";
 import type { Value } from "../catalog/value.ts";

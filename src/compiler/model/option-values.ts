@@ -10,7 +10,7 @@ import { layoutOf } from "./layout-of.ts";
 import { isPassed } from "./secret-settings.ts";
 import { jvmArguments, serviceUser } from "./service-settings.ts";
 
-/** The setting's value if it is one of `wanted`; for a list, the matching item. */
+/** The setting's value if it is one of `wanted`; for a list, the matching item. Without `wanted`, the whole value. */
 export function wordOf(wanted: Condition["is"], { option, value, text }: Setting): string | undefined {
   const words = value.kind === "list" ? text.split(option.separator ?? ",") : [text];
   return wanted === undefined ? text : words.find((word) => listOf(wanted).includes(word));
@@ -26,8 +26,10 @@ export function hasValue(member: Member, name: string, wanted: string): boolean 
   }
   const facts = member.role.target.options.get(name);
   const fallback = facts === undefined ? undefined : entryForVersion(facts.default ?? [], member.version);
+  // With `account`, the default is the user that runs the service, as for Marathon's `mesos_user`.
   const layout = fallback?.account === true ? layoutOf(member) : undefined;
   if (layout !== undefined) return serviceUser(member, layout) === wanted;
+  // The data only describes such a default in words, such as "the system hostname".
   if (fallback?.words !== undefined) return undefined;
   return String(fallback?.value ?? "")
     .split(facts?.separator ?? ",")
@@ -42,16 +44,18 @@ export function isInvalid({ invalidOptions }: Member, { name }: OptionFacts): bo
 
 /**
  * Whether the option is set in the cluster file, as a Java property, or by an environment variable. Undefined if a secret
- * among the JVM options could set it.
+ * among the JVM options could set it. A rejected value counts, because the user has set the option.
  */
 export function isSet(member: Member, facts: OptionFacts): boolean | undefined {
   if (isInvalid(member, facts)) return true;
   const setting = facts.name.endsWith(".N")
     ? [...member.settings.values()].find(({ option }) => option.facts === facts)
     : settingOf(member, facts.name);
+  // Some values are written by leaving the option out, such as `clientPort = 0`, so the daemon never gets them.
   if (setting !== undefined) return isPassed(setting);
   if (outsideValue(member, facts) !== undefined) return true;
   const start = propertyStart(member, facts);
+  // No visible property sets the option. A secret could, unless the daemon reads this option only from its file.
   if (start === undefined || member.role.target.notProperties.includes(facts.name)) return false;
   return jvmWords(member).some((word) => mayHide(word, start)) ? undefined : false;
 }
@@ -66,6 +70,7 @@ export function isNameSet(member: Member, name: string): boolean | undefined {
 /** The value that an option gets from a Java property or an environment variable. It isn't validated. */
 export function outsideValue(member: Member, facts: OptionFacts): Text | undefined {
   const start = propertyStart(member, facts);
+  // `publicStart` is the text before a word's first secret: `-Dpassword=` for "-Dpassword=${secret}".
   const word = start === undefined ? undefined : jvmWords(member).findLast((each) => publicStart(each).includes(start));
   if (word !== undefined) return mapText(word, (text) => text.slice(text.indexOf("=") + 1));
   const variables = [facts.environment, entryForVersion(facts.default ?? [], member.version)?.variable];
@@ -96,6 +101,7 @@ export function mayHideProperty(member: Member, property: string): boolean {
  * assume that such a secret sets none of the daemon's options.
  */
 export function withoutUnknownOptions(member: Member): Member {
+  // "-Dpassword=${secret}" shows which option it is, whereas "${secret}" and "-D${secret}" don't.
   const isNamed = (word: Text): boolean => typeof word === "string" || publicStart(word).includes("=");
   if (jvmWords(member).every(isNamed)) return member;
   const names = jvmVariables(member);

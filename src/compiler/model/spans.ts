@@ -12,12 +12,18 @@ export function isWritten(setting: Setting | undefined): setting is Setting {
 
 type Keyed = Pick<Setting, "keySpan" | "valueSpan" | "option">;
 
-/** The name under which the user wrote a setting, for messages. */
+/**
+ * The name under which the user wrote a setting, for messages. It equals `keyInSource`, unless the cluster file was imported in
+ * memory to check other files: `tickTime` is then ZOO_TICK_TIME if a Compose file sets it.
+ */
 export function writtenKey(setting: Keyed): string {
   return spellName(setting.keySpan, keyInSource(setting));
 }
 
-/** Like `spell`, for a setting that is written. */
+/**
+ * The setting as code for a message, in the syntax of the user's file, and with `value` if one is given. For `tickTime` and "2s",
+ * a cluster file gets "`tickTime = 2s`", and a zoo.cfg "`tickTime=2000`".
+ */
 export function spellWritten(setting: Keyed, value?: string): string {
   return spell(setting.keySpan, keyInSource(setting), value);
 }

@@ -1,4 +1,8 @@
 // Determines how option values are passed to a daemon.
+//
+// A `Transport` says `by` which means a value gets there, and what the start script `alters` on the way. For the options of
+// Marathon 1.11, it is `{ by: "environment", alters: ["dash-at-start"] }`: a value that starts with `-` is mistaken for an
+// option.
 import { entryForVersion } from "../catalog/version.ts";
 import { memoize } from "../../support/memoize.ts";
 import type { Cluster, Member, Role, Setting } from "./cluster.ts";
@@ -7,6 +11,7 @@ import { isOnCommandLine, isPassedInFile } from "./secret-settings.ts";
 import type { Transport } from "../targets/target.ts";
 import { groupBy } from "../../support/group-by.ts";
 
+/** A role's relevant settings, each with a member and its transport. Omits those that arrive unchanged in a file. */
 export function* passedSettings(role: Role, isRelevant: (setting: Setting) => boolean) {
   for (const { setting, member } of distinctSettings(role).filter((each) => isRelevant(each.setting))) {
     const transport = transportOf(setting, member);
@@ -55,6 +60,7 @@ export function transportOf(setting: Setting, member: Member): Transport | undef
   if (layout === undefined || isPassedInFile(member, setting)) return undefined;
   if (isOnCommandLine({ member, layout }, setting))
     return { by: "command-line", alters: layout.service.arguments?.alters ?? [] };
+  // The layout (the packaging's files and service) lists transports by version. Java system properties have their own list.
   const ranges = option.facts.systemProperty === undefined ? layout.transport : layout.propertyTransport;
   return ranges === undefined ? undefined : entryForVersion(ranges, member.version);
 }

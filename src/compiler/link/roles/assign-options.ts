@@ -1,4 +1,7 @@
 // Resolves the keys in a role's blocks, including aliases, to the options that they set.
+//
+// Most keys name one option of the daemon: `tickTime = 2s`. A language setting belongs to mesosc instead, and sets none
+// (`version`) or several: for Chronos, `zk = main/jobs` sets `zk_hosts` to the servers of `main`, and `zk_path` to /jobs.
 import type { Datum, DatumEntry } from "../../catalog/datum.ts";
 import { optionIn, type Option } from "../../catalog/option.ts";
 import type { Version } from "../../catalog/version.ts";
@@ -24,12 +27,14 @@ import { findOption, optionNamesIn } from "./option-lookup.ts";
 
 /** An option that the cluster file sets, and its location. */
 export interface AssignedOption extends SettingSource {
+  /** The number of `on` blocks around the entry. If an option is set under two names, the deeper entry wins. */
   readonly depth: number;
   readonly keySpan: Span;
   /** Set for `OPTION = unset`. */
   readonly unset?: UnsetOption;
 }
 
+/** `release` is installed. `version` is the same, or the closest one that mesosc has data on if `release` is newer. */
 type InstalledVersion = Pick<Deployment, "release" | "version">;
 
 /** The assigned options by name. Reports unknown keys, and options that are set under two names. */
@@ -63,6 +68,7 @@ export function assignOptions(
     if (option === undefined || assigned.has(option.name)) continue;
     assigned.set(option.name, { option, depth, keySpan: entry.keySpan, isPerNode: false, read: () => "invalid" });
   }
+  // The sections `resources`, `attributes` and `users` are each the value of one option.
   for (const area of optionAreas) {
     const section = sections.get(area);
     if (section === undefined) continue;
@@ -79,12 +85,17 @@ interface Assignment {
   readonly interpret?: Interpret | undefined;
 }
 
+/** The options that an entry sets. Empty for a language setting that another module reads, and after an error. */
 function optionsOf(entry: Entry, installed: InstalledVersion, context: RoleContext): readonly Assignment[] {
   const { version } = installed;
   const { target, report } = context;
   const key = withoutPrefix(entry.key, target);
+  // `isOwnOption`: a custom target has an option with the name of a language setting, such as `tls`, and the option wins.
   const language = key === entry.key && !isOwnOption(key, target) ? languageSetting(key, target.role) : undefined;
   if (language !== undefined) {
+    // A derivation says where mesosc would get an option's value `from`. `master` replaces the options that come from the
+    // masters' URL ("masters-zk"), and `zk` those that come from the role's own URL, or from its hosts or its path
+    // (`isZkPart`).
     const derived = key === "zk" || key === "master" ? derivationsIn(version, context) : [];
     const assignments = derived.flatMap(({ option, from }): readonly Assignment[] => {
       if (from === "masters-zk") {
@@ -94,6 +105,7 @@ function optionsOf(entry: Entry, installed: InstalledVersion, context: RoleConte
       }
       if (key === "master" || !isZkPart(from)) return [];
       const interpret: Interpret = (datum, reportError) => {
+        // If the daemon has this very option, as Marathon has `zk`, the URL must be in a form that the option accepts.
         const syntax = option.type === "zk" && option.name === key ? option : undefined;
         const zk = readZk(datum, context.statePath, { ...context, report: reportError }, syntax);
         return zk === undefined ? undefined : zkPart(zk.value, from);
@@ -171,6 +183,7 @@ function assignEntry(
     depth,
     keySpan: entry.keySpan,
     isPerNode,
+    // `tick` is ZooKeeper's `tickTime` in milliseconds. The result is "invalid" after an error, whereas undefined means no value.
     read(node, tick) {
       const view = isPerNode ? viewOf(node, resolver) : undefined;
       return readSetting(entry, option, view, context, tick, interpret) ?? "invalid";

@@ -126,7 +126,18 @@ function reportOutside(
   report(diagnose(emptySelector, term.span, { message, label: "outside the enclosing block", nodes: names }));
 }
 
-/** Merges blocks from outermost to innermost. `draft` is one of the selected nodes. */
+/**
+ * Merges blocks from outermost to innermost. `draft` is one of the selected nodes.
+ *
+ * Named entries are merged if both sides are written as blocks. Otherwise, the inner value replaces the outer one as a whole:
+ *
+ *     resources { cpus = 8 }                      a section: merged
+ *     environment = { Y: 2 }                      a section that is written as a map (`isMap`): replaces
+ *     executor_environment_variables { B = b }    a setting whose map is written as a block (`entry.block`): merged
+ *     resources = "cpus:2"                        an ordinary setting: replaces
+ *
+ * `reportReplaced` warns only if a replacement loses names, such as the outer `mem` in the last line.
+ */
 function mergeLayers(
   layers: readonly Layer[],
   draft: NodeDraft | undefined,
@@ -148,6 +159,7 @@ function mergeLayers(
     if (other?.depth === depth) reportTwice(entry.key, entry.keySpan, other.entry.keySpan, report, node);
     else entries.set(entry.key, { entry, depth });
   };
+  // For a setting. Unless both are blocks, the inner one wins, with a possible warning if one of them is a block.
   const withOuterEntries = (entry: Entry, outer: Entry | undefined): Entry => {
     if (outer === undefined || (entry.block ?? outer.block) === undefined) return entry;
     if (entry.block === undefined || outer.block === undefined) {
@@ -159,7 +171,7 @@ function mergeLayers(
     return { ...entry, block, value: asMap(block, () => {}) };
   };
   for (const { depth, block } of layers) {
-    // `resources = "…"` replaces an outer `resources { … }`, and vice versa.
+    // `resources = "…"` replaces an outer `resources { … }`, and vice versa. `optionAreas` are the keys that have both forms.
     for (const entry of block.settings.values()) {
       const area = optionAreas.find((each) => each === entry.key);
       const section = area && sections.get(area);
@@ -182,6 +194,7 @@ function mergeLayers(
       settings.delete(section.area);
       const outer = sections.get(section.area);
       const isMerged = section.isMap !== true && outer?.isMap !== true;
+      // A map can't be merged with a sibling `on` block's section, because neither takes precedence.
       if (!isMerged && outer?.depth === depth) reportTwice(section.area, section.keySpan, outer.keySpan, report, node);
       else if (!isMerged && outer !== undefined) reportReplaced(inSection(outer), inSection(section), report);
       const entries = new Map(isMerged ? outer?.entries : []);

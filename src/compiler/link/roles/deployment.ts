@@ -1,4 +1,8 @@
 // Resolves a service's version, packaging, init system, user and prefix, which can be set at every cascade level.
+//
+// The levels are the cluster, a node, the role and its `on` blocks, of which the innermost wins (cascade.ts). With
+// `packaging = tarball  version = 3.8.99`, the `release` is 3.8.99, which is installed, and the `version` is 3.8.7, whose
+// data applies.
 import { notInEnum, wrongType } from "../../catalog/codes.ts";
 import { rejectValue } from "../../catalog/types/text.ts";
 import { plainText, type Datum } from "../../catalog/datum.ts";
@@ -57,12 +61,16 @@ export function createDeploymentReader(
   const { resolver, cluster } = context;
   const dependsOnNode = (entries: readonly Entry[]): boolean =>
     entries.some(({ value }) => resolver.dependsOnNode(value));
+  // `levelNames` are the keys that this file reads: `version`, `packaging`, `init`, `user` and `prefix`.
   const own = levelNames.flatMap((key) => settings.settings.get(key)?.entry ?? []);
   const isPerNode = dependsOnNode([...own, ...entriesIn(cluster.block)]);
+  // Keyed by the innermost block outside the role that has such a key, and by the operating system.
   const shared = new Map<Block, Map<Platform, Deployment>>();
   return (node) => {
     const read = (): Deployment => readDeployment({ owner, target, node, settings, context });
     const entries = entriesIn(node.block);
+    // A node with an invalid `os` has a substitute platform, and skips the checks for it, so it can't share that platform's
+    // result.
     if (isPerNode || node.invalidKeys.has("os") || dependsOnNode(entries)) return read();
     const block = entries.length === 0 ? cluster.block : node.block;
     const ofBlock = shared.get(block) ?? new Map<Platform, Deployment>();
@@ -114,9 +122,11 @@ function explicitValue(
   const entries = [...entriesOfLevels(key, target.program, settings, node, context)];
   for (const [index, { level, entry }] of entries.entries()) {
     const found = readText(entry, key, service);
+    // An entry in `versions { mesos = … }` names its daemon, so it isn't meant for any other.
     const isForAll = (level === "node" || level === "cluster") && entry.area !== "versions";
     const isSupportedBy = (daemon: DaemonTarget): boolean => supports?.(daemon, found?.value ?? "") === true;
     if (isForAll && !isSupportedBy(target) && [...context.targets.daemons.values()].some(isSupportedBy)) continue;
+    // This lets overridden.ts report an outer value that no service uses.
     recordPrecedence(entries.slice(index), context.precedence);
     return found;
   }
@@ -155,9 +165,10 @@ function versionOf(service: Service): Found<Version> {
     return { value: target.defaultRelease, origin: { kind: "default", how } };
   }
   const { value, origin, entry } = found;
+  // `known` is the value itself, an older version if the value is newer than the data, or undefined if it is invalid.
   const known = knownVersion(target, value);
   const product = known === value ? undefined : asProductVersion(value, service);
-  // `checkBundled` reports a product's version that looks like a newer version of the daemon.
+  // With `packaging = confluent`, 7.6.1 passes for a future ZooKeeper. `checkBundled` reports that it is Confluent's version.
   if (known !== undefined && product !== undefined) return found;
   if (acceptVersion(target, value, entry.value.span, context.report)) return found;
   const key = entry.area === "versions" ? entry.key : `version of ${target.title}`;
@@ -208,7 +219,7 @@ function asProductVersion(version: string, service: Service): { release: Version
   const packaging = explicitValue("packaging", service)?.value ?? "";
   const layouts = Object.hasOwn(target.packagings, packaging) ? (target.packagings[packaging] ?? []) : [];
   const versions = layouts.map((layout) => productVersions(target, layout)).find((each) => each !== undefined) ?? [];
-  // A number that the daemon could also have must match the product's series.
+  // ZooKeeper has versions 3.x too, so 3.9.2 would only be Confluent's if that had a 3.9. For 7.6.1, any Confluent 7 is enough.
   const isAmbiguous = target.releases.some((release) => release.split(".")[0] === version.split(".")[0]);
   const series = `${version.split(".", isAmbiguous ? 2 : 1).join(".")}.`;
   if (!/^[\d.]+$/.test(version) || !versions.some(({ since }) => since.startsWith(series))) return undefined;
@@ -252,7 +263,8 @@ function packagedVersion(chosen: Found<Version>, packaging: string, service: Ser
   const { platform } = node.node;
   const version = versionOfPackage(packaging, service);
   if (version === undefined || chosen.value === version) return chosen;
-  // Keep a version from --as, whose purpose is to check the file against a different version.
+  // A "derived" version is from --as, whose purpose is to check the file against a different version, or it replaces an invalid
+  // one, which was already reported.
   if (chosen.origin.kind === "derived") return chosen;
   if (chosen.origin.kind === "written") {
     if (mayBeInstalled(chosen.value, service)) return chosen;
@@ -297,12 +309,14 @@ function hasOwnSource(version: Version, { settings, node, context: { resolver } 
   const packages = entries?.get("packages")?.entry;
   const datum = packages && resolver.datum(packages.value, viewOf(node, resolver));
   const names = (datum?.kind === "list" ? datum.items : datum === undefined ? [] : [datum]).map(plainText);
+  // `zookeeper/bookworm-backports` selects a suite, whose version is unknown.
   return entries?.has("command") === true || names.some((name = "") => name.includes(version) || name.includes("/"));
 }
 
 /** A daemon that comes with another product exists only in the versions that the product bundles. */
 function checkBundled({ value, origin }: Found<Version>, packaging: Found<string>, service: Service): void {
   const { target, context } = service;
+  // The message points at the written version, or at the written packaging if the version is only mesosc's default.
   const cause = origin.kind === "default" ? packaging.origin : origin;
   if (cause.kind !== "written") return;
   const layout = target.packagings[packaging.value]?.find((each) => inVersionRange(each, dataVersion(target, value)));

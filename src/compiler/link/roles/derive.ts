@@ -1,4 +1,7 @@
 // Derives options that the cluster file doesn't set: quorum, ZooKeeper URLs, addresses and package defaults.
+//
+// `derived` in a daemon's target.yaml lists them, each with a constant or the name of a computed value. For the masters, it has
+// `quorum: quorum`, so three masters get `quorum = 2`.
 import type { Option } from "../../catalog/option.ts";
 import { inVersionRange, type Version } from "../../catalog/version.ts";
 import { readText } from "../../catalog/types.ts";
@@ -42,6 +45,7 @@ export function derivationsIn(
   return instance === undefined ? first : further;
 }
 
+/** The "first" instance of a daemon on a node has the package's files. A "further" one is a second role of that daemon there. */
 const derivationsByInstance = memoizeByText((target: DaemonTarget, version: Version) => ({
   first: findDerivations(target, version, "first"),
   further: findDerivations(target, version, "further"),
@@ -51,17 +55,20 @@ function findDerivations(target: DaemonTarget, version: Version, instance: "firs
   const derivations: Derivation[] = [];
   for (const [name, derivation] of Object.entries(target.derived)) {
     const option = findOption(target, version, name);
+    // This version lacks the option, or has the name only as an alias of another option.
     if (option?.name !== name) continue;
     if (typeof derivation === "string") {
       derivations.push({ option, from: derivation, with: undefined, unless: [] });
       continue;
     }
     const { with: other, unless = [] } = derivation;
-    const isAdditional = derivation.for !== undefined && instance === "further";
-    const isForOthers = derivation.for === undefined || other !== undefined;
-    if (!inVersionRange(derivation, version) || !(isAdditional || isForOthers)) continue;
+    // `for: further-instances` keeps two instances apart. For example, a further agent always gets its own `runtime_dir`. The
+    // first instance gets such a value only if the derivation also has `with`, and that option is set.
+    const separatesInstance = derivation.for !== undefined && instance === "further";
+    const appliesToFirst = derivation.for === undefined || other !== undefined;
+    if (!inVersionRange(derivation, version) || !(separatesInstance || appliesToFirst)) continue;
     const from = "from" in derivation ? derivation.from : { value: derivation.value };
-    derivations.push({ option, from, with: isAdditional ? undefined : other, unless });
+    derivations.push({ option, from, with: separatesInstance ? undefined : other, unless });
   }
   return derivations;
 }
@@ -82,6 +89,7 @@ export function deriveOptions(
       return {
         option,
         isPerNode,
+        // `tick` is ZooKeeper's `tickTime` in milliseconds, for the options that are measured in ticks.
         read(node, tick) {
           const derived = isPerNode
             ? deriveForNode(option, from, node)
@@ -122,7 +130,12 @@ function passTlsVariables(
   };
 }
 
-/** Undefined if the agent accepts unencrypted connections. */
+/**
+ * The agent's TLS variables as JSON: `{"LIBPROCESS_SSL_ENABLED":"true","LIBPROCESS_SSL_KEY_FILE":"/k"}`.
+ *
+ * Undefined if the agent accepts unencrypted connections: the variable that enables TLS (`facts.if`) is off, or the one that also
+ * allows plaintext ("unless", LIBPROCESS_SSL_SUPPORT_DOWNGRADE) is on.
+ */
 export function tlsVariablesSetting(
   option: Option,
   variables: readonly EnvironmentVariable[],
@@ -136,7 +149,8 @@ export function tlsVariablesSetting(
   const prefixes = known.map((facts) => facts.if?.replace(/[^_]+$/, "") ?? "");
   const own = variables.filter(({ name }) => prefixes.some((prefix) => name.startsWith(prefix)));
   const json = Object.fromEntries(own.map(({ name, text }) => [name, text]));
-  // The agent publishes this option, so it must not become a secret only because the flag is one.
+  // A text that isn't a string is a secret, which would make the whole JSON one. But the agent publishes this option, and the
+  // flag is known to be on, so a plain "true" replaces it.
   if (typeof enabled.text !== "string") json[enabled.name] = "true";
   const how = "the TLS variables in `environment`, which executors don't inherit";
   return makeSetting(option, { kind: "json", json }, { kind: "derived", how, from: [enabled.keySpan] });
@@ -208,6 +222,8 @@ function deriveForNode(
   if (from !== "node-name" && invalidKeys.has("address")) return "invalid";
   if (from === "node-ip" && address?.kind !== "ipv4") return undefined;
   if (from === "own-name-is-loopback") {
+    // This sets `quorumListenOnAllIPs`. Debian and Ubuntu map a host's own name to 127.0.1.1, so a ZooKeeper server that is
+    // listed by name would otherwise listen for its peers only there.
     const isLoopback = address?.kind === "name" && platform.ownName === "loopback";
     return isLoopback ? { value: valueFor(option, "true"), origin: addressOrigin(address.span) } : undefined;
   }

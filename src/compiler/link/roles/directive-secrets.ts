@@ -7,7 +7,12 @@ import { quoteFor } from "../../model/commands/nested-code.ts";
 import { unitRoutes } from "../../model/commands/unit-command.ts";
 import { secretVariablePrefix } from "../../model/unit-directives.ts";
 
-/** Adds the secrets to `variables`. Returns undefined if an error was reported. */
+/**
+ * Adds the secrets to `variables`. Returns undefined if an error was reported.
+ *
+ * `name` is the directive, and `datum` its value. For `ExecStartPre = "/bin/login --password ${password}"`, the result is the
+ * string `/bin/login --password ${MESOSC_SECRET_EXECSTARTPRE_1}`, and that variable gets the password.
+ */
 export function withoutSecrets(
   datum: Datum,
   name: string,
@@ -30,16 +35,26 @@ export function withoutSecrets(
     if (isKnown(part) && matches(part, /\p{Cc}|\p{Noncharacter_Code_Point}/u)) return reject("a secret on one line");
     const variable = `${secretVariablePrefix}${name.toUpperCase()}_${variables.size + 1}`;
     variables.set(variable, part);
-    if (/^[-+!]*$/.test(text) && index === parts.length - 1) {
+    // systemd's prefixes `-`, `+` and `!` may precede the command. `@` may not, because it changes the meaning of the second
+    // word.
+    const isWholeCommand = /^[-+!]*$/.test(text) && index === parts.length - 1;
+    if (isWholeCommand) {
       if (isKnown(part) && !matches(part, /^\s*"?\//)) return reject("a command that starts with an absolute path");
       // systemd splits `$NAME` into words and honors its quotes, but doesn't take the program from a variable.
       text += `/usr/bin/env $${variable}`;
-    } else if (!/\S\s/.test(text)) return reject("a secret as the whole command, or in its arguments");
-    else if (/^[-@+!]*:/.test(text)) return reject("a command without the prefix `:`, which disables variables");
-    else if (/[$%\\]$/.test(text.replaceAll(/\$\$|%%|\\./g, "")))
-      return reject("`$$`, `%%` or `\\\\` before the secret");
-    else text += `\${${variable}}`;
+      continue;
+    }
+    const followsProgram = /\S\s/.test(text);
+    if (!followsProgram) return reject("a secret as the whole command, or in its arguments");
+    const hasColonPrefix = /^[-@+!]*:/.test(text);
+    if (hasColonPrefix) return reject("a command without the prefix `:`, which disables variables");
+    // systemd would read a single `$`, `%` or `\` together with the `$` of the reference.
+    const endsInEscape = /[$%\\]$/.test(text.replaceAll(/\$\$|%%|\\./g, ""));
+    if (endsInEscape) return reject("`$$`, `%%` or `\\\\` before the secret");
+    text += `\${${variable}}`;
   }
+  // A route lists the shells that parse a secret after systemd has expanded it, and the value is quoted for them. In
+  // `/bin/sh -c "login '${password}'"`, the password `it's` becomes `it'\''s`.
   for (const [variable, route] of unitRoutes(text)) {
     const secret = variables.get(variable);
     if (secret !== undefined) variables.set(variable, quoteFor(route, secret));

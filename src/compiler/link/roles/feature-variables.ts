@@ -1,4 +1,7 @@
 // Expands features to environment variables. These depend on the version of libmesos, which another role can provide.
+//
+// A feature is a setting that stands for several others. `tls = true` gives a master LIBPROCESS_SSL_ENABLED=true, and the
+// paths of its certificates, such as LIBPROCESS_SSL_KEY_FILE=/etc/mesos/mesos-master-LIBPROCESS_SSL_KEY_FILE, among others.
 import { firstOfEach } from "../../../support/group-by.ts";
 import type { Cluster, EnvironmentVariable, Feature, Member } from "../../model/cluster.ts";
 import { applies, featureLimit } from "../../model/conditions.ts";
@@ -9,7 +12,7 @@ import type { LinkContext } from "../context.ts";
 import { derivationsIn, tlsVariablesSetting } from "./derive.ts";
 import { featureOrigin, isExplicit, issuedFile } from "./features.ts";
 
-/** Replaces members in the roles' own lists. */
+/** Adds the variables to each member's `environment`, unless the cluster file sets them. Replaces members in the roles' lists. */
 export function deriveFeatureVariables(cluster: Cluster, context: LinkContext): void {
   for (const role of cluster.roles) {
     const members = role.members as Member[];
@@ -27,6 +30,7 @@ function variablesOf(
   { targets, certificates }: LinkContext,
 ): readonly EnvironmentVariable[] {
   const { role, environment, unsetVariables } = member;
+  // A limit is a reason why the member can't have the feature, such as its version.
   if (featureLimit(member, feature.name) !== undefined) return [];
   // If the library's version is unknown, use the oldest names, which newer versions still read.
   const asLibrary = { ...member, version: libraryOf(cluster, member)?.version ?? "0" };
@@ -37,6 +41,8 @@ function variablesOf(
     .filter(({ name, formerName = name }) => !isWritten(name) && !isWritten(formerName))
     .map((entry) => {
       const { name, value = "", certificate } = entry;
+      // An entry has either a `value` or a `certificate`. For a certificate, `text` is the path on the host, `content` is
+      // what mesosc writes there, and `file` is where it was read from.
       const file = certificate && certificates.read(issuedFile(certificate, member), feature.span);
       const text = (file && variableFile(name, role)) ?? String(value);
       const origin = featureOrigin(feature, entry);

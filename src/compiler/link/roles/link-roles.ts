@@ -1,4 +1,18 @@
 // Links the roles in start order: ensembles, masters, agents, frameworks. Each may depend on those before it.
+//
+// A role is one declaration, and a member is its service on one node. This is how m3 gets its member of
+// `ensemble main on m* { tickTime = 2s  on m3 { maxClientCnxns = 200 } }`, on Debian 12:
+//
+//     roles.ts            drafts the role: its nodes and blocks     m1, m2 and m3
+//     cascade.ts          merges the blocks that select m3          tickTime = 2s, maxClientCnxns = 200
+//     deployment.ts       chooses the version and the packaging     3.8.0, from Debian's package
+//     assign-options.ts   reads each key as an option               tickTime is "2000", and maxClientCnxns is "200"
+//     derive.ts           adds the options that mesosc sets itself  clientPort is "2181", dataDir is "/var/lib/zookeeper", …
+//     sections.ts         reads `jvm { … }`, `service { … }`, …     nothing here
+//     members.ts          combines these results in a `Member`
+//
+// A target is the data about a daemon in targets/. An option belongs to the daemon, and a language setting, such as `version`, to
+// mesosc. If two roles run the same daemon on a node, the second is an additional instance, with its own files and service.
 import { isUnknown } from "../../catalog/value.ts";
 import { diagnose } from "../../diagnostics/code.ts";
 import { nearest } from "../../diagnostics/nearest.ts";
@@ -31,9 +45,11 @@ export function linkRoles(declarations: Declarations, context: LinkContext): Lin
   const occupancy: Occupancy = new Map();
   const known = new Map<string, KnownEnsemble>();
   const ensembles: Ensemble[] = [];
-  const none = { instance: undefined, masters: undefined, mastersZk: () => undefined, defaultZk: () => undefined };
-  const shared = { ...context, ensembles: known };
-  const common = { ...shared, ...none, mastersPath: defaultMastersPath };
+  const empty = { instance: undefined, masters: undefined, mastersZk: () => undefined, defaultZk: () => undefined };
+  const forAllRoles = { ...context, ensembles: known };
+  // The ensembles and the masters are linked before the masters' location is known.
+  const beforeMasters = { ...forAllRoles, ...empty, mastersPath: defaultMastersPath };
+  // An alias (`alias_of = main`) lists other addresses of an ensemble. These are the ensembles that it can refer to.
   const originals: Originals = new Map(
     declarations.ensembles.flatMap((syntax) =>
       syntax.name === undefined || isAlias(syntax) ? [] : [[syntax.name.text, syntax.name.span]],
@@ -42,7 +58,7 @@ export function linkRoles(declarations: Declarations, context: LinkContext): Lin
   for (const syntax of declarations.ensembles) {
     if (syntax.name === undefined) continue;
     const name = syntax.name.text;
-    const own = { ...common, target: targetOf("ensemble", context), statePath: "" };
+    const own = { ...beforeMasters, target: targetOf("ensemble", context), statePath: "" };
     const linked = linkEnsemble(syntax, name, own, occupancy, originals);
     ensembles.push(linked.ensemble);
     known.set(name, linked.known);
@@ -58,7 +74,7 @@ export function linkRoles(declarations: Declarations, context: LinkContext): Lin
     const target = targetOf("masters", context);
     const role = draft(syntax, syntax.selector, "masters", target);
     const own: RoleContext = {
-      ...common,
+      ...beforeMasters,
       target,
       statePath: defaultMastersPath,
       masters: { count: role.nodes.length, span: syntax.selector.span },
@@ -69,17 +85,20 @@ export function linkRoles(declarations: Declarations, context: LinkContext): Lin
   };
   const { masters, zk: mastersZk } = linkMasters();
 
+  // `statePath` is where the role stores its state if `zk = main` has no path, such as /marathon. Agents and ensembles store
+  // none, so theirs is only a filler. `mastersPath` is the same for `master = main`.
   const contextOf = (role: RoleDraft, statePath: string): RoleContext => ({
     target: role.target,
     instance: role.instance,
     masters: undefined,
     statePath,
+    // The masters' URL is only "text" if it is a missing secret. The path is then that same unknown value.
     mastersPath:
       mastersZk?.value.kind === "text" ? mastersZk.value.text : (mastersZk?.value.path ?? defaultMastersPath),
     mastersZk: () => zkDefaults.ofMasters(role, mastersZk, masters),
     defaultZk: () => zkDefaults.ofEnsemble(role, statePath, mastersZk),
     // Last, because V8 is slow to add properties after a spread.
-    ...shared,
+    ...forAllRoles,
   });
 
   const agentDrafts = draftUnnamedFirst(
@@ -100,11 +119,13 @@ export function linkRoles(declarations: Declarations, context: LinkContext): Lin
     withMembers(syntax, role, contextOf(role, `/${role.name}`)),
   );
   const roles = [...ensembles, ...(masters === undefined ? [] : [masters]), ...agents, ...frameworks];
+  // Behind a firewall, a framework can't listen on a random port. This comes last, to avoid the ports of all other roles.
   assignFixedPorts(
     frameworks.map(({ members }) => members),
     roles,
   );
 
+  // Roles with an unknown product, or a duplicate or missing name (`dropped`), aren't linked. Their nodes still count as used.
   const rejected = [...declarations.dropped, ...unknownFrameworks].flatMap(({ selector }) =>
     selector === undefined ? [] : context.selectors.select(selector).nodes.map((selected) => selected.draft),
   );

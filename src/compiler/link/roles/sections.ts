@@ -69,6 +69,7 @@ function linkSoftware(
 ): Member["software"] {
   const [tarball, setting] = [written.get("tarball"), written.get("command")];
   const command = setting && shellCommand(setting);
+  // `shellCommand` passes secrets in variables, which the shell doesn't expand in a here-document such as `<<'END'`.
   if (setting !== undefined && command === undefined) {
     const data = { key: "command", expected: "an unquoted here-document for a secret", found: "a quoted one" };
     report(diagnose(wrongType, setting.valueSpan ?? span, data));
@@ -76,7 +77,12 @@ function linkSoftware(
   return { span, written, command, tarball: tarball && resolvePath(tarball.text, (tarball.keySpan ?? span).source) };
 }
 
-/** Adds the secrets of a unit's commands to `secrets`. */
+/**
+ * The settings of a section such as `jvm { heap = 2g }`, by name.
+ *
+ * Every user can read a unit's commands, so a secret in `ExecStartPre` and the like is replaced with an environment variable.
+ * Those variables are added to `secrets`.
+ */
 export function readOptions(
   area: BuiltInSection,
   entries: readonly Entry[],
@@ -93,7 +99,9 @@ export function readOptions(
       continue;
     }
     let variables = new Map<string, Secret>();
+    // The fifth argument is the length of a tick, in which no setting of a section is measured.
     const setting = readSetting(entry, option, view, context, undefined, (datum, report) => {
+      // `readSetting` may first call this with a trial value, to choose its advice. Only the last call counts.
       variables = new Map();
       return readEntry(datum, option, area, variables, report);
     });
@@ -117,8 +125,9 @@ function readEntry(
     return plain && readDirective(directive, plain, report);
   }
   const value = readValue(datum, option, report);
-  // These values appear in messages and records.
+  // These values appear in messages and records, so they can't be secrets. Launch names describe an installation: `classpath`, ….
   const isPublic = isLaunchName(option.name) || area === "kerberos" || (area === "software" && !isCommand(option.name));
+  // A value with a secret prints as a `Secret`, not as a string.
   if (value === undefined || !isPublic || typeof printValue(value, option) === "string") return value;
   return report(diagnose(wrongType, datum.span, { key: option.name, expected: "a plain string", found: "a secret" }));
 }
@@ -147,6 +156,7 @@ export function readEnvironment(
   const variables: EnvironmentVariable[] = [];
   for (const entry of entries) {
     const { key: name, keySpan, value } = entry;
+    // `LIBPROCESS_IP = unset` removes a variable that mesosc would set.
     if (unsetsVariable(entry, context.target, context.targets)) continue;
     if (!isVariableName(name)) {
       const message = `invalid environment variable name \`${name}\``;
@@ -156,6 +166,7 @@ export function readEnvironment(
     }
     const datum = context.resolver.datum(value, view);
     if (datum === undefined) continue;
+    // Unlike `reveal`, `revealOutline` doesn't throw for a missing secret, but returns a placeholder.
     if (datum.kind === "list" || datum.kind === "map" || !isPrintable(revealOutline(datum.text))) {
       rejectValue(datum, { name }, printableText, context.report);
       continue;
@@ -163,6 +174,8 @@ export function readEnvironment(
     reportPasswords(datum, name, context.report);
     // A secret can also be the path of an existing file on the node.
     const isContent = datum.kind === "file" || (datum.kind === "secret" && !/^\/\S*$/.test(revealOutline(datum.text)));
+    // If the variable names a file, as LIBPROCESS_SSL_KEY_FILE does, mesosc writes the `content` to `path` on the host, and the
+    // variable gets that path. Any other variable gets the content itself. `file` is where the content was read from.
     const path = isContent ? variableFile(name, context) : undefined;
     const content = path === undefined ? undefined : datum.text;
     const file = isContent ? datum.file : undefined;

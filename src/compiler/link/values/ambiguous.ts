@@ -104,6 +104,7 @@ function ambiguitiesIn(declaration: DeclarationSyntax, names: Names, resolver: R
     if (!isValue(syntax, ancestors.at(-1))) return undefined;
     if (syntax.kind === "word") found.push(...bareReference(syntax, names));
     const setting = ancestors.findLast((each) => each.kind === "setting");
+    // `observers` takes a selector of nodes, in which a pattern such as `z[4..5]` is expanded.
     if (setting === undefined || setting.key.text === "observers") return undefined;
     const origin = syntax.kind === "let-reference" ? resolver.origin(syntax) : undefined;
     if (origin?.kind === "written") found.push(...literalPattern(origin.span, declaration));
@@ -113,6 +114,10 @@ function ambiguitiesIn(declaration: DeclarationSyntax, names: Names, resolver: R
   return found;
 }
 
+/**
+ * Whether the syntax is the value of a setting, a variable or a map entry, or an item of a list. After a node's `at`, only a
+ * single word counts, as in `at addresses` for `at $addresses`. `bareNull` tests each of several addresses itself.
+ */
 function isValue(syntax: Syntax, parent: Syntax | undefined): boolean {
   if (parent?.kind === "node") return parent.addresses.length === 1 && parent.addresses[0] === syntax;
   return parent !== undefined && (parent.kind === "list" || ("value" in parent && parent.value === syntax));
@@ -159,6 +164,7 @@ function bareReference({ text, span }: WordSyntax, names: Names): readonly Ambig
 /** `heap = g` for `heap = $g`. If the word is a valid value, it is probably meant literally. */
 function bareVariable({ code, span, fix }: Diagnostic, { lets }: Names): readonly Ambiguity[] {
   const path = symptoms.includes(code.code) && fix?.safe !== true ? spanText(span) : "";
+  // A source with `readBy` is a JSON file from `json(…)`, which can't refer to variables.
   if (!lets.has(path) || span.source.readBy !== undefined) return [];
   const words = {
     message: `\`${path}\` is a literal string, not the variable`,

@@ -24,6 +24,7 @@ export function checkBlanks(secret: string, place: string, span: Span, report: R
   report(diagnose(invisibleCharacter, span, { place, character, help }));
 }
 
+/** Reports the conflict markers and the look-alike characters in the quoted strings of a cluster file. */
 export function checkStrings(file: FileSyntax, report: Report): void {
   const { text } = file.span.source;
   if (!nonAscii.test(text) && conflictIn(text) === undefined) return;
@@ -48,16 +49,28 @@ const apostrophe = /(?<=\w)\u2019(?=\w)/g;
 /** Quotes and dashes are correct in a phrase, except for a dash that starts a flag. */
 const typographyInPhrase = /[\u2018-\u201e]|[\u2010-\u2015](?!\w)|(?<=\w)[\u2010-\u2015]/g;
 
+/**
+ * Reports the first character that only looks like an ASCII character, with a fix for all of them.
+ *
+ *     "/data：x", or "pаth" with a Cyrillic а     reported
+ *     "a “b” c", "東京（本社）", Russian "сор"     not reported: a phrase, or text in another script
+ *     "－Dname=東京（本社）" as a JVM option       only the first character is reported, as an error
+ */
 function reportLookAlikes(span: Span, isJvm: boolean, report: Report): void {
   const written = spanText(span);
   // The parser reports a string in typographic quotes.
   if (!nonAscii.test(written) || !written.startsWith('"') || !written.endsWith('"')) return;
+  // `text` has "_" in place of correct typography, to exempt it, and `ascii` also has the look-alikes replaced. All three strings
+  // have the same length, so their offsets are interchangeable.
   const text = written.replaceAll(written.includes(" ") && !isJvm ? typographyInPhrase : apostrophe, "_");
   const ascii = withoutLookAlikes(text);
   const nameLength = isJvm ? (jvmOptionName.exec(ascii)?.[0].length ?? 0) : 0;
+  // Some characters resemble nothing in ASCII, or the string has no ASCII letter or digit, and no full-width form of ASCII.
   const isProse = nonAscii.test(stripInvisible(ascii)) || !/[\w\uff01-\uff5e]/.test(text);
-  // The value of a JVM option can be in any script, but its name can't.
-  const end = isProse ? (isJvm ? ascii.indexOf("=") + 1 || nameLength : 0) : text.length;
+  // Only the characters before `end` are examined. The value of a JVM option can be in any script, but its name can't.
+  let end = text.length;
+  if (isProse && !isJvm) end = 0;
+  else if (isProse) end = ascii.includes("=") ? ascii.indexOf("=") + 1 : nameLength;
   const edits = [...text.slice(0, end).matchAll(/[^\0-\x7f]/g)]
     .filter(({ index }) => ascii[index] !== text[index])
     .map(({ index }) => ({ span: partOf(span, index, index + 1), text: ascii.charAt(index) }));

@@ -1,4 +1,13 @@
 // Reads an entry of a block as the value of an option.
+//
+// With `tickTime = 2s` and `let limit = 20s`, ZooKeeper's `initLimit = $limit` passes through this folder as follows:
+//
+//     blocks.ts    splits a block into entries                    the key `initLimit`, and the syntax of `$limit`
+//     resolve.ts   replaces variables, `${…}` and `secret(…)`     a datum, which is a value without a type: the word `20s`
+//     this file    parses the datum as the option's type          a `Setting` with a duration, whose text is "10", in ticks
+//
+// It also warns about passwords that are written in the cluster file. ambiguous.ts, cut-values.ts and pasted-text.ts are separate
+// passes, which warn about valid values that were probably meant differently.
 import { plainText, type Datum } from "../../catalog/datum.ts";
 import type { Option } from "../../catalog/option.ts";
 import { printValue, readValue } from "../../catalog/types.ts";
@@ -74,22 +83,23 @@ export function reportPasswords(
     const passwords = findPasswords(text, name);
     if (passwords.length === 0) continue;
     const code = passwords.some(({ isCertain }) => isCertain) ? secretInSource : secretSuspected;
-    const advice = !acceptsSecret(span)
-      ? "remove"
-      : passwords[0]?.text === text && !text.includes("://")
-        ? undefined
-        : "interpolate";
+    // The default advice is to replace the whole string with `secret(…)`. If the password is only a part of it, as in a URL, the
+    // advice is to interpolate a secret there. If the setting can't have a secret at all, the password has to be removed.
+    const isOnlyPassword = passwords[0]?.text === text && !text.includes("://");
+    let advice: HardCodedSecret["advice"];
+    if (!acceptsSecret(span)) advice = "remove";
+    else if (!isOnlyPassword) advice = "interpolate";
     report(diagnose(code, span, { key, advice }, { redact: [span] }));
   }
 }
 
-/** The datum with a secret in place of the string at a span. */
+/** The datum with a secret in place of the string at a span. It is only a trial, to find out whether the option accepts one. */
 function asSecret(datum: Datum, span: Span): Datum {
   if (datum.kind === "list") return { ...datum, items: datum.items.map((item) => asSecret(item, span)) };
   if (datum.kind === "map")
     return { ...datum, entries: datum.entries.map((entry) => ({ ...entry, value: asSecret(entry.value, span) })) };
   if (!isPlain(datum) || datum.span !== span) return datum;
-  // The prefix of a unit's command isn't part of the secret.
+  // In a unit's command, such as `-/bin/login`, the prefix would stay outside the secret, which has to start with the path.
   return { kind: "secret", text: new Secret(datum.text.replace(/^[-+!]+(?=\/)/, "")), span };
 }
 
@@ -117,6 +127,7 @@ export function makeSetting(
   // Only these types separate passwords from public parts. In the others, literal text next to a secret may be a password too.
   const hasPublicParts =
     option.facts.sensitive !== true || value.kind === "zk" || ["users", "credentials"].includes(option.type);
+  // `mapText` keeps the text, but returns a secret that is masked as a whole, instead of only in its secret parts.
   const text = hasPublicParts ? printed : mapText(printed, (whole) => whole);
   const secret = typeof text === "string" ? undefined : text;
   return { option, value, text: String(text), secret, origin, keySpan, valueSpan };
@@ -141,15 +152,17 @@ function literalSecrets(datum: Datum, option: Option): readonly Datum[] {
   if (option.type === "zk-hosts")
     return (datum.kind === "list" ? datum.items : [datum]).filter((item) => isPlain(item) && item.text.includes("@"));
   if (option.type === "credentials") return namedSecrets(datum);
-  // If a JSON string contains a secret, the whole string is treated as one.
+  // If a JSON string contains a secret, the whole string is treated as one. For a sensitive option, any string is one (see
+  // below).
   if (option.type === "json" && option.facts.sensitive !== true && isPlain(datum))
     return namedSecrets(jsonIn(datum)).length > 0 ? [datum] : [];
+  // In JSON that is written as a map or a list, each secret has its own position.
   if (option.type === "json" && !isPlain(datum)) return namedSecrets(datum);
   if (option.type === "users") {
     return datum.kind === "map" ? datum.entries.flatMap(({ value }) => (isPlain(value) ? [value] : [])) : [];
   }
   if (option.facts.sensitive !== true || option.type === "path") return [];
-  // The path of a file with the secret.
+  // A string is the secret itself, unless it is empty, or the path of a file that has the secret.
   if (isPlain(datum)) return datum.text === "" || /^(?:file:\/\/)?\//.test(datum.text) ? [] : [datum];
   return datum.kind === "list" ? datum.items.flatMap((item) => literalSecrets(item, option)) : namedSecrets(datum);
 }

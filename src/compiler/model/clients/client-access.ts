@@ -1,4 +1,13 @@
 // Decides how a client connects to its ensemble: addresses, TLS, authentication and buffer size.
+//
+// A client is a consumer that the cluster file declares, but that mesosc doesn't manage (client.ts). For
+// `client app { zk = main/app  user = app }`, and an ensemble `main` with `users { app = … }`, `clientAccess` combines:
+//
+//     client-endpoint.ts      the address of each voter          192.0.2.1:2181, 192.0.2.2:2181 and 192.0.2.3:2181
+//     client-tls.ts           what servers require with TLS      unused here, because `tls` is false
+//     client-credentials.ts   how the client authenticates       `requiredSchemes: ["sasl"]`, `login: "password"`, `user: "app"`
+//
+// product-abilities.ts limits these choices to what the client's product, such as Kafka, supports in its version.
 import type { HostPort } from "../../catalog/value.ts";
 import type { Client } from "./client.ts";
 import {
