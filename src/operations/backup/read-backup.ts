@@ -1,4 +1,15 @@
 // Reads the archive of a backup as a stream, so that the memory use doesn't depend on its size.
+//
+// A backup is a tar file that a script on the host has written, such as prod-main-zk1-20261227T020700Z.tar. Before a restore:
+//
+//     this file          reads its members
+//     metadata.ts        parses the first one, with the cluster, the ensemble, the version and the last zxid
+//     verify.ts          checks that the archive is complete and unmodified
+//     compatibility.ts   chooses the ensemble, and decides whether its servers can start from the backup
+//     restore/           plans the restore. restore/situation.ts explains how a copy is chosen if the user names none.
+//
+// `mesosc backups` downloads no archive. listing.ts parses the list that each host's script prints, and print-backups.ts shows
+// it.
 import { createHash } from "node:crypto";
 import { createReadStream } from "node:fs";
 import type { Readable } from "node:stream";

@@ -1,4 +1,11 @@
 // Reads the certificate directory, and changes it in transactions.
+//
+// By default, the private files are in a second directory, `keyRoot`. Otherwise, `keyRoot` equals `root`, which has all files.
+//
+//     root      certs/prod           ca.pem, nodes/zk1.crt, and a link for nodes/zk1.pem
+//     keyRoot   secrets/certs/prod   ca.key, and nodes/zk1.pem, which has the key and the certificate
+//
+// A stray key is a real private file in `root` although `keyRoot` differs. mesosc 0.5 wrote such files.
 import * as fs from "node:fs";
 import { basename, dirname, join, relative } from "node:path";
 import { takeLock } from "../../compiler/emit/lock.ts";
@@ -26,7 +33,10 @@ export class CertificateDirectory {
   readonly keyRoot: string;
   private readonly changes = new Map<string, Buffer | undefined>();
 
-  /** `inSecrets` is for the private files. A directory that has its own keeps them, because its backups rely on that. */
+  /**
+   * `inSecrets` is for the private files. If it doesn't exist, and `root` already has private files, they stay in `root`, because
+   * the user's backups expect them there.
+   */
   constructor(root: string, shownRoot: string, inSecrets = root) {
     this.root = root;
     this.shownRoot = shownRoot;
@@ -46,6 +56,7 @@ export class CertificateDirectory {
 
   private pathOf(file: string): string {
     const own = join(this.root, file);
+    // A stray key takes precedence until `update` has moved it, because it supersedes the one in `keyRoot`.
     const isOwn = this.keyRoot === this.root || !isPrivate(file) || (pathExists(own) && !this.isLink(file));
     return isOwn ? own : join(this.keyRoot, file);
   }
@@ -62,7 +73,10 @@ export class CertificateDirectory {
     return target === this.linkTarget(file) || (target.includes("/secrets/certs/") && !fs.existsSync(path));
   }
 
-  /** Scripts expect each certificate with its key in this directory. mesosc itself doesn't need the links. */
+  /**
+   * Users' scripts expect files such as nodes/zk1.pem in `root`. mesosc itself doesn't need the links. The `.key` files get none:
+   * they are the keys of the CA and of pending requests.
+   */
   private linkPrivateFiles(): void {
     if (this.keyRoot === this.root) return;
     const isLinked = (file: string): boolean => isPrivate(file) && !/^previous\/|\.key$/.test(file);
@@ -151,7 +165,7 @@ export class CertificateDirectory {
       this.ignorePrivateFiles();
       if (this.changes.size > 0) this.commit();
       this.applyCommitted();
-      // Only now, because `change` rejects stray keys that are older than their certificates.
+      // This must follow `change`, which throws if a stray key is outdated. Such a key must not replace the one in `keyRoot`.
       moveStrayKeys(this, this.newArchive());
       this.linkPrivateFiles();
       return result;
@@ -179,6 +193,7 @@ export class CertificateDirectory {
     const lines = text.trimEnd().split(/\r?\n/);
     const missing = ignorePatterns.filter((pattern) => !lines.includes(pattern));
     if (missing.length > 0) replaceFile(join(this.root, ".gitignore"), [...lines, ...missing, ""].join("\n"));
+    // If keys are in secrets/certs, or are about to be written there, secrets/.gitignore has to cover them too.
     const certs = dirname(this.keyRoot);
     if (this.keyRoot !== this.root && (pathExists(this.keyRoot) || [...this.changes.keys()].some(isPrivate)))
       prepareSecretsDirectory(dirname(certs), [basename(certs)]);

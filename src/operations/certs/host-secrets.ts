@@ -1,4 +1,8 @@
 // Reads a node's secrets from the archives that rollouts leave in /var/lib/mesosc. Unlike the live files, those match the records.
+//
+// This is for `mesosc certs --recover`. `requestFor` lists the files to read, `scriptFor` prints them on the host, and
+// `readHostSecrets` parses that output. A record is a service's deployed configuration, with only a digest for each secret. Each
+// service has an archive, and so does each bundle: a set of the node's files outside the services, such as the backup script.
 import { contentPath } from "../../compiler/generate/arguments.ts";
 import { generateNode, type NodeCache } from "../../compiler/generate/generate.ts";
 import type { Installation } from "../../compiler/generate/installation.ts";
@@ -39,8 +43,11 @@ export interface HostRequest {
 export type KnownDigest = readonly [digest: string, value: Secret];
 
 export interface HostSecrets {
+  /** The keys, certificates and CAs, under their names in the certificate directory. */
   readonly stores: readonly DeployedFile[];
+  /** Pairs such as the recorded digest of a JAAS file and that file's content. */
   readonly digests: readonly KnownDigest[];
+  /** Each generated file, which has placeholders for missing secrets, with its deployed content, which has their values. */
   readonly files: readonly { readonly node: Node; readonly generated: TreeFile; readonly deployed: string }[];
 }
 
@@ -99,6 +106,7 @@ export function readHostSecrets(
   cluster: string,
 ): HostSecrets | string {
   const lines = parseState(Array.from(output.matchAll(/^record (.+\n)/gm), ([, line]) => line).join(""));
+  // `parseState` returns either the list of records, or a problem, which has a `kind`.
   if ("kind" in lines) return "its records in /var/lib/mesosc are damaged, or from a newer mesosc";
   const recordOf = (name: string | undefined) =>
     lines.find(({ service }) => service !== undefined && service.name === name);
@@ -106,6 +114,7 @@ export function readHostSecrets(
   for (const [, index, content = ""] of output.matchAll(/^file (\d+) (.*)$/gm)) {
     const file = files[Number(index)];
     if (file === undefined) continue;
+    // The record of the file's bundle or service names the cluster that deployed it. Without that, it counts as this cluster's.
     const { cluster: owner = cluster } =
       lines.find(({ bundle }) => bundle !== undefined && bundle.name === file.bundle) ??
       recordOf(file.services[0]) ??
@@ -124,6 +133,7 @@ export function readHostSecrets(
       const content = byPath.get(path);
       if (content === undefined || !(storeValue(record, setting) instanceof SecretDigest)) continue;
       values.set(setting, new Secret(content.toString().replace(/\n$/, "")));
+      // A record has `ca` only if the service was deployed with `tls = true`.
       if (file !== undefined) stores.push({ file, content, isIssued: record.ca !== undefined });
     }
     digests.push(...knownDigests(record, values, target));
@@ -135,7 +145,14 @@ export function readHostSecrets(
   };
 }
 
-/** Includes the digests of the files' parts, which determine what clients and peers have to change. */
+/**
+ * `values` has the recovered content of each setting's file. Besides the digest of a whole file, a record has digests of its
+ * parts, so that `plan` can tell whom a change affects. This derives the same parts from the content, and pairs them with those
+ * digests:
+ *
+ *     peerCredentials   the login that a server `presents` to its peers, and those that it `accepts` from them
+ *     access            the single passwords and CAs that matter to clients
+ */
 function knownDigests(
   record: ServiceRecord,
   values: ReadonlyMap<string, Secret>,
@@ -154,6 +171,7 @@ function knownDigests(
       return Object.entries(record.access?.[file] ?? {}).map(([name, each]) => [each, parts?.[name]]);
     }),
   ];
+  // `isOfUnknown` marks a digest that was stored while the secret was missing, so it stands for no value.
   return pairs.flatMap(([stored, value]) =>
     stored instanceof SecretDigest && !stored.isOfUnknown && value instanceof Secret
       ? [[stored.digest, value] as const]

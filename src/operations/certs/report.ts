@@ -1,4 +1,8 @@
 // Describes the certificate directory after a run.
+//
+// The inventory has the trusted CAs, and an entry for each certificate that the cluster requires. The report has a row for each,
+// such as `{ kind: "node", name: "zk1", file: "nodes/zk1.pem", state: "valid", hasKey: true, … }`, and for each leftover file.
+// A certification path (`pathOf`) is a certificate followed by its issuers.
 import { certificateFiles } from "../../compiler/model/tls/certificates.ts";
 import { formatSubject } from "../../support/subject.ts";
 import { tryTo } from "../../support/try-to.ts";
@@ -14,6 +18,10 @@ export interface CertsReport extends CertsJson {
 
 export type CertificateRow = CertificateJson & Pick<Assessment, "isOwnExpiry">;
 
+/**
+ * With `check`, the run has written nothing, so the report says what is outdated. `archive` is the directory with the files that
+ * the run replaced, `strayKeys` are private files outside secrets/, and `changesTrust` is about the clients' trust.pem.
+ */
 export function reportOf(inventory: Inventory, check: boolean): CertsReport {
   const { cluster, directory, policy, entries, archive = null, problems, strayKeys } = inventory;
   const changed = check ? "outdated" : "written";
@@ -56,6 +64,7 @@ function caRows({ trusted, added = [], policy, directory, entries }: Inventory):
   const action = policy.issuer === "external" ? "accepted" : "issued";
   return trusted.map((ca) => {
     const state = entries.length === 0 ? "unused" : assessDates([ca], policy).state;
+    // There is only one ca.key. If ca.pem has several CAs, the key is attributed to one that has signed a current certificate.
     const isIssuer = trusted.length === 1 || entries.some(({ chain }) => chain[0]?.checkIssued(ca));
     const hasKey = isIssuer && directory.has(certificateFiles.caKey);
     const identity = { kind: "ca", name: shortName(ca.subject), file: certificateFiles.ca, state, hasKey } as const;
@@ -85,14 +94,17 @@ function entryRow(entry: Entry, inventory: Inventory): CertificateRow {
 function unusedRows({ directory, entries }: Inventory): readonly CertificateJson[] {
   const requests = ["nodes", "clients"].flatMap((folder) => directory.list(`requests/${folder}`));
   const all = [...issuedFiles(directory), ...requests.filter((file) => file.endsWith(".csr"))];
+  // Each certificate is listed once, by the name of its .pem file, even if only its .crt file or its request exists.
   const files = new Set(all.map((file) => file.replace(/^requests\//, "").replace(/\.(?:crt|csr)$/, ".pem")));
   for (const { required } of entries) files.delete(required.file);
   return [...files].flatMap((file) => {
+    // Outside nodes/ and clients/, there is only mesosc.pem, with which mesosc itself connects to the servers.
     const [, kind = "mesosc", name] = /^(?:(node|client)s\/)?(.+)\.pem$/.exec(file) ?? [];
     if (name === undefined) return [];
     const hasKey = directory.has(file);
-    const { chain, request } = companionsOf(file);
-    const path = tryTo(() => readChain(directory, hasKey ? file : chain));
+    // The .pem file has the key and the certificates. A checkout without keys has only the .crt file.
+    const { chain: crtFile, request } = companionsOf(file);
+    const path = tryTo(() => readChain(directory, hasKey ? file : crtFile));
     return {
       ...row({ kind: kind as Identity["kind"], name, file, state: "unused", hasKey }, path ?? []),
       reason: path === undefined ? "can't be read" : null,

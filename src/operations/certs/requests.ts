@@ -1,4 +1,7 @@
 // Writes signing requests for a company's CA.
+//
+// An entry is a certificate that the cluster requires, with its current key and chain, if any. For nodes/zk1.pem, this writes the
+// request requests/nodes/zk1.csr, and its key nodes/zk1.pending.key. `companionsOf` returns those names.
 import { outputProblem } from "../../compiler/emit/problem.ts";
 import { certificateFiles } from "../../compiler/model/tls/certificates.ts";
 import { keyMissing } from "./codes.ts";
@@ -7,7 +10,7 @@ import type { IssueOptions } from "./issue.ts";
 import { companionsOf } from "./layout.ts";
 import { createKey, createRequest, keyPem, subjectOf, type Subject } from "./x509.ts";
 
-/** A request keeps its key until a certificate for it is accepted. The current certificates aren't touched. */
+/** A request keeps its key until `mesosc certs --accept` installs a certificate for it. Current certificates aren't touched. */
 export async function writeRequests(
   inventory: Inventory,
   options: IssueOptions,
@@ -22,18 +25,27 @@ export async function writeRequests(
     if (request !== undefined) return subjectOf("request", request.toString());
     return entry.chain.length === 0 || isFromOwnCa(entry) ? undefined : subjectOf("certificate", chainPem(entry.chain));
   };
+  // Without `--subject`, a request repeats the subject of its earlier request or certificate. A new entry copies another entry's.
   const model = entries.find(previousSubject);
   const defaultSubject = (model && previousSubject(model)) ?? [];
 
   const lost: string[] = [];
-  const due = entries.filter((entry) => {
+  const due: Entry[] = [];
+  for (const entry of entries) {
     const { request, requestKey } = companionsOf(entry.required.file);
-    if (options.newCa || options.renew.has(entry.required) || directory.has(requestKey)) return true;
-    if (directory.has(request)) lost.push(requestKey);
-    else if (entry.key === undefined && entry.chain.length > 0) lost.push(entry.required.file);
-    else return isFromOwnCa(entry) || assessEntry(entry, inventory).state !== "valid";
-    return false;
-  });
+    if (options.newCa || options.renew.has(entry.required) || directory.has(requestKey)) {
+      // A change of the CA needs new certificates for all. A pending request is written again, in case its names have changed.
+      due.push(entry);
+    } else if (directory.has(request)) {
+      lost.push(requestKey);
+    } else if (entry.key === undefined && entry.chain.length > 0) {
+      // Only the public .crt file is here. The .pem file would have the key.
+      lost.push(entry.required.file);
+    } else if (isFromOwnCa(entry) || assessEntry(entry, inventory).state !== "valid") {
+      // After a switch to the company's CA, even a valid certificate from mesosc's own CA has to be replaced.
+      due.push(entry);
+    }
+  }
   if (lost.length > 0) problems.push(outputProblem(keyMissing, { paths: lost.map((file) => directory.shown(file)) }));
 
   await forEachEntry(due, options.progress, async (entry) => {

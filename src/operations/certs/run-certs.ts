@@ -1,4 +1,14 @@
 // Brings the certificate directory up to date, or checks it. Only this module leads to the libraries that issue certificates.
+//
+// For the cluster `prod` with `tls = true` on zk1, zk2 and zk3, the first `mesosc certs` takes these steps:
+//
+//     inventory.ts   reads an entry for each required certificate   nodes/zk1.pem to nodes/zk3.pem and mesosc.pem are missing
+//     issue.ts       creates a CA, and issues them                  a company's CA needs requests.ts and accept.ts instead
+//     directory.ts   commits the files                              certificates in certs/prod, keys in secrets/certs/prod
+//     report.ts      describes the result                           a row for the CA and for each certificate, all "issued"
+//
+//     companions   the files that belong to nodes/zk1.pem, which has the key: the public nodes/zk1.crt, a request, and so on
+//     stray keys   private files that mesosc 0.5 wrote next to the certificates, although the others are in secrets/
 import { outputProblem } from "../../compiler/emit/problem.ts";
 import {
   certificateFiles,
@@ -29,7 +39,7 @@ export interface CertsOptions extends IssueOptions {
   /** The absolute path of the default output directory. */
   readonly output: string;
   readonly now: number;
-  /** Changes nothing. */
+  /** Changes nothing on disk. Writes to the directory stay in memory, because only `directory.update` commits them. */
   readonly check: boolean;
   readonly accept: readonly DeliveredFile[];
   /** With `--recover`, the files from the hosts. */
@@ -43,6 +53,7 @@ export async function runCerts(cluster: Cluster, options: CertsOptions): Promise
   const directory = new CertificateDirectory(cluster.certificates.root, options.shown, cluster.certificates.keys?.root);
   rejectOutputDirectory(directory, options.output);
   const required = requiredCertificates(cluster);
+  // A cluster that needs no certificates must not get a CA or a directory.
   const check = options.check || required.length === 0;
   const run = async (): Promise<Inventory> => {
     if (!check) restoreDeployed(directory, options.deployed ?? []);
@@ -76,12 +87,14 @@ async function updateCertificates(inventory: Inventory, options: CertsOptions): 
     if (canIssue) await issueCertificates(inventory, options);
   } else {
     if (accept.length > 0) await acceptCertificates(inventory, accept, newCa);
+    // `--new-ca` alone requests all certificates again. With `--accept`, it has only permitted the new CA that signed them.
     await writeRequests(inventory, { ...options, newCa: newCa && accept.length === 0 }, subject);
   }
   for (const { required, key, chain } of inventory.entries)
     if (key !== undefined) inventory.directory.write(companionsOf(required.file).chain, chainPem(chain));
 }
 
+/** Reports certificates without ca.pem, as in a checkout that lacks the file. It has no private key, so it belongs in Git. */
 function requireCa({ directory, entries, trusted, problems }: Inventory): void {
   if (trusted.length > 0 || entries.every(({ chain }) => chain.length === 0)) return;
   const path = directory.shown(certificateFiles.ca);

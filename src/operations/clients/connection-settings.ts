@@ -1,4 +1,8 @@
 // The settings with which an external client, such as Kafka, connects to an ensemble.
+//
+// For Kafka and the path /kafka, `connectionSettings` renders the template in targets/clients/kafka.yaml, whose main line is
+// `zookeeper.connect=192.0.2.1:2181,192.0.2.2:2181,192.0.2.3:2181/kafka`. `ClientAccess` has the servers and what they require:
+// `login` is the kind of SASL authentication that they offer, and `digest` stands for ZooKeeper's own scheme of that name.
 import { isIPv6 } from "../../compiler/catalog/ip-address.ts";
 import type { HostPort } from "../../compiler/catalog/value.ts";
 import type { ClientAccess } from "../../compiler/model/clients/client-access.ts";
@@ -46,6 +50,8 @@ export function connectionSettings(
   const addresses = servers.map(addressOf).join(",");
   const name = declared?.name ?? product.name;
   const files = clientFiles(name, product);
+  // `mesosc certs` issues the certificate of such a client. If its subject is unknown, the user has to fill it in. Any other
+  // client gets a suggestion, `CN=NAME`.
   const isIssued = declared?.zk !== undefined && access.hasIssuedCertificates;
   const subject = access.subject ?? (isIssued ? "SUBJECT" : certificateSubject(name));
   const timeout = declared?.zk?.timeout?.value;
@@ -71,11 +77,13 @@ export function connectionSettings(
     ...files,
     tls,
     certificate: presentsCertificate(access),
+    // If SASL is the only scheme that the servers accept, the client has to log in, even if no login was found for it.
     login: login !== undefined || requiredSchemes.join() === "sasl",
     kerberos: login === "kerberos",
     kerberosOptions: kerberosOptions(access).map((option, index) => ({ number: String(index + 1), option })),
     digest,
-    // The hosts of an undeclared client may have certificates with different subjects.
+    // Whether the client has an identity that ACLs can refer to. A certificate counts only if it is certainly required, and only
+    // for a declared client, because the hosts of an undeclared one may have certificates with different subjects.
     acl: login !== undefined || digest || (declared !== undefined && tls && access.needsCertificate === true),
     user: userName(access),
     jaas: jaasSection(access, files),
@@ -145,11 +153,13 @@ function cipherSuites({ cipherSuites: listed, tlsVersions }: ClientAccess): read
 /** Makes Java clients request the principals that the servers have. By default, they request `zookeeper/REVERSE_DNS_NAME`. */
 function kerberosOptions({ login, original, servers }: ClientAccess): readonly string[] {
   if (login !== "kerberos") return [];
+  // `original` is the ensemble itself, even if the client connects through an alias.
   const principals = original.members.flatMap((member) => kerberosLogin(member, "clients")?.principal ?? []);
   const [first] = principals;
   if (first === undefined || !/^[\w.@/-]+$/.test(first.text)) return [];
   const hosts = new Set(principals.map(({ host }) => host));
   const matchesHosts = servers.every(({ host }) => hosts.has(host));
+  // All servers share one principal, such as `zookeeper/zk.example.com`, so the client has to request exactly that one.
   if (!matchesHosts && hosts.size === 1 && principals.length === original.members.length)
     return [`-Dzookeeper.server.principal=${first.text.replace(/@.*/, "")}`];
   const service = `-Dzookeeper.sasl.client.username=${first.service}`;

@@ -1,5 +1,8 @@
 // Builds the scripts that list, check and fetch the copies of an ensemble's data on one host, and parses their output.
 // src/runtime/host/copies/copies.sh defines their commands, which print blocks of key=value lines.
+//
+// A copy is a server's current data, a backup, or data that a restore or a resync has moved `aside`. Its data ID is a label that
+// the servers store with their data, and that tells the histories of different ensembles apart.
 import { parseBlock, type Block } from "../listing.ts";
 import { sha256 } from "../../../compiler/emit/digest.ts";
 import { quoteShell } from "../../../compiler/generate/quote/shell.ts";
@@ -52,9 +55,10 @@ export function buildCheckScript(site: Site, { path, logs }: FoundCopy): Text {
   return buildScript(site, logs === undefined ? ["check_archive", path] : ["check_directories", path, logs]);
 }
 
-/** The script prints the copy as an archive. Pass `resumed` if the copy is the source of that unfinished restore. */
+/** The script prints the copy as an archive. `resumed` is an interrupted restore that began with this copy, if any. */
 export function buildFetchScript(site: Site, { path, logs, check }: FoundCopy, resumed: LastRestore | undefined): Text {
   if (logs === undefined) return `cat ${quoteShell(path)}`;
+  // After the two directories, `pack_directories` takes the zxid of the snapshot, and optionally the last zxid to include.
   if (resumed === undefined) return buildScript(site, ["pack_directories", path, logs, check?.snapshot ?? ""]);
   // A restore can only resume with the same bytes, so the archive gets the same range of zxids and the same version.
   const range = ["snapshot", "zxid"].map((key) => String(parseZxid(resumed.properties.get(key)) ?? ""));
@@ -96,7 +100,10 @@ export function unreachable(site: Site, reason: string): HostCopies {
   return { site, state: "unreachable", problems: [reason], copies: [] };
 }
 
-/** The first half of the data IDs that this ensemble creates. It must match `first_data_id` in the executor. */
+/**
+ * The first half of the data IDs that this ensemble creates, by which its copies get `hasOwnId`. It must match `first_data_id` in
+ * the executor. `owner` identifies the cluster that deployed the server, and its first word is that cluster's name.
+ */
 function deriveDataIdPrefix({ variables }: Site, server: Block): string {
   const group = [server.get("owner"), variables["ensemble"], variables["service"]].join(" ");
   return sha256(group).slice(0, 6);
@@ -108,6 +115,7 @@ function isUnmanagedServer(site: Site, server: Block, copies: readonly FoundCopy
   const isDeployed = site.isImported || owningCluster === site.cluster;
   if (!isDeployed) return true;
   // Without a state file, `hasPeers` comes from the cluster file, which may be adding the first peers to a single server.
+  // A data ID shows that a rollout has set that server up, and not its package.
   const mayBeAlone = !site.isRecorded && copies.some(({ kind, dataId }) => kind === "server" && dataId !== undefined);
   return server.get("state") === "standalone" && site.hasPeers && !mayBeAlone;
 }

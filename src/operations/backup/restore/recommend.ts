@@ -1,4 +1,8 @@
 // Decides which copy of an ensemble's data loses the fewest writes. Pure: find-copies.ts reads the copies on the hosts.
+//
+// A zxid orders the transactions of one history, and a data ID, which servers store with their data, names that history. If zk1's
+// data (zxid 0x100000063) and its backup (0x100000005) have the ID `a`, and zk2's data has the ID `b`, zk1's data is recommended.
+// zk2's is `foreign`, however high its zxid is.
 
 /** A server's current data, data that was moved aside, or a backup. */
 export interface Copy {
@@ -13,7 +17,7 @@ export interface Copy {
   readonly time?: number | undefined;
   /** The contents of `mesosc.id`. Imported data and older backups have none. */
   readonly dataId?: string | undefined;
-  /** Whether a rollout of this ensemble has created that ID. A rename changes the ID that it would create. */
+  /** Whether the ID was derived from this ensemble's name. After a rename of the ensemble, its own data lacks this mark too. */
   readonly hasOwnId?: boolean | undefined;
   /** Set for the data of a server that isn't known to be this cluster's, such as one that its package has started. */
   readonly isUnmanaged?: boolean | undefined;
@@ -79,16 +83,19 @@ function newestFirst(left: RankedCopy, right: RankedCopy): number {
   );
 }
 
+/** Determines the ensemble's data ID from the witnesses, which show its present state, and classifies each copy by it. */
 function originsIn(copies: readonly Copy[]): (copy: Copy) => Origin {
   const servers = copies.filter(({ kind, isUnmanaged }) => kind === "server" && !isUnmanaged);
   const strays = strayBackups(copies);
   const backups = copies.filter((copy) => copy.kind === "backup" && !strays.has(copy));
+  // Older backups are no witnesses, because they can be from an earlier history.
   const latestBackup = backups.toSorted((left, right) => (right.time ?? 0) - (left.time ?? 0)).slice(0, 1);
   const witnesses = [...servers, ...latestBackup];
   const ids = likeliestIds(witnesses.length > 0 ? witnesses : copies.filter(({ isUnmanaged }) => !isUnmanaged));
   const [id] = ids;
   const restoreEpoch = restoreEpochOf(id);
   const identified = witnesses.filter(({ dataId }) => dataId === id);
+  // A copy without an ID is compared with these. Servers have the current data, so the backup is used only without any.
   const trusted = identified.some(({ kind }) => kind === "server")
     ? identified.filter(({ kind }) => kind === "server")
     : identified;
@@ -96,19 +103,27 @@ function originsIn(copies: readonly Copy[]): (copy: Copy) => Origin {
   return (copy) => {
     const { kind, dataId, zxid } = copy;
     const isUnmanaged = copy.isUnmanaged === true || strays.has(copy);
+    // If several IDs are equally likely, none is known to be the ensemble's.
     if (dataId !== undefined && ids.includes(dataId)) return ids.length === 1 ? "own" : "unknown";
     if (zxid !== undefined && epochOf(zxid) < restoreEpoch && !isUnmanaged) return "replaced";
-    // It has missed the restore, and followed the restored servers since.
-    const isFormerId = copy.hasOwnId === true || restoreEpochOf(dataId) > 0;
-    if (isFormerId && restoreEpochOf(dataId) < restoreEpoch && epochOf(zxid ?? 0n) >= restoreEpoch) return "own";
+    // A server that missed the latest restore keeps the ensemble's former ID, even after it has copied the restored data from the
+    // leader. Its zxid is then in the restore's epoch, or a later one.
+    const isEnsemblesId = copy.hasOwnId === true || restoreEpochOf(dataId) > 0;
+    const hasFormerId = isEnsemblesId && restoreEpochOf(dataId) < restoreEpoch;
+    const hasCaughtUp = epochOf(zxid ?? 0n) >= restoreEpoch;
+    if (hasFormerId && hasCaughtUp) return "own";
     if (dataId !== undefined) return ids.length === 0 ? "unknown" : "foreign";
+    // Without an ID, only its time and its zxid can show that the copy is from a different history.
     if (trusted.some((each) => contradicts(each, copy) || contradicts(copy, each))) return "foreign";
     // A new member moves the data of an earlier service aside, which has no ID.
     return isUnmanaged || (kind === "aside" && id !== undefined) ? "unknown" : "own";
   };
 }
 
-/** A backup is as doubtful as the data that it was taken from. Without any ID, its name is the best evidence that there is. */
+/**
+ * The backups without an ID that may have been taken from an unmanaged server's data, and so are as doubtful as that data. If no
+ * copy has an ID, none is doubted: each backup names this ensemble, and there is no better evidence.
+ */
 function strayBackups(copies: readonly Copy[]): ReadonlySet<Copy> {
   const unidentified = copies.filter(({ dataId }) => dataId === undefined);
   if (unidentified.length === copies.length) return new Set();
@@ -118,6 +133,7 @@ function strayBackups(copies: readonly Copy[]): ReadonlySet<Copy> {
   );
 }
 
+/** Whether the data can be a later state of the backup: on the same host, in the same epoch, and not behind it. */
 function mayContinue({ host, zxid }: Copy, backup: Copy): boolean {
   if (host !== backup.host) return false;
   if (zxid === undefined || backup.zxid === undefined) return true;
@@ -129,6 +145,7 @@ function likeliestIds(copies: readonly Copy[]): readonly string[] {
   const ids = copies.flatMap(({ dataId }) => dataId ?? []);
   const distinct = [...new Set(ids)];
   const own = new Set(copies.filter(({ hasOwnId }) => hasOwnId).map(({ dataId }) => dataId));
+  // A restore's epoch is at least the number of seconds since 2020, so it outweighs any count.
   const weigh = (id: string): number =>
     restoreEpochOf(id) || ids.filter((each) => each === id).length + (own.has(id) ? ids.length : 0);
   const highest = Math.max(...distinct.map(weigh));

@@ -1,4 +1,17 @@
 // What the hosts show about an ensemble: whether it needs a restore, from which copy, and which writes that loses.
+//
+// Suppose that zk1 runs without a quorum, and that zk2 and zk3 have lost their data. `mesosc restore` then takes these steps:
+//
+//     sites.ts         lists the present and former servers   zk1, zk2 and zk3
+//     find-copies.ts   lists the copies on each host          on zk1, data up to 0x100000063 and a backup up to 0x100000005
+//     recommend.ts     ranks the copies                       both are the ensemble's `own`, and the server's data is newer
+//     this file        judges the ensemble                    it is "down", so that data is `recommended`
+//     plan.ts          plans the restore of the chosen copy
+//
+//     copy      a server's current data, data that a restore or a resync has moved aside, or a backup
+//     zxid      the ID of a transaction. Its upper half is the epoch, and each restore begins a new, higher one.
+//     data ID   a label that the servers store with their data. Restored data gets `restore-EPOCH`.
+//     origin    whether a copy is the ensemble's: `own`, `replaced` by a restore, `foreign` or `unknown`
 import { formatList, pluralize } from "../../../compiler/diagnostics/wording.ts";
 import { joinNames } from "../../../compiler/link/names/collapse-ranges.ts";
 import { majority } from "../../../compiler/model/voters.ts";
@@ -25,17 +38,22 @@ export function situationOf(hosts: readonly HostCopies[]): Situation {
   const { copies, recommended } = recommend(withoutShared(hosts.flatMap((host) => host.copies)));
   const health = healthOf(hosts, copies);
   const unfinished = unfinishedRestore(hosts, copies, health);
+  // An unfinished restore continues with the copy that it began with.
   const next = unfinished === undefined ? undefined : sourceOf(unfinished, copies);
   const found = { hosts, health, copies };
   // A restore can't finish with a damaged copy, so another one replaces it.
   if (unfinished !== undefined && next?.damage === undefined) return { ...found, unfinished, recommended: next };
+  // The data that the failed restore has put in place comes from that damaged copy, so it is no candidate.
   const previous = copies.filter(({ dataId }) => restoreEpochOf(dataId) !== unfinished?.epoch);
   const best = unfinished === undefined ? recommended : recommend(previous).recommended;
   const canHelp = health === "down" && limitIn(copies) === undefined;
   return { ...found, unfinished: undefined, recommended: canHelp ? best : undefined };
 }
 
-/** Why a server can't load its intact data. After a restore, the same transaction would stop the ensemble again. */
+/**
+ * Why a server can't load its intact data. The verdict "limited" means that a transaction exceeds `jute.maxbuffer`. A restore
+ * wouldn't help, because that transaction would stop the ensemble again.
+ */
 function limitIn(copies: readonly ListedCopy[]): string | undefined {
   return copies.find(({ kind, check }) => kind === "server" && check?.verdict === "limited")?.check?.reason;
 }
@@ -51,6 +69,8 @@ export function serverCopy(host: HostCopies, copies: readonly ListedCopy[]): Lis
 }
 
 function healthOf(hosts: readonly HostCopies[], copies: readonly ListedCopy[]): Situation["health"] {
+  // Only servers with the ensemble's data count. A host that couldn't be read may have it, whereas an empty server doesn't. An
+  // unmanaged server, such as one that its package has started, counts only if its data is known to be the ensemble's.
   const members = hosts.filter((host) => {
     const own = serverCopy(host, copies);
     return own === undefined
@@ -77,15 +97,21 @@ function unfinishedRestore(
   copies: readonly ListedCopy[],
   health: Situation["health"],
 ): LastRestore | undefined {
+  // A restore that is only "staged" has stopped no server, so it begins anew instead of continuing.
   const begun = hosts.flatMap(({ restore }) => (restore === undefined || restore.phase === "staged" ? [] : restore));
   const latest = Math.max(...begun.map(({ epoch }) => epoch));
   const hasServed = copies.some(({ zxid = 0n, origin }) => origin === "own" && epochOf(zxid) >= latest);
-  // A restored ensemble that has served, and is down again, has newer data than its archive.
+  // A restored ensemble that has served, and is down again, has newer data than its archive. A healthy one only needs the
+  // restore's last steps.
   if (hasServed && health !== "healthy") return undefined;
   return begun.find(({ epoch, phase }) => epoch === latest && openPhases.includes(phase));
 }
 
-/** The restore may have moved its source aside. A server that was running has gone beyond its archive. */
+/**
+ * The copy that a restore began with. Its archive is a backup, or else was packed from a server's directories, with the reason
+ * "copy". The restore may since have moved those aside, and a server that was running may have added transactions. So this takes
+ * the oldest copy on that node that has all packed transactions, and isn't the restored data itself.
+ */
 function sourceOf({ epoch, properties }: LastRestore, copies: readonly ListedCopy[]): ListedCopy | undefined {
   if (properties.get("reason") !== "copy") return copies.find(({ source }) => source === identifyBackup(properties));
   const packed = parseZxid(properties.get("zxid")) ?? 0n;
@@ -153,7 +179,7 @@ export function adviceFor(situation: Situation, service: string): readonly strin
   return [
     `Recommended: ${operandOf(recommended)}, the newest intact copy.`,
     ...(check?.verdict === "unknown" ? [`Whether ZooKeeper can load it is unknown: ${check.reason}.`] : []),
-    // Every quorum includes an intact server.
+    // Every quorum includes an intact server. That is certain only if the state file confirms who the voters are (`isRecorded`).
     others.length < quorum && voters.every(({ site }) => site.isRecorded)
       ? "It has every acknowledged write."
       : `It ends at ${describeTime(recommended)}. Any later write that only ${formatList(others) || "other servers"} had is lost.`,
@@ -205,9 +231,10 @@ export function laterWrites(before: Situation, now: Situation, zxid: bigint): Li
   return now.copies.find((copy) => {
     const earlier = before.copies.find(({ host, kind }) => host === copy.host && kind === "server");
     if (earlier?.origin !== "own" || copy.kind === "backup" || copy.dataId !== earlier.dataId) return false;
-    // A damaged copy may have had more transactions than were readable.
+    // A stopped server has acknowledged nothing. If its damaged copy now shows a higher zxid, more of it has become readable.
     const wasStopped = before.hosts.some(({ site, state }) => site.host === copy.host && state === "stopped");
     if (wasStopped && earlier.damage !== undefined) return false;
+    // The server's data is at the same path, or at a new one if it has been moved aside in the meantime.
     const isSameData = copy.path === earlier.path || !before.copies.some((each) => operandOf(each) === operandOf(copy));
     return isSameData && (copy.zxid ?? 0n) > zxid && (copy.zxid ?? 0n) > (earlier.zxid ?? 0n);
   });

@@ -1,9 +1,12 @@
 // For records of mesosc 0.7 and earlier, in which the digest of a bundle has no separate part for its libraries.
-// Such a digest can't show that only mesosc's own code has changed, so the plan assumes that if the settings are equal.
-// Without this, `plan --check` would fail after an upgrade of mesosc.
+// Such a digest can't show that only mesosc's own code has changed, so the plan treats any difference as such a change, provided
+// that the settings are equal. Without this, `plan --check` would fail after an upgrade of mesosc.
+//
+// A bundle is a set of a node's files outside its services, such as the backup script. Its libraries are the shell files of
+// mesosc that it sources.
 import { withoutLibraryDigest } from "../../../compiler/record/record.ts";
 
-/** `digest` was recorded for a bundle that has libraries today. */
+/** False for today's format, `FILES_LIBRARIES`, and true for a digest without `_`. Only for a bundle that has libraries today. */
 export function isVersion07Digest(digest: string): boolean {
   return withoutLibraryDigest(digest) === digest;
 }
