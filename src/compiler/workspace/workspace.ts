@@ -1,4 +1,13 @@
 // Loads a cluster file with its targets and settings. This is the entry point to analysis for the CLI and the library.
+//
+// For `{ file: "prod/cluster.mesos", … }`, `analyzeOnDisk` gathers everything that the pure `analyze` needs, and calls it:
+//
+//     cluster-files.ts     reads the main file, and finds its includes and mesosc.json
+//     builtin-targets.ts   supplies the data in targets/, to which `targetFolders` adds the user's
+//     createHost           reads secrets and other files when the cluster file refers to them
+//
+// All reads go through a `Disk`, which is real-disk.ts for the command line. verify-fixes.ts and fix-all.ts then apply fixes in
+// memory, and analyze the result again.
 import { dirname, join, resolve } from "node:path";
 import { analyze, type Analysis, type AnalysisInput } from "../analysis.ts";
 import { builtinTargets } from "./builtin-targets.ts";
@@ -39,16 +48,17 @@ export interface AnalysisRequest {
   readonly targetFolders: readonly string[];
   readonly environment: Readonly<Record<string, string | undefined>>;
   readonly standardInput: () => string;
+  /** The deployed state or the last compile, with which the checks of changes compare the cluster. */
   readonly previous?: ClusterRecord | undefined;
-  /** Reads the default output directory of a cluster file. */
+  /** Reads the earlier state in the default output directory of a cluster file, which may belong to a different cluster. */
   readonly historyOf?: ((file: string) => Promise<History | undefined>) | undefined;
   /** Whether a missing secret is an error. */
   readonly needsSecrets?: boolean | undefined;
   /** Reads neither secrets nor the certificate directory, so that the result is the same for everyone. */
   readonly withholdsSecrets?: boolean | undefined;
   /**
-   * The path of the original, if `file` is a copy. Secrets and other files that are missing next to the copy are read
-   * there.
+   * The path of the original, if `file` is a copy from a Git revision, as with `plan --since`. Secrets and other files that are
+   * missing next to the copy are read there.
    */
   readonly original?: string;
 }
@@ -122,20 +132,22 @@ function createHost(request: AnalysisRequest, main: FoundFile): CompilerHost {
   const { disk, original, withholdsSecrets = false } = request;
   const filesRead = new Map<string, FileRead>();
   const read = (path: string, from: Source, isSecret = false): string | undefined => {
-    const own = (file: string, identity = main.identity): string | undefined => {
+    const readBeside = (file: string, identity = main.identity): string | undefined => {
       const text = readReference(disk, file, from.name, { ...main, identity });
       const absolute = resolveReference(file, from.name, { identity });
+      // `filesRead` lists the inputs of the analysis. A file that was once read as a secret stays marked as one.
       if (text !== undefined && filesRead.get(absolute)?.isSecret !== true)
         filesRead.set(absolute, { isSecret, hasText: (other) => other === text });
       return text;
     };
-    const text = own(path);
+    const text = readBeside(path);
     if (text !== undefined || original === undefined) return text;
-    const current = (file: string): string | undefined => own(file, original);
-    // Git has a node's certificate but not its key. If the certificate was replaced since, it stands in for both.
+    const readOriginal = (file: string): string | undefined => readBeside(file, original);
+    // Git has nodes/zk1.crt, but not nodes/zk1.pem, which also contains the key. If the certificate has been renewed since that
+    // revision, today's .pem would hide the renewal, so the revision's .crt takes its place.
     const chain = path.replace(/(\/nodes\/[^/]+)\.pem$/, "$1.crt");
-    const committed = own(chain);
-    return committed !== undefined && committed !== current(chain) ? committed : current(path);
+    const committed = readBeside(chain);
+    return committed !== undefined && committed !== readOriginal(chain) ? committed : readOriginal(path);
   };
   const secret: CompilerHost["secret"] = (kind, name, from) =>
     kind === "env" ? request.environment[name] : read(name, from, true);

@@ -1,4 +1,7 @@
 // Validates the references in a target's files: options, placeholders, template values and other files.
+//
+// A schema marks the strings that are references. `{ to: "option", text: "zk_host" }` gives the error `unknown option "zk_host"`.
+// A reference's `path` and `part` locate the string in the JSON file, as a key or as a value.
 import { familyOf } from "../../catalog/option.ts";
 import { fieldKinds } from "../../catalog/shape.ts";
 import type { Diagnostic } from "../../diagnostics/code.ts";
@@ -25,11 +28,12 @@ export function* referenceErrors({ json, references }: TargetFile, known: KnownN
 function problemsWith(to: string, text: string, known: KnownNames): readonly TargetInvalid[] {
   switch (to) {
     case "option":
-      // `*` stands for all options.
+      // `*` stands for all options. The family of `authProvider.1` is the option `authProvider.N`.
       return text === "*" || known.options.has(text) || known.options.has(familyOf(text))
         ? []
         : [unknown(`option ${JSON.stringify(text)}: it is not in options/*.json`, text, known.options)];
     case "name":
+      // Any variable such as `LIBPROCESS_PORT` is accepted, and any Java property such as `com.sun.management.jmxremote.port`.
       return /^([A-Z][A-Z0-9_]+$|com\.)/.test(text) ? [] : problemsWith("option", text, known);
     case "variables":
       return known.variables.has(text)
@@ -37,6 +41,7 @@ function problemsWith(to: string, text: string, known: KnownNames): readonly Tar
         : [{ problem: `variables/${text}.json does not exist`, nearest: nearest(text, known.variables) }];
     case "shape":
     case "field": {
+      // A shape lists the fields of a JSON value. The type of a field is another shape, or a simple kind such as `text`.
       const names = to === "shape" ? known.shapes : new Set([...fieldKinds, ...known.shapes]);
       return names.has(text) ? [] : [unknown(`shape ${JSON.stringify(text)}`, text, names)];
     }
@@ -50,6 +55,7 @@ function problemsWith(to: string, text: string, known: KnownNames): readonly Tar
         return placeholders.includes(name) ? [] : [unknown(`placeholder {${name}}; ${available}`, name, placeholders)];
       });
     case "view": {
+      // A file's view maps each variable of its template to a source, such as `servers` or `setting:port`.
       const setting = settingNamed(text) ?? secretFileNamed(text);
       if (setting !== undefined) return problemsWith("option", setting, known);
       const available = `available: ${listText(viewPaths)}, setting:NAME and secret-file:NAME`;

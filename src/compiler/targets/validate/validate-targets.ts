@@ -1,4 +1,17 @@
 // Validates target directories before they are linked.
+//
+// Suppose that a user's copy of chronos/target.json has `"option": "zk_host"` instead of `zk_hosts`:
+//
+//     validate-json.ts         applies the schema, and lists the references   "zk_host" refers to an option
+//     this file                collects the names that are defined            the options in chronos/options/*.json
+//     validate-references.ts   looks each reference up                        unknown option "zk_host"; did you mean "zk_hosts"?
+//
+// The result has that diagnostic, and `valid.targets` lacks chronos. validate-daemon.ts and validate-templates.ts check what a
+// schema can't express. Besides daemons, init systems, platforms and clients, a directory can define:
+//
+//     shapes      the fields that the JSON value of an option may have
+//     variables   the environment variables of a library, such as libprocess, in the same format as options
+//     messages    a daemon's messages.json, an index of its error messages
 import type { Diagnostic } from "../../diagnostics/code.ts";
 import { nearest } from "../../diagnostics/nearest.ts";
 import type { Source } from "../../text/source.ts";
@@ -33,7 +46,7 @@ export function existingTargets({ daemons, inits, variables }: Targets, shapes: 
   };
 }
 
-/** `valid` excludes the targets with errors. */
+/** `valid` excludes the targets with errors. A shape with a wrong reference is the exception: it is reported, but stays. */
 export function validateTargets(raw: Omit<RawTargets, "guard" | "backup" | "firewall">, existing: ExistingTargets) {
   const diagnostics: Diagnostic[] = [];
   function isValid(errors: Iterable<Diagnostic>): boolean {
@@ -120,14 +133,18 @@ function* targetErrors(raw: RawTarget, known: KnownNames): Generator<Diagnostic>
   // References can't be checked while an options file is invalid.
   if (files.includes(undefined)) return;
   for (const each of [...files, file]) if (each !== undefined) yield* referenceErrors(each, { ...known, options });
+  // `daemonErrors` needs the names that each template uses, which requires templates without errors.
   if (inTemplates.length === 0) yield* daemonErrors(json as ParsedJson<DaemonManifest>, raw.templates);
 }
 
 function* initErrors(json: ParsedJson, { flavours }: InitManifest, raw: RawTarget): Generator<Diagnostic> {
   for (const [flavor, facts] of Object.entries(flavours)) {
+    // The files of `switchedOff` are written for a service that must not run.
     for (const part of ["files", "switchedOff"] as const) {
       for (const [index, { template, link }] of facts[part].entries()) {
-        if (template === undefined ? link !== undefined : raw.templates.some(({ name }) => name === template)) continue;
+        const isLink = template === undefined && link !== undefined;
+        const hasTemplate = raw.templates.some(({ name }) => name === template);
+        if (isLink || hasTemplate) continue;
         const problem =
           template === undefined
             ? `a file of ${flavor} has neither a template nor a link`
@@ -175,6 +192,7 @@ function* missingFacts(
   for (const template of new Set(files.flatMap((file) => templates.get(file.template ?? "") ?? []))) {
     const parsed = parseTemplate(template);
     for (const name of new Set("names" in parsed ? parsed.names.map(rootOf) : [])) {
+      // `serviceNames` are the template variables that mesosc supplies for every service, such as `description`.
       if (serviceNames.includes(name) || Object.hasOwn(json.value.facts, name)) continue;
       const problem = `facts is missing ${JSON.stringify(name)}, which ${template.name} uses`;
       yield targetError(json, ["facts"], { problem, label: "incomplete", nearest: nearest(name, serviceNames) });
