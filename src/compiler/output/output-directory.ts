@@ -1,4 +1,8 @@
 // Opens the output directory and its state file, for the commands that write to it.
+//
+// The state file, such as `out.deployed`, has the deployed configuration of each service, called its record. The manifest in the
+// directory has the records of the last compile. One of the two is the baseline, with which the cluster file is compared to find
+// unsafe changes.
 import { rmSync } from "node:fs";
 import { dirname, isAbsolute, join, relative, resolve } from "node:path";
 import type { Analysis } from "../analysis.ts";
@@ -30,6 +34,7 @@ export interface OutputDirectory {
 
 interface OpenOptions {
   readonly force: boolean;
+  /** Reads a node's records back from its generated files. The manifests of mesosc 0.1 and 0.2 have none. */
   readonly recoverNode: RecoverNode;
 }
 
@@ -55,7 +60,7 @@ async function deployedOrCompiled(
 ): Promise<ClusterRecord | undefined> {
   try {
     const previous = await readBaseline(output, state, linkedBuiltinTargets(), recoverNode);
-    // A manifest without records is useless once the files of its nodes are gone.
+    // `gone` names a node whose records had to be recovered, but whose files were deleted. There is no baseline then.
     return previous === undefined || "gone" in previous ? undefined : previous;
   } catch (error) {
     // --force replaces a damaged manifest.
@@ -69,7 +74,10 @@ export function requireOwnState({ compiled, state }: OutputDirectory, { name }: 
   if ((compiled.manifest?.cluster ?? name) === name) requireCluster(state, compiled.shown, name);
 }
 
-/** Throws if staging is compiled to production's directory, before its differences are reported as unsafe changes. */
+/**
+ * Throws if the directory belongs to one of the `bases`, the clusters that this one amends. Otherwise, if staging amends
+ * production and is compiled to production's directory, its differences would be reported as unsafe changes.
+ */
 export function rejectOutputOfBase({ compiled, baseline }: OutputDirectory, { cluster, bases }: Analysis): void {
   const found = bases.find((base) => base.cluster?.name === baseline?.cluster)?.cluster?.name;
   if (cluster === undefined || found === undefined || found === cluster.name) return;
@@ -77,7 +85,11 @@ export function rejectOutputOfBase({ compiled, baseline }: OutputDirectory, { cl
   throw new OutputError({ ...problem, help: "give each environment its own output directory with -o" });
 }
 
-/** A compile creates secrets/ only for a directory that is likely to be deployed, and not for a scratch copy. */
+/**
+ * Copies the directory's digest key, with which secrets are hashed in records, to secrets/. Without it, secrets couldn't be
+ * compared after the directory is deleted. A scratch copy shouldn't create secrets/, so this only applies to a directory that is
+ * likely to be deployed: the default one, one with a state file, or a playbook beside the cluster file.
+ */
 export function keepKeyOfDeployable({ compiled, state }: OutputDirectory, { host }: Analysis, format: string): void {
   const folder = physicalPath(dirname(host.mainPath ?? "."));
   const isDefault = compiled.root === join(folder, defaultOutputDirectory);

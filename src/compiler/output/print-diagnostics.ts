@@ -7,7 +7,12 @@ import { rankByHarm } from "../diagnostics/notices.ts";
 import { visible } from "../diagnostics/visible.ts";
 import type { Shell } from "../shell.ts";
 
-/** Prints the analysis' diagnostics and those in `more`, as `rankByHarm` selects them. `withVersions` adds the line about versions. */
+/**
+ * Prints the analysis' diagnostics and those in `more`, the most harmful first, and then a summary. Suggestions and notices about
+ * versions are left out. If there are such notices, `withVersions` adds one line for all of them:
+ *
+ *     note: the cluster runs ZooKeeper 3.4.6 (end of life, critical security advisories); run `mesosc check` for details
+ */
 export function printDiagnostics(
   { messages }: Shell,
   { diagnostics, allowed }: Analysis,
@@ -15,6 +20,7 @@ export function printDiagnostics(
   { withVersions = false }: { readonly withVersions?: boolean } = {},
 ): void {
   const { palette } = messages;
+  // The diagnostics that `allow` comments suppress aren't printed, but the summary counts the errors among them.
   const { inFull, versions } = rankByHarm([...diagnostics, ...more, ...allowed]);
   messages.write(printInOrder(inFull, palette));
   if (!withVersions || versions === undefined) return;

@@ -1,4 +1,7 @@
 // What records store for the declared clients, so that the next plan can tell which of them have to change.
+//
+// A record is the saved configuration of one service. A declared client is a `client` block in the cluster file, and
+// `clientAccess` is how it connects: the servers, TLS and credentials.
 import { memoize } from "../../support/memoize.ts";
 import { isIPv6 } from "../catalog/ip-address.ts";
 import { clientAccess } from "../model/clients/client-access.ts";
@@ -19,6 +22,7 @@ export const clientRecords = memoize((cluster: Cluster): readonly ClientRecord[]
       path: zk.path,
       tls: access.tls,
       tlsVersions: access.tls ? access.tlsVersions : undefined,
+      // "" means that the client has credentials, but the cluster file doesn't show their user name.
       user: access.login === undefined ? undefined : (access.user ?? ""),
       timeout: zk.timeout && Math.round(zk.timeout.value),
       maxBuffer: access.maxBuffer && Math.round(access.maxBuffer),
@@ -26,13 +30,18 @@ export const clientRecords = memoize((cluster: Cluster): readonly ClientRecord[]
   }),
 );
 
+/**
+ * Adds two fields to a service's record if the cluster declares clients. `clients` has the result of `clientRecords`. `access`
+ * has the single passwords and CAs in the service's credentials, certificate and truststore, so that a plan can tell which of
+ * them has changed. A file that the service lacks, or of which only the path is known, has no such parts.
+ */
 export function withClients(service: ServiceRecord, { kind, target }: Role, cluster: Cluster): ServiceRecord {
   if (cluster.clients.length === 0) return service;
   const access = accessFiles.flatMap((file) => {
     const parts = accessParts(service, target, file);
     return parts === undefined ? [] : [[file, parts] as const];
   });
-  // With an external ensemble, only the masters can store the sessions.
+  // An external ensemble has no records, so the masters' records have the clients too.
   const clients = kind === "ensemble" || kind === "masters" ? clientRecords(cluster) : [];
   return {
     ...service,

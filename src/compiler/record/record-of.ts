@@ -1,4 +1,7 @@
 // Builds the record of a cluster file: the configuration of each service.
+//
+// The record of a ZooKeeper server has `{ name: "zookeeper", id: 1, options: { tickTime: "2000", … }, … }`. A member is one role
+// on one node, and its layout is the data on its packaging.
 import { featureOf, membersOn, type Cluster, type Member, type Node } from "../model/cluster.ts";
 import { environmentOf } from "../model/java/java-environment.ts";
 import { launchOf } from "../model/launch.ts";
@@ -26,6 +29,8 @@ export function nodeRecord(cluster: Cluster, node: Node): NodeRecord {
   const running = members.map((member) => layoutOf(member)?.service.name);
   const services = members
     .map((member) => {
+      // A package can install several services, such as mesos-master and mesos-slave. Those that this node doesn't run are
+      // disabled. The record has them as one string, so that a change is compared and shown like any other setting.
       const off = layoutOf(member)?.switchedOff?.filter((name) => !running.includes(name));
       const service = serviceRecord(member, off?.join(" "));
       return service && withClients(service, member.role, cluster);
@@ -93,9 +98,11 @@ function passedOptions({ settings, role }: Member): readonly (readonly [string, 
   const passed: [string, RecordValue][] = [];
   for (const setting of settings.values()) {
     const { name, facts } = setting.option;
-    // ZooKeeper takes a server's role from the server list and ignores `peerType`.
+    // The option that `follows` another value is `peerType`. ZooKeeper ignores it, and takes a server's role from the server
+    // list.
     if (!isPassed(setting) || facts.managed?.follows !== undefined) continue;
-    // mesosc generates ZooKeeper's JAAS file from `users`.
+    // `users` is passed as a generated JAAS file, in the system property `java.security.auth.login.config`. That property is an
+    // option too, so the record uses its name, and is the same whichever of the two the cluster file sets.
     const { systemProperty = name } = facts;
     passed.push([role.target.options.has(systemProperty) ? systemProperty : name, settingValue(setting)]);
   }

@@ -1,5 +1,16 @@
 // The record of a cluster: the configuration of each service on each host, independent of where it was read from.
 // These types also define the state file: run `npm run generate` after changing them.
+//
+// For `ensemble main on zk* { maxClientCnxns = 200 }`, the node zk1 has this service record, among other fields:
+//
+//     { name: "zookeeper", release: "3.8.0", id: 1, options: { maxClientCnxns: "200", "server.1": { host, ports }, … } }
+//
+//     record-of.ts    builds the records of a cluster file, with value.ts for each option's value
+//     stored.ts       converts a record to JSON and back, with a digest in place of each secret
+//     state-file.ts   parses the state file, whose lines are the records of what is deployed
+//
+// `plan` compares the records of the cluster file with the deployed ones. `import` builds the same records from a host's files. A
+// bundle is a set of node-level files that belong to no daemon, such as a firewall, and has a record too.
 import type { Version } from "../catalog/version.ts";
 import type { Launch } from "../model/launch.ts";
 import type { SecretDigest, Text } from "../../support/secret.ts";

@@ -134,20 +134,32 @@ type Report = (kind: FaultKind, part: string, isCorrected?: boolean) => void;
 
 /** Mistakes in the notation, each with its replacement. A pattern sees the result of those before it. */
 const corrections = [
+  // `zk1:2888:3888 # old`, also with `//`, `!` or `;`. A `;` starts no comment before a role or a client address.
   ["comment", /(?<!\s)(?:\s*#|\s+(?:\/\/|!|;(?=\s*[a-z][^:]*$)(?!\s*(?:observer|participant)))).*/gis, ""],
+  // `zk1:2888:3888:observer `. It is a fault of its own, because more versions accept it than the next one.
   ["blank-after-role", /(?<=:(?:observer|participant))\s+$/gi, ""],
   ["trailing-blank", /(?<!\s)\s+$/g, ""],
+  // `zk1:2888:3888,`
   ["final-punctuation", /(?<=[\w"'])[,.]$/g, ""],
   ["quotes", /^["'](.*)["']$/g, "$1"],
+  // `tcp://zk1:2888:3888`
   ["scheme", /^[a-z]+:\/\/(.*?)\/?$/gi, "$1"],
+  // `zk1:2888:3888: observer`
   ["blank-beside-role", /(?<=:)\s+(?=observer|participant)|(?<=:observer|:participant)\s+(?=[;|:])/gi, ""],
+  // Before a port (`zk1: 2888:3888`), after one (`zk1:2888 :3888`), or before an IPv6 client address (`; [::1]:2181`).
   ["blank-beside-port", /(?<=[:;])\s+(?=\d+\s*(?:[:;|]|$))|(?=\s)(?<=[:;]\d+|\])\s+(?=[:;|])|(?<=;)\s+(?=\[)/g, ""],
+  // `zk1 :2888:3888`
   ["blank-beside-host", /(?<![\s:])\s+(?=:)|(?<=[;|])\s+/g, ""],
   ["final-semicolon", /(?<!;);+$/g, ""],
+  // `zk1:2888:3888|`
   ["final-bar", /^([^;]*[^;|])\|+(?=;|$)/g, "$1"],
+  // `zk1:2888-3888` or `zk1 2888 3888;2181`, unless the text has two proper ports. Only a role or a client address may follow.
   ["port-separator", /^(?!.*:\d+:\d)([\w.-]+)[:,; ]+(\d{2,5})[-:,./ ]+(\d{2,5})(?=$|[;:][a-z]|;\d)/gi, "$1:$2:$3"],
+  // `zk1:2888:3888;observer`
   ["role-separator", /(?<=:\d{1,5}:\d{1,5})(?:[;,. ]+|::+|)(observer|participant)(?=$|;)/gi, ":$1"],
+  // `zk1:2888:3888;2181:observer` becomes `zk1:2888:3888:observer;2181`.
   ["role-after-client", /(?<=:\d{1,5}:\d{1,5})(;[^;]*\d):(observer|participant)$/gi, ":$2$1"],
+  // `zk1:2888:3888,2181` becomes `zk1:2888:3888;2181`.
   ["client-separator", /(?<=:\d{1,5}:\d{1,5}(?::observer|:participant)?)[, ]+(\d+)$/gi, ";$1"],
 ] as const;
 
@@ -177,11 +189,17 @@ function guessRole(word: string): string | undefined {
   return /^(?:leader|follower|voter)$/i.test(word) ? "participant" : nearest(word.toLowerCase(), roles);
 }
 
-/** The characters between the ports of one server and the next server. */
+/**
+ * Matches the end of one server, if another follows, and captures the gap: `,` in `zk1:2888:3888,zk2:2888:3888`. The gap is empty
+ * if the next `server.N=` follows directly.
+ */
 const betweenServers =
   /:\d+:\d+(?::[a-z]+)?(?:;(?:[\w.]+:)?\d+)?([,; ]+|(?=server\.))(?=(?:server\.\d+=)?[\w.-]+:\d+:\d+)/gi;
 
-/** The character after each server but the last, in a text that lists several, such as a variable of an image. */
+/**
+ * The character after each server but the last, in a text that lists several, such as a variable of an image. A blank or empty
+ * gap gives " ".
+ */
 export function findListSeparators(text: string): readonly string[] {
   return Array.from(text.matchAll(betweenServers), ([, gap = ""]) => gap.trim().charAt(0) || " ");
 }

@@ -1,4 +1,11 @@
 // Decides whether a keyword starts a declaration or is an ordinary word, such as the name of a node.
+//
+// `node` starts a declaration in `node m1`, but `group` doesn't in `node group at …`. The token classes are:
+//
+//     Word      any unquoted key or value
+//     Clause    the words `on`, `at`, `as` and `except`
+//     Name      any other word: a Keyword such as `node`, a Modifier (`amend`, `drop`), or an ordinary one, such as Bare
+//     Text      a string of any form
 import * as t from "../../../grammar/tokens.ts";
 import { isOf, startsLine, type Token, type TokenType } from "../../../grammar/tokens.ts";
 
@@ -23,18 +30,20 @@ export function startsDeclaration(peek: LookAhead, place: "file" | "brackets"): 
   if (!isOf(token, t.Keyword)) return false;
   const leadsLine = startsLine(token, before);
   if (place === "brackets" || expectsName(before)) {
-    // `x = masters` and `agents agents on …` are valid, and can be split into lines.
+    // `x = masters` and `agents agents on a` are valid, even with a line break before the last keyword.
     const isName =
       isOf(before, t.Equals) ||
       (isOf(next, t.On) && [t.Ensemble, t.Agents, t.Framework, t.As].some((type) => isOf(before, type)));
-    // Declarations are usually not indented, and followed by something on their line.
+    // But after `let x =`, an unindented line `masters on m1` is a declaration, and the value is missing.
     const hasOwnLine = token.startColumn === 1 && next.startLine === token.endLine;
     return leadsLine && (!isName || hasOwnLine) && looksLikeDeclaration(peek);
   }
+  // `Cluster c` at the start of a line is a misspelled keyword. Elsewhere, a capitalized word is more likely a name.
   if (token.image !== token.image.toLowerCase()) return leadsLine && canStartDeclaration(peek);
   // The second `cluster` in `cluster my cluster {` starts no declaration.
   if (!leadsLine && isOf(before, t.Word) && !canStartDeclaration(peek)) return false;
-  // In `let = 5` the name is missing, but `cluster = x` is a setting outside of its block.
+  // In `let = 5` the name is missing, but `cluster = x` is a setting outside of its block. `ensemble: main` is a
+  // declaration with a stray colon.
   return !isOf(next, t.Separator) || (leadsLine && (isOf(next, t.Colon) || isOf(token, t.Let) || isOf(token, t.Group)));
 }
 
@@ -43,6 +52,7 @@ function startsAmendment(peek: LookAhead, place: "file" | "brackets"): boolean {
   const [before, token, next] = [peek(0), peek(1), peek(2)];
   if (!isOf(next, t.Keyword)) return false;
   if (place === "file" && !expectsName(before)) return true;
+  // In `amend cluster = x`, `cluster` is the key of a setting, and `amend` is a key that lacks its value.
   if (place === "brackets" && (isOf(token, t.Drop) || isOf(peek(3), t.Equals))) return false;
   return startsLine(token, before) && !startsLine(next, token);
 }
@@ -53,9 +63,9 @@ function canStartDeclaration(peek: LookAhead): boolean {
   if (tokenType === t.Include) return isOf(next, t.Text);
   if (isOf(next, t.On)) return tokenType === t.Masters || tokenType === t.Agents;
   const isNamed = isOf(next, t.Name) || isOf(next, t.Text);
-  return (
-    isNamed && tokenType !== t.Masters && (isOf(peek(3), t.Equals) || (tokenType !== t.Let && tokenType !== t.Group))
-  );
+  // `masters` has no name, and `let` and `group` require `=` after theirs.
+  if (!isNamed || tokenType === t.Masters) return false;
+  return tokenType === t.Let || tokenType === t.Group ? isOf(peek(3), t.Equals) : true;
 }
 
 /** The tokens that can follow the name in each declaration. */

@@ -1,4 +1,17 @@
 // Parses a source file, and limits the number of diagnostics for it.
+//
+// Every stage accepts mistakes, so that one run reports them all, each once, and the rest of the file is still checked. For `let
+// x = [1 2]`:
+//
+//     grammar/tokens.ts   splits the text into tokens                         `let`, `x`, `=`, `[`, `1`, `2`, `]`
+//     repairs/            rewrites syntax from other languages, such as `:=`  nothing here
+//     parser.ts           applies grammar/rules.ts, with reader.ts as state   the rules `let`, `value` and `list`
+//     recovery/           continues after a mistake in a rule                 "expected `,` after `1`"
+//     read-token.ts       converts words and strings to syntax nodes          the words `x`, `1` and `2`
+//     tree.ts             builds the node for each rule                       a `let` whose value is a list
+//
+// A span is a range of the source, and a token's `image` is its text. A header is the part of a declaration before its block.
+// problem.ts has the messages, and syntax.ts has the types of the tree.
 import {
   endOf,
   Excess,

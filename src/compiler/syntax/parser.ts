@@ -1,4 +1,7 @@
 // Combines the grammar with error recovery and tree building.
+//
+// For the tokens of `let x = [1 2]`, `parse("file", …)` returns one `let` declaration as `syntax`, and the diagnostic "expected
+// `,` after `1`".
 import { EOF } from "chevrotain";
 import { NAME, STRING, VARIABLE, WORD, type Terminal } from "../../../grammar/notation.ts";
 import { Closer, isOf, Opener, type Token } from "../../../grammar/tokens.ts";
@@ -18,6 +21,9 @@ interface StartRules {
 interface Parsed<T> {
   readonly syntax: T;
   readonly diagnostics: readonly Diagnostic[];
+  /**
+   * False if brackets were skipped because they are nested too deeply. Text that was cut off before parsing doesn't affect it.
+   */
   readonly isComplete: boolean;
 }
 
@@ -27,6 +33,7 @@ export class MesosParser extends Reader {
     const recovery = createRecoveryHooks(this);
     this.defineRules((rule) => ({
       ...recovery[rule],
+      // `parts` are the rule's matched parts, `last` is the last one's result, and `since` is the span of all the rule's tokens.
       build: (parts, last) => builders[rule](parts, this.since(parts.first), last),
     }));
   }
@@ -41,7 +48,12 @@ export class MesosParser extends Reader {
     this.start(source, tokens, isCutOff);
     const syntax = this.parseRule(rule) as StartRules[Rule];
     // Recovery is meant to handle every token. If it misses a case, report an error so that nothing is compiled.
-    for (const { token } of this.errors) this.misplaced(this.spanOf(isOf(token, EOF) ? this.LA(0) : token), "file");
+    for (const { token } of this.errors) {
+      // The end of the file has no position, so the last token is underlined. "file" words the error for the top level.
+      const underlined = isOf(token, EOF) ? this.LA(0) : token;
+      this.misplaced(this.spanOf(underlined), "file");
+    }
+    // Both lists have errors. After a `corrected` one, the syntax node is complete, because the intent was clear.
     const parsed = { syntax, diagnostics: [...this.corrected, ...this.problems], isComplete: this.isComplete };
     this.finish();
     return parsed;
@@ -58,6 +70,7 @@ export class MesosParser extends Reader {
       case VARIABLE:
         return { kind: "let-reference", name: token.image.slice(1), span: this.spanOf(token) };
       default:
+        // The reader tracks open brackets. A recovery hook ends each one, because it must also do so if the closer is missing.
         if (isOf(token, Opener)) return this.enter(token, "values");
         return isOf(token, Closer) ? token : this.keyword(token);
     }

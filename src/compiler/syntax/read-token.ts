@@ -1,4 +1,7 @@
 // Converts words and strings to syntax nodes, and reports common mistakes in them, such as missing quotes.
+//
+// `zk1` becomes `{ kind: "word", text: "zk1", span }`. `reader.report` adds an error that leaves the enclosing node incomplete,
+// whereas `reader.correct` adds one after which parsing continues as if the text were right.
 import { scanWord } from "../../../grammar/scan.ts";
 import * as t from "../../../grammar/tokens.ts";
 import { endOf, isOf, type Token, type TokenType } from "../../../grammar/tokens.ts";
@@ -11,16 +14,20 @@ import { replace, type Reader } from "./reader.ts";
 import { decodeString } from "./strings.ts";
 import type { StringSyntax, WordSyntax } from "./syntax.ts";
 
-/** Skips unmatched closing brackets after the word. A word that touches one, as in `1..3]`, is marked as an error. */
+/** Skips unmatched closing brackets on the word's line. A word that touches one, as in `1..3]`, is marked as an error. */
 export function readWord(reader: Reader, token: Token): WordSyntax {
+  // An earlier pass, in repairs/, replaces a mistake that it has reported with such a word.
   if (token.payload === placeholder) return invalidWord(reader.spanOf(token));
+  // A keyword in this position, such as `group` in `node group`, is an ordinary word.
   demoteKeyword(token);
+  // A ZooKeeper URL can contain commas, so in `[zk://a/b, zk://c/d]`, the first token includes the list's comma.
   const text = reader.consumedComma() ? token.image.slice(0, -1) : token.image;
   const word = { kind: "word", text, span: reader.since(token) } as const;
   const isOpen = text.includes("[") && text.lastIndexOf("[") > text.lastIndexOf("]");
   if (isOpen) reader.missing("`]`", word);
   const isClosed = reader.isNext(t.RightBracket) && endOf(token) === reader.peek(1).startOffset;
-  return (reader.skipUnmatched("line") && isClosed) || isOpen ? { ...word, hasError: true } : word;
+  const hasSkipped = reader.skipUnmatched("line");
+  return (hasSkipped && isClosed) || isOpen ? { ...word, hasError: true } : word;
 }
 
 /** A name or key, which may be quoted by mistake. */
@@ -29,6 +36,7 @@ export function readName(reader: Reader, token: Token, what: "name" | "key"): Wo
   const span = reader.spanOf(token);
   const text = token.image.slice(1, -1);
   const candidate = what === "name" ? text.trim().replace(/\s+/g, "-") : text;
+  // The key of a resource can end with a role, as in `cpus(db)`, which is valid although it isn't one word.
   const isValid = what === "key" ? isWord(candidate.replace(/\([\w.*-]+\)$/, "")) : isWord(candidate);
   const replacement = isValid ? candidate : undefined;
   const fix = replace(span, replacement, { safe: replacement === text && isPlainName(text) });
@@ -108,6 +116,7 @@ function withFurtherWords(reader: Reader, first: Token, word: WordSyntax): WordS
   if (!continues() || word.hasError === true) return word;
   while (continues()) reader.read();
   const span = reader.since(first);
+  // The fix is one value for `1m 30s`, for `10 000`, or for `8 cores`. Other words have none.
   const joined = sumOfDurations(spanText(span)) ?? withoutDigitGroups(spanText(span)) ?? withoutNoun(spanText(span));
   reader.report(span, problems.severalWords(joined), replace(span, joined));
   return invalidWord(span);

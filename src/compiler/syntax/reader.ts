@@ -1,4 +1,13 @@
 // The parser state that error recovery works with: lookahead, open brackets and diagnostics.
+//
+// The token classes (grammar/tokens.ts) are:
+//
+//     Word      any unquoted key or value
+//     Clause    the words `on`, `at`, `as` and `except`
+//     Name      any other word: a Keyword such as `node`, a Modifier (`amend`, `drop`), or an ordinary one
+//     Text      a string of any form; String is a well-formed one in double quotes
+//
+// A Separator is `=` or `:`. In `isNext(type, 0)`, 0 is the last token that was read, and 2 would be the one after the next.
 import { EOF } from "chevrotain";
 import { GrammarParser } from "../../../grammar/parser.ts";
 import * as t from "../../../grammar/tokens.ts";
@@ -35,6 +44,7 @@ export abstract class Reader extends GrammarParser<Parts> {
   protected corrected: Diagnostic[] = [];
   /** False if brackets were skipped because they are nested too deeply. */
   protected isComplete = true;
+  /** Whether an unterminated comment or multi-line string has swallowed the end of the source. */
   private isCutOff = false;
   private open: OpenBracket[] = [];
   /** A block whose `}` is indented less than its opening line. If a `}` is missing later, it is probably this block's. */
@@ -86,6 +96,7 @@ export abstract class Reader extends GrammarParser<Parts> {
 
   /** Whether the next token is the key of a setting or section. A quoted key must be followed by `=`, `:` or `{`. */
   startsKey(): boolean {
+    // A string directly after `=` is a value, whatever follows it.
     const isQuoted = this.isNext(t.Text) && !this.isNext(t.Equals, 0);
     return this.isNext(t.Word) || (isQuoted && (this.isNext(t.Separator, 2) || this.isNext(t.LeftBrace, 2)));
   }
@@ -100,19 +111,23 @@ export abstract class Reader extends GrammarParser<Parts> {
 
   /**
    * Whether the next token is the value of the previous key. If not, that key has no value, and the token is the next key.
-   * Line breaks matter only in files with errors: in a valid file, the token after a value never looks like the token
-   * after a key.
+   * A key is followed by `=`, `:` or `{`, and a valid value never is, so line breaks matter only in files with errors.
    */
   startsValue(): boolean {
     if (this.isNext(t.Comma) || this.startsDeclaration()) return false;
     const isSeparated = this.isNext(t.Separator, 0);
     if (this.isNext(t.Word) || this.isNext(t.Text)) {
+      // `b` is the next key in `a = b = 1`, and in `a b { … }`.
       if (this.isNext(t.Equals, 2) || (!isSeparated && this.isNext(t.LeftBrace, 2))) return false;
       // The value in `zk: zk1:2181` lacks quotes.
       if (this.isNext(t.Colon, 2)) return isSeparated && this.sameLine();
     }
-    if (!isSeparated || this.sameLine() || !this.isNext(t.Word)) return isSeparated || this.sameLine();
-    // `on m1 {` on a new line is an override, not the value `on` and a section `m1`.
+    // This includes `a 5`, which only lacks its `=`.
+    if (this.sameLine()) return true;
+    if (!isSeparated) return false;
+    if (!this.isNext(t.Word)) return true;
+    // A word on the line after `a =` is the value, unless it starts a section or an override. `on m1 {` is an override, but in
+    // `on b = 1`, `on` is the value and `b` is the next key.
     const isOverride = this.isNext(t.On) && this.isNext(t.Name, 2) && !startsLine(this.LA(2), this.LA(1));
     return !this.isNext(t.LeftBrace, 2) && !(isOverride && !this.isNext(t.Equals, 3));
   }
@@ -204,8 +219,10 @@ export abstract class Reader extends GrammarParser<Parts> {
   /** Detects `on on m1` and `node node m1`. However, `node node at …` declares a node named `node`. */
   private isRepeated({ tokenType }: Token): boolean {
     if (this.LA(1).tokenType !== tokenType) return false;
+    // In `on on = 1`, the second word is the key of a setting.
     if (this.isNext(t.Clause)) return !this.isNext(t.Equals, 2);
     const isNamed = (this.isNext(t.Name, 2) && !this.isNext(t.Keyword, 2)) || this.isNext(t.Text, 2);
+    // `masters` has no name, so `on` takes that place in `masters masters on m1`.
     return this.sameLine() && (isNamed || (this.isNext(t.Masters) && this.isNext(t.On, 2)));
   }
 

@@ -1,5 +1,17 @@
 // Daemons, init systems and platforms, as described by the directories under `targets/`.
 // The schemas in targets/schemas are generated from these types.
+//
+// A target is data that mesosc has about a daemon or an init system: a manifest, tables of options, and templates. For example,
+// the entry `maxClientCnxns` in targets/zookeeper/options/limits.yaml, which the build converts to JSON, passes through these
+// files:
+//
+//     read-folder.ts   reads the directory's files as text, a `RawTarget`
+//     validate/        checks them against the schemas and each other; for the built-in targets, only a test does that
+//     link.ts          builds a `DaemonTarget`, whose `options.get("maxClientCnxns")` has the type "integer" and the default 60
+//     render.ts        fills in a template such as zoo.cfg.hbs, once a cluster has given the option a value
+//
+// load.ts runs the first three for the directories in `--targets`. Types that end in `Facts` are parts of those files. A platform
+// is an operating system, and a layout has the files and the service of one packaging of a daemon.
 import type { Condition, Conditional, OptionCondition } from "../catalog/condition.ts";
 import type {
   Distinct,

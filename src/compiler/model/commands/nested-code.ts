@@ -1,10 +1,27 @@
 // Follows each secret in a command through the interpreters that parse it, and quotes it for those that are shells.
+//
+// A command gets a secret through a variable, so its own shell never parses the value. But a program that it starts may:
+//
+//     ssh db "login '${password}'"           the remote shell reads the password between single quotes
+//     python3 -c "login('${password}')"      Python reads it as part of its code
+//
+// The folder handles the first line in four steps. A hole, shown here as ①, is one character that stands for a secret.
+//
+//     outline.ts        replaces each secret with a hole   ssh db "login '①'"
+//     shell-script.ts   splits that outline into words     ["ssh", "db", "login '①'"]
+//     interpreters.ts   finds the words that are code      { program: "ssh", language: "shell", text: "login '①'" }
+//     this file         parses that code, recursively      ① → { places: [{ within: "single-quotes", … }] }
+//
+// That result is the secret's route. With it, `quoteFor` turns the password `it's` into `it'\''s`.
+//
+// mesosc quotes only for shells. The route of the second line therefore has no places, but a limit: `python3` misreads a password
+// with `'` or `\`. The check `secret-interpreted` reports limits.
 import { Secret } from "../../../support/secret.ts";
 import { codeOf, type Code } from "./interpreters.ts";
 import { holesIn, isHole } from "./outline.ts";
 import { parseScript, type Command, type Place } from "./shell-script.ts";
 
-/** An interpreter for which mesosc can't quote a secret. */
+/** A restriction on a secret's value, because it reaches an interpreter for which mesosc can't quote it. */
 export interface Limit {
   readonly program: string;
   /** The characters that the interpreter wouldn't read as text. */
@@ -17,7 +34,7 @@ export interface Special {
   readonly words: string;
 }
 
-/** What parses a secret after the program that expands its variable. */
+/** The interpreters that parse a secret's value, such as the remote shell of `ssh`. */
 export interface Route {
   /** Its place in the script of each shell, the innermost first. */
   readonly places: readonly Place[];
@@ -29,8 +46,9 @@ export function routesIn(commands: readonly Command[]): ReadonlyMap<string, Rout
   const routes = new Map<string, Route>();
   for (const code of commands.flatMap(codeOf)) {
     const { program, language, text } = code;
-    if (holesIn(text).length === 0 || (isHole(text.trim()) && language !== "variables" && language !== "format"))
-      continue;
+    // `sh -c ①` is meant to run the secret. But `printf ①` ("format") and `sudo -i login ①` ("variables") take it for plain text.
+    const isWholeScript = isHole(text.trim()) && language !== "variables" && language !== "format";
+    if (holesIn(text).length === 0 || isWholeScript) continue;
     if (language !== "shell") {
       for (const hole of holesIn(text))
         routes.set(hole, { places: [], limit: { program, special: specialIn(code, hole) } });
@@ -79,11 +97,13 @@ function quoteAt(text: string, { within, backquotes }: Place): string {
 const punctuation: Special = { pattern: /[^\w.,:=@+/\u0080-\uffff-]/, words: "spaces or special characters" };
 
 function unquotableAt({ within, isJoined, isInExpansion }: Place): Special | undefined {
+  // No quoting is reliable directly after a `\` or a `$` (`isJoined`), or inside an expansion such as `${NAME:-①}`.
   if (isJoined || isInExpansion) return punctuation;
   const endsWithLine = within === "comment" || within.endsWith("document");
   return endsWithLine ? { pattern: /\n/, words: "line breaks" } : undefined;
 }
 
+/** The characters that the language wouldn't read as text at the hole: `'` and `\` for Python's `login('①')`. */
 function specialIn({ language, text }: Code, hole: string): Special {
   const before = text.slice(0, text.indexOf(hole));
   if (language === "variables") return anyOf("$");
@@ -91,7 +111,10 @@ function specialIn({ language, text }: Code, hole: string): Special {
   if (language === "sed") return anyOf(`\\&${[...before.matchAll(/\bs([^\w\s])/g)].at(-1)?.[1] ?? ""}`);
   const quote = openQuoteIn(before);
   if (quote === undefined) return punctuation;
+  // In standard SQL, only the quote is special. An earlier backslash or an `E'…'` string suggests that backslashes are special
+  // too.
   if (language === "sql" && !/\\|\bE'/i.test(before)) return anyOf(quote);
+  // "piped" code is what `echo` or `printf` prints into an interpreter, which may be a shell.
   const interpolates = quote === "`" || (quote === '"' && (language === "perl" || language === "piped"));
   return anyOf(`${quote}\\${interpolates ? "$`" : ""}${interpolates && language === "perl" ? "@" : ""}`);
 }

@@ -1,4 +1,7 @@
 // Splits the outline of a shell script into commands and words, and finds the quotes around each secret.
+//
+// An outline is a text with one character, a hole, in place of each secret. With ① for a hole, `login '①' | tee log` has the
+// commands `["login", "①"]` and `["tee", "log"]`, and `places` maps ① to `{ within: "single-quotes", … }`.
 import { holesIn, isHole } from "./outline.ts";
 
 /** A program with its arguments, without their quotes. */
@@ -92,6 +95,7 @@ class Scanner {
 
   /** Reads a secret, an escape sequence, an expansion or a character, and returns what the shell makes of it. */
   #readPart(within: "word" | "double-quotes" | "document"): string {
+    // A hole is a lone surrogate (`\p{Cs}`), which no real text contains. If the match is longer, a `\` or a `$` is joined to it.
     const secret = this.#take(/^[\\$]?\p{Cs}/u);
     if (secret !== "") return this.#place(secret, within, !isHole(secret));
     if (this.#take(/^\\\n/)) return "";
@@ -104,6 +108,7 @@ class Scanner {
   #readExpansion(within: "word" | "double-quotes" | "document"): boolean {
     const isIrregular = /^\$(?:\{|\(\()/.test(this.#rest) || (within === "word" && this.#rest.startsWith("$'"));
     if (isIrregular) this.#expansions++;
+    // This includes `$((…))`, which is read like a subshell in `$(…)`. That is enough to find its end.
     if (this.#take(/^\$\(/)) this.readCommands(")");
     else if (isIrregular && this.#take(/^\$(?=')/)) this.#readQuotes();
     else if (this.#take(/^`/)) {

@@ -1,4 +1,8 @@
-// Splits a command line of a unit, such as `ExecStartPre=`, into the words that systemd passes to the program.
+// Finds the interpreters that parse the secrets in a command line of a systemd unit, such as `ExecStartPre=`.
+//
+// Those interpreters are a secret's route. For `/bin/sh -c "login '${MESOSC_SECRET_1}'"`, the route of `MESOSC_SECRET_1` is
+// `{ places: [{ within: "single-quotes", … }] }`. In `/bin/login ${MESOSC_SECRET_1}`, the secret is only an argument, and has
+// none.
 import { secretVariablePrefix } from "../unit-directives.ts";
 import { routesIn, type Route } from "./nested-code.ts";
 import { holeAt } from "./outline.ts";
@@ -12,6 +16,7 @@ const escapes: Readonly<Record<string, string>> = { n: "\n", t: "\t", s: " ", '"
 export function unitRoutes(line: string): ReadonlyMap<string, Route> {
   const names: string[] = [];
   const reference = new RegExp(String.raw`\$\$|\$\{(${secretVariablePrefix}\w+)\}`, "g");
+  // The outline has one character, a hole, in place of each secret, and `routesIn` uses the holes as keys. `$$` is a literal `$`.
   const outline = line.replaceAll(reference, (whole, name?: string) => (name ? holeAt(names.push(name) - 1) : whole));
   const routes = routesIn(parseUnitCommands(outline));
   return new Map(
@@ -36,7 +41,11 @@ function parseUnitCommands(outline: string): readonly Command[] {
   });
 }
 
-/** systemd keeps an escape sequence that it doesn't recognize. */
+/**
+ * The argument as the program receives it. systemd removes the quotes, and decodes the escape sequences that it recognizes. Then
+ * `$$` and `%%` become one character. The values of `${NAME}` and of specifiers such as `%i` are unknown, so `expanded` stands
+ * for them.
+ */
 function decodeArgument(text: string): string {
   return text
     .replaceAll(quoted, (escape, double?: string, single?: string) => double ?? single ?? escape)

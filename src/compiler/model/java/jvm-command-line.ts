@@ -1,4 +1,15 @@
 // The options that a service's JVM receives from all sources, in the order in which later ones override earlier ones.
+//
+// A member is one service on one node, and its layout is the data on its packaging, including the start script. For a ZooKeeper
+// tarball
+// with `jvm { heap = 2GB  options = ["-Xmx1g"] }` on Debian 12, `jvmCommandLine` begins with:
+//
+//     { word: "-Xmx1000m", variable: "ZK_SERVER_HEAP" }   from the start script
+//     { word: "-Xmx2048m", key: "heap" }
+//     { word: "-Xmx1g", key: "options" }
+//
+// jvm-limits.ts takes the last of these, so the heap is 1 GB. java-runtime.ts supplies the Java version, here 17, on which some
+// sources depend. jvm-words.ts splits a variable into words, and java-options.ts parses each word.
 import { joinTexts, type Text } from "../../../support/secret.ts";
 import { listOf } from "../../catalog/condition.ts";
 import type { ScriptJvmOptions } from "../../targets/facts/layout-facts.ts";
@@ -58,6 +69,7 @@ export function jvmCommandLine(member: Member): readonly JvmOption[] {
 function sectionOptions(member: Member): readonly JvmOption[] {
   const { jvm, role } = member;
   const [heap, options] = [jvm.get("heap"), jvm.get("options")];
+  // `jvmArguments` has the word for `heap` first, if that is set, and then the items of `options`.
   return jvmArguments(member).map((word, index) =>
     options === undefined || (index === 0 && heap !== undefined)
       ? { word, key: "heap", span: settingSpan(heap, role) }
@@ -65,15 +77,19 @@ function sectionOptions(member: Member): readonly JvmOption[] {
   );
 }
 
-/** The daemon's options as system properties. A daemon with a `propertyPrefix` sets one for most keys of its file. */
+/**
+ * The daemon's options as system properties. An option with a `systemProperty` is on the command line. In addition, a daemon with
+ * a `propertyPrefix` sets a property for most keys of its file, as ZooKeeper does with `zookeeper.` and the keys of zoo.cfg.
+ */
 function settingProperties({ settings, role }: Member, from: "command-line" | "file"): readonly JvmOption[] {
   const { propertyPrefix, notProperties } = role.target;
   return [...settings.values()].flatMap((setting) => {
     const { name, facts } = setting.option;
     const property = facts.systemProperty ?? (propertyPrefix && propertyPrefix + name);
-    const isFromFile = facts.systemProperty === undefined;
+    const source = facts.systemProperty === undefined ? "file" : "command-line";
     const isKnown = setting.secret === undefined && setting.value.kind !== "content";
-    if (property === undefined || isFromFile !== (from === "file") || !isKnown || !isPassed(setting)) return [];
+    // `isPassed` is false for a value that the daemon gets by omitting the option, such as a disabled flag.
+    if (property === undefined || source !== from || !isKnown || !isPassed(setting)) return [];
     if (notProperties.includes(facts.name)) return [];
     const span = isWritten(setting) ? setting.valueSpan : undefined;
     const key = span === undefined ? undefined : name;
@@ -88,12 +104,20 @@ export function variablesIn({ options = [] }: ScriptJvmOptions): readonly string
   return options.flatMap((option) => reference.exec(option)?.[1] ?? []);
 }
 
+/**
+ * One group of the start script's options. A variable can affect it in two ways:
+ *
+ *     { variable: "JVMFLAGS" }                        if it is set, its words replace all `options`
+ *     { options: ["-Xmx${ZK_SERVER_HEAP:-1000}m"] }   its value is inserted into one option
+ */
 function scriptOptions({ options = [], variable }: ScriptJvmOptions, member: Member): readonly JvmOption[] {
   const replacement = variableOf(member, variable);
   if (replacement !== undefined) return variableOptions(replacement);
   return options.map((option) => {
+    // An option without a reference can only be changed through `variable`, so messages name that one.
     const [, name = variable, fallback = ""] = reference.exec(option) ?? [];
     const own = variableOf(member, name);
+    // The cluster file's value comes first, then that in the generated service, and then the default after `:-`.
     const value = own?.text ?? layoutOf(member)?.service.environment?.[name ?? ""] ?? fallback;
     const word = withValue(option, value);
     if (own === undefined) return { word, key: undefined, span: undefined, variable: name };
@@ -116,8 +140,10 @@ function variableOptions(variable: EnvironmentVariable | undefined): readonly Jv
 /** The variable, such as `JVMFLAGS`, that the cluster file uses instead of the `jvm` section. */
 export function scriptVariableOf(member: Member): string | undefined {
   const reserved = layoutOf(member)?.reservedVariables ?? [];
-  const exclusive = reserved.filter(({ when }) => listOf(when).some(({ section }) => section === "jvm"));
-  return exclusive.find(({ name }) => variableOf(member, name) !== undefined)?.name;
+  // The cluster file must not set a reserved variable. One that is only reserved `when` there is a `jvm` section is its
+  // alternative.
+  const alternatives = reserved.filter(({ when }) => listOf(when).some(({ section }) => section === "jvm"));
+  return alternatives.find(({ name }) => variableOf(member, name) !== undefined)?.name;
 }
 
 /** Start scripts treat an empty variable as unset. */

@@ -1,5 +1,16 @@
 // The connection table: which roles and clients connect to which ports. `ports`, the firewall and preflight all read it.
 // A row connects two groups, so the table doesn't grow with the square of the number of nodes.
+//
+// Suppose that `ensemble main` runs on zk1, zk2 and zk3, and `client app` uses it:
+//
+//     ports.ts                  the ports of each member          zk1 listens on 2181, 2888 and 3888
+//     destinations.ts           groups equal ports of a role      2181 serves "sessions", and 2888 and 3888 serve "peers"
+//     connection-sources.ts     the groups that can connect       ensemble main, client app
+//     session-destinations.ts   the ZooKeeper port of a source    2181 for client app
+//     this file                 pairs sources with destinations   client app → 2181, ensemble main → 2888, ensemble main → 3888
+//
+// A member is one role on one node. An endpoint is the address at which one member is reached. A destination's `serves` names the
+// kind of source that connects to it, and `roleConnects` has the rule for each kind.
 import { firstOfEach, groupBy } from "../../../support/group-by.ts";
 import { memoize } from "../../../support/memoize.ts";
 import type { NumberRange } from "../../catalog/types/ranges.ts";

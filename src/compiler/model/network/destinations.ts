@@ -1,4 +1,11 @@
 // The destinations of the connection table: the ports of each role, with the members that listen on them.
+//
+// That table says which roles and clients connect to which ports. An ensemble has three destinations by default. The first is
+// `{ title: "ensemble main", ports: { first: 2181, last: 2181 }, serves: "sessions", endpoints: [one for each server], … }`.
+//
+// `serves` names who connects: ZooKeeper clients ("sessions"), the role's own members ("peers", "observers"), masters and agents
+// ("mesos"), clients of a management port such as JMX ("monitoring"), all nodes ("nodes"), or by default the users of the role's
+// "api".
 import { groupBy } from "../../../support/group-by.ts";
 import { memoize } from "../../../support/memoize.ts";
 import type { NumberRange } from "../../catalog/types/ranges.ts";
@@ -105,11 +112,14 @@ function fixedSockets(own: Port): readonly Socket[] {
 }
 
 /** The address or name at which a port is reached. */
-export function hostOf({ member, facts: { address, serves = "api" } }: Port): string {
+export function hostOf({ member, facts: { address: addressOption, serves = "api" } }: Port): string {
   if (serves === "peers" || serves === "observers") return serverOf(member)?.host ?? nodeHost(member);
   if (serves === "mesos") return libprocessHost(member);
-  if (address === undefined) return (serves === "monitoring" ? undefined : listenAddress(member)) ?? nodeHost(member);
-  const bound = effectiveText(member, address) ?? "";
+  if (addressOption === undefined) {
+    // The listen address is that of the daemon's main port. It doesn't apply to JMX, whose port the JVM opens.
+    return serves === "monitoring" ? nodeHost(member) : (listenAddress(member) ?? nodeHost(member));
+  }
+  const bound = effectiveText(member, addressOption) ?? "";
   return bound === "" || isWildcard(bound) ? nodeHost(member) : bound;
 }
 
@@ -133,6 +143,10 @@ function additionalSockets(member: Member, listener: Listener): readonly Socket[
   });
 }
 
+/**
+ * The ports that are random unless a variable such as `LIBPROCESS_PORT` is set. Only those have `behindFirewall`, the number that
+ * mesosc chooses on a node with a firewall. Once a port has a number, it is in `portsOf` instead.
+ */
 function dynamicListeners(member: Member): readonly Listener[] {
   return member.role.target.ports
     .filter((facts) => facts.behindFirewall !== undefined && applies(facts, member))
@@ -140,6 +154,10 @@ function dynamicListeners(member: Member): readonly Listener[] {
     .map(({ setting: key, purpose, serves = "api" }) => ({ ports: undefined, protocol: "tcp", purpose, key, serves }));
 }
 
+/**
+ * The port ranges that an agent offers to tasks. If its `resources` don't show them, tasks can use any port, as a dynamic one
+ * does.
+ */
 function taskListeners(member: Member): readonly Listener[] {
   return (taskPortsOf(member) ?? [undefined]).flatMap((ports) =>
     protocols.map((protocol): Listener => ({ ports, protocol, purpose: "tasks", key: "resources", serves: "tasks" })),

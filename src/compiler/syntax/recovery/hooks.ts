@@ -2,6 +2,12 @@
 //
 // The tables have an entry for each rule, and in its `parts`, an entry for each token or subrule. grammar/parser.ts
 // defines the hooks. For example, `missing` runs if a part is absent, and lets the parser continue without it.
+//
+//     cluster c { a 5 }   assignments.ts reports "expected `=` after `a`"
+//     masters on m1 m2    lists.ts reports "expected `,` after `m1`"
+//
+// The `Reader` is the parser's state: the next tokens, the open brackets and the diagnostics. `Parts` has what the current rule
+// has matched.
 import type { RuleName } from "../../../../grammar/notation.ts";
 import type { PartHooks, RuleHooks } from "../../../../grammar/parser.ts";
 import * as t from "../../../../grammar/tokens.ts";

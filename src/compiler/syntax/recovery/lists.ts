@@ -1,4 +1,10 @@
 // Recovers from errors in comma-separated lists: decides where a list ends, and reports missing commas and items.
+//
+// `[1 2]` and `on m1 m2` are read as two items, with the error "expected `,` after …". While `continues` is true, the parser
+// reads a comma and calls `comma`, or reads an item between `beforeItem` and `afterItem`. Then it calls `end`.
+//
+// `Parts` is what a grammar rule has matched so far: its `first` token, the list's `items`, the kind of the `previous` element,
+// and each of its keywords, such as `on` or `drop`. `parent` is the enclosing rule.
 import type { ListHooks } from "../../../../grammar/parser.ts";
 import * as t from "../../../../grammar/tokens.ts";
 import { isOf, type Token } from "../../../../grammar/tokens.ts";
@@ -62,6 +68,7 @@ function continuesWithoutComma(reader: Reader, kind: HeaderList, parts: Parts): 
   if (isInRemoval(reader, parts)) return false;
   // This comes first, because `isWordInHeader` skips unmatched brackets, which changes the next token.
   const isAddressValue = startsAddressValue(reader, kind);
+  // Only a word or string on the same line, before the block or the next declaration, can be a further item.
   if (!reader.isWordInHeader()) return false;
   return (isAddressValue || reader.isNext(t.Name)) && !reader.isNext(t.Equals, 2);
 }
@@ -71,10 +78,12 @@ function startsAddressValue(reader: Reader, kind: HeaderList): boolean {
   return kind === "addresses" && (reader.isNext(t.Text) || reader.isNext(t.LetReference));
 }
 
-/** The rules nest as `removal`, `placement`, `selector` and `exclusion`, and the list belongs to one of the last two. */
+/** Whether the list is one of the two in `drop on m* except m1`, inside a block. */
 function isInRemoval(reader: Reader, { parent }: Parts): boolean {
+  // The rule with `on` is the parent of the first list's rule, and the grandparent of the second one's.
   const placement = parent?.on === undefined ? parent?.parent : parent;
-  return placement?.parent?.drop !== undefined && reader.innermost() !== undefined;
+  const isInBrackets = reader.innermost() !== undefined;
+  return placement?.parent?.drop !== undefined && isInBrackets;
 }
 
 /** Reports `on [` or `on $hosts`, and returns whether it did. */
@@ -88,6 +97,7 @@ function reportValueAsItem(reader: Reader, kind: HeaderList): boolean {
 }
 
 function expectCommas(reader: Reader, kind: BracketedList | HeaderList): Omit<ListHooks<Parts>, "continues"> {
+  // `{, a: 1}` and `at , a` are accepted without an error, although the grammar has no such comma.
   const allowsLeadingComma = kind === "map" || kind === "addresses";
   return {
     beforeItem({ previous, items }) {
