@@ -1,4 +1,8 @@
 // Classifies each change by its effect on the running service, mostly from the checks that compare two compiles.
+//
+//   changed     a restart is enough, as for `maxClientCnxns`
+//   stateless   the service would no longer find its state, as with a new `dataDir`, so the rollout copies it
+//   refused     the service can't restart with the change, like an agent with other attributes, so it is drained and replaced
 import type { Diagnostic } from "../../../compiler/diagnostics/code.ts";
 import { membersOf, type Cluster } from "../../../compiler/model/cluster.ts";
 import type { ServiceChange } from "../../../readers/records/compare.ts";
@@ -22,7 +26,9 @@ export function classifyChanges(
     return {
       ...change,
       kind: kindOf(change, changes, diagnostics),
+      // True for a framework whose new principal the masters would reject.
       losesRegistration: losesRegistration(diagnostics, node, service.role),
+      // Stored state that the change makes useless, each with its effect and the manual action that it requires.
       invalidated: invalidatedState(diagnostics, node, service.role),
       member: memberOf(change, cluster),
     };
@@ -35,7 +41,9 @@ function kindOf(
   diagnostics: readonly Diagnostic[],
 ): PlannedChange["kind"] {
   const { node, service, target } = change;
+  // The check `identity-changed` has found that the daemon would exit, because its stored identity differs from the new settings.
   if (refusesRestart(diagnostics, node, service.name)) return "refused";
+  // The target says that tasks don't survive this change, so the service has to be replaced too.
   if (transitionRulesFor(change, all).some(({ drains }) => drains)) return "refused";
   const options = change.changes.filter(({ kind }) => kind === "option").map(({ name }) => name);
   if (!losesState(diagnostics, node, options)) return "changed";

@@ -7,13 +7,26 @@ import type { NodeTree } from "../../../compiler/generate/tree.ts";
 import { memoize } from "../../../support/memoize.ts";
 import { inlineLibraries } from "../../compat/plan/inlined-scripts.ts";
 
-/** Generates the files of a node. It is a parameter because hashing isn't available in browsers. */
+/**
+ * Generates and hashes the files of a node. `convert` can alter them first. It is a parameter because hashing isn't available in
+ * browsers.
+ */
 export type DigestFiles = (cluster: CheckedCluster, node: Node, convert?: (tree: NodeTree) => NodeTree) => FileDigests;
 
 export interface FileComparer {
-  /** The argument of `compare`. */
+  /**
+   * The callback with which `compare` asks whether a service has to restart because of its files:
+   *
+   *   "changed"   this mesosc generates different files for the same settings
+   *   "drifted"   the files were edited on the host
+   *   "unknown"   a digest is missing
+   *   undefined   they are the same, or the service restarts anyway, or only mesosc's own code differs
+   */
   readonly compareFiles: (pairing: ServicePairing) => ServiceChange["files"];
-  /** The compared services in which only mesosc's own code changes. They get new scripts like a bundle, without a restart. */
+  /**
+   * The compared services in which only mesosc's own code changes. They get new scripts without a restart, like a bundle of
+   * node-level files. `compareFiles` fills this list.
+   */
   readonly scriptUpdates: readonly BundleChange[];
 }
 
@@ -23,15 +36,18 @@ export function fileComparer(
   digestsOf: (node: Node) => FileDigests,
   digestFiles: DigestFiles,
 ): FileComparer {
+  // mesosc 0.5 copied its shell libraries into each script, so its digests differ even if the daemon's own files are the same.
   const digestAsVersion05 = memoize((node: Node) =>
     digestFiles(cluster, node, (tree) => inlineLibraries(cluster, node, tree)),
   );
   const scriptUpdates: BundleChange[] = [];
   const nodes = new Map(cluster.nodes.map((node) => [node.name, node]));
   const compareFiles: FileComparer["compareFiles"] = ({ node: name, previous, service, changes }) => {
+    // `files` is the digest of the deployed files, or this marker if a rollout has found them out of sync.
     if (previous.files === driftedFiles) return "drifted";
     const node = nodes.get(name);
-    // A changed setting or a handover is already the reason for a restart, and generating files takes time.
+    // A changed setting already requires a restart, and so does taking over an imported daemon from its `predecessor`. Generating
+    // files takes time.
     if (changes.length > 0 || previous.predecessor !== undefined || node === undefined) return undefined;
     if (previous.files === undefined) return "unknown";
     const digest = digestsOf(node).get(service.name);

@@ -9,7 +9,11 @@ import { isList, isRecordText } from "../../../compiler/record/value.ts";
 import { Secret, SecretDigest } from "../../../support/secret.ts";
 import { maskPasswords, mentionsPassword } from "../../../support/plain-passwords.ts";
 
-/** Records also hide the contents of files, and all values in a private file. These aren't printed, but they aren't secrets. */
+/**
+ * Prepares a change for printing. Passwords in its values are masked. A record also stores the contents of files, and all values
+ * in a file that only its owner can read, as if they were secrets. For a setting that is no secret, such a value becomes the text
+ * "a hidden value", so that the plan doesn't call it one.
+ */
 export function withHiddenValues(change: Change, member: Member): Change {
   const masked = {
     ...change,
@@ -26,13 +30,16 @@ export function withHiddenValues(change: Change, member: Member): Change {
 /** Masks hard-coded passwords, because plans are posted on pull requests. */
 export function withoutPasswords(value: RecordValue | undefined, name: string): RecordValue | undefined {
   if (typeof value === "string") return maskPasswords(value, name);
+  // This is a secret or its digest, which is never printed.
   if (value === undefined || isRecordText(value)) return value;
   if (isList(value)) return value.map((item) => (typeof item === "string" ? maskPasswords(item) : item));
+  // `parts` are an agent's resources or attributes, by name.
   if (!("parts" in value)) return value;
   const parts = Object.entries(value.parts).map(([key, text]) => [key, maskPasswords(text, key)] as const);
   return { parts: Object.fromEntries(parts) };
 }
 
+/** Whether the setting is certainly no secret, according to its option and its value in the cluster file. */
 function isOrdinarySetting({ kind, name }: Change, member: Member): boolean {
   if (kind === "variable") {
     const variable = member.environment.find((each) => each.name === name);
@@ -41,11 +48,15 @@ function isOrdinarySetting({ kind, name }: Change, member: Member): boolean {
   const option = kind === "option" ? optionOf(member, name) : undefined;
   if (option === undefined || option.facts.sensitive === true || option.type === "credentials") return false;
   const value = member.settings.get(name)?.value;
+  // A JAAS file that mesosc generates from sections of the cluster file, which can have passwords.
   if (value?.kind === "content" && value.sections !== undefined) return false;
   return (sourceSetting(member, name) ?? member.settings.get(name))?.secret === undefined;
 }
 
-/** The setting that mesosc generates an option from, as it generates ZooKeeper's JAAS file from `users`. */
+/**
+ * The setting that mesosc generates an option from. For `java.security.auth.login.config`, that is `users`, whose JAAS file is
+ * passed in the system property of that name. Undefined if `name` isn't an option itself.
+ */
 export function sourceSetting({ role, settings }: Member, name: string): Setting | undefined {
   if (!role.target.options.has(name)) return undefined;
   return [...settings.values()].find(({ option }) => option.facts.systemProperty === name);

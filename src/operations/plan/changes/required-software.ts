@@ -1,4 +1,7 @@
 // Finds the software that must be installed on a host before a change: Java, and the dependencies of a new version.
+//
+// `member.release` is the version to install. `member.version` is the one to look up in the target data, which only differs if
+// the release is newer than that data. `dataVersion` converts a deployed release in the same way.
 import { compareVersions, inVersionRange } from "../../../compiler/catalog/version.ts";
 import { joinNames } from "../../../compiler/link/names/collapse-ranges.ts";
 import { recommendedVersion, type RecommendedVersion } from "../../../compiler/model/recommended-version.ts";
@@ -24,7 +27,12 @@ interface MissingDependency {
   readonly member: Member;
 }
 
-/** `all` are the members of the cluster after the change. */
+/**
+ * For an upgrade of Marathon from 1.6.590 to 1.7.189 on z2: "install libmesos 1.5.0 or newer on z2 first". The target's fact for
+ * that is `{ since: "1.7.37", program: "libmesos", release: "1.5.0", comesWith: "mesos" }`, where `since` is Marathon's version.
+ *
+ * `all` are the members of the cluster after the change.
+ */
 export function requiredDependencies(
   changes: readonly PlannedChange[],
   memberOf: (change: PlannedChange) => Member | undefined,
@@ -53,6 +61,8 @@ function oldestFor(need: PrerequisiteFacts, members: readonly Member[], all: rea
   const required = { version: need.release, remark: "" };
   if (provider === undefined) return required;
   const sufficient = provider.role.target.releases.filter((each) => compareVersions(need.release, each) <= 0);
+  // The package has to exist for the systems of the nodes that need it. If none does, `remark` is like " (no package for Debian
+  // 12)".
   const onAffectedNodes = members.map(({ node }) => ({ ...provider, node }));
   return recommendedVersion(onAffectedNodes, sufficient) ?? required;
 }
@@ -78,6 +88,7 @@ function isInstalled({ comesWith, release }: PrerequisiteFacts, member: Member, 
   );
 }
 
+/** For a new `jvm { home = "/opt/jdk11" }` in an ensemble: "install Java 8 or newer in /opt/jdk11 on z[1..3] first". */
 export function requiredJava(
   changes: readonly PlannedChange[],
   memberOf: (change: PlannedChange) => Member | undefined,
@@ -104,6 +115,7 @@ function javaToInstall({ kind, previous, target, changes }: PlannedChange, membe
   if (home !== undefined && hasNewHome) return `${range} in ${home}`;
 
   if (previous === undefined) {
+    // The declared Java version, or else that of `JAVA_HOME` or the operating system. If it is unknown, nothing shows a need.
     const runtime = javaRuntimeOf(member);
     return runtime === undefined || isInJavaRange(supported, runtime.version) ? undefined : range;
   }

@@ -1,4 +1,13 @@
 // When a client needs other credentials, another certificate, or another CA.
+//
+// Each export asks in which states of the servers the client's old and new settings work. `timingOf` summarizes the answers:
+//
+//   after     the step after which the new settings work; 0 if they already do
+//   before    the step that ends the old settings; 0 if they already fail, and undefined if they keep working
+//   urgency   "must" if the old settings certainly fail, "verify" if that is unknown, and "should" if they keep working
+//
+// For a new password that step 1 deploys, `sessionCredentials` returns `{ urgency: "must", after: 1, before: 1 }`, with the
+// action "use the new password of user `app`".
 import { accessParts, accessValue, type AccessFile } from "../../../compiler/record/access-parts.ts";
 import { isSameValue } from "../../../readers/records/compare-values.ts";
 import { kerberosPart } from "../../../compiler/record/peer-credentials.ts";
@@ -6,9 +15,13 @@ import type { RecordText, RecordValue } from "../../../compiler/record/record.ts
 import { timingOf, type RequiredChange, type Works } from "./client-change.ts";
 import { appliesTo, type Server, type Servers, type Timeline } from "./timeline.ts";
 
+/** Undefined if it is unknown, as when a secret is missing. */
 type Answer = boolean | undefined;
 
-/** The server's file that a client was configured for. The client depends on one of its `parts`, which may be unknown. */
+/**
+ * The server's file that a client was configured for. Its `parts` are single passwords or CAs. The client depends on one of them,
+ * and which one may be unknown.
+ */
 interface Grant {
   readonly value: RecordValue;
   readonly parts: readonly RecordText[] | undefined;
@@ -25,12 +38,16 @@ function grantOf({ service, target }: Server, file: AccessFile, user?: string): 
   return { value: accessValue(service, target, file) ?? "", parts: own.length === 0 ? undefined : own, ca };
 }
 
+/** Whether a client that was configured for `grant` works with the server's current file. */
 function honors(server: Server, file: AccessFile, grant: Grant): Answer {
   const { value, parts, ca } = grantOf(server, file);
   if (value === grant.value || isSameValue(value, grant.value) === true) return true;
+  // The server has no users at all.
   if (value === "" && file === "credentials") return false;
-  const byCa = (ca !== undefined && ca === grant.ca) || undefined;
+  // The same CA proves that it works, but a different one proves nothing.
+  const byCa = ca !== undefined && ca === grant.ca ? true : undefined;
   if (parts === undefined || grant.parts === undefined) return byCa;
+  // The client may use any of the parts, so there is only an answer if all remain, or none does.
   const answers = new Set(grant.parts.map((part) => any(parts.map((each) => isSameValue(each, part)))));
   return answers.size === 1 ? ([...answers][0] ?? byCa) : undefined;
 }
@@ -100,7 +117,10 @@ function credentialsAction(old: string | undefined, next: string | undefined, is
     : `use the new password of user \`${next}\``;
 }
 
-/** For HTTP credentials and client certificates, which a server ignores unless it requires them. `title` names the role. */
+/**
+ * For a client's proof of its identity: HTTP credentials ("credentials"), or a client certificate that the servers' "truststore"
+ * has to accept. A server ignores both unless it requires them. `title` names the role.
+ */
 export function proofChange(
   timeline: Timeline,
   file: "credentials" | "truststore",
@@ -121,7 +141,10 @@ export function proofChange(
   ];
 }
 
-/** A client can trust both CAs at any time. */
+/**
+ * The change for a client if the servers get certificates that it may not trust. It can trust both CAs at any time, so `after` is
+ * 0. Only "must" means that the CA is known to differ.
+ */
 export function caChange({ states, first }: Timeline, title: string): readonly RequiredChange[] {
   const isTrusted = configuredFor(first, (server, source) =>
     honors(server, "certificate", grantOf(source, "certificate")),

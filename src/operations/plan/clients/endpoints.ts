@@ -1,4 +1,8 @@
 // The addresses at which clients reach a role, and when a client has to switch from the old ones to the new ones.
+//
+// If step 1 changes `clientPort`, `addressChange` returns `{ urgency: "must", after: 1, before: 1 }` with the action "in its
+// server list, change port 2181 to 2182". The new addresses work `after` that step, and `before` is the step that ends the old
+// ones.
 import { formatList } from "../../../compiler/diagnostics/wording.ts";
 import { addressOf } from "../../clients/connection-settings.ts";
 import { joinNames } from "../../../compiler/link/names/collapse-ranges.ts";
@@ -24,6 +28,7 @@ export interface Endpoint {
 /** The addresses that a client is configured with. Sessions don't list observers. */
 export function endpointsOf(servers: Servers, purpose: Purpose, tls: boolean): readonly Endpoint[] {
   const listed = purpose === "session" ? servers.filter(isVoter) : servers;
+  // A server can have two listeners with TLS. Its dedicated TLS port comes last, and is preferred.
   return listed.flatMap((server) => listenersOf(server, purpose).findLast((each) => each.tls === tls) ?? []);
 }
 
@@ -31,12 +36,21 @@ export function isVoter(server: Server): boolean {
   return ownLine(server.service)?.ports.includes("observer") !== true;
 }
 
+/**
+ * The ports of a server, and whether each uses TLS. The target's `health.tls` describes two ways to enable TLS:
+ *
+ *   { port: "secureClientPort" }
+ *       a separate port. With `unifiedPort` (`client.portUnification`), the main port accepts TLS too.
+ *   { if: "LIBPROCESS_SSL_ENABLED", unless: "LIBPROCESS_SSL_SUPPORT_DOWNGRADE" }
+ *       the main port switches to TLS. With the second variable, it still accepts plaintext.
+ */
 const listenersOf = memoizeByText((server: Server, purpose): readonly Endpoint[] => {
   const { rollout, ports, status } = server.target;
   const { health, access } = rollout;
   const main = health?.port ?? ports[0]?.setting;
   if (purpose === "metrics") {
     if (status.metrics === undefined || !appliesTo(status.metrics, server)) return [];
+    // Metrics on the main port, as in Mesos, have that port's listeners below.
     if (status.metrics.port !== main) return listener(server, status.metrics.port, undefined, false);
   }
   const isOn = (option: string | undefined): boolean =>
@@ -60,6 +74,7 @@ function listener(
   const { ports, rollout } = server.target;
   const facts = ports.find((each) => each.setting === portOption && appliesTo(each, server));
   if (facts === undefined) return [];
+  // `clientPort`, the port of the health check, can also be in the server's own line: `server.1=z1:2888:3888;2181`.
   const line = portOption === rollout.health?.port ? ownLine(server.service) : undefined;
   const port = Number(settingText(server, portOption) ?? (line && clientOf(line).port) ?? facts.fallback);
   const address = settingText(server, addressOption ?? facts.address);
@@ -72,6 +87,8 @@ function listener(
 function isClientAddress(address: string, server: Server): boolean {
   const { role, rollout } = server.target;
   if (role !== "ensemble") return !isWildcard(address);
+  // Clients normally use the host in a server's line, unless `clientPortAddress` is certainly on a different network. With
+  // `anyAddress` (`quorumListenOnAllIPs`), that host may be a NAT address that forwards to it.
   return isOtherNetwork(address, server.host, settingText(server, rollout.health?.peers?.anyAddress) === "true");
 }
 
@@ -98,6 +115,7 @@ export function addressChange(
   if (edits.length === 0 && !switchesTls) return [];
   const reachesAny = (endpoints: readonly Endpoint[]) => (servers: Servers) =>
     endpoints.length === 0 || countReachable(endpoints, servers, purpose) > 0;
+  // `states` are the servers before the rollout, and after each step.
   const timing = timingOf(states, reachesAny(old), reachesAny(next));
   const tlsEdit = `turn TLS ${next[0]?.tls === true ? "on" : "off"}`;
   const listEdit = `in ${list}, ${edits.join(", and ")}`;
@@ -106,6 +124,7 @@ export function addressChange(
   // A scraper isn't cut off from metrics that no longer exist.
   const isUrgent = timing.urgency === "must" && (purpose !== "metrics" || next.length > 0);
   if (isUrgent) return [{ subject: "addresses", ...timing, action }];
+  // The old list keeps working, so the client should wait until all of its new addresses do.
   const { after } = timingOf(
     states,
     () => true,

@@ -1,4 +1,5 @@
-// The changes that end one of two ways to connect. That the servers accept both doesn't show which one the clients use.
+// Finds lockouts: changes that end one of two ways to connect, such as with and without credentials. While the servers accept
+// both, their settings don't show which one the clients use, so the operator has to update the clients first.
 import { accessValue } from "../../../compiler/record/access-parts.ts";
 import { groupOf } from "../groups.ts";
 import type { Step } from "../steps/step.ts";
@@ -45,7 +46,11 @@ const lockouts: readonly Lockout[] = [
   },
 ];
 
-/** Marks an ensemble's first step if a lockout follows without a stop, because the servers need no phase for the clients. */
+/**
+ * Usually, a rollout first restarts the servers so that they accept both ways, and then pauses for the clients (`awaitsClients`).
+ * If the servers already accept both, there is no such step. The ensemble's first step then gets `presumesClients`, for which the
+ * plan says "update the clients before this step". An example is `sessionRequireClientSASLAuth` from false to true.
+ */
 export function withLockouts(steps: readonly Step[], ensembles: readonly Timeline[]): readonly Step[] {
   const result = [...steps];
   for (const timeline of ensembles) {
@@ -56,6 +61,8 @@ export function withLockouts(steps: readonly Step[], ensembles: readonly Timelin
     const index = steps.findIndex(({ group }) => groups.has(group));
     const step = steps[index];
     const unannounced = lockouts.filter(({ offersChoice, hasEnded }) => {
+      // `states[n]` is the state after step n, so step `end` completes the lockout. If `end` is below 1, the other tests fail
+      // anyway.
       const end = states.findIndex((servers) => servers.length > 0 && servers.every(hasEnded));
       const hasStop = steps.slice(0, end - 1).some(({ awaitsClients }) => awaitsClients !== undefined);
       return first.some(offersChoice) && last.every(hasEnded) && !hasStop;

@@ -1,4 +1,20 @@
 // Finds the changes that a rollout requires of clients, and the steps after which it has to wait for them.
+//
+// Suppose that an ensemble gets `users`, and that its client `app` gets a user. Step 1 restarts the servers with optional
+// authentication, and step 2 requires it.
+//
+//   timeline.ts         lists the servers' settings in three states: before step 1, after step 1, and after step 2
+//   sessions.ts         compares the client's old and new settings, with endpoints.ts for its addresses
+//   authentication.ts   finds that the new credentials work from state 1 on, and that connecting without any fails in state 2
+//   client-change.ts    turns that into `{ urgency: "must", after: 1, before: 2 }`
+//   this file           adds the client to the stop after step 1
+//
+//   stop            a pause of the rollout after a step (`awaitsClients`), in which the operator updates the clients
+//   after, before   the steps between which a client has to change, from 1. Without `before`, its old settings keep working.
+//   urgency         "must" if the client is cut off otherwise, "should" if it keeps working, and "verify" if that is unknown
+//   lockout         a step that ends one of two ways to connect, such as connecting without TLS (lockouts.ts)
+//   stale list      an outdated server list in a client, whose last server may stop (stale-lists.ts)
+//   alias           an external ensemble that lists the servers of a managed one under other addresses
 import { needsExistingPath, type Client } from "../../../compiler/model/clients/client.ts";
 import type { Cluster, Role } from "../../../compiler/model/cluster.ts";
 import { clientRecords } from "../../../compiler/record/client-records.ts";
@@ -46,6 +62,8 @@ export function planClients(cluster: Cluster, rollout: Rollout, bundles: readonl
     const next = sessions.get(client.name);
     const old = next && earlierClient(rollout.deployed, next);
     const monitored = monitoredRoles(client, cluster, rollout).map(timelineFor);
+    // A client without ZooKeeper's Java library has no `jute.maxbuffer` to adjust.
+    const hasMaxBuffer = client.product?.ignoresMaxBuffer !== true;
     const session =
       next === undefined ? [] : sessionChanges(old, next, (name) => timelineFor({ kind: "ensemble", name }));
     return [
@@ -53,7 +71,7 @@ export function planClients(cluster: Cluster, rollout: Rollout, bundles: readonl
       ...client.uses.flatMap(({ role, access }) => (access === "api" ? useChanges(timelineFor(role), "api") : [])),
       ...monitored.flatMap((timeline) => useChanges(timeline, "metrics")),
       ...alertChanges(monitored, rollout, bundles),
-    ].filter(({ subject }) => subject !== "buffer" || client.product?.ignoresMaxBuffer !== true);
+    ].filter(({ subject }) => subject !== "buffer" || hasMaxBuffer);
   };
   const changes = cluster.clients.flatMap((client) =>
     firstOfEach(listChanges(client), ({ action }) => action).map((change) => ({ client: client.name, ...change })),
@@ -70,7 +88,10 @@ export function planClients(cluster: Cluster, rollout: Rollout, bundles: readonl
   };
 }
 
-/** For a client that may be new. The last change is the one about all of its settings. */
+/**
+ * A new client may need its ZooKeeper path to exist. This appends ", and run `mesosc client-config --for app`, which prints the
+ * command that creates `/app`" to its last change. The change "earlier-settings" already names that command.
+ */
 function withPathAdvice(changes: readonly RequiredChange[], { name, product, zk }: Client): readonly RequiredChange[] {
   const last = changes.at(-1);
   if (last === undefined || zk === undefined || !needsExistingPath(product, zk.path)) return changes;
@@ -114,6 +135,7 @@ const useChanges = memoizeByText((timeline: Timeline, access): readonly Required
   // ZooKeeper authenticates only sessions.
   if (sample.target.role !== "ensemble") found.push(...proofChange(timeline, "credentials", title));
   if (!offers(first, true) || !offers(last, true)) return found;
+  // The client has to trust the servers' CA, and may have to present a certificate that their truststore accepts.
   const certificates = [...caChange(timeline, title), ...proofChange(timeline, "truststore", title)];
   return [...found, ...certificates.map(ifUsed)];
 });
@@ -143,6 +165,7 @@ function alertChanges(
   return [{ subject: "alerts", urgency: "should", after: steps.length, action }];
 }
 
+/** A reminder for undeclared clients that they must list a server that remains (`remaining`) before step `stale.step`. */
 function staleListActions(timeline: Timeline, changes: readonly ClientChange[]): readonly TimedAction[] {
   const [stale, [server]] = [staleList(timeline), timeline.last];
   if (stale === undefined || server === undefined) return [];
@@ -156,13 +179,15 @@ function staleListActions(timeline: Timeline, changes: readonly ClientChange[]):
 /** Each stop is as late as possible, so that it serves the most clients. A change that can precede step 1 needs none. */
 function withStops(steps: readonly Step[], changes: readonly ClientChange[]): readonly Step[] {
   const result = [...steps];
-  // A stop only delays the steps of services.
+  // After the last step for services, only node-level steps such as firewalls remain, which a stop doesn't delay.
   const last = result.findLastIndex((step) => !kindOf(step).isNodeLevel);
   for (const change of changes.toSorted((left, right) => (left.before ?? 0) - (right.before ?? 0))) {
+    // The window has the steps from `after` up to, but not including, `before`. It is empty if the old settings keep working.
     const { urgency, after, before = 0 } = change;
     const lastInWindow = (test: (step: Step) => boolean): number =>
       result.findLastIndex((step, index) => index + 1 >= after && index + 1 < before && test(step));
     let index = lastInWindow(({ awaitsClients }) => awaitsClients !== undefined);
+    // An existing stop is reused. A new one must follow a step that leaves services running and healthy, which "later" doesn't.
     if (index < 0 && urgency === "must" && after > 0)
       index = lastInWindow((step) => kindOf(step).starts === true && step.wait !== "later" && step !== result[last]);
     const step = result[index];
@@ -187,6 +212,7 @@ function blockedSourceActions(
   const running = deployed.filter(({ services }) => services.length > 0);
   const names = new Set(running.map(({ name }) => name));
   const texts = lostSources(changes, running);
+  // A running host gets its first firewall. With "unknown", it may have had one already.
   if (changes.some(({ kind, node, files }) => kind === "added" && files !== "unknown" && names.has(node)))
     texts.push("first check that `mesosc ports` lists every client: closing the ports cuts off all others");
   return texts.map((text) => ({ service, text }));

@@ -1,4 +1,11 @@
 // The changes to a client's ZooKeeper session.
+//
+// A `Timeline` has an ensemble's servers before the rollout (`first`), after each step (`states`), and at the end (`last`).
+// `opens` and `closes` are the steps that open and close firewall ports, or 0. `timingOf(states, oldWorks, newWorks)` returns the
+// step `after` which the client's new settings work, and the step `before` which it has to change, if its old ones stop working.
+//
+// If step 1 changes `clientPort`, the result is one change, with `after: 1` and `before: 1`, and the action "in its server list,
+// change port 2181 to 2182".
 import { addressOf } from "../../clients/connection-settings.ts";
 import { accessValue } from "../../../compiler/record/access-parts.ts";
 import type { ClientRecord } from "../../../compiler/record/record.ts";
@@ -16,8 +23,9 @@ export function sessionChanges(
   timelineOf: (ensemble: string) => Timeline,
 ): readonly RequiredChange[] {
   const timeline = timelineOf(next.ensemble);
+  // An alias of an ensemble has a different name, but the same timeline object.
   const isMove = old !== undefined && old.ensemble !== next.ensemble && timelineOf(old.ensemble) !== timeline;
-  // A renamed ensemble has no servers under its old name.
+  // A renamed ensemble seems to be a different one too, but the client keeps some of its addresses.
   if (isMove && !old.servers.some((each) => next.servers.includes(each)))
     return [move(timelineOf(old.ensemble), timeline, next)];
   if (timeline.first.length === 0 && timeline.last.length > 0)
@@ -26,6 +34,7 @@ export function sessionChanges(
   const title = `ensemble ${next.ensemble}`;
   return [
     ...serverChanges(old, next, hadTls, timeline),
+    // The client has to trust the servers' CA, and may need a client certificate that their truststore accepts.
     ...(hadTls && next.tls ? [...caChange(timeline, title), ...proofChange(timeline, "truststore", title)] : []),
     ...(old === undefined ? unrecordedChanges(next, timeline) : recordedChanges(old, next, timeline)),
   ];
@@ -41,6 +50,7 @@ function readyAfter({ states, last }: Timeline, { tls }: ClientRecord): number {
   return states.findLastIndex((servers) => countReachable(endpoints, servers, "session") < endpoints.length) + 1;
 }
 
+/** The old settings work while the old ensemble has servers. If mesosc manages none of them, they keep working. */
 function move(from: Timeline, to: Timeline, next: ClientRecord): RequiredChange {
   const timing = timingOf(
     from.states,
@@ -51,7 +61,10 @@ function move(from: Timeline, to: Timeline, next: ClientRecord): RequiredChange 
   return behindFirewall({ subject: "path", ...timing, after: readyAfter(to, next), action }, from, to);
 }
 
-/** A firewall admits a client only at the port that it is declared to use, even if the servers keep its old port. */
+/**
+ * A firewall admits a client only at the port that it is declared to use, even if the servers keep its old port. So the client
+ * has to change between the steps that open the new port and close the old one. `closes` is 0 if no port closes.
+ */
 function behindFirewall(change: RequiredChange, { closes }: Timeline, { opens }: Timeline): RequiredChange {
   const after = Math.max(change.after, opens);
   return closes === 0 ? { ...change, after } : { ...change, urgency: "must", after, before: change.before ?? closes };
@@ -87,7 +100,8 @@ function serverChanges(
     ? { ...change, action: `${connectText(next)}, and make those addresses lead to ${listText(wanted)}` }
     : change;
   const stale = staleList(timeline);
-  // A mere precaution applies to all clients, so the plan lists it once, with the manual actions.
+  // A client may still have the server list from before some servers joined. If that list certainly loses its last server, and
+  // does so before this change is due, the client gets its own warning. Otherwise, the plan has one reminder for all clients.
   if (stale?.isCertain !== true || (change.before ?? Infinity) <= stale.step) return [own];
   const action = staleListText(stale, "its");
   return [{ subject: "addresses", urgency: "must", after: 0, before: stale.step, action }, own];
@@ -128,13 +142,17 @@ function recordedChanges(old: ClientRecord, next: ClientRecord, timeline: Timeli
   return old.maxBuffer === next.maxBuffer ? found : [...found, bufferChange(next, timeline)];
 }
 
-/** Assumes whichever settings the deployed servers accept and the rollout ends. */
+/**
+ * For a client whose old settings are unknown. It may use any that the deployed servers accept, so this assumes the worst: those
+ * that stop working during the rollout.
+ */
 function unrecordedChanges(next: ClientRecord, timeline: Timeline): readonly RequiredChange[] {
   const { first, last } = timeline;
   // A JAAS file may be only for authentication between the servers.
   const mayAuthenticate = next.user !== undefined || first.some((each) => requires(each, "credentials"));
   const hadUsers =
     mayAuthenticate && first.some(({ service, target }) => accessValue(service, target, "credentials") !== undefined);
+  // The users that the client may have: its new one, or "" for an unknown name, and undefined for no credentials.
   const users = [
     ...(hadUsers ? [next.user ?? ""] : []),
     ...(first.every((each) => requires(each, "credentials")) ? [] : [undefined]),
@@ -142,6 +160,7 @@ function unrecordedChanges(next: ClientRecord, timeline: Timeline): readonly Req
   const credentials = users.flatMap((user) => sessionCredentials(timeline, user, next.user));
   const action = `its settings aren't recorded yet; compare them with \`mesosc client-config --for ${next.name}\``;
   return [
+    // If it may already authenticate, only settings that stop working are worth a change. The first such change is enough.
     ...credentials.filter(({ before }) => before !== undefined || !hadUsers).slice(0, 1),
     ...(first.every((server) => bufferOf(server) === bufferOf(last[0])) ? [] : [bufferChange(next, timeline)]),
     { subject: "earlier-settings", urgency: "verify", after: 0, action },
@@ -156,6 +175,7 @@ function tlsVersionChange(
 ): readonly RequiredChange[] {
   const lost = old.tlsVersions?.filter((each) => tlsVersions?.includes(each) === false) ?? [];
   if (tlsVersions === undefined || lost.length === 0) return [];
+  // The old TLS versions may end with the first step that changes any server.
   const { before } = timingOf(
     states,
     (servers) => servers.every((each) => first.includes(each)),
@@ -169,6 +189,7 @@ function bufferOf(server: Server | undefined): string | undefined {
   return server && settingText(server, server.target.rollout.access?.maxBuffer);
 }
 
+/** The new size applies once all servers have their final one. */
 function bufferChange({ maxBuffer }: ClientRecord, { states, last }: Timeline): RequiredChange {
   const timing = timingOf(
     states,

@@ -1,4 +1,8 @@
 // Finds the problems that occur while only some services have their new settings, by running the checks on each mixed state.
+//
+// A group is the services of one role. Its `GroupStates` has its state before the change, and after each stage: one stage for
+// each phase (interim settings), and a last one. `completed` counts the stages. A sample stands for the services with the same
+// change.
 import { diagnose, type Diagnostic } from "../../../compiler/diagnostics/code.ts";
 import { messageOf } from "../../../compiler/diagnostics/describe.ts";
 import type { CheckedCluster, Cluster } from "../../../compiler/model/cluster.ts";
@@ -15,11 +19,13 @@ interface Interruption {
   readonly until: number;
 }
 
+/** A problem that the checks find only after step 1, and no longer after step 2, is reported as "between steps 1 and 2, …". */
 export function findInterruptions(
   cluster: CheckedCluster,
   states: readonly GroupStates[],
   steps: readonly Step[],
 ): readonly Diagnostic[] {
+  // All states of a group have the same samples. A single one has no other changed service to conflict with.
   const samples = states.flatMap(([state]) => state.samples);
   if (samples.length < 2) return [];
   const problemsAfter = (count: number): readonly Diagnostic[] =>
@@ -47,6 +53,8 @@ export function findInterruptions(
 function clusterAfter(steps: readonly Step[], cluster: CheckedCluster, states: readonly GroupStates[]): Cluster {
   const deploying = steps.filter((step) => kindOf(step).starts);
   const lastSteps = new Map(deploying.map((step) => [step.group, step]));
+  // A group is in the state that its latest step has deployed. For the final settings, both phases are undefined. `group.group`
+  // is its key.
   const isCurrent = ({ group, completed }: GroupState): boolean => {
     const step = lastSteps.get(group.group);
     return step === undefined ? completed === 0 : completed > 0 && group.strategy.phases[completed - 1] === step.phase;

@@ -1,4 +1,20 @@
 // Chooses the order of the groups' stages: the default order if it is safe, and otherwise the first safe one that a search finds.
+//
+// Suppose that the masters and the agents are upgraded from Mesos 1.8.0 to 1.9.0:
+//
+//   stages.ts          gives each of the two groups a single stage
+//   mixed-cluster.ts   builds the cluster in which only one of them has the new version
+//   interruptions.ts   runs the checks on the cluster after each step
+//   prerequisites.ts   adds the rules that no check has, such as that masters are upgraded before agents
+//
+// The default order, masters first, is safe here. If the masters instead stop accepting a role that the frameworks still use, it
+// isn't, and the search puts the masters last.
+//
+//   group           the services of one role with the same name, such as the masters
+//   phase           interim settings, for a change that takes several restarts, such as enabling TLS
+//   stage           one round of steps for a group: one for each phase, and a last one with the final settings
+//   sample          one service that stands for all in its group with the same change
+//   mixed cluster   the samples of all groups, each with the settings of the stage that its group has completed
 import { messageOf } from "../../../compiler/diagnostics/describe.ts";
 import type { Diagnostic } from "../../../compiler/diagnostics/code.ts";
 import type { CheckedCluster } from "../../../compiler/model/cluster.ts";

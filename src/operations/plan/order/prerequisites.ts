@@ -1,4 +1,11 @@
 // Constraints on the order of two groups that the checks can't detect in a mixed cluster.
+//
+// A group is the services of one role, and a mixed cluster is one in which only some groups have their new settings. In a
+// `GroupState`, `completed` counts the group's finished stages: one for each phase (interim settings), and a last one. Each of
+// its `samples` stands for the services with the same change.
+//
+// For example, in an upgrade of Mesos, the masters (`first`) with `completed: 0` and the agents (`second`) with `completed: 1`
+// violate `upgradeOrder`. A rule's result has the `problem`, and in its own key `first` the advice on what to do first.
 import { compareVersions, inVersionRange } from "../../../compiler/catalog/version.ts";
 import { areCompared } from "../../../compiler/checks/mesos/credentials-mismatch.ts";
 import { diagnose, type Diagnostic } from "../../../compiler/diagnostics/code.ts";
@@ -43,6 +50,8 @@ function upgradeOrder(first: GroupState, second: GroupState): Blocker | undefine
   const requiresUpgrade = (sample: Sample): boolean => {
     const { target } = sample.change;
     if (target.program === program) return compareVersions(previousVersion(provider), sample.member.release) < 0;
+    // A need such as Marathon's `libmesos 1.5.0` comes with the package of Mesos. Its range is looked up with `version`, which is
+    // the `release` to install, unless that is newer than the target data.
     const needs = target.rollout.needs?.filter((need) => need.comesWith === program) ?? [];
     return needs.some(
       (need) =>
@@ -68,14 +77,19 @@ function getsNewVersion(sample: Sample): boolean {
   return sample.change.kind === "added" || isUpgraded(sample);
 }
 
-/** A mixed cluster has the final addresses of all ZooKeeper servers, and no check compares two generated URLs. */
+/**
+ * The checks can't detect a ZooKeeper URL that is used too early: a mixed cluster has the final addresses of all servers, and no
+ * check compares two generated URLs.
+ */
 function addressOrder(first: GroupState, second: GroupState): Blocker | undefined {
   const isEnsemble = first.group.changes[0].target.role === "ensemble";
   const movesPath = ({ samples }: GroupState): boolean =>
     samples.some(({ change }) => change.changes.some(changesPath));
   const usesNewServers = ({ change }: Sample): boolean =>
     change.kind === "added" || change.changes.some(({ after }) => isServerList(after));
-  if (isEnsemble ? !second.samples.some(usesNewServers) : !(movesPath(first) && movesPath(second))) return undefined;
+  // The URL has servers that the ensemble lacks so far, or a path such as /mesos2 that the masters don't use yet.
+  const isTooEarly = isEnsemble ? second.samples.some(usesNewServers) : movesPath(first) && movesPath(second);
+  if (!isTooEarly) return undefined;
   return {
     problem: `${titleOf(second)} would use a new ZooKeeper URL before the change of ${titleOf(first)}`,
     first: "roll out the new ZooKeeper URL separately",
@@ -102,9 +116,11 @@ function changesIdentity(change: PlannedChange): boolean {
 function credentialOrder(first: GroupState, second: GroupState): Blocker | undefined {
   const [masters, changed] = [first.samples[0], mastersChange(first, "credentials")];
   if (masters === undefined || changed === undefined) return undefined;
+  // The masters still have their deployed credentials before their first stage, and in a phase that holds that setting back.
   const phase = first.group.strategy.phases[first.completed - 1];
   const isKept = phase !== undefined && settingsIn(phase, masters.change).some(({ name }) => name === changed.name);
   const hasPrevious = first.completed === 0 || isKept;
+  // The services whose credentials the masters check against that setting, and not with a module.
   const clients = second.samples.filter(({ member }) => areCompared(member.role, first.members[0] ?? masters.member));
   const advice = "roll out `credentials` with both the old and the new principals first, and remove the old ones last";
   if (hasPrevious && second.completed > 0 && changed.before !== undefined && clients.some(presentsNewCredential)) {

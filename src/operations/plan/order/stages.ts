@@ -1,4 +1,7 @@
 // The stages of a group's change: one for each phase, and a last one in which the services get their final settings.
+//
+// A group is the services of one role, and a phase is a set of interim settings. A new `maxClientCnxns` has no phases, so its
+// only stage restarts all servers. Adding `users` to an ensemble has one, in which authentication is optional, and so two stages.
 import { majority } from "../../../compiler/model/voters.ts";
 import type { DaemonTarget } from "../../../compiler/targets/target.ts";
 import { nodesOf, type PlannedChange } from "../changes/planned-change.ts";
@@ -13,8 +16,9 @@ export interface Stage {
   readonly isFirst: boolean;
   /** Undefined for the last stage. */
   readonly phase: Phase | undefined;
-  /** Set only for the last stage. */
+  /** Set only for the last stage after phases: how the final settings differ from those of the last phase. */
   readonly final: FinalSettings | undefined;
+  /** The purpose of this stage in the replacement of a CA, such as "trust-both". */
   readonly rotation: RotationStage | undefined;
   readonly stopping: readonly PlannedChange[];
   readonly starting: readonly PlannedChange[];
@@ -28,14 +32,15 @@ export interface Stage {
   readonly after: readonly string[];
   /** The number of votes required before the stage. */
   readonly quorum: number;
-  /** See `lowersQuorum`. */
+  /** Whether the masters get a lower quorum, which could consist of masters that have missed a write. */
   readonly lowersQuorum: boolean;
   /** The nodes that vote both before and after the stage, and therefore have the data. */
   readonly staying: readonly string[];
-  /** The staying voters that remain until the end. The playbook can't run health checks on the others. */
+  /** The staying voters that remain until the end. The others leave later, and the cluster file has no health checks for them. */
   readonly checkable: readonly string[];
   /** Whether a rolling restart is impossible, regardless of the number of services. */
   readonly mustRestartTogether: boolean;
+  /** Set if a leaving server keeps voting until the others have their final list. */
   readonly overlap: Overlap | undefined;
 }
 
@@ -80,6 +85,7 @@ export function stagesFor({ changes, voters, strategy }: GroupChange): readonly 
       lowersQuorum: lowersQuorum(changes, voters, stayingVoters, [previous?.phase, phase]),
       staying: stayingVoters,
       checkable: voters.filter((node) => before.includes(node) && after.includes(node)),
+      // Either there is no leader while one service is down, or services with the new settings can't talk to the old ones.
       mustRestartTogether: strategy.needsEveryVote || (strategy.splitsGroup && isFirst),
       overlap: strategy.overlap,
     });
@@ -89,7 +95,10 @@ export function stagesFor({ changes, voters, strategy }: GroupChange): readonly 
   return stages;
 }
 
-/** All services restart in the first stage. A replaced service restarts again only for a CA rotation. */
+/**
+ * All services restart in the first stage. A "refused" change replaces its service there, which then restarts again only for a CA
+ * rotation.
+ */
 function restartsIn(phase: Phase | undefined, previous: Stage | undefined, change: PlannedChange): boolean {
   if (previous?.phase === undefined) return true;
   return (change.kind !== "refused" || previous.rotation !== undefined) && needsRestart(previous.phase, phase, change);

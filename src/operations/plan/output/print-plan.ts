@@ -1,4 +1,16 @@
 // Prints a plan as text, as JSON, or as Markdown for pull requests.
+//
+// For a new `maxClientCnxns` on three servers, the text is:
+//
+//   z[1..3]  zookeeper  maxClientCnxns 100 → 200  restart
+//
+//   Steps
+//      1  zookeeper: rolling restart of z[1..3], leader last
+//
+//   0 nodes to add, 3 to change, 0 to remove. 3 restarts.
+//
+// describe-change.ts writes `maxClientCnxns 100 → 200`, and change-table.ts merges the three nodes into one row with its effect.
+// ../steps/step-text.ts words each step. For JSON, plan-json.ts converts the plan instead.
 import { describe } from "../../../compiler/diagnostics/describe.ts";
 import type { Diagnostic } from "../../../compiler/diagnostics/code.ts";
 import { codeCell, codeSpan, prose } from "../../../support/markdown.ts";
