@@ -1,10 +1,13 @@
 // The values for rollout.yml.hbs. Each step is a play, and a health check comes before the first one and after each.
+//
+// A play is named like "step 1 of 1: zookeeper: rolling restart of z[1..3], leader last". If the step depends on what the
+// executor finds on the hosts, the name is looked up while the playbook runs.
 import type { ExecutorPlan } from "./plan-file.ts";
 
 interface PlaybookView {
   /** A YAML list, for tags. */
   readonly services: string;
-  /** A line of YAML for the plays that a restore has too. */
+  /** `tags: […]` with all services and node-level files, for the plays that concern them all, such as gathering the facts. */
   readonly scope: string;
   readonly plays: readonly PlayView[];
 }
@@ -32,13 +35,18 @@ const rollback = "-1";
 
 export function playbookView(plan: ExecutorPlan, bundles: readonly string[] = []): PlaybookView {
   const planned = plan.steps.map(({ action, service, group, number, text, isWhole }, index): Slot => {
-    // replaced_servers.py may exchange these two steps.
+    // A new server can take over the ID of a `replaced` one: it starts, and then the others restart. If the old server can't be
+    // removed first, the executor exchanges those two steps (replaced_servers.py).
     if (plan.steps.slice(index, index + 2).some(({ replaced }) => replaced !== undefined))
       return { service, name: surveyedName(index, `${service}: replace a server`) };
+    // A membership change (`isWhole`) may need the vote of a leaving server. If that is unhealthy, the `fallback` steps run
+    // instead.
     if (isWhole && plan.groups.some((each) => each.name === group && each.fallback !== undefined))
       return { service, name: surveyedName(index, `${service}: change the voters`) };
+    // Without a state file, the only steps are possible backups, which `mesosc plan` hasn't numbered.
     const name = number === 0 ? text : `step ${number} of ${plan.outline.length}: ${text}`;
     if (action !== "backup") return { service, name };
+    // A backup also runs if --tags selects a service that keeps its state in the ensemble.
     const { protects = [] } = plan.groups.find((each) => each.name === group) ?? {};
     const precedes = plan.groups.filter((each) => protects.includes(each.name)).map((each) => each.service);
     return { service, name, precedes };
@@ -63,7 +71,11 @@ export function playbookView(plan: ExecutorPlan, bundles: readonly string[] = []
   return { services, scope: `tags: ${allTags}`, plays };
 }
 
-/** Ansible reads all plays before it starts, so plays are reserved for the steps planned in advance. remaining_steps.py assigns them. */
+/**
+ * Ansible reads all plays before it starts, so plays are reserved for the steps that the plan doesn't have: those that correct
+ * drift, and all steps of a rollout without a state file. `inAdvance` has a list of such steps for each number of joining and
+ * leaving nodes, and the longest list determines the number of plays. remaining_steps.py assigns them.
+ */
 function spareSlots({ steps, groups }: ExecutorPlan): readonly Slot[] {
   const slots: Slot[] = [];
   for (const { service, inAdvance } of groups) {
@@ -76,6 +88,7 @@ function spareSlots({ steps, groups }: ExecutorPlan): readonly Slot[] {
   }));
 }
 
+/** The name of the step that the executor has assigned to the play after reading the hosts, or `otherwise` if there is none. */
 function surveyedName(index: number, otherwise: string): string {
   return `{{ lookup('mesosc', 'step_name', ${String(index)}) or '${otherwise}' }}`;
 }

@@ -1,4 +1,7 @@
 // Writes an Ansible project: the playbook, and a directory for each node with a script for each of its services and bundles.
+//
+// A bundle is a set of node-level files, such as a firewall. The libraries (`isSourced`) are mesosc's shell code in
+// /etc/mesosc/lib. An option folder is a directory in which the daemon reads every file as an option.
 import { isSourced } from "../../compiler/generate/library.ts";
 import type { ClusterTrees, NodeTree, TreeFile } from "../../compiler/generate/tree.ts";
 import { bundleId, type FileDigests } from "../../compiler/record/record.ts";
@@ -44,7 +47,7 @@ export interface AnsibleParts {
     files?: FileDigests,
   ) => ReadonlyMap<string, ServiceScript>;
   readonly phases: (node: string) => readonly PhaseFiles[];
-  /** See `inlineLibraries`. */
+  /** Converts a node's files to those that mesosc 0.5 generated, whose scripts contained the libraries. */
   readonly inlined: (tree: NodeTree) => NodeTree;
   /** The node's requirements of its host. */
   readonly preflight: (node: string) => Text;
@@ -52,6 +55,16 @@ export interface AnsibleParts {
   readonly previous: (node: string, digestOf: (text: string) => string) => readonly string[];
 }
 
+/**
+ * Adds the directory `.services` to each node's files. For a ZooKeeper server, it has:
+ *
+ *     zookeeper.sh   the script, followed by the archive of the service's files
+ *     records        the new configuration of each service and bundle
+ *     former         the deployed configurations that differ from those, if there are any
+ *     preflight      the node's requirements of its host
+ *     gather         the arguments of the host's `gather` command, which compares the host with the archives
+ *     round1/, …     the scripts and the records of each phase, if the change takes several restarts
+ */
 export function ansibleOutput(
   trees: ClusterTrees,
   { playbook, scripts, phases, inlined, preflight, previous }: AnsibleParts,
@@ -73,12 +86,15 @@ export function ansibleOutput(
       const units = unitsOf(tree);
       const packed = await Promise.all(units.map((unit) => scriptFor(unit, tree, folder, own)));
       const digests = await acceptedDigests(packed, inlined(tree));
+      // `gather` takes five arguments for each unit: its name, its digests, and three `words`. `off` replaces the digests for a
+      // service of the same package that must not run on this host.
       const compared = units.flatMap(({ name, disabled }, index) => [
         `${name} ${digests[index] ?? ""} ${own.get(name)?.words ?? ""} `,
         ...disabled.map((other) => `${other} off '' '' '' `),
       ]);
       const requirements = contentOf({ content: preflight(tree.node) });
       const roles = tree.services.map(({ role }) => role).join(" ");
+      // Beyond the first ten nodes with the same roles, a file is stored as its differences from the first node's file.
       const shortened = (file: Output): Output => encode(`${roles} ${file.path.slice(folder.length)}`, file);
       const more = [
         ...packed.map(({ output }) => shortened(output)),
@@ -146,8 +162,10 @@ function linesFile(path: string, lines: readonly string[]): Output {
 }
 
 /**
- * For each unit, the digest of its archive. If a service has libraries, `,SIZE:DIGEST` follows for each ending with which a deployed
- * archive needs no restart (src/runtime/host/rollout/scripts.sh): its own files, and the whole archive of mesosc 0.5.
+ * For each unit, `DIGEST` or `DIGEST,SIZE:DIGEST,SIZE:DIGEST`. The first digest is that of the whole archive.
+ * A change of the libraries alone needs no restart. To detect that case, the host compares the last SIZE bytes of its deployed
+ * archive with the other two digests (src/runtime/host/rollout/scripts.sh). One covers the service's own files, which follow
+ * the libraries, and the other covers the whole archive as mesosc 0.5 would pack it.
  */
 function acceptedDigests(packed: readonly PackedUnit[], inlined: NodeTree): Promise<readonly string[]> {
   const services = unitsOf(inlined).slice(0, inlined.services.length);
@@ -189,7 +207,10 @@ async function scriptFor(
   return { output: { kind: "file", path, mode: secret ? 0o600 : 0o644, content, secret }, archive, own };
 }
 
-/** The digest of a secret depends on the output directory's key. In these archives, all files can have the same time. */
+/**
+ * `packNode` derives each file's modification time from a digest of its content, and the digest of a secret depends on the
+ * output directory's key. With this constant digest, all files get the same time, so the archive is the same in every checkout.
+ */
 const fixedTime = (): string => "0";
 
 /** Two archives are identical if and only if their files are, so the playbook compares archives. */

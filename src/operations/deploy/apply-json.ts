@@ -1,4 +1,8 @@
 // The events of `mesosc apply --format json`. `npm run generate` derives their JSON Schema from these types.
+//
+// The first event merges two sources. The `Plan` is the planner's comparison of the cluster file with the configurations that
+// the hosts have recorded. The `ReviewEvent` is the result of the executor's dry run: the steps that remain, the health, and
+// the drift.
 import { joinNames } from "../../compiler/link/names/collapse-ranges.ts";
 import { groupBy } from "../../support/group-by.ts";
 import { describeNotCompared } from "../plan/changes/hidden-values.ts";
@@ -23,7 +27,7 @@ export interface PlanEvent extends Omit<ReviewEvent, "type" | "approval" | "cita
   readonly connectionErrors: readonly string[];
 }
 
-/** `plan` is undefined if the hosts have no records. */
+/** `plan` is undefined if the hosts have recorded no configuration, as before the first rollout. */
 export function planEvent(
   cluster: string,
   review: ReviewEvent,
@@ -31,15 +35,19 @@ export function planEvent(
   connectionErrors: readonly string[],
 ): PlanEvent {
   const { approval: _, citations, ...facts } = review;
+  // A manual action reads "zookeeper: before step 2, …". The review numbers its steps differently from the plan, so `citations`
+  // has the wording for each of the plan's steps.
   const cite = (number: number): string => citations[number - 1] ?? "the rollout";
-  const own = review.steps.length === 0 ? undefined : plan;
+  // A run without steps changes nothing, so none of the plan's changes and manual actions apply.
+  const pending = review.steps.length === 0 ? undefined : plan;
   return {
     ...facts,
     type: "plan",
     cluster,
-    changes: [...(own === undefined ? [] : rowsOf(withoutDrift(own, review))), ...driftRows(review)],
-    outside: (own?.outside ?? []).map((each) => `${each.service}: ${manualActionText(each, cite)}`),
-    warnings: [...new Set([...review.warnings, ...describeNotCompared(own?.notCompared ?? [])])],
+    changes: [...(pending === undefined ? [] : rowsOf(withoutDrift(pending, review))), ...driftRows(review)],
+    outside: (pending?.outside ?? []).map((each) => `${each.service}: ${manualActionText(each, cite)}`),
+    // `notCompared` has the settings whose deployed or new value is unknown, such as a missing secret.
+    warnings: [...new Set([...review.warnings, ...describeNotCompared(pending?.notCompared ?? [])])],
     connectionErrors,
   };
 }

@@ -1,4 +1,11 @@
 // Facts about imported services, for the scripts in src/runtime/host/rollout. Their hosts have no stored facts yet.
+//
+// An imported service was deployed by other means. Its "predecessor" is whatever runs the daemon in place of mesosc's service,
+// such as a container or a service with a different name. The facts of a node begin like this:
+//
+//     zookeeper user zookeeper
+//     zookeeper port 2182
+//     zookeeper directory /srv/zk
 import type { Predecessor, ServiceRecord } from "../../compiler/record/record.ts";
 import { defaultOf } from "../../compiler/record/value.ts";
 import type { DaemonTarget } from "../../compiler/targets/target.ts";
@@ -13,8 +20,10 @@ export function importedFacts(changes: readonly PlannedChange[]): Record<string,
   const byNode = new Map<string, string>();
   for (const change of changes) {
     const { node, service, previous, target } = change;
+    // A record with a digest of its files is from a rollout, so the service isn't imported.
     if (previous === undefined || previous.files !== undefined) continue;
     const { predecessor } = previous;
+    // The host only needs these facts to stop a predecessor, or to find data that has to move.
     if (predecessor === undefined && movedDirectories(change).length === 0) continue;
     const facts = [
       ...deployedFacts(previous, target),
@@ -32,11 +41,14 @@ function deployedFacts(record: ServiceRecord, target: DaemonTarget): readonly Fa
   const { drained, data } = target.rollout;
   const valueOf = (name: string): string | undefined =>
     optionOf(record, name) ?? textOf(defaultOf(target, record.release ?? target.defaultRelease, name));
+  // An agent's directory (`drained`) is never moved. `unset` names the option that applies by default: `dataDir` for
+  // `dataLogDir`.
   const options = drained === true ? [] : target.stateDirectories;
   const directories = options.map((name) => valueOf(name) ?? valueOf(data?.[name]?.unset ?? ""));
   return [
     ["user", record.user],
     ["port", portOf(record, target)],
+    // The host matches the directories with their options by position, so it gets either all of them or none.
     ...(directories.includes(undefined) ? [] : directories).map((path): Fact => ["directory", path]),
   ];
 }
@@ -45,6 +57,9 @@ function predecessorFacts(predecessor: Predecessor, record: ServiceRecord, targe
   const { kind, name, image, entryPoint, configuration, bootFiles } = predecessor;
   // Names such as `start` also occur in the command lines of other products.
   const commands = commandNames(target).filter((each) => each.includes(target.program));
+  // The operator has to edit the `manual` files, such as /etc/rc.local, and the host checks that they no longer have a
+  // `mention` of the daemon. The `definition` is the file of a program under runit or supervisor, which the rollout disables
+  // itself.
   const manual = manualBootFiles(predecessor);
   return [
     ["kind", kind],
@@ -64,6 +79,7 @@ function predecessorFacts(predecessor: Predecessor, record: ServiceRecord, targe
   ];
 }
 
+/** The words with which a file would start the daemon. Names without a dot, unlike `zkServer.sh`, can be as common as `start`. */
 function startWords(target: DaemonTarget): readonly string[] {
   return [target.program, ...commandNames(target).filter((name) => name.includes("."))];
 }

@@ -14,7 +14,7 @@ export function loggedSecrets(settings: readonly (readonly [name: string, value:
     .flatMap(([name, text]) => {
       const secrets = [text, ...Secret.partsOf(text)].filter((part) => part instanceof Secret);
       const revealed = secrets.flatMap((secret) => ifKnown(() => reveal(secret)) ?? []);
-      // The `echo` of dash replaces escape sequences, and prints the text between them.
+      // A script may log a secret with the `echo` of dash, which replaces escape sequences, and prints the text between them.
       const pieces = revealed.flatMap((each) =>
         each.split(/\\(?:[\\abcefnrtv]|[0-7]{1,4})/).map((piece) => piece.trim()),
       );
@@ -23,15 +23,21 @@ export function loggedSecrets(settings: readonly (readonly [name: string, value:
   return Array.from(new Set(found), (text) => new Secret(text));
 }
 
+/** The strings in a value, each with the name of the setting that it is the value of. */
 function textsIn(name: string, value: RecordValue): readonly (readonly [name: string, text: Text])[] {
+  // The third kind of text is the digest of a secret, which contains nothing to hide.
   if (isRecordText(value)) return typeof value === "string" || value instanceof Secret ? [[name, value]] : [];
   if (isList(value)) return value.flatMap((item) => textsIn(name, item));
+  // Resources and attributes, such as `{ parts: { rack: "r1" } }`, have a name for each part.
   if ("parts" in value) return Object.entries(value.parts);
+  // A ZooKeeper URL has `{ servers, login: "bob:hunter2" }`. That is only a part of the setting's value, so it gets no name.
   return "login" in value && value.login !== undefined ? textsIn("", value.login) : [];
 }
 
 /** Each password as it is written, without escapes, and without the user of `USER:PASSWORD`. */
 function passwordsIn(text: string, name: string): readonly string[] {
+  // With the name `password`, the whole of `a password=x1234 b` counts as the password. Only the search without it finds
+  // `x1234`.
   return [...findPasswords(text, name), ...findPasswords(text)].flatMap((password) => [
     password.text,
     password.text.replaceAll(/\\(["\\])/g, "$1"),

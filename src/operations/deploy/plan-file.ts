@@ -1,4 +1,11 @@
 // `plan.json`, for the executor: the steps of `mesosc plan`, and steps for hosts whose deployed state is unknown.
+//
+// The executor is the Python program that runs a rollout. A group is the services of one role that have the same name, and its
+// voters are the members that count toward the quorum. Each step has these fields from the planner:
+//
+//     wait      when a node must be healthy: before the next ("each"), with the others ("together"), or "later"
+//     needs     before a node stops, `count` other nodes from `of` must be healthy
+//     isWhole   all nodes must be reachable, as in a membership change
 import type { Diagnostic } from "../../compiler/diagnostics/code.ts";
 import { describe, messageOf } from "../../compiler/diagnostics/describe.ts";
 import type { Row } from "../plan/output/change-table.ts";
@@ -30,11 +37,11 @@ export interface ExecutorPlan {
   readonly steps: readonly PlannedStep[];
   /** All steps of `mesosc plan`, including those for node-level files. */
   readonly outline: readonly OutlineStep[];
-  /** See `changeId`. */
+  /** Identifies the change that a backup belongs to: a digest of the members, their versions and their data directories. */
   readonly change: string;
   /** The group whose leader lists the registered agents; "" if there is none. */
   readonly registrar: string;
-  /** See `mayDisconnect`. */
+  /** Whether agents and frameworks may be unable to register until a later step changes them or the masters. */
   readonly mayDisconnect: boolean;
   /** Why the steps are unsafe. */
   readonly problems: readonly string[];
@@ -42,7 +49,7 @@ export interface ExecutorPlan {
   readonly clientChanges?: readonly PlannedClientChange[];
   /** For the hosts' history: the first rows of the table in `mesosc plan`. Omitted without a state file. */
   readonly changedSettings?: readonly string[];
-  /** See `importedFacts`. */
+  /** By node: facts about the services that were deployed by other means, as lines such as `zookeeper port 2182`. */
   readonly imported: Readonly<Record<string, string>>;
   /** In start order. */
   readonly groups: readonly PlannedGroup[];
@@ -64,13 +71,16 @@ interface PlannedStep extends Pick<Step, "wait" | "service" | "group" | "nodes" 
   readonly textForOne: string;
   /** For `copy`: the node that has the data. Otherwise, "". */
   readonly source: string;
-  /** Unless these servers are known to be removed, this step becomes a full restart, and precedes the previous one. */
+  /**
+   * For a restart that follows the start of new servers with reused IDs: the old servers that had those IDs. Unless they are
+   * known to be removed, this step becomes a full restart, and precedes that start.
+   */
   readonly replaced?: readonly string[];
   /** The sentence of that full restart. */
   readonly fallbackText?: string;
-  /** See `Step`. */
+  /** Whether the leader must go last, because an election could fail until all other nodes have taken the step. */
   readonly keepsLeader?: boolean;
-  /** See `Step`. */
+  /** For the election that precedes a lower quorum of the masters: the old quorum. */
   readonly quorum?: number;
   /** Whether to allow time for a leader election first. After some steps, no leader can be elected. */
   readonly settles: boolean;
@@ -81,17 +91,20 @@ interface PlannedStep extends Pick<Step, "wait" | "service" | "group" | "nodes" 
   /** Whether the daemon may be missing or have a different version. No other change installs anything. */
   readonly mayInstall: boolean;
   readonly movesData: boolean;
-  /** If no member has that data after this step, or after the removal that this backup precedes: the name that confirms it. */
+  /**
+   * For the removal of a whole ensemble or of all masters, and for the backup before it: the name that the operator has to type
+   * to confirm the loss of the data, such as `main`. Otherwise, "".
+   */
   readonly abandons: string;
-  /** For such a step: the votes that each voter requires, which its host records. */
+  /** With `abandons`: each voter's quorum, which its host records in case it is declared again. */
   readonly quorums: Readonly<Record<string, number>>;
   /** Whether the nodes are agents that must be drained first. */
   readonly drains: boolean;
-  /** See `identityFiles`. */
+  /** By node: the deployed file with the ID of each agent that the step drains. */
   readonly identityFiles: Readonly<Record<string, string>>;
   /** Set if clients must be updated before the next step: what the step makes possible for them. */
   readonly clients: string;
-  /** See `Step`. */
+  /** Like `clients`, if the clients must be updated before this step, and no earlier step pauses for them. */
   readonly presumesClients?: string;
 }
 
@@ -100,7 +113,7 @@ interface PlannedClientChange {
   /** A format string, whose arguments are the steps in `outline`: `must change before {0}`. */
   readonly timing: string;
   readonly action: string;
-  /** See `reminderText`. */
+  /** The sentence to print when the steps are done; "" for a precaution, which is too late by then. */
   readonly reminder: string;
   /** The position in `steps`, from 1, of the step after which the playbook stops for this change; 0 if there is none. */
   readonly stop: number;
@@ -138,9 +151,9 @@ interface PlannedGroup extends TaskProtection, BackupFacts {
   readonly watchedOn: Readonly<Record<string, readonly string[]>>;
   /** Keyed by the numbers of joining and leaving nodes (`1 0`), or `any`. The steps have placeholders such as `joining` for nodes. */
   readonly inAdvance: Readonly<Record<string, readonly PlannedStep[]>>;
-  /** The leaving server that votes until the last step; see `Overlap`. */
+  /** When one of three servers is replaced: the leaving server, which stays as a fourth voter until the last step. */
   readonly retained?: string;
-  /** The `server.N=…` that it gets first. */
+  /** The new server's `server.N=…`, which the first step adds to the leaving server's configuration. */
   readonly addedLine?: string;
   /** The steps of the membership change if that server can't vote. */
   readonly fallback?: readonly PlannedStep[];
@@ -196,10 +209,14 @@ function clientChanges({ clients, steps }: Plan): readonly PlannedClientChange[]
     own.flatMap((step, index) => (step.clientChanges ?? []).map((each) => [each, index + 1] as const)),
   );
   return clients.map((change) => {
+    // Both count the plan's steps from 1. The client's new settings work after step `after`, and its old ones end with step
+    // `before`.
     const { client, action, urgency, after, before = 0 } = change;
     const stop = stops.get(change) ?? 0;
     const blocks = own.findIndex((step) => step === steps[before - 1]) + 1;
+    // The operator can confirm at the start if the new settings already work, and no pause is planned for this change.
     const when = after === 0 && blocks > 0 && stop === 0 ? "start" : "later";
+    // A confirmation is only required if the client would be cut off, and can change in time.
     const confirm = urgency === "must" && after < before ? when : "";
     const timing = timingText(change, (number) => `{${number - 1}}`);
     return { client, timing, action, reminder: reminderText(change), stop, confirm, blocks };
@@ -253,6 +270,10 @@ function plannedGroup(group: ServiceGroup, all: readonly ServiceGroup[], plan: P
   };
 }
 
+/**
+ * Empty unless a leaving server keeps voting while its replacement joins (an "overlap"). If that server is unhealthy, the
+ * executor takes the `fallback` steps instead, which remove it first, and then restart the others together.
+ */
 function overlapFacts(
   { id, dependents }: ServiceGroup,
   voters: readonly string[],
@@ -263,8 +284,10 @@ function overlapFacts(
   const others = plan.changes.filter((change) => change !== leaving && groupOf(change.service) === id);
   const steps = stepsFor([{ group: id, changes: [leaving, ...others], voters, strategy: rollingStrategy }]);
   const fallback = steps.map((step, index) => {
+    // The full restart is the step with downtime, so its sentence gives the reason.
     const cause = step.wait === "together" ? `${leaving.node} is not a healthy voter with known settings` : undefined;
     const text = stepText(withDependents({ ...step, cause }, dependents));
+    // A fallback step takes the number of the group's last planned step with the same action.
     const number = plan.steps.findLastIndex(({ group, action }) => group === id && action === step.action) + 1;
     return { ...plannedStep({ ...step, text, textForOne: text }, steps[index - 1]), number };
   });
@@ -308,9 +331,12 @@ function plannedStep(step: AdvanceStep, previous: Step | undefined): PlannedStep
     installs,
     ...(step.quorum !== undefined && { quorum: step.quorum }),
     source: step.from ?? "",
+    // After a step whose nodes only become healthy later, the group is down.
     settles: previous?.wait !== "later",
+    // New voters, and agents that are replaced (which both `adds` and `removes`), must not reuse state that is on their hosts.
     joins: adds && (startsEmpty || isWhole || removes),
     files: "",
+    // A new node may lack the daemon, whereas a replaced agent already has it.
     mayInstall: (adds && !removes) || installs.length > 0,
     movesData: step.moves.length > 0,
     abandons: step.abandons?.name ?? "",

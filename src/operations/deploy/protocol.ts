@@ -17,7 +17,11 @@ export interface StartMessage {
   readonly approval?: string;
   /** No prompt lies between the review and this run, so the review's preflight results still apply. */
   readonly followsReview?: boolean;
-  /** If false, a full restart of a service that is down lists no consent, and stops if the service has recovered. */
+  /**
+   * Whether the operator has already allowed downtime; by default, true. Every full restart then lists the consent to downtime.
+   * If false, that consent isn't required for a service that is already down, but the run stops if the service has recovered
+   * since.
+   */
   readonly allowsDowntime?: boolean;
   /** How many hosts run a task at the same time. */
   readonly parallel: number;
@@ -33,9 +37,12 @@ export interface Maintenance {
   /** It applies to the members of these groups on these nodes. */
   readonly groups: readonly string[];
   readonly nodes: readonly string[];
-  /** The operator's words for them. They identify a restart to resume, also after a node was replaced. */
+  /**
+   * The operands and the --node values, sorted: `["m1", "zookeeper"]`. They identify a restart to resume, even if a node was
+   * replaced.
+   */
   readonly selection: readonly string[];
-  /** A shell command for each host, or "". */
+  /** The shell command of --run, which each host runs before its restart, or "". */
   readonly run: string;
   readonly reboots: boolean;
   /** Ignores the progress of an unfinished restart. */
@@ -60,13 +67,14 @@ interface HostRequest {
 /** Runs `bash -s` as root. Requests overlap, and each gets one reply. Both can contain secrets. */
 export interface RunRequest extends HostRequest {
   readonly type: "run";
+  /** The parts of the standard input, which are concatenated. */
   readonly input: readonly RunInput[];
   /** It may run twice, even at the same time. */
   readonly isRepeatable: boolean;
 }
 
 export interface RunInput {
-  /** A `file` is a script that many commands contain, and that never changes. */
+  /** A `file` is a script that many commands contain, and that never changes. Its `value` is its path instead of its content. */
   readonly kind: "base64" | "file";
   readonly value: string;
 }
@@ -107,14 +115,19 @@ export interface ReviewEvent {
   readonly warnings: readonly string[];
   /** The caller must obtain these before it passes `approval` on. */
   readonly consents: readonly Consent[];
-  /** How to refer to each step of `mesosc plan`, whose numbers differ. */
+  /**
+   * How to refer to each step of `mesosc plan`, in the plan's order. The review only numbers the steps that remain, so if the
+   * first of two is complete, this is `["the rollout", "step 1"]`.
+   */
   readonly citations: readonly string[];
+  /** A digest of the steps and of what they overwrite. The next run only changes hosts if it gets the same digest. */
   readonly approval: string;
 }
 
 export interface ReviewStep {
   /** From 1. */
   readonly number: number;
+  // `open` is the change of a firewall that admits new connections before the services' steps.
   /** Such as `restart`, `backup` or `open`. */
   readonly action: string;
   /** A service, or a bundle of node-level files. */
@@ -193,6 +206,7 @@ export interface EndEvent {
 export interface Needs {
   /** Begins the sentence that names the next command: `if you agree to all of the above`. */
   readonly condition: string;
+  // For example, `down=z2` can be followed by `down=z2,z3`, which supersedes it.
   /** All of them are required. A later value of a variable includes the earlier one. */
   readonly decisions: readonly Decision[];
   /** The consents of the plan that the decisions lead to. */

@@ -1,4 +1,6 @@
 // The facts about a service that the scripts in src/runtime/host/rollout read: its state, its files, and its health check.
+//
+// For a ZooKeeper server, they include `port=2181`, `request=srvr`, `user=zookeeper` and `peers='z2 192.0.2.2 3888 …'`.
 import type { InstalledService } from "../../compiler/generate/node-drafts.ts";
 import { loadVariables } from "../../compiler/generate/load-check.ts";
 import { overridesOf } from "../../readers/hosts/overrides.ts";
@@ -18,7 +20,12 @@ import { ownPeerHost } from "../preflight/peer-address.ts";
 type Facts = Readonly<Record<string, Text>>;
 
 interface ServiceFacts extends Facts {
+  /** The files that the daemon itself changes while it runs, so that a difference isn't drift. */
   readonly rewritten: string;
+  /**
+   * The unmanaged files that would override the generated ones, such as a systemd drop-in. Each line has a glob, optionally
+   * followed by a tab and a pattern for the lines that matter.
+   */
   readonly winning: string;
 }
 
@@ -32,11 +39,13 @@ export function factsOf(own: InstalledService, all: readonly InstalledService[])
     service: service.name,
     program: member.role.target.name,
     services: names.join(" "),
+    // The other services of the same package, which must not run on this host.
     switched_off: service.switchedOff.filter((name) => !names.includes(name)).join(" "),
     rewritten: rewrittenFiles(own).join(" "),
     winning: winning.join("\n"),
     user: serviceUser(member, own.layout),
     ...dataFacts(member),
+    // How to run ZooKeeper's own code to verify a backup, such as `load_java=/usr/bin/java`.
     ...loadVariables(own),
     identity_file: identityFile(member),
     ...connectionFacts(endpoint),
@@ -57,6 +66,7 @@ function dataFacts(member: Member): Facts {
   const contents: string[] = [];
   for (const option of used.length === 0 ? [] : stateDirectories) {
     const { directory = ".", files = ["*"] } = rollout.data?.[option] ?? {};
+    // The lines correspond to the options by position, so an option without a directory gets the word "unset".
     paths.push(used.find((each) => each.option === option)?.path ?? "unset");
     contents.push([directory, ...files].join(" "));
   }
@@ -72,6 +82,8 @@ function identityFile(member: Member): string {
 }
 
 function connectionFacts(endpoint: HealthEndpoint | undefined): Facts {
+  // A service that accepts both plaintext and TLS has a second endpoint, `secure`, and only that one may receive credentials.
+  // `address`, `port` and `tls` describe the first endpoint.
   const { address = "", port = "", credentials = "", tls } = endpoint?.secure ?? endpoint ?? {};
   return {
     address: endpoint?.address ?? "",
@@ -86,7 +98,17 @@ function connectionFacts(endpoint: HealthEndpoint | undefined): Facts {
   };
 }
 
-/** The patterns that the scripts match in a service's responses, and the pages to request. The names match `HealthFacts`. */
+/**
+ * The patterns that the scripts match in a service's responses, and the pages to request. The names match `HealthFacts`.
+ *
+ *     works, leads      the service is healthy, or is the leader: `Mode: (leader|standalone)`
+ *     forwarding        a standby's response that its leader may have caused
+ *     empty             it has no data to lose: `Node count: [0-5]$`
+ *     sole, sole_page   it leads without any other votes: `Mode: standalone`
+ *     identity          the value that must survive a restart, such as an agent's ID
+ *     position          the line with the ID of the last transaction
+ *     log_…             the log messages that the health checks cause, and those that show corrupt data
+ */
 const patterns = [
   "works",
   "leads",
@@ -105,18 +127,21 @@ const patterns = [
 function healthFacts(member: Member, hasEndpoint: boolean): Facts {
   const health = healthOf(member);
   const { starting = [], refuses = [], client } = health ?? {};
-  // Requests that the leader handles are no evidence of this service's health.
+  // `asks` has the requests of `mesosc status`. Those with `of` are handled by the leader, and say nothing about this service.
   const ownRequests = member.role.target.status.asks.filter(({ of }) => of === undefined);
+  // The request whose response has the version, in the field `tells.release`.
   const { pages = [], tells } = ownRequests.find((each) => each.tells.release !== undefined) ?? {};
   const leadersPort = portsOf(member).find(({ key }) => key === health?.leads_port);
   return {
     request: hasEndpoint ? (health?.request ?? "") : "",
+    // `says` is a pattern for a response, and `means` explains that response.
     starting: starting.map(({ says }) => says).join("|"),
     refusals: refuses.map(({ says, means }) => `${says}\t${means}`).join("\n"),
     release_pages: hasEndpoint ? pages.join(" ") : "",
     release_field: tells?.release ?? "",
     leads_port: String(leadersPort?.port ?? ""),
     ...Object.fromEntries(patterns.map((name) => [name, health?.[name] ?? ""])),
+    // A request in the clients' protocol, and the pattern for its response, both in hexadecimal.
     client_sends: client?.sends ?? "",
     client_gets: client?.gets ?? "",
   };
@@ -129,7 +154,10 @@ function membersFacts(member: Member): Facts {
   return Object.fromEntries(names.map((name) => [`members_${name}`, members?.[name] ?? ""]));
 }
 
-/** How a restarted server or master reaches the other voters, and the address at which they reach it. */
+/**
+ * How a restarted ZooKeeper server reaches the other voters, and the address at which they reach it. Masters have no list of
+ * peers. They only get `verified_tls`, which is set if they verify certificates, so that an expired one matters.
+ */
 function peerFacts(member: Member): Facts {
   const { role } = member;
   const options = healthOf(member)?.peers;

@@ -1,4 +1,7 @@
 // The groups of a cluster with their members, for the executor and the inventory.
+//
+// A group is the services of one role that have the same name. `masters on m[1..3]` gives one group, with the `id` "masters
+// mesos-master", the `name` "mesos_master", the `service` "mesos-master", and three members.
 import { servicesOn } from "../../compiler/generate/node-drafts.ts";
 import type { CheckedCluster, Member, Role } from "../../compiler/model/cluster.ts";
 import type { DaemonTarget } from "../../compiler/targets/target.ts";
@@ -10,7 +13,7 @@ import { byStartOrder, groupOf } from "../plan/groups.ts";
 import type { Dependent } from "../plan/steps/step.ts";
 
 export interface ServiceGroup {
-  /** The result of `groupOf`. */
+  /** The names of the role and of the service: `main zookeeper`. */
   readonly id: string;
   /** The name of the inventory group. */
   readonly name: string;
@@ -18,12 +21,16 @@ export interface ServiceGroup {
   readonly role: Role;
   readonly target: DaemonTarget;
   readonly members: readonly Member[];
+  /** The roles that a restart of this group can interrupt, such as a framework that exits when it loses ZooKeeper. */
   readonly dependents: readonly Dependent[];
   /** The members that have a backup script. */
   readonly backedUp: readonly Member[];
-  /** For an ensemble: see `protectedGroups`. */
+  /**
+   * The IDs of the groups that keep state in this ensemble, including its own. Their risky changes begin with a backup of the
+   * ensemble, so the list is empty without backups, and for other roles.
+   */
   readonly protects: readonly string[];
-  /** The limits of the whole cluster, according to its new timeouts. */
+  /** For each role of the cluster: how long it can be down before its tasks are killed, according to the new timeouts. */
   readonly downtime: DowntimeLimits;
 }
 
@@ -54,7 +61,10 @@ export function serviceGroups(cluster: CheckedCluster): readonly ServiceGroup[] 
   return groups.sort(byStartOrder);
 }
 
-/** Ansible doesn't allow hyphens in group names. */
+/**
+ * Ansible doesn't allow hyphens in group names. Underscores are doubled, so that `a-b` (`a_b`) and `a_b` (`a__b`) stay
+ * distinct.
+ */
 export function groupName(name: string): string {
   return name.replaceAll("_", "__").replace(/\W/g, "_");
 }

@@ -1,4 +1,13 @@
 // Generates the script that the executor runs for each service and bundle: its facts, and a reference to the code in src/runtime/host/rollout.
+//
+// A bundle is a set of node-level files, such as a firewall. The script for a ZooKeeper server begins like this, shortened:
+//
+//     #!/bin/bash
+//     # Rolls out zookeeper on z1, for rollout.yml.
+//     service=zookeeper
+//     port=2181
+//     record='{"node":"z1",…}'
+//     # End of the facts
 import { bundleRecord, bundlesOn } from "../../compiler/generate/bundles.ts";
 import type { Bundle, Command } from "../../compiler/generate/tree.ts";
 import { servicesOn, type InstalledService } from "../../compiler/generate/node-drafts.ts";
@@ -46,6 +55,7 @@ interface NodeContext {
   readonly cluster: CheckedCluster;
   readonly record: NodeRecord;
   readonly running: readonly InstalledService[];
+  /** Hashes a secret with the output directory's random key, so that the digest can be stored in a record. */
   readonly digestOf: DigestOf;
 }
 
@@ -66,6 +76,7 @@ function bundleScript(bundle: Bundle, files: FileDigests, context: NodeContext):
     activate: shellCode(activate),
     deactivate: shellCode(deactivate),
     verify: shellCode(verify),
+    // A bundle has no daemon that changes its files (`rewritten`), and no unmanaged files that override them (`winning`).
     rewritten: "",
     winning: "",
   };
@@ -96,6 +107,7 @@ function assemble(
     ...own,
     record,
     digest,
+    // The host compares `secret_digests` with the deployed ones, and hides the strings in `secrets` when it quotes a log.
     secret_digests: secretDigests(withSecrets(settings)),
     secrets: joinTexts(loggedSecrets(settings), "\n"),
   };
@@ -105,6 +117,7 @@ function assemble(
   );
   return {
     text: joinTexts([header, ...assignments, "# End of the facts", commonCode], "\n"),
+    // The host's `gather` command runs without this script, so it gets the facts that it needs to detect drift as arguments.
     words: [quoteWord(facts.rewritten), quoteWord(facts.winning), digest].join(" "),
     record,
   };

@@ -1,4 +1,11 @@
 // Steps for hosts whose deployed state is unknown, planned in advance for each number of joining and leaving nodes.
+//
+// Without a state file, only the executor finds out which hosts have the service, and it then picks the matching steps. For
+// three ZooKeeper servers, the entry for one joining and one leaving node has the `counts` "1 1", and these steps:
+//
+//     zookeeper: stop {leaving}
+//     zookeeper: full restart of {staying} (a few seconds of downtime)
+//     zookeeper: start {joining}, and wait until `srvr` reports its mode
 import type { ServiceRecord } from "../../compiler/record/record.ts";
 import { withDependents } from "../plan/steps/dependents.ts";
 import type { PlannedChange } from "../plan/changes/planned-change.ts";
@@ -11,7 +18,8 @@ import { strategyFor } from "../plan/strategy/strategy.ts";
 
 /**
  * Placeholders for the nodes that the playbook discovers. `joining` are the new voters, of which the `first` may have to start
- * before the `rest`. `observers` are the new observers. Existing observers restart with `staying`, but never count toward `needs`.
+ * before the `rest`. `observers` are the new observers. Existing observers restart with `staying`, but never count among the
+ * healthy nodes that a step `needs`.
  */
 type Part = "staying" | "joining" | "leaving" | "observers" | "first" | "rest";
 
@@ -33,17 +41,19 @@ export interface AdvanceStep extends Step {
 }
 
 /**
- * Omits changes that need interim files, and changes that would keep too few of the old nodes. For those, the user compiles
- * again, because the playbook has written the state file by then.
+ * Omits changes that need interim files, and changes that would keep too few of the old nodes. The playbook refuses those, but
+ * writes the state file first, so that the next compile has a real plan.
  */
 export function stepsInAdvance(group: ServiceGroup): readonly AdvanceSteps[] {
   // Without voters, the exact numbers don't matter: two nodes represent any number.
   if (!hasVoters(group.role.kind)) return [{ counts: "any", steps: stepsWith(group, placeholders(2, 2, 2)) ?? [] }];
   const voters = group.members.filter(({ observer }) => !observer).length;
+  // Observers don't vote, so two of them represent any number too.
   const observers = Math.min(2, group.members.length - voters);
   const found: AdvanceSteps[] = [];
   for (let joining = 0; joining <= voters; joining++) {
     const staying = voters - joining;
+    // The voters that stay have to be a majority of the old ones.
     const mostLeaving = Math.max(0, staying - 1);
     for (let leaving = 0; leaving <= mostLeaving; leaving++) {
       const steps = stepsWith(group, placeholders(staying, joining, leaving, observers));
@@ -65,10 +75,11 @@ function placeholders(staying: number, joining: number, leaving: number, observe
   };
 }
 
-/** Undefined if one stage isn't enough. */
+/** Undefined if the change needs interim configurations (`phases`), or has no safe order of steps (`blockers`). */
 function stepsWith(group: ServiceGroup, nodes: Placeholders): readonly AdvanceStep[] | undefined {
   const changes = placeholderChanges(group, nodes);
   const voters = hasVoters(group.role.kind) ? [...nodes.staying, ...nodes.joining] : [];
+  // The second argument is for the changes of all groups, of which only this group's are known.
   const strategy = strategyFor(changes, changes, voters);
   if (strategy.phases.length > 0 || strategy.blockers.length > 0) return undefined;
   const [first, ...others] = changes;
@@ -114,10 +125,14 @@ function withParts(step: Step, all: Placeholders): AdvanceStep {
     textForOne: stepText({ ...step, nodes: step.nodes.slice(0, 1) }, { service, nodes: () => nodes(step.nodes) }),
     nodes: partsOf(step.nodes, all),
     needs: { ...step.needs, of: partsOf(step.needs.of, all) },
+    // For a step that copies the data: the only existing member.
     from: step.from === undefined ? undefined : partsOf([step.from], all)[0],
   };
 }
 
+/**
+ * Converts generated names back to placeholders: `["joining0"]` is "first" if two nodes join. Steps only ever split `joining`.
+ */
 function partsOf(names: readonly string[], all: Placeholders): readonly Part[] {
   const parts: Part[] = [];
   for (const part of ["staying", "joining", "leaving", "observers"] as const) {

@@ -26,6 +26,12 @@ export interface TaskProtection {
   readonly registersAs: string;
 }
 
+/**
+ * `limits` has each role's timeouts, shortest first. By default, the masters give up on an agent after 75 s if it doesn't
+ * respond on its port (`whileSilent`), and after 600 s if it doesn't register. The deadlines are half of those, 37 s and 300 s,
+ * which leaves the other half for a rollback. A silent service is subject to all limits, and one that responds only to the
+ * others.
+ */
 export function taskProtection(
   group: ServiceGroup,
   all: readonly ServiceGroup[],
@@ -37,6 +43,7 @@ export function taskProtection(
   const half = (seconds = 0): number => Math.floor(seconds / 2);
   const restartProblems = all.flatMap((other) => {
     const blocker = takesDown(role, other.role, dependents) ? downtimeBlocker(other.role, limits) : undefined;
+    // `first` is the manual action that has to precede the restart, such as raising a timeout.
     return blocker === undefined ? [] : [`${other.service}: ${blocker.problem}. To avoid that, ${blocker.first}.`];
   });
   return {
@@ -60,7 +67,10 @@ function backoffOf({ target, members }: ServiceGroup): number {
   return Math.ceil(own.reduce((longest, each) => Math.max(longest, each), 0) / 1000);
 }
 
-/** By node: the deployed file with the ID of each agent that the step drains. An imported host has no record of it. */
+/**
+ * By node: the deployed file with the ID of each agent that the step drains. The plan has to supply that path, because a host
+ * that mesosc hasn't deployed yet has stored no facts about it.
+ */
 export function identityFiles(step: Step, changes: readonly PlannedChange[]): Readonly<Record<string, string>> {
   const { identity } = step.rollout;
   if (identity === undefined || !drains(step)) return {};
@@ -77,10 +87,12 @@ export function identityFiles(step: Step, changes: readonly PlannedChange[]): Re
 
 /** Whether agents and frameworks may be unable to register until a later step changes them or the masters. */
 export function mayDisconnect(plan: Plan | undefined): boolean {
+  // Without a plan, or with an unsafe one, nothing guarantees that the services stay compatible between the steps.
   if (plan === undefined || plan.unsafe.length > 0) return true;
   // A new leader connects to each agent and framework, and rejects its expired certificate.
   if (plan.expired.some(({ target }) => target.role !== "ensemble")) return true;
-  // A master that has TLS with a downgrade doesn't always keep its connection to a framework without TLS.
+  // Turning TLS on or off changes the masters' variables in phases, during which they also accept plaintext (a downgrade). Such
+  // a master doesn't always keep its connection to a framework without TLS. A new CA has phases too, but only replaces files.
   const hasInterimVariables = (change: PlannedChange): boolean =>
     change.target.role === "masters" &&
     change.changes.some((each) => each.kind === "variable" && !replacesStore(change, each)) &&

@@ -1,4 +1,15 @@
 // Finds the documented messages that log lines contain literally.
+//
+// Each daemon's messages.yaml has entries such as this one. A text with several causes has an entry for each:
+//
+//     { text: "UnknownHostException", clues: ["parseProperties"], cause: "the hostname in … cannot be resolved" }
+//
+//     clues          text near the message, such as a stack frame, that points to this cause
+//     needsClue      the clues are part of the message itself, so even a single line without them rules this cause out
+//     general        another message usually has the actual reason
+//     inconclusive   the message is routine, so it is never named as the cause
+//     exitsAfter     "election" or "outage": the daemon exits by design after such an event
+//     requires       a fact about the cluster that the cause presumes, and the cause that applies `otherwise`
 import type { MessageFacts, Precondition } from "../../compiler/catalog/message.ts";
 import { inVersionRange, type Version } from "../../compiler/catalog/version.ts";
 import type { DaemonTarget } from "../../compiler/targets/target.ts";
@@ -70,9 +81,11 @@ function knownMessages(
   const text = [...lines, status === undefined ? "" : `exit code ${status}`].join("\n");
   const isCurrent = (facts: MessageFacts): boolean => version === undefined || inVersionRange(facts, version);
   const ofStatus = daemon.messages.find((facts) => status !== undefined && facts.status === status && isCurrent(facts));
-  // A daemon that exits for another reason also gives up its leadership on the way.
+  // If the exit status identifies a message, a message about a different kind of exit by design isn't the cause. For example, a
+  // daemon that crashes also logs that it gives up its leadership.
   const fitsStatus = ({ exitsAfter }: MessageFacts): boolean =>
     ofStatus === undefined || exitsAfter === undefined || exitsAfter === ofStatus.exitsAfter;
+  // Unlike a single line that a user has pasted, these lines include the surrounding text, so a missing clue rules a cause out.
   const possible = all([daemon]).filter(
     ({ facts }) => fitsStatus(facts) && (facts.clues === undefined || hasClue(facts, text)),
   );
@@ -117,12 +130,12 @@ export function statusIn(text: string): number | undefined {
   return status === undefined ? undefined : Number(status);
 }
 
-/** The remedy in complete sentences, without the final period. Only evidence about the data justifies its `recovery`. */
+/** The remedy in complete sentences, without the final period. It omits the message's `recovery`, which can delete data. */
 export function remedyIn({ help, codes: [code] = [] }: MessageFacts): string | undefined {
   return help ?? (code === undefined ? undefined : `See \`mesosc explain ${code}\``);
 }
 
-/** For each message, the cause that the surrounding text points to. Otherwise all causes, with the general ones first. */
+/** For each message, the cause that the surrounding text points to. Otherwise all causes, beginning with those without clues. */
 export function likelyCauses(messages: readonly LogMessage[], text: string): readonly LogMessage[] {
   const evidence = `${text}\nexit code ${statusIn(text) ?? "unknown"}`;
   return [...groupBy(messages, ({ facts }) => facts.text).values()].flatMap((causes) => {
@@ -132,6 +145,9 @@ export function likelyCauses(messages: readonly LogMessage[], text: string): rea
   });
 }
 
+/**
+ * Whether the text has one of the clues. In a clue, `…` separates parts that must all be present, and `#` stands for any digit.
+ */
 export function hasClue({ clues = [] }: MessageFacts, text: string): boolean {
   const isPresent = (part: string): boolean => text.includes(part) || text.replaceAll(/\d/g, "#").includes(part);
   return clues.some((clue) => clue.split("…").every((part) => isPresent(part.trim())));

@@ -1,5 +1,13 @@
 // Lists the files that a playbook was compiled from. The executor's checkout.py refuses a stale compile, and finds the Git commit.
 // The list isn't in the manifest, so neither a comment nor the location of the output changes the generated files.
+//
+// The list is in .mesosc.sources:
+//
+//     { "files": [{ "path": "../cluster.mesos", "isSecret": false, "digest": "36d2…", "tokens": "60ba…", "lengths": "7 1 1 …" }],
+//       "overrides": [], "key": "e3b0…", "aliases": {} }
+//
+// `overrides` has the names in -D and --as. `key` is a digest of the random key with which secrets are hashed. `aliases` maps
+// the digests that a lost key has left on the hosts to those with the current key.
 import { readFileSync, realpathSync, statSync, writeFileSync } from "node:fs";
 import { join, relative, resolve } from "node:path";
 import { endOf, tokenize } from "../../../grammar/tokens.ts";
@@ -20,9 +28,10 @@ export function recordSources(root: string, analysis: Analysis, aliases: DigestA
   const place = realpathSync(root);
   const files = [...inputsOf(analysis)].flatMap(([path, { isSecret, hasText, code }]) => {
     const content = contentOf(path);
+    // All digests are HMACs (the `true` below), and a public file's key is empty. A secret file is omitted if there is no key.
     const ownKey = isSecret ? key : "";
     if (content === undefined || ownKey === undefined) return [];
-    // The file can be edited after the analysis, such as during `mesosc apply`.
+    // The file can be edited after the analysis, such as during `mesosc apply`. An empty digest then matches no content.
     const isCompiled = hasText(withUnixLines(realDisk.text(path)));
     const digest = isCompiled ? digestWith(ownKey)(content, true) : "";
     return { path: relative(place, path), isSecret, digest, ...(code !== undefined && tokensOf(code)) };
@@ -30,6 +39,7 @@ export function recordSources(root: string, analysis: Analysis, aliases: DigestA
   const overrides = [...definitions.keys(), ...(versions?.keys() ?? [])].sort();
   const text = `${JSON.stringify({ files, overrides, key: sha256(key ?? ""), aliases }, undefined, 1)}\n`;
   if (contentOf(join(root, SOURCES))?.toString() === text) return;
+  // The old file is removed, because the mode only applies to a new file.
   forgetSources(root);
   // Private, because a cluster file can contain a short password.
   writeFileSync(join(root, SOURCES), text, { mode: 0o600, flag: "wx" });
@@ -38,11 +48,15 @@ export function recordSources(root: string, analysis: Analysis, aliases: DigestA
 /**
  * Lets the executor, which has no lexer, skip comments and spacing: the digest of the tokens with their line breaks, and the
  * length of each token in bytes. A length is negative if the token needs no space before it.
+ * `a = 1` has the lengths "1 1 1". The executor alternately skips a gap and reads that many bytes, so `a = 1 # note` matches
+ * too.
  */
 function tokensOf(code: string): { readonly tokens: string; readonly lengths: string } {
   const text = `\n${withUnixLines(withoutMark(code))}`;
   const { tokens, comments } = tokenize(text);
   const ends = new Set(tokens.map(endOf));
+  // An allow comment affects the plan. A comment that touches a token is merged into it, because the executor can't tell such a
+  // comment from the rest of a path or a URL.
   const kept = comments.filter(({ image, startOffset }) => allowPattern.test(image) || ends.has(startOffset));
   const parts: { readonly gap: string; image: string }[] = [];
   let end = 0;

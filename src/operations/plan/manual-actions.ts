@@ -1,4 +1,11 @@
 // Finds the manual actions that a change requires outside the cluster file, such as reconfiguring ZooKeeper's clients.
+//
+// The target data has the texts, in `rollout.outside`. For example, this entry applies if one of the two options changes:
+//
+//     { after: ["clientPort", "secureClientPort"], text: "update the port in clients outside the cluster file: …" }
+//
+// `after` and `unless` list events, which `eventsOf` derives from a change. With `lowered`, the option's number has to
+// decrease.
 import { familyOf, type OptionFacts } from "../../compiler/catalog/option.ts";
 import { entryForVersion, inVersionRange, type Version } from "../../compiler/catalog/version.ts";
 import { membersOf, settingOf, type CheckedCluster, type Member } from "../../compiler/model/cluster.ts";
@@ -39,7 +46,9 @@ export function manualActions(changes: readonly PlannedChange[], cluster: Checke
     const member = memberOf(change, cluster);
     const texts = [
       ...ofDaemon(change, member, eventsOf(change, member, groups)),
+      // If `tls = true` replaces a keystore or a truststore, certificates/rotation.ts has the actions instead.
       ...change.changes.flatMap((each) => (replacesStore(change, each) ? [] : ofOption(each, change.target, member))),
+      // The state that the change makes unusable, which the checks have found.
       ...(change.invalidated ?? []).map(({ action }) => action),
       ...changedDefaults(change),
       ...missingProduct(change),
@@ -49,7 +58,11 @@ export function manualActions(changes: readonly PlannedChange[], cluster: Checke
   return firstOfEach(found, ({ service, text }) => `${service} ${text}`);
 }
 
-/** The events of a change, as named by `after` in the target data. `groups` are the groups after the change. */
+/**
+ * The events of a change: the names of the changed settings, "promoted" for an observer that becomes a voter, "removed" for a
+ * service that leaves its node, and also "ended" if no node keeps it. `groups` identifies the services after the change, by
+ * role and name.
+ */
 function eventsOf(change: PlannedChange, member: Member | undefined, groups: ReadonlySet<string>): readonly string[] {
   if (change.kind !== "removed") {
     const relevant = change.changes.filter(({ name }) => name !== jaasOption || !keepsClientCredentials(change));
@@ -61,6 +74,7 @@ function eventsOf(change: PlannedChange, member: Member | undefined, groups: Rea
 
 /** Whether the new JAAS file is known to accept every client that the old one accepted. */
 function keepsClientCredentials({ previous, service, target }: PlannedChange): boolean {
+  // A first JAAS file with credentials for the other servers counts as added for those, and not as a change for the clients.
   if (previous?.options[jaasOption] === undefined) return service.peerCredentials !== undefined;
   const [before, after] = [previous, service].map((each) => accessParts(each, target, "credentials"));
   if (before === undefined || after === undefined) return false;
@@ -97,6 +111,7 @@ function isLowered(name: string, { kind, previous, service, target }: PlannedCha
 /** The actions from `outside` of an option or a variable. */
 function ofOption(change: Change, target: DaemonTarget, member: Member | undefined): readonly string[] {
   const { outside = [] } = factsOf(change, target) ?? {};
+  // Without a member, the conditions can't be evaluated, so no action is ruled out.
   if (member === undefined) return outside.map(({ text }) => text);
   const setting = change.kind === "option" ? settingOf(member, change.name) : undefined;
   if (setting !== undefined && isIneffective(setting, member)) return [];
@@ -143,7 +158,10 @@ function reaches(since: Version, { previous, service }: PlannedChange): boolean 
   return !inVersionRange({ since }, previous.release) && inVersionRange({ since }, service.release);
 }
 
-/** Clients use the host of a server, and not the ports in `server.1=m1:2888:3888`. */
+/**
+ * The events for one changed setting. `after` can have its plain name, or a qualified one such as `environment TZ`.
+ * A server line is the event `server.*`, unless its host stays, because clients don't use the ports in `server.1=m1:2888:3888`.
+ */
 function namesOf(change: Change, target: DaemonTarget): readonly string[] {
   const { name, before, after } = change;
   if (!isAddress(before ?? after)) return [name, printSettingName(change, target)];

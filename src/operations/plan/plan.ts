@@ -1,4 +1,11 @@
 // Plans a rollout: the changes to the hosts, the steps, and the problems that require manual action first.
+//
+// If `maxClientCnxns` changes on z1, z2 and z3, the plan has three `changes`, one for each service, and one step: "zookeeper:
+// rolling restart of z[1..3], leader last".
+//
+// A group is the services of one role that have the same name, and a bundle is a set of node-level files, such as a firewall. A
+// blocker is a `problem` for which no order of steps is safe, with the manual action that has to come `first`. It is reported
+// with the code `wayUnsafe`.
 import type { Analysis } from "../../compiler/analysis.ts";
 import { applyAllows } from "../../compiler/checks/apply-allows.ts";
 import { checks } from "../../compiler/checks/checks.ts";
@@ -51,7 +58,7 @@ export interface Plan {
   readonly changes: readonly PlannedChange[];
   /** The changes that replace a certificate that is known to have expired. */
   readonly expired: readonly PlannedChange[];
-  /** The changes to node-level files. Except for firewalls, they follow the steps. */
+  /** The changes to node-level files. They are applied after the steps, except that firewalls have `open` and `close` steps. */
   readonly bundles: readonly BundleChange[];
   readonly steps: readonly Step[];
   /** Keyed by group; see `groupOf`. */
@@ -67,9 +74,12 @@ export interface Plan {
   readonly unsafe: readonly Diagnostic[];
   /** The changes to declared clients, in the order of their declarations. */
   readonly clients: readonly ClientChange[];
-  /** Manual actions outside the cluster file. */
+  /** Manual actions outside the cluster file, such as reconfiguring clients. They are only advice, and block nothing. */
   readonly outside: readonly TimedAction[];
-  /** The diagnostics that the operator has to review. All but data moves block the playbook; see `blockingDecisions`. */
+  /**
+   * The diagnostics that the operator has to review: the errors and warnings about the change, including the `unsafe` ones,
+   * unless a comment allows them. All but data moves block the playbook; see `blockingDecisions`.
+   */
   readonly decisions: readonly Diagnostic[];
   readonly notCompared: readonly NotCompared[];
 }
@@ -81,18 +91,24 @@ export function planChange(
   analysis: Pick<Analysis, "targets" | "files" | "diagnostics" | "allowed" | "host">,
   digestFiles?: DigestFiles,
 ): Plan {
+  // 1. Compare each service with its deployed state. That has only digests of TLS files, which `withDeployedFiles` resolves.
   const diagnostics = [...analysis.diagnostics, ...analysis.allowed];
   const digestsOf = digestFiles && memoize((node: Node) => digestFiles(cluster, node));
   const files = digestsOf && fileComparer(cluster, digestsOf, digestFiles);
   const record = recordOf(cluster);
   const { services, notCompared } = compare(previous, record, analysis.targets, files?.compareFiles);
   const all = classifyChanges(withDeployedFiles(services, cluster, analysis.host), cluster, diagnostics);
+  // The same nodes as in `previous`, but a renamed one has its new name.
   const deployed = withNewNames(previous.nodes, record.nodes);
   const hostName = indexHostNames([...previous.nodes, ...deployed, ...record.nodes]);
+  // `host` says what happens to the service's host. An "unreached" one was already removed, so it only gets a stop (below). A
+  // server that moves to another ensemble becomes a removal and an addition.
   const changes = withMovedServers(
     all.filter(({ host }) => host !== "unreached"),
     hostName,
   );
+
+  // 2. Choose a strategy for each group, and order the steps of all groups.
   const { daemons } = analysis.targets;
   const certificates = planCertificates(changes, { cluster, deployed, daemons, pem: analysis.host.pem });
   const groups = groupChanges(changes, cluster, certificates).map((group) =>
@@ -101,11 +117,14 @@ export function planChange(
   // If everything stops, no service should outlive one that it depends on.
   const sequence = cluster.roles.length === 0 ? groups.toReversed() : groups;
   const order = orderSteps(sequence, cluster, [...backupSteps(groups, cluster), ...stopUnreached(all)]);
+
+  // 3. Mark the steps that back up the masters' logs, remove the last copy of some data, interrupt other running services, or
+  // take an imported daemon over from whatever runs it now (a handover).
   const abandoned = abandonedData(changes, deployed, votersByGroup(cluster), hostName);
-  const serviceSteps = withHandovers(
-    withRunningDependents(withAbandonedData(withSavedLogs(order.steps, groups, cluster), abandoned), cluster, changes),
-    changes,
-  );
+  const withBackups = withAbandonedData(withSavedLogs(order.steps, groups, cluster), abandoned);
+  const serviceSteps = withHandovers(withRunningDependents(withBackups, cluster, changes), changes);
+
+  // 4. Add the steps for firewalls and for missing software.
   const bundles = compareBundles(deployed, cluster, digestsOf);
   const inUse = new Set(deployed.filter((node) => node.services.length > 0).map(({ name }) => name));
   const steps = withSoftwareSteps(
@@ -114,6 +133,8 @@ export function planChange(
     inUse,
     cluster,
   );
+
+  // 5. Collect the reasons why the rollout is unsafe, and the changes to clients, which refer to the final steps.
   const downtime = downtimeLimits(cluster, changes);
   const problems = [
     ...reassignedData(diagnostics),
@@ -128,6 +149,7 @@ export function planChange(
   return {
     nodes: affectedNodes(changes, nodeLevel),
     bundles: nodeLevel,
+    // Marks the changes whose restart can kill tasks.
     changes: withTasksAtRisk(changes, cluster, downtime),
     steps: clients.steps,
     clients: clients.changes,
@@ -167,7 +189,10 @@ function groupChanges(
   });
 }
 
-/** `strategyFor` receives only the servers that change, but these blockers depend on all servers. */
+/**
+ * Adds the blockers for servers that are deployed as separate ensembles, and for a new service that would share the data
+ * directory of a running one. `strategyFor` can't find those, because it receives only the servers that change.
+ */
 function withSeparateData(
   group: GroupChange,
   all: readonly PlannedChange[],
@@ -198,7 +223,10 @@ function blockersIn(groups: readonly GroupChange[], cluster: CheckedCluster): re
   });
 }
 
-/** `allow service-reassigned` is for a cluster that was never deployed. No rollout can exchange the data of running services. */
+/**
+ * Reports each `service-reassigned` about a service with data again, as unsafe, even if a comment allows it. That comment is
+ * for a cluster that was never deployed, and no rollout can exchange the data of running services.
+ */
 function reassignedData(diagnostics: readonly Diagnostic[]): readonly Diagnostic[] {
   return listReassignedData(diagnostics).map(({ span, message, help }) =>
     diagnose(wayUnsafe, span, { problem: message, first: helpText(help) ?? "" }),

@@ -1,4 +1,8 @@
 // Finds the deployed keys and truststores in the certificate directory, because records have only their digests.
+//
+// A record is the stored configuration of a service. Its digests of secrets are computed with a random key, the digest key,
+// which a checkout may lack. With `tls = true`, its field `ca` also has IDs of the trusted CAs, which need no key. Commas
+// separate the CAs of one truststore, and spaces separate truststores that differ.
 import type { CompilerHost } from "../../../compiler/link/values/compiler-host.ts";
 import type { Cluster } from "../../../compiler/model/cluster.ts";
 import type { ServiceChange } from "../../../readers/records/compare.ts";
@@ -22,8 +26,10 @@ export function withDeployedFiles(
     const { name, before } = change;
     if (!storeFiles(target).has(name) || !(before instanceof SecretDigest)) return change;
     const { truststores, files } = (found ??= candidates(services, cluster, host));
+    // All digests come with the same key, so any one of them can hash the files. Without the key, no lookup matches.
     byDigest ??= new Map([...truststores.values(), ...files].map((file) => [before.digestFor(file), file]));
-    // Without the digest key, the IDs of its CAs identify a truststore.
+    // `isOf` is undefined for any text if the digest key is missing or different. The IDs of its CAs then identify a
+    // truststore, unless the service has several different ones, in which case the digest stays.
     const needsIds = before.isOf("") === undefined && storesOf(target).some(({ truststore }) => truststore === name);
     return {
       ...change,
@@ -44,6 +50,7 @@ interface Candidates {
 }
 
 function candidates(services: readonly ServiceChange[], cluster: Cluster, host: CompilerHost): Candidates {
+  // The directories are relative to the cluster file `from`.
   const { directory, keys, from } = cluster.certificates;
   const files = [directory, ...(keys === undefined ? [] : [keys.directory])].flatMap((folder) =>
     (host.filesBelow?.(folder, from) ?? [])

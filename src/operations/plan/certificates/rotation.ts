@@ -1,4 +1,18 @@
 // Plans the replacement of a CA: all services trust both CAs, then switch certificates, and then drop the old CA.
+//
+// Suppose that `mesosc certs --new-ca` has replaced the CA of an ensemble with `tls = true`:
+//
+//     deployed-files.ts   finds the deployed keys and truststores, of which the state file has only digests
+//     store-changes.ts    lists each server's stores, with the CAs before and after the change
+//     this file           adds two interim configurations, the phases "trust-both" and "switch-certificates"
+//
+// The plan then has three rolling restarts, of which the last deploys the final files.
+//
+//     store          the certificate, the key and the truststore for one kind of connection, such as ZooKeeper's quorum TLS
+//     trust domain   the stores that have to accept each other's certificates: one kind in an ensemble, or all of Mesos
+//     group          the services of one role that have the same name
+//     outside        manual actions outside the cluster file, such as giving the clients the new truststore
+//     blocker        a `problem` that prevents the rollout, with the manual action that has to come `first`
 import { formatList } from "../../../compiler/diagnostics/wording.ts";
 import { certificatePath } from "../../../compiler/model/tls/certificates.ts";
 import type { Cluster } from "../../../compiler/model/cluster.ts";
@@ -93,7 +107,8 @@ function planDomain(
   const addsTrust = running.some(({ before, after }) => !includesAll(before, after));
   const dropsTrust = running.some(({ before, after }) => !includesAll(after, before));
   if (!running.some(({ changesCertificate }) => changesCertificate) || !(addsTrust || dropsTrust)) return undefined;
-  // The old certificates are already rejected, so a host that has missed the rotation needs its final files.
+  // Some service already trusts only the new CA, and so rejects the old certificates. A host that still has the old CA has
+  // missed the rotation, and needs its final files.
   if (hasFinalTrust && dropsTrust) return undefined;
   const all = [...running.flatMap(({ before = [] }) => before), ...stores.flatMap(({ after }) => after)];
   const plan = { both: truststoreOf(all), addsTrust };
@@ -146,11 +161,14 @@ function bothCas({ change, facts, both, after }: RotatingStore): readonly Interi
 function deployedIdentity(store: StoreChange): readonly InterimSetting[] {
   const { change, facts, changesCertificate } = store;
   if (!changesCertificate) return [];
-  // A checkout without keys can't compile, but its plan has the same steps.
+  // The new key is missing from this checkout, which can therefore plan, but not compile. The deployed certificates stand in
+  // for the key file, so that the plan has the same steps.
   if (isUnknownText(storeValue(change.service, facts.certificate)))
     return [fileSetting(change, facts.certificate, chainOf(certificatesOf(store.certificate) ?? []))];
   const names = [facts.certificate, facts.key, ...(facts.related ?? [])];
   const kept = change.changes.filter(({ name }) => names.includes(name)).map(previousSetting);
+  // If the certificate couldn't be compared, it isn't among the changes, and only its digest may be known. That digest is
+  // returned then, so that `planDomain` reports the missing key.
   const isCompared = kept.some(({ name }) => name === facts.certificate);
   return isCompared || !(store.certificate instanceof SecretDigest)
     ? kept
@@ -190,6 +208,7 @@ function expiryAction({ change: { service, target } }: StoreChange): readonly Ma
 
 function actions({ change, facts, addsTrust, problem }: RotatingStore, context: RotationContext): ManualAction[] {
   if (facts.outside === undefined) return [];
+  // The rollout pauses after the phase that adds the new CA. If all services already trust it, that pause is over.
   let when = addsTrust ? "when the rollout pauses" : "before you continue";
   if (problem !== undefined) when = "during the rollout";
   const text = `${when}, ${facts.outside.replaceAll("{directory}", () => context.cluster.certificates.directory)}`;

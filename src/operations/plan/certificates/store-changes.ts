@@ -1,4 +1,8 @@
 // How the certificate and the truststore of a service with `tls = true` change.
+//
+// A store (`StoreFacts`) names the settings for one kind of connection. ZooKeeper has two: `ssl.quorum.keyStore.location` with
+// its truststore for the other servers, and `ssl.keyStore.location` with its truststore for clients. A service's `ca` has the
+// IDs of the CAs that it trusts, and is only set with `tls = true`.
 import { isSameValue } from "../../../readers/records/compare-values.ts";
 import type { Change } from "../../../readers/records/compare-settings.ts";
 import type { RecordValue, ServiceRecord } from "../../../compiler/record/record.ts";
@@ -22,17 +26,22 @@ export interface StoreChange {
   readonly after: readonly string[];
 }
 
-/** The services with the same key have to accept each other's certificates: one ensemble, or all Mesos roles. */
+/**
+ * The stores with the same result have to accept each other's certificates: one kind in an ensemble, or those of all Mesos
+ * roles.
+ */
 export function trustDomain(service: ServiceRecord, target: DaemonTarget, { truststore }: StoreFacts): string {
   return target.role === "ensemble" ? `${groupOf(service)} ${truststore}` : "";
 }
 
+/** An entry for each store that the service has after the change, even if that store stays the same. */
 export function storeChanges(change: PlannedChange): readonly StoreChange[] {
   const { kind, service, target } = change;
   if (kind === "removed" || service.ca === undefined) return [];
   return storesOf(target).flatMap((facts) => {
     const after = certificatesOf(storeValue(service, facts.truststore));
     const next = storeValue(service, facts.certificate);
+    // The service doesn't use this store, or mesosc doesn't have its truststore, as with a path on the host.
     if (after === undefined || next === undefined) return [];
     const certificate = deployedValue(change, facts.certificate);
     const changesCertificate = certificate !== undefined && isSameValue(certificate, next) !== true;
@@ -47,8 +56,10 @@ function deployedValue({ changes, previous }: PlannedChange, name: string): Reco
 function deployedCas(change: PlannedChange, facts: StoreFacts, after: readonly string[]): StoreChange["before"] {
   const { previous, service } = change;
   const deployed = deployedValue(change, facts.truststore);
-  // Without a truststore, no file names the CA that has signed the peers' certificates.
+  // If the cluster's own services (`peers`) verify the certificates, some CA has signed those, but without a truststore no file
+  // names it. For other connections, no CA has to stay trusted.
   if (deployed === undefined) return facts.peers === true ? undefined : [];
+  // A digest can't be compared without the key that it was computed with, but the IDs of the CAs can.
   const isSame = isSameValue(deployed, storeValue(service, facts.truststore) ?? "") ?? previous?.ca === service.ca;
   return isSame ? after : certificatesOf(deployed);
 }
