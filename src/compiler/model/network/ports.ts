@@ -57,11 +57,14 @@ export const portsOf = memoize((member: Member): readonly Port[] => {
     role.kind === "ensemble" && (role.servers.length > 1 || settingOf(member, "standaloneEnabled")?.text === "false");
   const all = isReplicated ? [...role.target.ports, ...peerPorts] : role.target.ports;
   const ports = all.map((facts) => portFor(facts, member)).filter((port) => port !== undefined);
-  // JMX can use its registry's port for the connections too.
-  const isShared = ({ key, port }: Port): boolean =>
-    key === rmiPortProperty && ports.some((each) => each.purpose === "JMX" && each.port === port);
-  return ports.filter((port) => !isShared(port));
+  return ports.filter((port) => !ports.some((other) => other.port === port.port && canShare(port, other)));
 });
+
+/** JMX can use its registry's port for the connections too, and ZooKeeper can export metrics with and without TLS on one port. */
+function canShare({ key }: Port, other: Port): boolean {
+  if (key === rmiPortProperty) return other.purpose === "JMX";
+  return key === "metricsProvider.httpsPort" && other.key === "metricsProvider.httpPort";
+}
 
 /** The ports of several members, such as all on one node. */
 export function portsOfAll(members: readonly Member[]): readonly Port[] {

@@ -63,3 +63,12 @@ test.each([
   expect(await print("check --as zookeeper=3.9.7 zoo.cfg", files)).toContain(`error[${code}]`);
   expect(await print("check --as zookeeper=3.10.0 zoo.cfg", files)).not.toContain(`[${code}]`);
 });
+
+test.each([
+  [7000, false],
+  [2181, true],
+])("metrics over TLS can only share the port of the plain metrics: %i", (port, isClash) => {
+  const ports = `metricsProvider.httpPort = 7000  metricsProvider.httpsPort = ${port}`;
+  const diagnostics = diagnosticsOf(ensemble("3.10.0", `metrics = true  ${ports}`));
+  expect(diagnostics.some(({ code }) => code.code === "port-clash")).toBe(isClash);
+});
