@@ -1,4 +1,5 @@
 // Outages whose log messages suggest a cause that the other servers contradict.
+import { join } from "node:path";
 import { assert } from "vitest";
 import type { Node } from "../e2e/boot/node.ts";
 import { leaderOf } from "../e2e/boot/zookeeper.ts";
@@ -6,6 +7,7 @@ import { quickJava } from "../helpers/java.ts";
 import { clusterFile } from "./harness/cluster-files.ts";
 import { shell, waitFor, within } from "./harness/hosts.ts";
 import { scenario, type Scenario } from "./harness/scenario.ts";
+import { killGroup, startInLab } from "./harness/scripts.ts";
 
 const baseline = clusterFile({ settings: `environment { JAVA_TOOL_OPTIONS = "${quickJava}" }` });
 
@@ -51,4 +53,20 @@ scenario("a follower drops large packets", { baseline }, async (run) => {
   const status = await statusWith(run, /Read timed out/);
   await shell(follower, "nft delete table inet cut");
   assert.include(status, "cause the connection between this server and the leader loses");
+});
+
+scenario("the leader's heap is full", { baseline }, async (run) => {
+  const { leader } = await findRoles(run);
+  // Only the server to which a client is connected stores its watches.
+  const classes = ["zookeeper", "zookeeper-jute", "slf4j-api"].map((jar) => `/usr/share/java/${jar}.jar`).join(":");
+  const strain = [join(import.meta.dirname, "scripts/Strain.java"), leader.address, "watches", "1000000"];
+  const client = startInLab(run.lab, ["java", "-XX:TieredStopAtLevel=1", "-cp", classes, ...strain]);
+  try {
+    await untilLogged(leader, "OutOfMemoryError");
+  } finally {
+    killGroup(client);
+  }
+  const status = await statusWith(run, /OutOfMemoryError/);
+  assert.include(status, "cause the process needs more memory");
+  assert.notInclude(status, "Open the port");
 });
