@@ -1,4 +1,5 @@
 // The backups that precede an upgrade, a data move, a membership change or a removal.
+// A group is the services of one role, which are rolled out together.
 import { backupOf } from "../../../compiler/model/backup.ts";
 import type { Cluster, Ensemble, Member, Role } from "../../../compiler/model/cluster.ts";
 import { stateDirectoriesOf } from "../../../compiler/model/state-directories.ts";
@@ -38,6 +39,7 @@ export function backupSteps(groups: readonly GroupChange[], cluster: Cluster): r
     const members = ensemble.members.filter((member) => takesBackups(member, cluster));
     if (members.length === 0) return [];
     const protects = protectedGroups(ensemble, cluster);
+    // One backup covers all risky changes, so its text just names the first.
     const [purpose] = groups.filter(({ group }) => protects.includes(group)).flatMap((group) => purposeOf(group) ?? []);
     if (purpose === undefined) return [];
     const changeOf = changeFinder(groups.flatMap(({ changes }) => changes.filter(isAdded)));
@@ -46,7 +48,10 @@ export function backupSteps(groups: readonly GroupChange[], cluster: Cluster): r
   });
 }
 
-/** Marks the first step that stops each group of masters, if their change is risky. */
+/**
+ * A master's replicated log can only be backed up while the master is stopped, so there is no separate step. If the masters'
+ * change is risky, their first restart gets `savesLogs`, and backs up each log between that master's stop and its start.
+ */
 export function withSavedLogs(
   steps: readonly Step[],
   groups: readonly GroupChange[],
@@ -63,7 +68,11 @@ export function withSavedLogs(
   return steps.map((step) => (first.includes(step) ? { ...step, savesLogs: true } : step));
 }
 
-/** Marks the stops that abandon data. The cluster file no longer has their `backup`, so the hosts run their deployed scripts. */
+/**
+ * Data is abandoned if no member keeps it, as when a whole ensemble is removed. Marks those stops, and backs the data up: in a
+ * step before all others for ZooKeeper (`isBackedUpRunning`), and during the stop itself for masters. The cluster file no longer
+ * has their `backup`, so the hosts run their deployed scripts.
+ */
 export function withAbandonedData(steps: readonly Step[], abandoned: readonly AbandonedData[]): readonly Step[] {
   const marked = steps.map((step): Step => {
     const abandons = abandoned.find(({ group }) => group === step.group && kindOf(step).removes);
@@ -110,6 +119,7 @@ function backupStep(
 ): Step {
   return {
     ...nodeLevelStep("backup", service, nodes),
+    // The servers take their backups one at a time.
     wait: "each",
     group,
     rollout: { ...rollout, until: "its archive is verified" },

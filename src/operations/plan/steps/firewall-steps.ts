@@ -1,5 +1,9 @@
 // The steps that open ports before all other steps, and close ports after them.
 // The playbook derives the same two steps from the hosts (mesosc_rollout/decisions/firewall.py), so that it needs no state file.
+//
+// If z4 replaces z3, the ports open on z1 to z4, and after the services' steps they close on z1, z2 and z4. In between, the hosts
+// have temporary rules, which admit both the old and the new connections. A `BundleChange` here is the change of one host's
+// firewall.
 import { membersOn, type Cluster } from "../../../compiler/model/cluster.ts";
 import { covers, isFirewall, temporaryRules } from "../../../compiler/record/firewall-rules.ts";
 import { memoizeText } from "../../../support/memoize.ts";
@@ -16,6 +20,7 @@ export function withFirewallSteps(
 ): readonly Step[] {
   const changes = bundles.filter(isFirewall);
   const [first] = changes;
+  // Every step needs a daemon's `rollout` facts. These steps belong to no daemon, so any will do, with a different `until`.
   const rollout = cluster.roles[0]?.target.rollout ?? steps[0]?.rollout;
   if (first === undefined || rollout === undefined) return steps;
 
@@ -25,17 +30,20 @@ export function withFirewallSteps(
       .map(({ name }) => name),
   );
   const { gains, loses } = ruleComparer();
-  // The hosts that join or leave also admit the sources that the other hosts gain or lose.
+  // If some hosts join while others leave, the two sets must admit each other for a while, even if no other host's rules change.
   const isReplacement =
     steps.some((step) => kindOf(step).adds && !kindOf(step).removes) &&
     steps.some((step) => kindOf(step).removes && !kindOf(step).adds);
   const anyGains = isReplacement || changes.some(gains);
   const anyLoses = isReplacement || changes.some(loses);
   const opens = (change: BundleChange): boolean => {
+    // A new host gets its firewall before its services start.
     if (change.kind === "added") return !inUse.has(change.node);
+    // A host that stays in the cluster without a firewall opens all ports. One that leaves only has to admit the new sources.
     return change.kind === "removed" ? unrestricted.has(change.node) || anyGains : gains(change);
   };
   const closes = (change: BundleChange): boolean => {
+    // A host in use gets its first firewall last. A new host has admitted the old sources too, and now drops them.
     if (change.kind === "added") return inUse.has(change.node) || anyLoses;
     return change.kind === "changed" && loses(change);
   };
@@ -58,6 +66,7 @@ function ruleComparer(): Readonly<Record<"gains" | "loses", (change: BundleChang
     typeof outer === "string" && typeof inner === "string" ? cached(outer)(inner) : covers(outer, inner);
   return {
     gains: ({ differences }) => differences.some(({ before, after }) => !isCovered(before, after)),
+    // The state file has the setting `temporaryRules` until a rollout has closed the ports, so that step is still to do.
     loses: ({ differences }) =>
       differences.some(({ name, before, after }) => name === temporaryRules || !isCovered(after, before)),
   };

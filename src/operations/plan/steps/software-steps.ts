@@ -1,5 +1,8 @@
 // The steps that install the software of new and upgraded services, with `install = true`.
 // A rollout derives the same steps from preflight (mesosc_rollout/run/software.py), and omits the software that a host has.
+//
+// Most software is installed in a step before all others. But a package can restart its running service, so on a host in use, the
+// daemon is installed at the node's turn: within the step that restarts or starts the service on that node.
 import type { Cluster, Member } from "../../../compiler/model/cluster.ts";
 import { daemonSoftware } from "../../../compiler/model/software.ts";
 import { groupBy } from "../../../support/group-by.ts";
@@ -25,6 +28,8 @@ export function withSoftwareSteps(
   inUse: ReadonlySet<string>,
   cluster: Cluster,
 ): readonly Step[] {
+  // Every step needs a daemon's `rollout` facts. An `install` step belongs to no daemon, so any will do, with a different
+  // `until`.
   const rollout = steps[0]?.rollout;
   if (cluster.install !== true || rollout === undefined) return steps;
   const installations = changes.flatMap((change) => {
@@ -37,14 +42,16 @@ export function withSoftwareSteps(
 function installationOf(change: PlannedChange, member: Member, isInUse: boolean): Installation {
   const { node, service, previous } = change;
   const { packages, command, tarball } = daemonSoftware(member);
-  // The text of a command can contain a password.
+  // `command` is the role's own installation command from `software { … }`. It isn't shown, because it can contain a password.
   const daemon = command === "" ? packages : [`${service.name} with its command`, ...packages];
   const early = [
+    // Java is installed only for a new service, since a deployed one already runs with it.
     previous === undefined ? javaPackageOf(member) : undefined,
     ...(isInUse ? [] : daemon),
     tarball?.title,
     [undefined, "root", previous?.user].includes(service.user) ? undefined : `the user ${service.user}`,
   ].filter((name) => name !== undefined);
+  // In an upgrade, only a package whose name has the planned version counts. Any other would install the newest version.
   const isProvided = tarball !== undefined || hasPackageSource(member, changesVersion(change));
   return { node, group: groupOf(service), early, atTurn: isInUse && isProvided ? daemon : undefined };
 }
@@ -71,7 +78,10 @@ function earlySteps(installations: readonly Installation[], rollout: Step["rollo
 
 function withSoftware(step: Step, installations: readonly Installation[]): Step {
   const { adds, removes } = kindOf(step);
-  if (step.installs.length === 0 && (!adds || removes)) return step;
+  // Software is needed by a step that changes the version or the packaging (`installs`), and by one that starts new services.
+  // `replace` both removes and adds members, but their hosts already have the daemon.
+  const startsNewServices = adds && !removes;
+  if (step.installs.length === 0 && !startsNewServices) return step;
   const nodes = new Set(step.nodes);
   const own = installations.filter(
     ({ group, node, atTurn }) => group === step.group && nodes.has(node) && atTurn !== undefined,

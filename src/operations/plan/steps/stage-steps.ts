@@ -1,4 +1,16 @@
 // The steps of one stage: the order of stops, starts and restarts, and the services that must be healthy meanwhile.
+//
+// A stage takes the services of one role to an interim configuration (its `phase`), or to the final one if `phase` is undefined.
+// `before` and `after` are the voters on either side of it, `staying` are in both, and `quorum` is the one before it. `checkable`
+// are the staying voters that no later stage removes. `stopping`, `starting` and `restarting` are the services' changes.
+//
+// From z[1..3] to z[1..5], `stepsIn` returns: start z4, restart z[1..3] one at a time, start z5. Each step has these details:
+//
+//     needs     `count` of the nodes in `of` must be healthy before a node stops
+//     wait      the nodes become healthy "each" in turn, "together", or only "later", during the next step
+//     isWhole   all nodes must be reachable
+//
+// The action "yield" restarts a node only if it leads. "extend" restarts one with `line` added to its deployed list of servers.
 import { majority } from "../../../compiler/model/voters.ts";
 import { groupOf } from "../groups.ts";
 import {
@@ -38,6 +50,7 @@ export function stepsIn(stage: Stage): readonly Step[] {
   const { before, after, staying, target } = stage;
   if (after.length === 0) return withoutVoters(stage);
   if (stage.overlap !== undefined) return withFourVoters(stage, stage.overlap);
+  // `handover` means that the daemon's state must be copied to new members, as for a single master.
   if (before.length === 1 && newVoters(stage).length > 0 && target.rollout.handover !== undefined)
     return handOver(stage);
   if (staying.length === 0) return startFromScratch(stage);
@@ -112,7 +125,8 @@ function rollingRestart(stage: Stage): readonly Step[] {
   // The early voters must be healthy, because the others need their votes.
   const required = [...stage.checkable, ...nodesOf(early)];
   const needs = { of: required, count: changesVoters(stage) ? required.length - 1 : stage.quorum };
-  // This finishes an interrupted `takeOverIds`.
+  // After an interrupted `takeOverIds`, the new voter runs, but some servers still list its ID with the old host. They can't
+  // follow it if it is elected, so `keepsLeader` forbids restarting the leader before all others.
   const keepsLeader = !changesVoters(stage) && stage.restarting.some(listsFormerHost);
   return [
     ...leave(stage),
@@ -132,13 +146,18 @@ function takeOverIds(stage: Stage, replaced: readonly string[]): readonly Step[]
   ];
 }
 
-/** Each step needs the other three voters. A server with the final list can't follow the leaving one, so that must not lead. */
+/**
+ * To replace C with D, the first stage goes from the list ABC to ABCD, and the last one, which has no `phase`, to ABD
+ * (overlap.ts). Each step needs the other three voters, so the restarts name the leaving one as `retained`. A server with the
+ * final list can't follow the leaving one, so that must not lead.
+ */
 function withFourVoters(stage: Stage, { leaving, line }: Overlap): readonly Step[] {
   const details = { needs: { of: [...new Set([...stage.after, leaving.node])], count: 3 }, isWhole: true };
   const restart = makeStep("restart", stage.restarting, stage, { ...details, retained: leaving.node });
   if (stage.phase === undefined) return [...makeStep("yield", [leaving], stage, details), ...restart, ...stop(stage)];
   return [
-    // Otherwise, its next restart would cause an election, after which it and the new server would each lack a third vote.
+    // If the leaving server still led at `extend`, that restart would cause an election, after which it and the new server would
+    // each lack a third vote.
     ...makeStep("yield", [leaving], stage, { ...details, needs: allVoters(stage) }),
     ...makeStep("start", stage.starting, stage, details),
     ...makeStep("extend", [leaving], stage, { ...details, line }),
@@ -147,7 +166,8 @@ function withFourVoters(stage: Stage, { leaving, line }: Overlap): readonly Step
 }
 
 function fullRestart(stage: Stage, cause: string | undefined): readonly Step[] {
-  // Some may be unhealthy before the restart: too few remain, or others have already restarted with a different server list.
+  // Health is required first only of masters that still have their quorum. ZooKeeper servers may be unhealthy in any case,
+  // because others may have already restarted with a different server list.
   const canWork = stage.staying.length >= stage.quorum && stage.target.role !== "ensemble";
   const needs = canWork ? allOthers(stage) : noPeers;
   const late = unlistedVoters(stage);
@@ -177,7 +197,8 @@ function unlistedVoters({ restarting, staying, after, mustRestartTogether }: Sta
 /**
  * The first server that restarts with the new list needs a majority of that list, which can require one new voter. Several new
  * voters could form a majority with that server while the old servers still accept writes. Even one is a risk: servers with the old
- * list can't follow it if it is elected. So a promoted observer waits too, despite the stall that docs/reference/changes.md describes.
+ * list can't follow it if it is elected. So unless its vote is needed, even a promoted observer waits, although writes can stall
+ * if a leader is elected before it has restarted (docs/reference/changes.md).
  */
 function earlyVoters(stage: Stage): readonly PlannedChange[] {
   const { staying, after, restarting, promoting, target } = stage;
@@ -218,10 +239,12 @@ function stopAndElect(stage: Stage): readonly Step[] {
   const { stopping, staying, quorum } = stage;
   // If the staying masters are no quorum, the last ones to leave still take part.
   const early = stopping.length - Math.max(0, quorum - staying.length);
+  // Even with all leaving masters, there is no quorum, so no election is possible.
   if (early < 0) return stop(stage);
   const late = stopping.slice(early);
   const nodes = [...staying, ...nodesOf(late)];
   const needs = { of: nodes, count: Math.min(quorum, nodes.length - 1) };
+  // The changes only supply the step's service and group. Its nodes are all masters that still run, since any of them may lead.
   const election = makeStep("yield", [...stage.restarting, ...stage.starting], stage, { needs, quorum });
   return [
     ...makeStep("stop", stopping.slice(0, early), stage, { needs: allVoters(stage) }),

@@ -26,6 +26,10 @@ interface StepKind {
   readonly isNodeLevel?: true;
 }
 
+/**
+ * `extend` makes a leaving ZooKeeper server accept its replacement as a fourth voter. `yield` restarts the leader to force an
+ * election: so that a leaving server doesn't lead, or before the masters' quorum is lowered. step.ts describes the others.
+ */
 const kinds: Readonly<Record<Step["action"], StepKind>> = {
   start: { sentence: startText, starts: true, adds: true },
   restart: { sentence: restartText, stops: true, starts: true, restartsInPlace: true },
@@ -50,7 +54,7 @@ export function drains(step: Step): boolean {
   return step.rollout.drained === true && kindOf(step).removes === true;
 }
 
-/** The simulation relies on the word "downtime". */
+/** test/simulation/invariants.py recognizes announced downtime by the word "downtime" in a step's text. */
 const untilNextStep = " (downtime until the next step)";
 
 function startText(step: Step, names: Names): string {
@@ -68,6 +72,7 @@ function restartText(step: Step, names: Names): string {
   if (nodes.length > 1 && isFull) verb = `${installText(step, "during a")}full restart of`;
   let pace = paceText(step, rollout.health?.leads === undefined ? "" : ", leader last");
   if (wait === "later") pace = untilNextStep;
+  // `replaced` are the old servers whose IDs the new ones have taken over, which works only once the old ones are removed.
   if (isFull) pace = " (a few seconds of downtime)";
   else if (replaced !== undefined) pace += fallbackText(step, `${names(replaced)} can't be removed first`);
   if (retained !== undefined) pace += retainedText(step, names([retained]));
@@ -75,11 +80,16 @@ function restartText(step: Step, names: Names): string {
   return `${verb} ${names(nodes)}${roleText(step)}${settingsText(step)}${pace}${resultText(step)}${moveText(step)}`;
 }
 
+/**
+ * `node` is a leaving server that votes during two restarts of the others. The first, which has a `phase`, lists it together with
+ * its replacement. The second removes it from the list.
+ */
 function retainedText(step: Step, node: string): string {
   if (step.phase !== undefined) return ", with four interim voters";
   return `, to remove ${node} from the voters${fallbackText(step, `${node} is unhealthy`)}`;
 }
 
+/** A rollout sets `omitsFallback`, because it has read the hosts, and has a different sentence if it needs the full restart. */
 function fallbackText({ omitsFallback }: Step, condition: string): string {
   return omitsFallback === true ? "" : ` (a full restart if ${condition})`;
 }
@@ -90,6 +100,7 @@ function extendText({ nodes, line = "" }: Step, names: Names): string {
 
 function yieldText({ nodes, quorum, needs }: Step, names: Names): string {
   if (quorum === undefined) return `restart ${names(nodes)} if it is the leader`;
+  // `needs.count` masters remain healthy while the leader restarts.
   const downtime = needs.count < quorum ? " (a few seconds of downtime)" : "";
   return `restart the leader among ${names(nodes)}, so that the next one rewrites the registry before the quorum is lowered${downtime}`;
 }
@@ -111,6 +122,7 @@ function pauseText({ nodes }: Step, names: Names): string {
 function stopText(step: Step, names: Names): string {
   const isSingle = step.nodes.length === 1;
   if (drains(step)) return `${drainText(step, names)}, then stop ${isSingle ? "it" : "them"}`;
+  // `abandons` is set if no member keeps the data, as when a whole ensemble is removed.
   const pace = step.abandons === undefined ? " one at a time" : " together";
   return `stop ${names(step.nodes)}${isSingle ? "" : pace}${step.wait === "later" ? untilNextStep : ""}`;
 }
@@ -145,7 +157,11 @@ function drainText({ nodes }: Step, names: Names): string {
   return `drain ${names(nodes)}${nodes.length > 1 ? " in batches" : ""}`;
 }
 
-/** Some packages restart their service, so each node is installed only when its turn comes. */
+/**
+ * Some packages restart their service, so each node is installed only when its turn comes. `installs` has the new versions.
+ * `software` is what mesosc installs in this step with `install = true`. It is empty if an earlier step has already provided the
+ * new version, so that this one only switches to it.
+ */
 function installText({ installs: [version, ...others], product, software }: Step, link: "and" | "during a"): string {
   if (version === undefined) return software?.length ? `install ${software.join(", ")} where missing, ${link} ` : "";
   if (software?.length === 0) return `switch to ${formatList([version, ...others])} ${link} `;

@@ -17,10 +17,11 @@ const plain: NameStyle = { service: (name) => name, nodes: joinNames };
 /** For Markdown. */
 export const asCode: NameStyle = { service: codeSpan, nodes: (names) => codeSpan(joinNames(names)) };
 
+/** For example, `zookeeper: rolling restart of z[1..3], leader last`, which any details follow after semicolons. */
 export function stepText(step: Step, style: NameStyle = plain): string {
   const details = [
     savedLogsText(step),
-    predecessorText(step, style),
+    handoverClause(step, style),
     interruptionText(step, style),
     clientsText(step, style),
   ];
@@ -31,7 +32,8 @@ function savedLogsText({ savesLogs }: Step): string {
   return savesLogs ? "; each master's replicated log is backed up while it is stopped" : "";
 }
 
-function predecessorText({ handovers }: Step, style: NameStyle): string {
+/** In a handover, the step also stops and disables the predecessor, which is whatever ran an imported daemon until now. */
+function handoverClause({ handovers }: Step, style: NameStyle): string {
   return handovers === undefined ? "" : `; handover: ${handoverText(handovers, style.nodes)}`;
 }
 
@@ -39,6 +41,9 @@ function interruptionText({ interrupts = [] }: Step, style: NameStyle): string {
   return interrupts.length === 0 ? "" : `; this interrupts ${describeDependents(interrupts, style)}`;
 }
 
+/**
+ * `marathon (its leader exits when another master is elected)`. Roles that share a service's name are listed by their own names.
+ */
 export function describeDependents(dependents: readonly Dependent[], style: NameStyle = plain): string {
   const nameOf = ({ role, service }: Dependent): string =>
     dependents.some((each) => each.service === service && each.role !== role) ? role : service;

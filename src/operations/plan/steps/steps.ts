@@ -1,4 +1,16 @@
 // The steps of all groups, for an order of their stages. `order.ts` chooses the order.
+//
+// A group is the services of one role, which are rolled out together. A phase is a restart with an interim configuration. A group
+// has one stage for each phase, and a last one for its final settings. When the ensemble z[1..3] grows to seven servers:
+//
+//     ../strategy          plans the phases       one, with the voters z[1..5]
+//     ../order/stages.ts   lists the stages       from three voters to five, and from five to seven
+//     stage-steps.ts       orders each stage      start z4, restart z[1..3], start z5; then restart z[1..5], start z[6..7]
+//     this file            joins the stages       those five steps, since there is no other group
+//     step-text.ts         describes each step    "zookeeper: rolling restart of z[1..3], leader last"
+//
+// backup-steps.ts, software-steps.ts and firewall-steps.ts add steps before and after these. A step's `rollout` has its daemon's
+// facts about restarts, such as the health check.
 import type { PhaseFacts } from "../../../compiler/catalog/option.ts";
 import { stepsIn } from "./stage-steps.ts";
 import { stagesFor } from "../order/stages.ts";
@@ -10,7 +22,10 @@ import { rotationStages } from "../strategy/phase.ts";
 /** A group occurs once for each of its stages. */
 export type Order = readonly GroupChange[];
 
-/** Start order, except for the stages that wait for the other groups. */
+/**
+ * Start order, except for the stages that wait for the other groups: those of a CA rotation, and the last one of a group with
+ * `comesLast`. For example, the masters stop accepting plaintext only after all other services have switched to TLS.
+ */
 export function defaultOrder(groups: readonly GroupChange[]): Order {
   const stages = groups.flatMap((group) => {
     const { phases, comesLast } = group.strategy;
@@ -43,6 +58,7 @@ function withStopForNewCa(steps: readonly Step[]): readonly Step[] {
 
 /** The tasks of a drained agent need capacity, so new agents start first, unless one of them takes over its node. */
 function drainsAfterStarts(steps: readonly Step[]): readonly Step[] {
+  // `rollout.drained` only says that the services are agents. `drains` says that the step itself drains some, as `replace` does.
   const starts = steps.filter((step) => step.rollout.drained === true && kindOf(step).adds && !drains(step));
   const end = steps.findLastIndex((step) => starts.includes(step)) + 1;
   // A step of another role in between may depend on the drain.
@@ -57,6 +73,10 @@ function stepsByStage(group: GroupChange): (readonly Step[])[] {
   return [group.strategy.pauses ? [...pausesBefore(first), ...first] : first, ...others];
 }
 
+/**
+ * With `strategy.pauses`, old and new instances must not run together, as in some upgrades of Marathon. Each restart is therefore
+ * preceded by a step that stops all of its nodes.
+ */
 function pausesBefore(steps: readonly Step[]): readonly Step[] {
   const restarts = steps.filter((step) => kindOf(step).restartsInPlace);
   return restarts.map((step) => ({ ...step, action: "pause", installs: [] }));

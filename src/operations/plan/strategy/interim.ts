@@ -1,4 +1,8 @@
 // Builds the cluster as it is after a phase, when some services have interim settings.
+//
+// A phase is a restart with an interim configuration, in a change that takes several. It applies to a group: the services of one
+// role. If the cluster file has `enforce.auth.enabled = true`, and the ensemble's phase has `false`, the servers of the result
+// have `false`, and all of their other new settings. The phase's files are generated from that cluster.
 import { readText } from "../../../compiler/catalog/types.ts";
 import { makeSetting } from "../../../compiler/link/values/read-setting.ts";
 import type { CheckedCluster, Ensemble, EnsembleServer, Member, Role } from "../../../compiler/model/cluster.ts";
@@ -29,6 +33,8 @@ export function interimCluster(
   const interimMember = (member: Member, role: Role): Member => {
     const phase = phases.get(groupOfMember(member));
     if (phase === undefined) return member;
+    // A phase sets fixed values, and can keep the deployed values from a service's `changes`. An unchanged service has none to
+    // keep.
     const change = changeOf(member) ?? { node: member.node.name, changes: [], target: role.target };
     const own = membershipOf(member) === "observer" ? asObserver(member) : member;
     return withSettings({ ...own, role }, settingsIn(phase, change));
@@ -101,6 +107,10 @@ function leavingServer(change: PlannedChange, { servers, span }: Ensemble): Ense
   };
 }
 
+/**
+ * An interim value is undefined to unset the setting, or else a string, a `Secret`, a `PemFile` with certificates or keys, or a
+ * `SecretDigest`. The last is a deployed secret of which only the digest is known.
+ */
 export function withSettings(member: Member, interim: readonly InterimSetting[]): Member {
   const options = interim.filter(({ kind }) => kind === "option");
   const variables = interim.filter(({ kind }) => kind === "variable");
@@ -124,7 +134,7 @@ function withOptions(member: Member, options: readonly InterimSetting[]): Member
       settings.set(name, makeSetting(option, { kind: "content", text: value.content }, origin));
       continue;
     }
-    // A deployed secret counts as set, with an unknown value.
+    // A deployed secret counts as set, with an unknown value. That is what `invalidOptions` means to the rest of the compiler.
     if (typeof value === "object") invalidOptions.add(name);
     if (option === undefined || typeof value !== "string") continue;
     const read = readText(value, option);
@@ -137,7 +147,9 @@ function withVariables(member: Member, variables: readonly InterimSetting[]): Me
   const environment = new Map(member.environment.map((variable) => [variable.name, variable]));
   for (const { name, value } of variables) {
     environment.delete(name);
+    // A digest can't be written to a file. blockers.ts reports a phase that needs such a secret.
     if (value === undefined || value instanceof SecretDigest) continue;
+    // A PEM file is deployed as a file of its own, and the variable gets its path as `text`, instead of the value.
     const file = value instanceof PemFile && { text: variableFile(name, member.role) ?? "", content: value.content };
     environment.set(name, { name, text: value, ...file, origin, keySpan: member.role.span });
   }

@@ -1,4 +1,7 @@
 // Membership changes of masters and ZooKeeper servers: the voters after each phase, the quorum, and weighted votes.
+//
+// A phase is a restart with an interim configuration, such as five voters on the way from three to seven. A stage is the part of
+// a rollout that leads to one phase, or, for the last stage, to the final configuration.
 import type { RoleKind } from "../../../compiler/catalog/data-types.ts";
 import type { Cluster } from "../../../compiler/model/cluster.ts";
 import { groupVotes, majority } from "../../../compiler/model/voters.ts";
@@ -42,6 +45,7 @@ export function voterChange(changes: readonly PlannedChange[], voters: readonly 
   const leaves = (change: PlannedChange): boolean =>
     change.kind === "removed" ? !wasObserver(change) : isDemoted(change, voters);
   const joining = nodesOf(changes.filter(joins));
+  // `alreadyDemoted` are observers that other servers still list as voters, so that they count for those servers' quorum.
   const leaving = [...nodesOf(changes.filter(leaves)), ...alreadyDemoted(changes)];
   return { staying: voters.filter((node) => !joining.includes(node)), joining, leaving };
 }
@@ -69,8 +73,11 @@ export function previousQuorum(change: PlannedChange): number {
 }
 
 /**
- * Whether a stage gives the masters a lower quorum than any of the `staying` ones has. A quorum of the lower size could consist of
- * masters that have missed a write. `previous` is the phase before the stage, and `phase` is undefined for the last stage.
+ * Whether a stage gives the masters a lower quorum than any of the `staying` ones has, as the step from five masters to three
+ * does. A quorum of the lower size could consist of masters that have missed a write.
+ *
+ * The stage leads from the phase `previous` to `phase`. An undefined `previous` is the deployed configuration, and an undefined
+ * `phase` is the final one.
  */
 export function lowersQuorum(
   changes: readonly PlannedChange[],
@@ -101,12 +108,16 @@ export function copiesState(changes: readonly PlannedChange[]): boolean {
   return changes.some(({ target }) => target.rollout.handover !== undefined);
 }
 
-/** The voters after each phase; most changes need no phases. `voters` are the final voters. */
+/**
+ * The voters after each phase. `voters` are the final voters. From z[1..3] to z[1..7], there is one phase with z[1..5]. Most
+ * changes need none, such as that from three voters to five.
+ */
 export function votersByPhase(
   changes: readonly PlannedChange[],
   voters: readonly string[],
 ): readonly (readonly string[])[] {
   const { staying, joining, leaving } = voterChange(changes, voters);
+  // A single master copies its state to all new masters at once, so they needn't join gradually.
   if (staying.length + leaving.length === 1 && copiesState(changes)) return [];
   // Each server of an ensemble has a list of its peers. Leaving servers keep the old list and could form a quorum among
   // themselves, so they stop first. Masters are configured only with the quorum size.
@@ -127,7 +138,10 @@ const maxPerPhase = 2;
 
 /**
  * In a phase with new voters, the staying voters are a majority both before and after it. The leader therefore has all data, even
- * if a voter fails, starts late or comes back. A single voter can't be such a majority: up to two join it, one after the other.
+ * if a voter fails, starts late or comes back. A single voter can't be such a majority: up to two join it in one phase, whose
+ * steps start them one after the other.
+ *
+ * After an interrupted change, the deployed quorums can differ. `firstQuorum` is the highest, and `lowestQuorum` the lowest.
  */
 function incrementalPhases(
   { staying, joining, leaving }: VoterChange,
@@ -142,11 +156,13 @@ function incrementalPhases(
   while (toJoin.length > 0) {
     const count = members.length + toLeave.length;
     if (count === 0) break;
+    // This many voters can leave without losing the quorum. Each iteration after the first removes or adds at least one.
     const spare = Math.max(0, count - (phases.length === 0 ? firstQuorum : majority(count)));
     const leaves = Math.min(toLeave.length, maxPerPhase, spare);
-    // A master that leaves later isn't restarted, so its quorum has to remain a majority.
+    // A master that leaves later isn't restarted, so its quorum has to remain a majority: a quorum of 2 allows at most 3 voters.
     const mostVoters = leaves < toLeave.length ? 2 * Math.max(lowestQuorum, majority(count)) - 1 : Infinity;
     const remaining = count - leaves;
+    // Fewer voters join than remain, so that the remaining ones are a majority afterward.
     const room = count === 1 ? maxPerPhase : Math.min(mostJoins, remaining - 1, mostVoters - remaining);
     const joins = Math.min(toJoin.length, room);
     // The last ones get the voters of the cluster file, which needs no phase.
@@ -169,7 +185,9 @@ export function affectedWeights(changes: readonly PlannedChange[]): readonly str
   return [...new Set(names.filter((name) => /^(?:group|weight)\./.test(name)))].sort();
 }
 
-/** Whether restarting a single server can cause downtime. */
+/**
+ * Whether restarting a single server can cause downtime: with `group.N`, there can be servers without which no majority exists.
+ */
 export function needsAllServers({ options }: ServiceRecord): boolean {
   if (!Object.keys(options).some((name) => name.startsWith("group."))) return false;
   const texts = Object.entries(options).map(([name, value]) => [name, printRecordValue(value)] as const);

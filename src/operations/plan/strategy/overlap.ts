@@ -14,7 +14,7 @@ import { changesOnlyServers, lineOf, mixedListsBlocker } from "./mixed-lists.ts"
 
 export interface Overlap {
   readonly leaving: PlannedChange;
-  /** The phase with four voters. Empty if all servers list the final voters already. */
+  /** The phase with the list ABCD. Empty if every list has D already, so that only the step to ABD remains. */
   readonly phases: readonly Phase[];
   /** The `server.N=…` that the leaving server needs for that phase. */
   readonly line: string | undefined;
@@ -30,25 +30,33 @@ export function overlapFor(changes: readonly PlannedChange[], voters: readonly s
   if (changes.some((change) => change !== leaving && change !== joining && !kept.includes(change))) return undefined;
   const [address, running] = [ownLine(leaving.previous), [...kept, leaving]];
   if (address === undefined || isObserverLine(address) || !kept.every(changesOnlyServers)) return undefined;
+  // An imported daemon that still runs outside its generated service has no deployed files to which a line could be added.
   if (running.some(({ previous }) => previous?.predecessor !== undefined)) return undefined;
 
+  // `all` is ABCD, and `lists` are the deployed lists. They can differ after an interrupted rollout.
   const all = votersIn(kept[0]?.service).set(lineOf(leaving), address);
   const lists = running.map(({ previous }) => votersIn(previous));
   if (all.size !== 4 || !lists.every((list) => isPartOf(list, all))) return undefined;
+  // The voters of ABCD that some server doesn't have in its list. Usually, that is only D.
   const unlisted = new Set(lists.flatMap((list) => [...all.keys()].filter((name) => !list.has(name))));
   if (joining !== undefined) unlisted.add(lineOf(joining));
-  // A voter without a change has the final list.
+  // A voter without a change has the final list, ABD, which lacks C.
   if (voters.some((voter) => !changes.some(({ node }) => node === voter))) unlisted.add(lineOf(leaving));
+  // If some servers lack D while others lack C, ABC and ABD are already in use together.
   if (unlisted.size > 1) return undefined;
 
+  // D's line, if a list lacks it. `joining` is D's change, and is undefined if an interrupted rollout has already started D.
   const newcomer = [...all].find(([name]) => unlisted.has(name) && name !== lineOf(leaving));
+  // Not every version works with different lists, and some accept only a new server with a higher ID. `Infinity` passes that
+  // test.
   if (mixedListsBlocker(running, joining?.service.id ?? Infinity) !== undefined) return undefined;
   if (newcomer !== undefined) {
     const phase = { facts: [], settings: {}, voters: [...voters, leaving.node] };
     return { leaving, phases: [phase], line: printLine(...newcomer) };
   }
-  const isListed = kept.some(({ node, changes: own }) => voters.includes(node) && own.length > 0);
-  return isListed ? { leaving, phases: [], line: undefined } : undefined;
+  // All servers list D. If no voter lists C any longer, C can simply stop.
+  const isLeavingStillListed = kept.some(({ node, changes: own }) => voters.includes(node) && own.length > 0);
+  return isLeavingStillListed ? { leaving, phases: [], line: undefined } : undefined;
 }
 
 /** By `server.N`. */

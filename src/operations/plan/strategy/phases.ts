@@ -1,4 +1,9 @@
 // Plans the phases of a change: restarts with interim settings, for cases where the old and the new settings are incompatible.
+//
+// A transition rule defines its phases in `rounds`. The one for requiring client authentication has a single phase:
+// `{ settings: { "enforce.auth.enabled": "false" }, until: "clients" }`. `until: "clients"` makes the rollout pause after that
+// restart. The operator updates the clients, and runs it again, which plans anew from the interim settings that are then
+// deployed.
 import type { TransitionRule } from "../../../compiler/catalog/option.ts";
 import { majority } from "../../../compiler/model/voters.ts";
 import type { Change } from "../../../readers/records/compare-settings.ts";
@@ -56,6 +61,7 @@ function quorumSetting([first]: readonly PlannedChange[], voters: readonly strin
 
 /** An interrupted rollout may have completed the first phases, and the last ones may equal the cluster file. */
 function withoutRedundant(phases: readonly Phase[], changes: readonly PlannedChange[]): readonly Phase[] {
+  // This is the run after the pause for clients, or the services accept the new clients anyway. Only the final restart remains.
   if (phases.every((phase) => changes.every((change) => isReadyForClients(phase, change)))) return [];
   const first = phases.findIndex((phase) => !changes.every((change) => hasReached(phase, change)));
   const last = phases.findLastIndex((phase) => !changes.every((change) => isFinal(phase, change)));
@@ -63,8 +69,11 @@ function withoutRedundant(phases: readonly Phase[], changes: readonly PlannedCha
 }
 
 /**
- * Whether a phase exists only for clients, and would give them nothing new. After their pause, the other rules that shared the phase
- * no longer apply, but their interim settings remain. The final restart ends those.
+ * Whether a phase exists only for clients, and the service has its settings already.
+ *
+ * Several rules can share a phase. After the pause, some of them no longer apply, but their interim settings are still deployed.
+ * Those are leftovers: they differ from the cluster file, but the final restart replaces them, so they are no reason to repeat
+ * the phase.
  */
 function isReadyForClients(phase: Phase, change: PlannedChange): boolean {
   if (phase.voters !== undefined || phase.rotation !== undefined) return false;
@@ -77,12 +86,17 @@ function isReadyForClients(phase: Phase, change: PlannedChange): boolean {
   return hasReached(phase, { ...change, changes: change.changes.filter((each) => !isLeftover(each)) });
 }
 
-/** Undefined if no transition rule has phases. */
+/**
+ * What the last restart changes, compared with the last phase: `settings` get their final values, such as `enforce.auth.enabled`
+ * "true", and `unset` are removed. `dropped` are the settings that kept their deployed values during the phase, because the rule
+ * `keeps` them. Undefined if no transition rule has phases.
+ */
 export function finalSettings(
   changes: readonly PlannedChange[],
   rules: readonly TransitionRule[],
 ): FinalSettings | undefined {
   const facts = rules.flatMap(({ rounds: phases = [] }) => phases.slice(-1));
+  // The first service that restarts in place represents the group. The other kinds are added, removed or replaced.
   const change = changes.find(({ kind }) => kind === "changed" || kind === "stateless");
   if (change === undefined || facts.length === 0) return undefined;
   const settings: Record<string, string> = {};

@@ -1,4 +1,18 @@
 // The rollout strategy of a group: what its change requires beyond a rolling restart, which is usually nothing.
+//
+// A group is the services of one role, which are rolled out together. Suppose that an ensemble begins to require authentication:
+//
+//     transition-rules.ts   finds the rules for the change     "requiring client authentication", for `enforce.auth.enabled`
+//     membership.ts         plans the interim voters           none, because the members stay
+//     phases.ts             combines both into phases          one, in which `enforce.auth.enabled` is still false
+//     blockers.ts           finds what no order makes safe     nothing
+//     interim.ts            builds each phase's cluster        the new settings, except for that option
+//
+// The plan then restarts the servers twice, and pauses in between, so that the clients can get their credentials.
+//
+// A transition rule is data in a daemon's target, about a change that a rolling restart can't make safely. A phase is a restart
+// with an interim configuration. A group has one stage for each phase, and a last one for its final settings. A rotation replaces
+// a CA. overlap.ts and succession.ts are the two ways to replace a ZooKeeper server without downtime.
 import type { Change } from "../../../readers/records/compare-settings.ts";
 import { peerPortsOf } from "../../../compiler/record/server-address.ts";
 import { serverKey } from "../../../compiler/record/server-line.ts";
@@ -28,7 +42,7 @@ export interface Strategy {
   readonly phases: readonly Phase[];
   /** Undefined if no transition rule has phases. */
   readonly final: FinalSettings | undefined;
-  /** Whether, in the default order, the last stage follows the other groups. */
+  /** Whether the final settings wait until all other groups have changed, as when masters stop accepting plaintext. */
   readonly comesLast: boolean;
   /** Whether all old services stop before the first new one starts. */
   readonly pauses: boolean;
@@ -63,12 +77,13 @@ export function strategyFor(
 ): Strategy {
   const rules = [...new Set(changes.flatMap((change) => transitionRulesFor(change, all)))];
   const phases = phasesFor(changes, rules, voters, rotation?.phases);
+  // A rotation has no phases if the old certificates are unusable, such as expired ones. All services then restart together.
   const swapsCa = rotation?.phases.length === 0;
   const areSeveral = changes.length > 1;
   const strategy: Strategy = {
     phases,
     final: finalSettings(changes, rules),
-    // This also applies after an interrupted rollout that has completed the phases.
+    // This depends on the rules and not on `phases`, which is empty if an interrupted rollout has already completed them.
     comesLast: rules.some(waitsForOthers),
     pauses: areSeveral && rules.some(({ stops }) => stops),
     splitsGroup: swapsCa || rules.some(({ apart }) => apart) || (areSeveral && changes.some(hasMoved)),
@@ -76,12 +91,19 @@ export function strategyFor(
     rotation: rotation === undefined || swapsCa ? undefined : stagesOf(rotation, phases),
     blockers: [...blockersFor(changes, rules, voters, phases), ...(rotation?.blockers ?? [])],
   };
+  // An overlap supplies its own phase and its own steps, so it can't be combined with any other requirement.
   const isPlain = rotation === undefined && [rules, phases, strategy.blockers].every(({ length }) => length === 0);
   const overlap = isPlain ? overlapFor(changes, voters) : undefined;
   return overlap === undefined ? strategy : { ...strategy, phases: overlap.phases, overlap };
 }
 
-/** If the new truststore keeps the old CA, the last restart replaces a phase. */
+/**
+ * The purpose of each phase, and then that of the last restart, which is usually to drop the old CA.
+ *
+ * If the new truststore keeps the old CA, a phase of the rotation can have no interim settings. It then equals the final restart,
+ * isn't among `phases`, and gives that restart its name: the first such phase if no other restart precedes, and otherwise the
+ * last.
+ */
 function stagesOf(rotation: Rotation, phases: readonly Phase[]): readonly RotationStage[] {
   const names = phases.flatMap((phase) => phase.rotation?.name ?? []);
   const isEmpty = ({ settings }: RotationPhase): boolean => [...settings.values()].every((own) => own.length === 0);

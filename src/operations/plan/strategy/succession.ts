@@ -21,13 +21,19 @@ export interface Succession {
   readonly blocker: string | undefined;
 }
 
-/** Undefined unless the stage replaces a minority of the voters with as many new servers. */
+/**
+ * A stage is the part of a rollout that leads from the voters `before` to those `after`. From z1, z2 and z3 to z1, z2 and z4,
+ * where z4 gets the ID 3, the result is `{ replaced: ["z3"], blocker: undefined }`. Undefined unless the stage replaces a
+ * minority of the voters with as many new servers.
+ */
 export function successionIn(stage: Stage): Succession | undefined {
   const { target, staying, before, after, restarting } = stage;
+  // `succession` lists the daemon's versions that support this. Only ZooKeeper has it.
   if (target.rollout.succession === undefined || stage.promoting.length + stage.demoting.length > 0) return undefined;
+  // The staying voters must be a quorum by themselves, under the old list (`stage.quorum`) and under the new one.
   if (staying.length < Math.max(stage.quorum, majority(after.length))) return undefined;
   const joining = stage.starting.filter(({ node }) => after.includes(node));
-  // Steps that are planned in advance have no IDs.
+  // Without a state file, steps are planned in advance for placeholder nodes, which have no IDs.
   if (joining.length === 0 || joining.some(({ service }) => service.id === undefined)) return undefined;
   const replaced = new Map<string, string>();
   for (const change of restarting.flatMap(({ changes }) => changes)) {
@@ -49,12 +55,16 @@ function blockerOf(
   const lines = new Set([...replaced.keys(), ...joining.map(lineOf)]);
   if (restarting.some(({ changes }) => changes.some(({ name }) => !lines.has(name))))
     return "other settings change together with the replacement";
+  // A stage with a `phase`, or one that isn't the first, means that the change takes several restarts.
   if (stage.mustRestartTogether || stage.phase !== undefined || !stage.isFirst)
     return "with these settings, servers with different server lists can't work together";
-  // Only a server that `withMovedServers` has split is both removed and a member.
+  // A server that moves between ensembles is planned as a removal and an addition. Only such a removal has a `member`, which is
+  // the service in the cluster file.
   const moved = stage.stopping.find(({ member }) => member !== undefined);
   if (moved !== undefined) return `${moved.node} joins another ensemble at its old address`;
   const ids = [...replaced.keys()].flatMap((key) => parseServerId(key) ?? []);
+  // Not every version works with different lists. Some accept a new address only from a higher ID, so the lowest is the worst
+  // case.
   const blocker = mixedListsBlocker(restarting, Math.min(...ids));
   if (blocker !== undefined) return blocker;
   if (joining.every((change) => replaced.has(lineOf(change)))) return undefined;

@@ -1,4 +1,15 @@
 // Finds the transition rules that apply to a change, for which a plain rolling restart isn't enough.
+//
+// The rules are data in a daemon's target. An option lists its rules in `detours`, and a rule lists its phases, which are
+// restarts with interim settings, in `rounds`. For example, `enforce.auth.enabled` has this rule, which applies if its value
+// changes as described:
+//
+//     title: requiring client authentication
+//     from: "false"
+//     to: "true"
+//     rounds: [{ settings: { enforce.auth.enabled: "false" }, until: clients, … }]
+//
+// `TransitionRule` in src/compiler/catalog/option.ts documents all conditions.
 import { familyOf, type TransitionRule, type OptionFacts, type PhaseFacts } from "../../../compiler/catalog/option.ts";
 import { compareVersions, inVersionRange, type Version } from "../../../compiler/catalog/version.ts";
 import { featureOf, type Member } from "../../../compiler/model/cluster.ts";
@@ -25,7 +36,7 @@ export function transitionRulesFor(change: PlannedChange, all: readonly PlannedC
   const changed = new Set(change.changes.flatMap((each) => namesOf(each, change.target)));
   const needed: TransitionRule[] = [];
   for (const { rule, option, watched } of rulesOf(change.target)) {
-    // A service that is replaced needs no rules other than the drain.
+    // A `refused` service can't restart with the change, and is replaced by a new one. It needs no rules other than the drain.
     if (!changed.has(watched) || (change.kind === "refused" && rule.drains !== true)) continue;
     if (!coversVersions(rule, versions)) continue;
     if (!isTriggered(rule, option, changesOf(change, watched)) || !meetsConditions(rule, change, all)) continue;
@@ -42,12 +53,17 @@ function isTriggered(rule: TransitionRule, option: OptionFacts, changes: readonl
   return own.some((each) => (rule.login === true ? losesCredentials(each) : hasValues(rule, each, option)));
 }
 
-/** Checks the rule's conditions on other options and other services. */
+/**
+ * Checks the rule's conditions on other options and other services. `if` names an option that must have been true, `unless` one
+ * that must not change, and `with` one that must change too, possibly in another daemon.
+ */
 function meetsConditions(rule: TransitionRule, change: PlannedChange, all: readonly PlannedChange[]): boolean {
   const changesHere = (name: string): boolean => changesOf(change, name).length > 0;
   if (rule.if !== undefined && !wasTrue(change, rule.if)) return false;
   if (rule.unless !== undefined && changesHere(rule.unless)) return false;
   if (rule.with !== undefined && !changesHere(rule.with) && !changedAnywhere(all).has(rule.with)) return false;
+  // "manual" rules are for the user's own certificates, whereas a service with `tls = true` has a `ca`. "issued" rules need the
+  // deployed files, whose values are a `PemFile` only if they were found in the certificate directory.
   if (rule.certificates === "manual" && change.service.ca !== undefined) return false;
   if (rule.certificates === "issued" && !change.changes.some(({ before }) => before instanceof PemFile)) return false;
   if (rule.peerCredentials === true && canAuthenticate(change, all)) return false;
@@ -102,6 +118,10 @@ function versionsOf(change: PlannedChange): Versions {
   };
 }
 
+/**
+ * The rule's own range applies to the new version, and its `before` to the old one. `below` lists versions that a downgrade
+ * crosses.
+ */
 function coversVersions(rule: TransitionRule, { before, after }: Versions): boolean {
   if (!inVersionRange(rule, after) || !inVersionRange(rule.before ?? {}, before)) return false;
   const goesBelow = (version: Version): boolean =>
@@ -118,6 +138,9 @@ function namesOf(change: Change, target: DaemonTarget): readonly string[] {
   return [change.name, familyOf(change.name), printSettingName(change, target)];
 }
 
+/**
+ * `part` is a regular expression for the only part of the value that counts. `replaces` requires a value both before and after.
+ */
 function hasValues({ from, to, replaces, part }: TransitionRule, change: Change, option: OptionFacts): boolean {
   const relevantText = (value: RecordValue | undefined): string | undefined => {
     const text = effectiveText(value, option);
@@ -168,7 +191,10 @@ const withVersions = memoizeByText((rule: TransitionRule, versions): TransitionR
   return { ...rule, problem: fill(problem), first: fill(first) };
 });
 
-/** The settings whose change can trigger a transition rule. */
+/**
+ * The settings whose change can trigger a transition rule. Without a state file, a rollout has only steps that were planned in
+ * advance, so it refuses to change any of these.
+ */
 export function watchedSettings(target: DaemonTarget, members: readonly Member[]): readonly string[] {
   // The JAAS file also changes with the users of clients, which matters only if the servers authenticate to each other.
   const matters = ({ rule }: DeclaredRule): boolean =>
@@ -178,17 +204,19 @@ export function watchedSettings(target: DaemonTarget, members: readonly Member[]
     .map(({ watched }) => watched);
   if (members.some((member) => featureOf(member, "tls")))
     names.push("ca", ...storesOf(target).map(({ truststore }) => truststore));
+  // A family such as `server.N` changes whenever a server joins or leaves. `watchedOwnSettings` has the line that matters.
   return [...new Set(names)].filter((name) => !name.endsWith(".N"));
 }
 
 /**
- * A server's ID and its own `server.N` line, which has its ports and its observer flag. On the other servers, that line also
- * changes when the server joins, which needs no state file.
+ * A server's ID and its own `server.N` line, which has its ports and its observer flag. They are watched only on that server. On
+ * the others, the line also changes when the server joins, and the steps that were planned in advance cover that.
  */
 export function watchedOwnSettings({ id }: Member): readonly string[] {
   return id === undefined ? [] : ["id", serverKey(id)];
 }
 
+/** The last phase of each of the daemon's rules that has any. */
 export function lastPhasesOf(target: DaemonTarget): readonly PhaseFacts[] {
   return rulesOf(target).flatMap(({ rule }) => rule.rounds?.at(-1) ?? []);
 }
