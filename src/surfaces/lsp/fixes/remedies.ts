@@ -11,7 +11,13 @@ import { roleTitle } from "../../../compiler/model/role-title.ts";
 import { historyOf, itemsIn } from "../amended-items.ts";
 import { isInherited } from "../session.ts";
 
-/** Undefined unless all changes can be made in the cluster's own files: a base also serves other clusters. */
+/**
+ * For the change `backup.to = "/backup/zookeeper"`, the fix inserts that setting into the ensemble's `backup { }`, or adds the
+ * section. `at` is the declaration with the diagnostic. The title names any other declaration that the fix edits.
+ *
+ * Undefined unless all changes can be made in the cluster's own files. A base, which this cluster amends, also serves other
+ * clusters.
+ */
 export function fixFor(remedy: Remedy, analysis: Analysis, at: DeclarationSyntax | undefined): Fix | undefined {
   if (remedy.some(({ owner }) => declarationOf(owner, analysis) === undefined)) return undefined;
   const edits: Edit[] = [];
@@ -33,9 +39,11 @@ function describeChange({ section, key, value }: Change): string {
   return `${value === undefined ? "remove" : "set"} \`${section === undefined ? item : `${section} { ${item} }`}\``;
 }
 
-/** The latest declaration or amendment. A node qualifies only if it is declared by itself. */
+/** The owner's latest declaration or amendment. */
 function declarationOf({ kind, name }: Owner, analysis: Analysis): DeclarationSyntax | undefined {
   const own = analysis.files.filter(({ span: { source } }) => !isInherited({ analysis, source }));
+  // The subject is the name as written, so `node z[1..3]` doesn't match z1. A role without a name, like `masters`, goes by its
+  // kind.
   const found = own
     .flatMap(({ declarations }) => declarations)
     .find((each) => each.kind === kind && (kind === "cluster" || (subjectOf(each)?.text ?? kind) === name));
@@ -48,6 +56,7 @@ type Holder = DeclarationSyntax | BlockItemSyntax;
 function editsIn(holder: Holder, changes: readonly Change[]): readonly Edit[] | undefined {
   const edits: Edit[] = [];
   const added: string[] = [];
+  // `groupBy` omits the changes without a section, which the second loop handles.
   for (const [section, same] of groupBy(changes, (change) => change.section)) {
     const item = itemsIn(holder).find((each) => keyOf(each) === section);
     const inner = same.map((change) => ({ ...change, section: undefined }));

@@ -1,4 +1,7 @@
 // Explains the value of a setting: what it amounts to, what it replaces, and where it is overridden.
+//
+// For `tickTime = 4s` in an `on z1` block, the lines include "`initLimit` equals 40 s (10 × `tickTime` of 4 s)", and "overrides
+// `3s` from …" if the ensemble has that value.
 import type { Option } from "../../../compiler/catalog/option.ts";
 import { printSize } from "../../../compiler/catalog/types/amount.ts";
 import { entryForVersion } from "../../../compiler/catalog/version.ts";
@@ -22,7 +25,10 @@ import type { FilePosition } from "../session.ts";
 import { declarationsOf } from "../suggest/declared-names.ts";
 import { inlineCode, shownText } from "./cluster-cards.ts";
 
-/** The model's setting for the one at the cursor, on the first member that it applies to. */
+/**
+ * The model's setting for the one at the cursor, on the first member that gets its value from this line, or else on the first
+ * member. `overrides` has the members that get their value from a different line.
+ */
 export function settingAt(position: FilePosition, { declaration, section, setting }: BlockContext) {
   if (setting === undefined || roleOf(position.analysis, declaration) === undefined) return undefined;
   const area = areaOf(section);
@@ -116,6 +122,7 @@ export function quantityOf({ option, value, text }: Setting, member: Member): Qu
   const product = productOf(option, member);
   if (product !== undefined || !/^\d+$/.test(text)) return product;
   if (value.kind === "duration") return { text: formatTime(value.milliseconds) };
+  // With this unit, the size is printed like `2MB`, and not as the option's plain number.
   return value.kind === "size" ? { text: printSize(value.bytes, { ...option, unit: "mesos" }) } : undefined;
 }
 
@@ -123,6 +130,7 @@ export function quantityOf({ option, value, text }: Setting, member: Member): Qu
 function productOf({ name, type, unit, facts, version }: Option, member: Member): Quantity | undefined {
   if (facts.period === undefined || member.invalidOptions.has(name)) return undefined;
   const isCount = type === "integer" || unit === "ticks";
+  // A duration such as `maxSessionTimeout` isn't a count, but its default is one: 20 `periods` of `tickTime`.
   const byDefault = member.settings.has(name) ? undefined : entryForVersion(facts.default ?? [], version)?.periods;
   const count = isCount ? Number(effectiveText(member, name)) : byDefault;
   const period = durationOf(member, facts.period);
@@ -134,22 +142,33 @@ function productOf({ name, type, unit, facts, version }: Option, member: Member)
 function replacedBy(position: FilePosition, { declaration, path, setting }: BlockContext): SettingSyntax | undefined {
   const { analysis } = position;
   if (setting === undefined) return undefined;
+  // For `on z1 { jvm { heap = 2GB } }`, these are `on z1`, `jvm` and `heap`. `counterparts` follows their keys in other
+  // declarations. The candidates are collected from the nearest to the farthest.
   const items = path.filter(isBlockItem);
   const history = historyOf(analysis, declaration);
+  // 1. The same place in the earlier declarations that this one amends. `history` has this one and the later ones too.
   const candidates: Syntax[] = counterparts(changedBy(analysis, declaration), items).toReversed();
+  // 2. The same keys outside the `on` blocks, which are left out from the innermost one: `jvm { heap }` in the role itself.
   const overrides = items.filter(({ kind }) => kind === "narrowing");
   for (let depth = overrides.length - 1; depth >= 0; depth--)
     candidates.push(
       ...counterparts(history, [...items.slice(0, depth), ...items.slice(overrides.length)]).toReversed(),
     );
-  const isLevel = levelNames.includes(setting.key.text) && items.length === overrides.length + 1;
+  // 3. The node, and then the cluster. A role inherits only a few settings from them, such as `init`, and none within a section.
+  const isInSection = items.length !== overrides.length + 1;
+  const isInheritedByRoles = levelNames.includes(setting.key.text) && !isInSection;
+  // A role's `version` replaces its daemon's entry in `versions { }`.
   const program = setting.key.text === "version" ? roleOf(analysis, declaration)?.target.program : undefined;
   const [node] = scopeAt(position).nodes;
   for (const kind of ["node", "cluster"] as const) {
-    const isOuter = isRole(declaration) ? isLevel : declaration.kind === "node" && kind === "cluster";
+    const inheritsFromKind = isRole(declaration)
+      ? isInheritedByRoles
+      : declaration.kind === "node" && kind === "cluster";
     const outer = declarationsOf(analysis).filter(
       (each) =>
-        isOuter && each.kind === kind && (kind === "cluster" || (node !== undefined && isWithin(node.span, each.span))),
+        inheritsFromKind &&
+        each.kind === kind &&
+        (kind === "cluster" || (node !== undefined && isWithin(node.span, each.span))),
     );
     const versions = outer.flatMap(itemsIn).filter((item) => keyOf(item) === "versions");
     candidates.push(...versions.flatMap(itemsIn).filter((item) => keyOf(item) === program));

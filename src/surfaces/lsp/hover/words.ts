@@ -13,17 +13,24 @@ export function keywordCard({ form, summary }: Pick<WordDoc, "form" | "summary">
   return `\`${form}\`\n\n${summary}`;
 }
 
+/**
+ * On the `on` of `ensemble main on z*`, the card shows `on SELECTOR` and what it does. Undefined for names, keys and other
+ * values.
+ */
 export function hoverWord(position: FilePosition, context: BlockContext): HoverText | undefined {
   const { path, leaf } = context;
   const parent = path.at(-2);
   const call = path.findLast((syntax) => syntax.kind === "call");
+  // Within `json(…)`, the hover shows the result. `secret(…)` and `file(…)` show none, and a variable inside has its own hover.
   const isJson = call?.callee.text === "json" && leaf.kind !== "interpolation" && leaf.kind !== "let-reference";
   const value = isJson ? evaluatedText(position, call, context.setting?.key.text) : undefined;
   if (call !== undefined && value !== undefined) {
+    // `meaningOf` adds what the value amounts to, and which other value it overrides.
     const doc = leaf === call.callee ? wordDoc(leaf.text) : undefined;
     return { text: paragraphs(value, meaningOf(position, context), doc && keywordCard(doc)), span: call.span };
   }
-  if (leaf.kind !== "word") return "parts" in leaf ? undefined : hoverClause(position, path);
+  // A keyword such as `on` has no node, so the leaf is then the declaration or the block around it. A string has no keywords.
+  if (leaf.kind !== "word") return leaf.kind === "string" ? undefined : hoverClause(position, path);
   const isFunction = parent?.kind === "call" && parent.callee === leaf;
   const isUnsetValue = leaf === context.setting?.value && isUnset(leaf) && canUnset(position, context);
   const doc = isFunction || isUnsetValue ? wordDoc(leaf.text) : undefined;

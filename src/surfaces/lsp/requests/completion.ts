@@ -1,4 +1,14 @@
 // `textDocument/completion`, and `completionItem/resolve`: documentation of the selected option.
+//
+// The suggestions come from ../suggest. With `|` as the cursor, `ensemble main on z* { tick| = 2s }` takes these steps:
+//
+//   ../cursor.ts       finds that a key is `expected`, that the `word` to replace is `tick`, and that `=` is `following`
+//   suggest/keys.ts    lists ZooKeeper's options and mesosc's own settings, each with a snippet such as `tickTime = $0`
+//   suggest/valid.ts   removes those that the compiler would reject here
+//   suggest/fit.ts     shortens each snippet to its label, because the `=` is already there
+//
+// The editor filters them by what was typed. A lower `rank` comes first. An amendment (`amend` or `drop`) changes a declaration
+// of an included file, and a narrowing is an `on` block within a role.
 import { CompletionRequest, CompletionResolveRequest, type CompletionItem } from "vscode-languageserver";
 import { Clause, isOf, LeftBrace, Word } from "../../../../grammar/tokens.ts";
 import { declarationWords, modifierWords } from "../../../compiler/syntax/syntax.ts";
@@ -89,6 +99,7 @@ function complete(position: FilePosition): Completions {
     case "address":
       return fitInPlace(suggestAddresses(position, cursor), cursor);
     case "key": {
+      // A key within a setting belongs to a map that is written like a section: `ids { | }`.
       const keys =
         cursor.setting === undefined
           ? suggestKeys(position, cursor)
@@ -98,6 +109,7 @@ function complete(position: FilePosition): Completions {
     case "inherited-key":
       return fitInPlace(suggestInheritedKeys(position, cursor), cursor);
     case "map-key": {
+      // A section can be written like a map: `jvm = { | }`. Otherwise, this is an ordinary map, such as `ids = { | }`.
       const keys =
         cursor.setting === undefined && cursor.section !== undefined
           ? suggestKeys(position, cursor).map((key) => ({ ...key, snippet: `${key.label}: $0` }))
@@ -181,24 +193,27 @@ function suggestCodes(following: string): Suggestions {
 }
 
 /**
- * Suggests the declarations and settings of included files after `amend` and `drop`.
- * Undefined unless the cursor is at the keyword or the name after `amend` or `drop`.
+ * Suggests the declarations of included files: `ensemble main` for `amend |`, and `main` for `amend ensemble |`. Undefined unless
+ * the cursor is at the keyword or the name after `amend` or `drop`.
  */
 function suggestInheritedDeclarations({ analysis, source }: FilePosition, cursor: Cursor): Suggestions | undefined {
   const { declaration: current, word, following } = cursor;
   const typed = source.text.slice(current?.span.start ?? word.start, word.start);
+  // `amend masters` and `amend cluster` take no name, so the ordinary completions follow them.
   const [, modifier, keyword = ""] = /^(amend|drop) +((?!masters|cluster)[a-z]+ +)?$/.exec(typed) ?? [];
   if (modifier === undefined) return undefined;
   const [next] = following;
-  // Before a name, only its keyword is missing.
+  // `start` and `end` are the parts of a label that are already written. In `amend | main`, only `ensemble` is missing.
   const end = isOf(next, Word) && !isOf(next, Clause) ? ` ${next?.image}` : "";
   const included = includedBy(analysis.includes)(source);
   const declarations = analysis.files.flatMap((file) => (included.has(file.span.source) ? file.declarations : []));
   const labels = declarations.flatMap((declaration) => {
     const { kind } = declaration;
+    // Only a declaration's latest amendment counts, so one that is dropped, or already amended in this file, is left out.
     const last = analysis.amendments.get(declaration)?.written.at(-1) ?? declaration;
     if (last !== declaration || last.modifier?.text === "drop" || kind === "include" || kind === "unknown-declaration")
       return [];
+    // These two take neither a block nor a clause.
     if ((kind === "let" || kind === "group") && (isOf(next, LeftBrace) || isOf(next, Clause))) return [];
     if (kind === "cluster") return modifier === "amend" ? kind : [];
     return titleOf(declaration);
@@ -212,9 +227,11 @@ function suggestInheritedDeclarations({ analysis, source }: FilePosition, cursor
   return [...parts.map((label) => withSpace({ kind: "value", label }, word, next)), ...clauses];
 }
 
+/** The keys for `amend ensemble main { drop | }`: those that the amended declarations have in the same block or section. */
 function suggestInheritedKeys({ analysis, file, offset }: FilePosition, { declaration }: Cursor): Suggestions {
   if (declaration === undefined) return [];
   const outer = syntaxAt(file, offset).filter((each) => "block" in each && (each.block?.span.start ?? offset) < offset);
+  // `outer` has the blocks around the cursor. `counterparts` finds the same ones in the earlier declarations (`changedBy`).
   const items = counterparts(changedBy(analysis, declaration), outer).flatMap(itemsIn);
   // Of several changes to a key, the last one decides whether it is still there.
   const latest = new Map(items.map((item) => [keyOf(item), item]));

@@ -1,4 +1,14 @@
 // `textDocument/hover`: documents the syntax at the cursor, or shows the origin of a line in a generated file.
+//
+// The texts come from ../hover. Take `ensemble main on z* { initLimit = 10 }`, with the cursor on these words:
+//
+//   ensemble    declared-name.ts describes the role, with a card from cluster-cards.ts
+//   on          words.ts explains the clause
+//   initLimit   settings.ts shows the effective value, and option-card.ts adds the option's type, default and versions
+//   10          settings.ts shows what meaning.ts has computed: "equals 20 s (10 × `tickTime` of 2 s)"
+//
+// A card is the Markdown text about one thing. `path` has the syntax nodes around the cursor, from the file down to the `leaf`. A
+// narrowing is an override: an `on` block within a role.
 import { HoverRequest, type Hover } from "vscode-languageserver";
 import { codes } from "../../explain/codes.generated.ts";
 import { isRole, type DeclarationSyntax } from "../../../compiler/syntax/syntax.ts";

@@ -1,4 +1,7 @@
 // Completions for keys in a block: the options of the role's daemon, and mesosc's own settings and sections.
+//
+// A lower `rank` comes first, and the default is 1. `inSequence` maps the positions 0, 1, 2… to the ranks 0, 0.5, 0.67…, all
+// below 1.
 import { optionIn, type Option } from "../../../compiler/catalog/option.ts";
 import { inVersionRange, type Version } from "../../../compiler/catalog/version.ts";
 import {
@@ -53,7 +56,10 @@ export function suggestKeys(position: FilePosition, cursor: Cursor): Suggestions
     });
 }
 
-/** The items that an override or an amendment can change, by key. */
+/**
+ * The items that an override or an amendment can change, by key. They are in the declarations that an `amend` changes
+ * (`changedBy`), and for an `on` block (a narrowing) also in its own role. `counterparts` selects the same section in each.
+ */
 function inheritedItems(
   { analysis }: FilePosition,
   { declaration, narrowing, section }: Cursor,
@@ -72,7 +78,7 @@ function likelyKeys(
 ): readonly string[] {
   if (declaration === undefined) return [];
   const area = areaOf(section);
-  // The language's data lists the settings of a block by importance.
+  // The language's data lists the settings of a block by importance. The many systemd directives of `service` aren't ranked.
   if (isBuiltInSection(area))
     return [...inherited, ...sectionOptions[area].keys()].filter(
       (key) => !directives.has(key) || inherited.includes(key),
@@ -163,6 +169,7 @@ const essentialOptions = memoize(
   ({ derived, ports, stateDirectories, identity }: DaemonTarget): ReadonlySet<string> =>
     new Set([
       ...Object.entries(derived).flatMap(([name, derivation]) =>
+        // With `for` or `with`, mesosc sets the option only for further instances on a node, or together with another option.
         typeof derivation === "object" && (derivation.for ?? derivation.with) !== undefined ? [] : [name],
       ),
       ...ports.flatMap(({ setting, when }) => (when === undefined ? [setting] : [])),
@@ -202,6 +209,8 @@ function keysOfSection(
 ): Suggestions {
   if (isBuiltInSection(area)) {
     const member = daemonOf(analysis, declaration, narrowing)?.member;
+    // Settings such as `main_class` and `executable` describe how the daemon is launched, and only some packagings accept them.
+    // Without a member, the packaging is unknown, so all are suggested.
     const launch = member && (launchOf(member) ?? {});
     return [...sectionOptions[area].values()]
       .filter(({ name }) => launch === undefined || !isLaunchName(name) || name in launch)
