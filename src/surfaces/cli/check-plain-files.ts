@@ -1,4 +1,7 @@
 // The part of `mesosc check` for the files of daemons. It is loaded only if an operand isn't a cluster file.
+//
+// The code calls those files "plain". For a single zoo.cfg, the result has its diagnostics and the summary "checked 1 ZooKeeper
+// server". "Settings" are those of the closest mesosc.json, such as severities and `exclude`.
 import { dirname, relative, resolve } from "node:path";
 import { knownCodes } from "../../compiler/codes.generated.ts";
 import { visible } from "../../compiler/diagnostics/visible.ts";
@@ -23,6 +26,10 @@ import { placeOf, plainFiles, searchLimit } from "./hosts/plain-files.ts";
 import { describeSkipped, suggestNextSteps, summarize } from "./plain-summary.ts";
 import type { PlainResult } from "./check-results.ts";
 
+/**
+ * `texts` has the content of the operands that were already read, by operand, because a pipe can be read only once. `printsFixes`
+ * is set if the report includes fixes, which then have to be verified.
+ */
 export async function checkPlainFiles(
   operands: readonly string[],
   texts: ReadonlyMap<string, string>,
@@ -37,7 +44,7 @@ export async function checkPlainFiles(
   validateStated(stated, targets, shell);
   const { files, folders, disk } = plainFiles(operands, folder, texts);
   const settingsAt = settingsFinder(folder);
-  // Errors are reported for the settings that the operands and the findings depend on.
+  // A mesosc.json can have errors itself. Those are only reported if it applies to an operand, a checked file or a finding.
   const applied = new Set([...folders, ...files.map(dirname)].map(settingsAt));
   const settingsFor = (path: string): Settings => {
     const settings = settingsAt(dirname(path));
@@ -46,6 +53,7 @@ export async function checkPlainFiles(
   };
   const excluded: string[] = [];
   const isExcluded = (path: string): boolean => {
+    // The path of a directory ends with a slash, and its own mesosc.json applies to it.
     const { exclude, folder: base } = settingsAt(path.endsWith("/") ? resolve(path) : dirname(path));
     const matches = exclude.length > 0 && matchesExclude(exclude, relative(base, path), resolve(path));
     if (matches) excluded.push(path);
@@ -59,16 +67,19 @@ export async function checkPlainFiles(
   for (const { path } of found.skipped) if (input.disk.isIgnored?.(path)) excluded.push(`${path}/`);
   const { clusters } = found;
   const diagnostics = printsFixes ? keepVerifiedLintFixes(input, found) : found.diagnostics;
+  // The search has given up, because the directories have too many files.
   if (found.stoppedAt !== undefined) throw searchLimit(operands);
   const skipped = found.skipped.map((each) => showSkipped(each, disk.shown));
   const place = placeOf(operands.map((operand) => (operand === "-" ? "standard input" : operand)));
   const isEmpty = clusters.length + diagnostics.length === 0 && !isHook;
+  // If something was skipped, the report has to list it first, so the error is returned as `refusal` instead. A commit hook gets
+  // neither error, but `isAllSkipped` still keeps it from printing "no problems found".
   if (isEmpty && skipped.length === 0) {
     if (flags["daemonFiles"] === true) throw new UsageError(`no configuration of ZooKeeper or Mesos in ${place}`);
     throw new UsageError(`no *.mesos files in ${place}, and no configuration of ZooKeeper or Mesos`);
   }
   const used = new Set(clusters.flatMap(({ hosts }) => hosts.flatMap(({ paths }) => paths)));
-  for (const path of used) settingsFor(path);
+  for (const path of used) applied.add(settingsAt(dirname(path)));
 
   if (flags["fix"] === true) {
     // As a filter, `--fix` prints the source.
@@ -108,6 +119,7 @@ function lintWithoutIgnored(all: LintInput, isHook: boolean): { input: LintInput
   const isNeeded = (path: string): boolean => emptyFolders.some((folder) => path.startsWith(`${folder}/`));
   if (isHook || !first.found.skipped.some(({ path }) => isNeeded(path) && isIgnored(path))) return first;
   const second = lintWithout((folder) => isIgnored(folder) && !isNeeded(folder));
+  // If the ignored directories have too many files to search, they stay skipped.
   return second.found.stoppedAt === undefined ? second : first;
 }
 

@@ -1,4 +1,16 @@
 // Runs the command named on the command line and turns its outcome into an exit code.
+//
+// For `mesosc check zoo.cfg`:
+//
+//     mesosc.ts              builds the `Shell` from Node's streams and environment
+//     this file              loads only commands/check.ts, which commands.generated.ts lists
+//     parser.ts              parses the words into a `Call`, with the operand "zoo.cfg"
+//     check-operands.ts      finds that it isn't a cluster file, which analyze-files.ts would read
+//     check-plain-files.ts   checks it, and plain-summary.ts words the result: "checked 1 ZooKeeper server"
+//
+// A command does its input and output through the `Shell`: `results` is standard output, and `messages` is standard error. It
+// returns its exit code, or throws `UsageError`, which is printed here and exits with 2. "Plain" files are a daemon's own, as
+// opposed to cluster files.
 import { CommanderError } from "commander";
 import { nearest } from "../../compiler/diagnostics/nearest.ts";
 import { visible } from "../../compiler/diagnostics/visible.ts";

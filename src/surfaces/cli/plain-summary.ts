@@ -1,4 +1,7 @@
 // The last lines of `mesosc check` for the files of daemons: what was checked, what was skipped, and what to try next.
+//
+// For a single zoo.cfg, `summarize` returns "checked 1 ZooKeeper server". A host's `spelling` is set if it is a container from a
+// Kubernetes manifest or from a script with `docker run`. An overlay is a Compose file that runs on top of another, its base.
 import type { Skipped, SkipReason } from "../../compiler/diagnostics/format.ts";
 import { visible } from "../../compiler/diagnostics/visible.ts";
 import { formatList, pluralize } from "../../compiler/diagnostics/wording.ts";
@@ -15,7 +18,7 @@ export function summarize(clusters: readonly CheckedFiles[], skipped: readonly S
   return `${describeChecked(clusters)}; skipped ${describeSkipped(skipped, listContainers(clusters))}`;
 }
 
-/** The names in manifests and scripts, which have no services in the sense of Compose. */
+/** The names that the summary calls a "container": those in manifests and scripts. In a Compose file, the word is "service". */
 function listContainers(clusters: readonly CheckedFiles[]): ReadonlySet<string> {
   const hosts = clusters.flatMap((cluster) => cluster.hosts).filter(({ spelling }) => spelling !== undefined);
   return new Set(
@@ -25,7 +28,8 @@ function listContainers(clusters: readonly CheckedFiles[]): ReadonlySet<string> 
 
 function describeChecked(clusters: readonly CheckedFiles[]): string {
   if (clusters.length === 0) return "checked no daemon";
-  // The profiles and overlays of a Compose project repeat its services.
+  // The profiles and overlays of a Compose project repeat its services, so a service counts once for its base file. Only the
+  // services of a Compose project have a `definition`, and any other host is its own key.
   const hosts = firstOfEach(clusters.flatMap((cluster) => cluster.hosts).filter(isWhole), (host) =>
     host.compose?.definition === undefined
       ? host
@@ -105,6 +109,7 @@ export function suggestNextSteps(
   { shown }: PlainFiles,
 ): string {
   const separate = withoutOverlays(clusters);
+  // The clusters are sorted by size. `import` reads neither manifests nor scripts, so their clusters are left out.
   const largest = separate.find(({ hosts }) => hosts.every(({ spelling }) => spelling === undefined));
   if (largest === undefined)
     return suggestFacts(clusters)

@@ -1,4 +1,11 @@
 // The documentation of an option, as rows and notes for `explain`, the editor and the website.
+//
+// For ZooKeeper's `maxClientCnxns`, whose facts are an entry in targets/zookeeper/options:
+//
+//     describe-option.ts      collects each fact with its versions   the default is 60 in all versions
+//     describe-relations.ts   adds its relations to other options
+//     describe-caveats.ts     adds what can go wrong                 no effect with Netty's server, up to 3.5.10
+//     this file               turns all that into rows and notes     ["default", "60"], ["versions", "since 3.4.5"]
 import { describeOption, type NamedRange, type OptionDescription } from "./describe-option.ts";
 import type { OptionFacts } from "../../compiler/catalog/option.ts";
 import { formatVersions, type VersionInterval } from "../../compiler/catalog/availability.ts";

@@ -1,4 +1,7 @@
 // Finds the origins of each line of a generated file, for `mesosc why`.
+//
+// An origin is a place or a rule that a value comes from. With `let data = "/srv"` and `dataDir = "${data}/zk"`, the line
+// `dataDir=/srv/zk` of zoo.cfg has two: the setting, of the kind "written", and "the variable data".
 import { declarationAround } from "../../compiler/link/amend/heads.ts";
 import type { Reference } from "../../compiler/link/names/findings.ts";
 import type { FileSyntax } from "../../compiler/syntax/syntax.ts";
@@ -21,10 +24,14 @@ export interface FileOrigins {
 export interface Variables {
   readonly references: readonly Reference[];
   readonly files: readonly FileSyntax[];
+  /** The variables that `-D` overrides on the command line. Only their names matter here. */
   readonly definitions: ReadonlyMap<string, unknown>;
 }
 
-/** The origins of one file of a node; undefined if the node has no such file. `variables` adds those that strings contain. */
+/**
+ * The origins of one file of a node; undefined if the node has no such file. With `variables`, a value that uses a `let` has that
+ * as an origin too.
+ */
 export function originsOf(
   cluster: CheckedCluster,
   node: Node,
@@ -33,11 +40,13 @@ export function originsOf(
 ): FileOrigins | undefined {
   const draft = collectDrafts(servicesOn(cluster, node)).find((candidate) => candidate.path === path);
   if (draft === undefined) return undefined;
+  // The file is generated again, with a mark at each value. `readMarks` turns those into each line's `indices` in
+  // `quoter.origins`.
   const quoter = new Quoter(draft.reader, "marked");
   const marked = readMarks(draft.write(quoter));
   const last = marked.at(-1);
   const lines = last?.text === "" && marked.length > 1 ? marked.slice(0, -1) : marked;
-  // In a directory of options, the path of a file is the key of its only line.
+  // Passwords are recognized by their keys. In a directory of options, a file has only the value, and its name is the key.
   const name = lines.length === 1 ? path : "";
   const onLines = new Set(lines.flatMap(({ indices }) => indices));
   const expand = (origin: Origin, place: string): readonly Origin[] =>
@@ -51,6 +60,7 @@ export function originsOf(
     secret: quoter.hasSecret,
     lines: lines.map(({ text, indices }, index) => ({
       line: index + 1,
+      // A secret without a mark could be on any line.
       text: quoter.hasUnmarkedSecret ? "(secret)" : maskPasswords(text, name),
       origins: indices
         .flatMap((origin) => quoter.origins[origin] ?? [])
@@ -60,10 +70,14 @@ export function originsOf(
   };
 }
 
-/** For a section, the entries whose keys are in a line or its file's name. A line without keys has all of them. */
+/**
+ * For a section, the entries whose keys are in `place`, which is the file's path followed by the line. A line without keys has
+ * all of them.
+ */
 function entryOrigins(origin: Origin, place: string): readonly Origin[] {
   if (origin.kind !== "written" || origin.entries === undefined || origin.entries.size === 0) return [origin];
   const words = new Set(place.split(/[^\w.()-]+/));
+  // A JAAS file has the entry `kafka` of `users` as `user_kafka`.
   const named = [...origin.entries].filter(([key]) => words.has(key) || words.has(`user_${key}`));
   return (named.length > 0 ? named : [...origin.entries]).map(([, each]) => each);
 }

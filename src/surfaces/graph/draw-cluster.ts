@@ -1,4 +1,15 @@
 // Renders a cluster as SVG. Uses no Node.js APIs, so it also runs in a browser.
+//
+// picture.ts first collects what to show, without any layout. For an ensemble on zk1, zk2 and zk3 with a Kafka client, the
+// sections are:
+//
+//     Services   draw-roles.ts   a card for each: "Kafka", and "ZooKeeper main" with "quorum 2 of 3". An arrow connects them.
+//     Nodes      draw-hosts.ts   "zk1", "192.0.2.1", and its services with their ports
+//     Findings   this file       the numbered diagnostics, if there are any
+//
+// A `Drawing` (svg.ts) has a height, and a function that returns its SVG at a position, so `column` can stack drawings before
+// they are drawn. A card is one box of the picture. `DrawCard` wraps each, which lets cluster-page.ts add details to the same
+// picture.
 import type { Analysis } from "../../compiler/analysis.ts";
 import { pluralize } from "../../compiler/diagnostics/wording.ts";
 import { type DrawCard, pictureOf, type Picture } from "./picture.ts";

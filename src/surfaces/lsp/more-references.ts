@@ -1,4 +1,8 @@
 // The references that linking doesn't record: a client's user, the keys of an address map, and selectors that amendments remove.
+//
+// An amendment changes a declaration of an included file. If that file has `ensemble main on z*`, and this one has `amend
+// ensemble main on z1`, the compiler only links the merged declaration. It never evaluates the term `z*`, but a rename has to
+// find that term too.
 import type { Analysis } from "../../compiler/analysis.ts";
 import { applyAmendments } from "../../compiler/link/amend/amendments.ts";
 import { expandPattern } from "../../compiler/link/names/patterns.ts";
@@ -14,6 +18,7 @@ export interface NameUse extends Omit<Reference, "kind"> {
   readonly kind: Reference["kind"] | "user";
 }
 
+/** Every use of a name, with the declaration that it refers to: those that linking has recorded, and those that it hasn't. */
 export const usesIn = memoize((analysis: Analysis): readonly NameUse[] => [
   ...analysis.references,
   ...userReferences(analysis),
@@ -21,6 +26,7 @@ export const usesIn = memoize((analysis: Analysis): readonly NameUse[] => [
   ...unlinkedGroups(analysis),
 ]);
 
+/** The declarations as they are in the files, with each `amend` and `drop` as a declaration of its own. */
 export function writtenDeclarations({ files }: Analysis): readonly DeclarationSyntax[] {
   return files.flatMap(({ declarations }) => declarations);
 }
@@ -29,6 +35,7 @@ export function writtenDeclarations({ files }: Analysis): readonly DeclarationSy
 export function userKeys(analysis: Analysis, ensemble: DeclarationSyntax): readonly Span[] {
   const keysIn = (owner: Syntax): readonly Span[] =>
     itemsIn(owner).flatMap((item) => {
+      // That is an override, such as `on z1 { … }`.
       if (item.kind === "narrowing") return keysIn(item);
       if (item.key?.text !== "users") return [];
       const entries = item.kind === "setting" && item.value?.kind === "map" ? item.value.entries : itemsIn(item);
@@ -41,6 +48,8 @@ function userReferences(analysis: Analysis): readonly NameUse[] {
   const { clients = [], ensembles = [] } = analysis.cluster ?? {};
   const declarations = writtenDeclarations(analysis);
   const usersOf = memoize((ensemble: Syntax) => {
+    // An amended ensemble has the merged declaration, which is in no file, so this finds a written one. Any other is written
+    // itself.
     const written = declarations.find((each) => analysis.amendments.get(each)?.result === ensemble);
     return groupBy(userKeys(analysis, written ?? (ensemble as DeclarationSyntax)), spanText);
   });
@@ -77,7 +86,7 @@ function addressKeys({ files, includes, amendments }: Analysis): readonly NameUs
   });
 }
 
-/** The names of nodes and groups in the selectors that this cluster doesn't evaluate. */
+/** The names of nodes and groups in the selectors that an amendment has replaced or dropped, such as `z*` above. */
 export const unlinkedTerms = memoize((analysis: Analysis): readonly WordSyntax[] => {
   if (analysis.amendments.size === 0) return [];
   const terms: WordSyntax[] = [];

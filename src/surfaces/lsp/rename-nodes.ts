@@ -1,4 +1,10 @@
 // Renames the nodes of a declaration in one cluster: its pattern, the amendments to it, and the selectors.
+//
+// A term is one name or pattern in a selector. Suppose that base.mesos has `node z[1..3]` and `ensemble main on z*`, and that the
+// file which includes it has `amend ensemble main on z1`. Renaming the nodes to `k[1..3]` gives:
+//
+//     terms      `z[1..3]` → `k[1..3]`, and `z1` → `k1`
+//     unlinked   `z*` → `k*`. This cluster doesn't evaluate that term, because the amendment replaces it.
 import type { Analysis } from "../../compiler/analysis.ts";
 import type { Edit } from "../../compiler/diagnostics/code.ts";
 import { includedBy } from "../../compiler/link/includes.ts";
@@ -13,7 +19,7 @@ export interface RenamedNodes {
   readonly names: ReadonlyMap<string, string>;
   /** `text` is undefined if no term selects the same nodes. */
   readonly terms: readonly { readonly span: Span; readonly text: string | undefined }[];
-  /** For the selectors that this cluster replaces or drops. The terms of a cluster that evaluates them take precedence. */
+  /** For the selectors that an amendment replaces or drops. If another cluster does evaluate one, that cluster's `terms` win. */
   readonly unlinked: readonly Edit[];
 }
 
@@ -23,28 +29,35 @@ export function renameNodes(declared: Span, text: string, analysis: Analysis): R
   const of = new Map(pairs(pattern.before, text));
   const written = writtenDeclarations(analysis).flatMap((each) => (each.kind === "node" ? (each.pattern ?? []) : []));
   const everyName = [...new Set(written.flatMap((each) => (isGlob(each.text) ? [] : namesIn(each.text))))];
+  // A renamed glob has to select the same nodes among `all`. For declarations and unlinked terms, those include the dropped
+  // nodes.
   const declaredNames: NewNames = { pattern, of, all: everyName };
 
-  // An amendment, a `drop`, or a new declaration of the dropped names. Including files come after the included ones.
-  const earlier = includedBy(analysis.includes)(declared.source);
+  // Other `node` declarations can refer to these names: an amendment, a `drop`, or a new declaration of the dropped names. They
+  // can't be in a file that the declaring one includes. Including files come after the included ones.
+  const includedFiles = includedBy(analysis.includes)(declared.source);
   const order = [...analysis.includes.keys()];
   const later = written
-    .filter(({ span }) => !earlier.has(span.source) && !sameSpan(span, declared))
+    .filter(({ span }) => !includedFiles.has(span.source) && !sameSpan(span, declared))
     .sort((left, right) => order.indexOf(left.span.source) - order.indexOf(right.span.source));
   const patterns: RenamedNodes["terms"][number][] = [{ span: declared, text }];
   for (const { text: other, span } of later) {
     if (!selectsAny(other, of)) continue;
     // An amendment that adds nodes, such as `m[1..5]` for `m[1..3]`, gives them the new prefix too.
     const extended = isGlob(other) ? [] : pairs(other, withNewStem(other, pattern));
-    if (extended.every(([before, after]) => (of.get(before) ?? after) === after))
-      for (const [before, after] of extended) of.set(before, after);
+    // That only works if the new prefix alone gives the other nodes their new names, which it doesn't if the numbers change too.
+    const agrees = extended.every(([before, after]) => (of.get(before) ?? after) === after);
+    if (agrees) for (const [before, after] of extended) of.set(before, after);
     patterns.push({ span, text: renameTerm(other, declaredNames) });
   }
 
+  // The evaluated selectors only have to fit the nodes that this cluster really has.
   const names: NewNames = { pattern, of, all: analysis.cluster?.nodes.map(({ name }) => name) ?? [] };
   const uses = usesIn(analysis)
     .filter(({ kind, target }) => kind === "node" && patterns.some(({ span }) => sameSpan(span, target)))
     .map(({ span }) => ({ span, text: renameTerm(spanText(span), names) }));
+  // A term without a replacement makes the caller reject the rename. An unlinked one has no effect here, so it stays as it is
+  // instead.
   const unlinked = unlinkedTerms(analysis)
     .filter((term) => selectsAny(term.text, of))
     .map((term) => ({ span: term.span, text: renameTerm(term.text, declaredNames) ?? term.text }));

@@ -1,4 +1,16 @@
 // The language server: keeps the project in sync with the editor, publishes diagnostics and answers requests.
+//
+// Suppose that the user edits cluster.mesos, and then points at `maxClientCnxns`:
+//
+//     documents.ts        applies the edit to the open document, which overrides the file on disk
+//     project.ts          analyzes each affected cluster again, on first use
+//     diagnostics.ts      publishes the findings, shortly after the last edit
+//     session.ts          converts the editor's position to an offset in the syntax tree of each cluster that includes the file
+//     requests/hover.ts   answers with the option's documentation
+//
+// The project is all clusters of the workspace, and an analysis is the compiler's result for one of them. A session is what a
+// request handler gets: the project, and the conversions for this editor. daemon-files/ handles the documents that aren't cluster
+// files, such as a zoo.cfg.
 import {
   CodeLensRefreshRequest,
   DidChangeConfigurationNotification,

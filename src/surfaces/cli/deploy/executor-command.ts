@@ -1,4 +1,8 @@
 // What the commands that run the executor have in common: their flags, and the way from those to a deployment.
+//
+// The executor changes the hosts, for `apply` (a rollout) or for `restart`, `stop` and `start` (a maintenance). A consent is the
+// operator's acceptance of a risk, as with `--allow downtime`. A decision is a variable that resolves a refusal, as in `--set
+// resync=z2`.
 import type { Command } from "commander";
 import type { Analysis } from "../../../compiler/analysis.ts";
 import type { CheckedCluster } from "../../../compiler/model/cluster.ts";
@@ -31,7 +35,7 @@ export function withExecutorFlags(command: Command, others: readonly SharedFlag[
 interface Operation {
   readonly command: string;
   readonly words: Call["words"];
-  /** Begins the last question, which ends with the cluster's name. */
+  /** Begins the confirmation prompt: "Apply to" gives "Apply to cluster prod?". */
   readonly action: string;
   /** Throws `UsageError` for a selection or a variable that doesn't fit the cluster. */
   start(cluster: CheckedCluster, analysis: Analysis, variables: Variables): DeployRequest["start"];
@@ -51,6 +55,8 @@ export async function runOperation(
   const inputs = { needsSecrets: true, disk: unchangingDisk() };
   const analysis = await analyzeFile(shell, file, flags, inputs);
   const cluster = checkedOrReported(shell, analysis);
+  // A maintenance step can be for whole hosts, and then prints a line for each service. The display sizes its columns for those
+  // names.
   const services = cluster && !isRollout ? serviceGroups(cluster).map(({ service }) => service) : [];
   const { results, environment } = shell;
   const display =
@@ -61,10 +67,13 @@ export async function runOperation(
   }
   const start = operation.start(cluster, analysis, variablesOf(repeated(flags, "set"), cluster));
   const output = await openOutputDirectory(shell, single(flags, "output"), given, { force: false, recoverNode });
+  // If this cluster amends another, as staging may amend production, it must not use that one's output directory.
   rejectOutputOfBase(output, analysis);
   // A renamed cluster adopts its hosts, and keeps its state file.
   if (start.variables["adopt"] !== "all") requireOwnOutput(output, cluster);
   const isDryRun = flags["dryRun"] === true;
+  // `decided` has the variables from `--set` and from the operator's answers. A rollout's `unsafe` and `revert` include the
+  // consent to downtime and to a revert.
   const allowedWith = (decided: Variables) => (isRollout ? [...allowed, ...impliedConsents(decided)] : allowed);
   const request: DeployRequest = {
     command,
@@ -79,6 +88,7 @@ export async function runOperation(
     analyze: async (previous) =>
       previous && isRollout ? analyzeFile(shell, file, flags, { ...inputs, previous }) : analysis,
     confirm: (plan, decided) => confirm(plan, action, allowedWith(decided), flags, shell),
+    // After a refusal: the command line that has the required decisions, and the consents that are still missing.
     advise({ consents, decisions }, variables) {
       const added = Object.fromEntries(decisions.map(({ variable, value }) => [variable, value]));
       const missing = missingConsents(consents, allowedWith({ ...variables, ...added }), flags);

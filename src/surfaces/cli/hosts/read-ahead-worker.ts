@@ -1,4 +1,13 @@
 // The worker thread that prefetches the files of nodes (see read-ahead.ts).
+//
+// A request names some nodes' directories or archives. The reply has a map for each, from the path to an entry:
+//
+//     d[["zoo.cfg","file"]]   a directory's listing
+//     tTEXT                   a file's text or a link's target. The listing shows which.
+//     sTEXT                   the text of a secret file
+//     3                       the same as the entry with this index among the earlier ones for that path pattern
+//
+// A path pattern has 0 for every number, as in `/mesosc/processes/0`, so that it is the same on all nodes.
 import { on } from "node:events";
 import { parentPort } from "node:worker_threads";
 import type { FileStore } from "../../../readers/hosts/files/node-files.ts";
@@ -12,6 +21,7 @@ import { pathPattern, maxCached, type EncodedEntry, type EncodedEntries, type Re
 export async function serve(): Promise<void> {
   if (parentPort === null) return;
   const wanted = new Set<string>();
+  // The main thread builds the same lists from the replies, so an index is enough for a repeated entry.
   const cache = memoizeText((): string[] => []);
   const shorten = (path: string, entry: string): EncodedEntry => {
     const own = cache(pathPattern(path));
@@ -21,12 +31,14 @@ export async function serve(): Promise<void> {
   };
   const entriesAt = async (root: string): Promise<EncodedEntries | undefined> => {
     const files = await filesAt(root);
+    // The main thread can't read a single file from an archive later, so archives are sent whole.
     const isWanted = (path: string): boolean => archiveName.test(root) || wanted.has(pathPattern(path));
     return files && new Map([...readAll(files, "", isWanted)].map(([path, text]) => [path, shorten(path, text)]));
   };
   for await (const [request] of on(parentPort, "message")) {
     const { roots, missed } = request as ReadRequest;
-    for (const path of missed) wanted.add(path);
+    // These are already patterns: those of the files that the main thread needed, and had to read itself.
+    for (const pattern of missed) wanted.add(pattern);
     const nodes = [];
     // After a failure, the main thread reads the node itself and reports the error.
     for (const root of roots) nodes.push(await entriesAt(root).catch(() => undefined));

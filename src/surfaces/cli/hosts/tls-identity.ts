@@ -1,4 +1,12 @@
 // Reads the files with which mesosc connects to services that have `tls = true`.
+//
+// `mesosc certs` keeps the public files in `root`. The private ones are in `keys.root`, unless the cluster file names one
+// directory for both. Until a new CA is rolled out, the services only accept the certificates of the old one, so earlier versions
+// are read too:
+//
+//     mesosc.pem, ca.pem   the current client certificate with its key, and the current CA
+//     previous/            those from before the last change of the CA
+//     previous/N/          archived files; a higher number is more recent
 import { join } from "node:path";
 import { certificateFiles } from "../../../compiler/model/tls/certificates.ts";
 import type { Cluster } from "../../../compiler/model/cluster.ts";
@@ -23,6 +31,7 @@ export function readTlsIdentity({ certificates: { root, keys } }: Cluster): TlsI
     .filter(Number.isInteger);
   const newestFirst = ["", PREVIOUS, ...runs.sort((left, right) => right - left).map((run) => `${PREVIOUS}/${run}`)];
   const versionsOf = (file: string): readonly string[] => newestFirst.flatMap((each) => read(each, file) ?? []);
+  // The certificates are tried in turn. A service that rejects one would also reject an older one from the same CA.
   const onePerCa = firstOfEach(
     versionsOf(certificateFiles.mesosc),
     (pem) => issuerKeyOf(certificatesIn(pem)[0] ?? "") ?? pem,
@@ -30,6 +39,7 @@ export function readTlsIdentity({ certificates: { root, keys } }: Cluster): TlsI
   return {
     clientCertificates: onePerCa.map((pem) => new Secret(pem)),
     authorities: versionsOf(certificateFiles.ca).flatMap((pem) => readPem(pem).certificates),
+    // The public copy of a node's certificate, without its key.
     issuedChain: (node) => read(companionsOf(certificateFiles.node(node)).chain),
   };
 }

@@ -22,7 +22,7 @@ import { siblingsOf } from "./siblings.ts";
 
 export interface CheckedDocument {
   readonly source: Source;
-  /** Also those in the other files of its clusters, and in mesosc.json. */
+  /** The diagnostics in this document, in the other files of its clusters, and in mesosc.json. */
   readonly diagnostics: readonly Diagnostic[];
   /** The files of its clusters. */
   readonly paths: readonly string[];
@@ -64,6 +64,7 @@ export function createChecker(context: DaemonFilesContext): (document: OpenDocum
         isExamined: isContainerFormat,
       },
       targets: context.settingsOf(operands.files[0] ?? `${base}/`).targets.targets,
+      // These would be the versions from `--as`, for which the editor has no equivalent.
       stated: new Map(),
       settingsFor: (path) => context.files.settings(path).settings,
     };
@@ -82,6 +83,8 @@ export function createChecker(context: DaemonFilesContext): (document: OpenDocum
 
   return memoize((document: OpenDocument): CheckedDocument => {
     const { identity, uri, text } = document;
+    // This goes by the name: YAML or `.env`. Any other file is recognized by its content, which includes a Compose file or a
+    // manifest with an unusual name, such as compose.yaml.j2.
     const isContainerFile = isContainerFormat(identity);
     const kind = isContainerFile ? undefined : kindOf(identity, text);
     const { daemons } = context.settingsOf(identity).targets.targets;
@@ -98,7 +101,8 @@ export function createChecker(context: DaemonFilesContext): (document: OpenDocum
     if (isExcluded(identity)) return { ...unchecked, diagnostics: inSettings };
     const found = isContainerFile ? checkFolder(dirname(identity)) : checkWithSiblings(identity);
     const own = selectFindings(document, found, target);
-    // A syntax error in a file that only mentions ZooKeeper is not ours to report.
+    // A syntax error in a file that only mentions ZooKeeper is not ours to report. `paths` begins with the document itself, and
+    // only has more if a daemon was read from it.
     const isRelated = isProperties || own.paths.length > 1 || hasDaemonImage(text);
     return {
       ...unchecked,
@@ -119,11 +123,15 @@ function selectFindings(
   const clusters = all.filter(({ hosts }) => hosts.some((host) => host.paths.includes(identity)));
   const paths = [identity, ...clusters.flatMap(({ hosts }) => hosts.flatMap((host) => host.paths))];
   const names = new Set(paths.map((path) => relative(base, path) || "."));
+  // `unmerged` has a diagnostic for each place, where the command line merges equal ones. `allowed` marks those that a comment
+  // suppresses.
   const diagnostics = unmerged.filter(
     ({ span, code, allowed }) => names.has(span.source.uri) && !allowed && code.code !== fileUnrecognized.code,
   );
   const program = target?.program ?? "";
   const assumptions = clusters[0]?.assumptions;
+  // `all` has each combination of versions that the checks have assumed. A version that the files state is the same in all of
+  // them.
   const isStated = assumptions?.unknownVersions.has(program) === false;
   return { diagnostics, paths, version: isStated ? assumptions.all[0]?.versions.get(program) : undefined };
 }

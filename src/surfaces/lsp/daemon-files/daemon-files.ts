@@ -1,4 +1,14 @@
 // Answers the editor for a daemon's own files: diagnostics, quick fixes, hover and completion.
+//
+// Suppose that the user opens zk1/zoo.cfg:
+//
+//     router.ts           finds that it isn't a cluster file, and loads this file
+//     siblings.ts         finds the other servers' files, such as zk2/zoo.cfg
+//     check-document.ts   checks them together, as `mesosc check` would, with the unsaved text of open documents
+//     properties.ts       answers hover and completion, with the text from option-card.ts
+//
+// For a Compose file or a Kubernetes manifest, container-files.ts decides whether it concerns a daemon, and its whole directory
+// is checked.
 import {
   CodeActionKind,
   CodeActionRequest,

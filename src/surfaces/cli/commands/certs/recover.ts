@@ -105,25 +105,35 @@ function reasonOf(result: RemoteResult): string {
   return result.exitCode === rootRequired ? `${reason}; ${rootHelp}` : reason;
 }
 
-/** Plans identify the deployed files by their digests, which may be from a lost key. The aliases apply when a record is read. */
+/**
+ * The hosts' records, which describe what is deployed, have a digest in place of each secret, and its key may have been lost.
+ * This saves an alias from each such digest to that of the same secret with the current key, so that plans can compare the
+ * secrets again.
+ */
 function translateDigests(output: OutputLocation, digests: readonly KnownDigest[]): void {
   const key = readKey(output) ?? createKey();
   const digestOf = secretDigests(digestWith(key));
   const pairs = digests.map(([digest, value]) => [digest, value.digestWith(digestOf).digest] as const);
+  // A digest is `FINGERPRINT:HASH`. If the fingerprint of its key is that of the current key, it needs no alias.
   const aliases = pairs.filter(([from, to]) => from.split(":")[0] !== to.split(":")[0]);
   saveKey(output, key);
   saveAliases(output, Object.fromEntries(aliases));
 }
 
+/**
+ * Finds the value of each missing secret in the hosts' deployed files, and saves it: at its path, or for a variable, in
+ * secrets/env-NAME.
+ */
 async function recoverPasswords(request: RecoveryRequest, files: HostSecrets["files"]) {
   const { shell, file, flags, analysis, cluster } = request;
   const { folder } = shell;
   const home = resolve(folder, dirname(file), secretsDirectory);
+  // These files are recovered with the certificates, as `stores`.
+  const isIssuedFile = (name: string): boolean =>
+    /\/(?:ca|nodes\/[^/]+)\.pem$/.test(name) && name.includes(`${cluster.certificates.directory}/`);
   const missing = new Map(
     analysis.missingSecrets
-      .filter(
-        ({ name }) => !/\/(?:ca|nodes\/[^/]+)\.pem$/.test(name) || !name.includes(`${cluster.certificates.directory}/`),
-      )
+      .filter(({ name }) => !isIssuedFile(name))
       .map(({ name, diagnostic }) => {
         const rest = name.replace(/^\w+:/, "");
         const variable = name.startsWith("env:") ? rest : undefined;
@@ -131,6 +141,8 @@ async function recoverPasswords(request: RecoveryRequest, files: HostSecrets["fi
         return [name, { variable, path: path ?? join(home, `env-${rest.replaceAll(/\W/g, "_")}`) }] as const;
       }),
   );
+  // A deployed value is quoted for its file. `matchSecrets` tries ways to unquote it, and keeps the one with which the cluster
+  // generates the same line again. Without a PEM reader, the checks of certificate files can't fail that analysis.
   const analyzeWith = async (values: SecretValues): Promise<CheckedCluster | undefined> => {
     const given = [...missing]
       .filter(([name]) => values.has(name))

@@ -1,4 +1,10 @@
 // `mesosc client-config --acls`: prints the commands that confine each declared client to its path.
+//
+// For the client `kafka` with `zk = main/kafka` and `user = kafka`, they begin with `create /kafka` and `setAcl -R /kafka
+// sasl:kafka:cdrwa`. Afterward, only a superuser has access to everything, so the command refuses to print them unless an
+// operator can connect as one.
+//
+// A `ClientAccess` describes how to connect to an ensemble. Its `original` is that ensemble, or the one that it is an alias for.
 import { join } from "node:path";
 import { visible } from "../../../../compiler/diagnostics/visible.ts";
 import { aclsOf } from "../../../../operations/clients/acls.ts";
@@ -33,6 +39,7 @@ export function printAcls(shell: Shell, cluster: CheckedCluster, ensemble: Ensem
   if (members.some((member) => effectiveText(member, "skipACL") === "yes"))
     throw new UsageError(`ensemble ${name} ignores ACLs`, "remove `skipACL`");
   const superusers = superusersOf(access);
+  // `clientCommands` have to be run with a client's own credentials. `limits` are notes on what the ACLs don't achieve.
   const { commands, clientCommands, limits } = aclsOf(access.original, cluster, superusers);
   if (commands.length === 0) {
     const help = "declare each client with its own path, and with a user or a client certificate";
@@ -70,33 +77,40 @@ export function printAcls(shell: Shell, cluster: CheckedCluster, ensemble: Ensem
 }
 
 /** How to connect as the holder of a certificate. Throws if no operator is known to have one with this subject. */
-function certificateHolder(subject: string, general: ClientAccess, cluster: CheckedCluster): Holder {
-  const { original: ensemble, hasIssuedCertificates } = general;
+function certificateHolder(subject: string, operatorAccess: ClientAccess, cluster: CheckedCluster): Holder {
+  const { original: ensemble, hasIssuedCertificates } = operatorAccess;
   const { issuer, root } = cluster.certificates;
   const lockout = `so ACLs would lock out the operators of ${ensemble.name}`;
   for (const client of cluster.clients) {
     const access = clientAccess(client, cluster);
     if (access?.original !== ensemble || !refersTo(subject, client, access)) continue;
+    // The setting `CN=admin` refers to the client admin, but a company's CA may have issued `CN=admin,O=Example`. ZooKeeper
+    // compares whole subjects, so that client is then an ordinary user.
     if (isMisnamed(subject, client, access))
       throw new UsageError(
         `client ${client.name} isn't the superuser, ${lockout}`,
         visible(`set \`${x509SuperuserOption} = ${JSON.stringify(access.subject)}\`, and roll out that change first`),
       );
     const chain = join(root, chainFile(certificateFiles.client(client.name)));
+    // A known subject is the superuser's, because any other was rejected above.
     const isVerified = access.subject !== undefined;
+    // If the certificate exists, the operator can still verify its subject with `whoami`, as a note advises. Without one, nobody
+    // can.
     if (hasIssuedCertificates && !isVerified && !tryTo(() => readPem(realDisk.text(chain)).certificates.length))
       throw new UsageError(
         `the subject of client ${client.name} is unknown, and if it isn't the superuser's, ACLs lock out the operators`,
         "install its certificate with `mesosc certs --accept FILE`, or restore its .crt file",
       );
     const flags = client.product?.interactive === true ? `--for ${client.name} --tls` : "--for zkcli --tls";
+    // An `interactive` client, such as zkCli.sh, is an operator's. An application's certificate is only advised if it is known to
+    // work.
     if (client.product?.interactive === true || isVerified) return { flags, isVerified };
   }
   // mesosc's CA also issues the certificates of the nodes and the health checks.
   if (hasIssuedCertificates && issuer === "mesosc" && !/,OU=(?:node|mesosc),/.test(subject))
     throw new UsageError(
       `no declared client has the superuser's subject ${visible(subject)}, ${lockout}`,
-      superuserAdvice(general, cluster),
+      superuserAdvice(operatorAccess, cluster),
     );
   return { flags: "--for zkcli --tls", isVerified: false };
 }

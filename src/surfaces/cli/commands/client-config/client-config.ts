@@ -1,4 +1,9 @@
 // `mesosc client-config`: prints the settings that Kafka, Solr and other clients need to connect to an ensemble.
+//
+// With the client `kafka` with `zk = main/kafka` and `user = kafka`, `--for kafka` prints
+// `zookeeper.connect=192.0.2.1:2181,…/kafka` and a JAAS file. client-notes.ts adds what else to do, on standard error, and
+// client-acls.ts handles `--acls`. A product is a kind of client, from targets/clients. A declared client is one that the cluster
+// file has, and `--for` accepts the name of either.
 import { statSync } from "node:fs";
 import { posix, resolve } from "node:path";
 import { scraper } from "../../../../compiler/link/clients/clients.ts";

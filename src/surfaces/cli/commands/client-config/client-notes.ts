@@ -1,4 +1,8 @@
 // The notes of `mesosc client-config`: what a client and its ensemble need besides the printed settings.
+//
+// For example: "kafka authenticates as the user kafka of main: replace PASSWORD with that user's password". A product is a kind
+// of client, such as Kafka, and "plain" stands for any that mesosc has no template for. `access.ensemble` is the ensemble that
+// the client names. If that is an alias, `access.original` is the real one, and has the settings.
 import { shortfall } from "../../../../compiler/checks/clients/client-requirement.ts";
 import { formatList } from "../../../../compiler/diagnostics/wording.ts";
 import { quoteShell } from "../../../../compiler/generate/quote/shell.ts";
@@ -23,7 +27,7 @@ import { clientFiles, type ClientFiles } from "../../../../operations/clients/cl
 /** An interactive client reads its files from the working directory, which must not be the checkout. */
 const privateFolder = "~/.zookeeper-client";
 
-/** `settings` is the printed text, and `folder` the working directory. */
+/** `settings` is the printed text, `path` the client's chroot znode, such as `/kafka`, and `folder` the working directory. */
 export function clientNotes(
   product: ClientFacts,
   access: ClientAccess,
@@ -45,6 +49,7 @@ export function clientNotes(
   if (product.interactive === true && [keyStore, jaasFile, keytab].some((file) => text.includes(file)))
     notes.push(`run \`mkdir -p -m 700 ${privateFolder}\`, keep these files there, out of Git, and connect from there`);
   notes.push(...fileNotes(name, product, text, issued));
+  // ZooKeeper doesn't create a chroot. Most products do, but a plain client or a command-line tool needs an existing one.
   if (declared !== undefined && needsExistingPath(product, path)) {
     const place = product.interactive === true ? "" : " on one of its hosts";
     notes.push(`before ${name} first connects, create ${path}${place}:`);
@@ -70,7 +75,7 @@ function* authenticationNotes(access: ClientAccess, declared: Client | undefined
   yield "authentication doesn't authorize: without ACLs, any client can change any znode; see `mesosc client-config --acls`";
 }
 
-/** Without a template, the output is only the connection string. */
+/** The settings of a plain client are only the connection string, so these notes have the rest. */
 function* unknownProductNotes({ name }: Client, access: ClientAccess): Iterable<string> {
   const files = clientFiles(name, undefined);
   if (access.tls) yield `${name} must use TLS${presentsCertificate(access) ? " with a client certificate" : ""}`;
@@ -80,8 +85,9 @@ function* unknownProductNotes({ name }: Client, access: ClientAccess): Iterable<
   if (access.login !== undefined) yield* [`${files.jaasFile} must contain:`, `  ${jaasSection(access, files)}`];
 }
 
-/** Uses the client's own files, on a host that the firewall admits. Debian's zkCli.sh lacks parts of Netty, and isn't on the PATH. */
+/** The shell command that creates the path. It uses the client's own files, on a host that the firewall admits. */
 function createCommand(path: string, access: ClientAccess, files: ClientFiles): string {
+  // Debian's zkCli.sh isn't on the PATH, and its class path lacks the parts of Netty that TLS requires.
   const jars = ["zookeeper", "netty-codec", "netty-resolver"].map((each) => `/usr/share/java/${each}.jar`).join(":");
   const classPath = `$(command -v zkCli.sh | grep -qv ^/usr/share/zookeeper/ || echo -cp ${jars})`;
   const options = [...javaOptions(access, files), ...(access.tls ? [classPath] : [])];
@@ -127,8 +133,8 @@ function unmetSettings({ settings = [] }: ClientFacts, { members }: Ensemble): r
 }
 
 /**
- * The notes of `mesosc client-config` about the files that `mesosc certs` issues for a client.
- * How to obtain each of the client's files, by its path on the client's hosts. `folder` is the working directory.
+ * How to obtain each file that `mesosc certs` issues for a client, by its path on the client's hosts. `folder` is the working
+ * directory.
  */
 function issuedNotes(
   name: string,
@@ -140,6 +146,8 @@ function issuedNotes(
   const { directory, root, keys } = cluster.certificates;
   const source = (file: string): string => {
     const isSecret = keys !== undefined && isPrivate(file);
+    // Private files belong in `keys.root`, and public ones in `root`. But a private file that exists only in `root` is taken from
+    // there.
     const place = isSecret && (existsSync(join(keys.root, file)) || !existsSync(join(root, file))) ? keys.root : root;
     return join(isAbsolute(directory) ? place : relative(folder, place), file);
   };
@@ -154,7 +162,7 @@ function issuedNotes(
     return notes;
   }
   const { chain, keyStore, trustStore, password } = companionsOf(own);
-  // A checkout without keys has only the chain.
+  // `own` includes the private key, so it isn't in Git. Its public copy, the chain, also shows that the certificate was issued.
   const isIssued = [own, chain].some((file) => existsSync(join(root, file)));
   const firstStep = isIssued ? "" : "run `mesosc certs`, and ";
   return notes

@@ -1,4 +1,13 @@
 // `mesosc explain`: prints documentation for a diagnostic code, a daemon's option or a log message.
+//
+// `answerFor` decides what the words name, and each kind of answer has its own file:
+//
+//     quorum-wrong             a diagnostic code   code-page.ts, and occurrences.ts if a file is given too
+//     maxClientCnxns           a daemon's option   option-page.ts
+//     resync                   mesosc's own word   word-page.ts
+//     "myid file is missing"   a log line          log-messages.ts finds the known message, and message-page.ts prints its cause
+//
+// An `Answer` can be printed as text or as JSON. A target is mesosc's data on one daemon.
 import { possibleCauses } from "../../../../operations/logs/known-messages.ts";
 import { describeOption } from "../../../explain/describe-option.ts";
 import { Option } from "commander";

@@ -1,4 +1,9 @@
 // Looks up the error messages of daemons and clients, by log line or by the diagnostic code that detects their cause.
+//
+// The line "myid file is missing" finds ZooKeeper's message with that text, whose `facts` have the cause. A message with several
+// causes has an entry for each, and a clue is further text in the line that points to one of them. `likelyCauses` keeps that
+// entry, or else all. An entry with `needsClue` only applies if its clue is present. A daemon's markers, `inLogs`, are texts by
+// which its log lines can be recognized.
 import { getSystemErrorMap } from "node:util";
 import {
   agreesOnCodes,
@@ -34,6 +39,7 @@ export function messagesLike(
   clients: Iterable<ClientFacts> = [],
 ): readonly LogMessage[] {
   const line = wordsOf(text);
+  // Fewer than four consecutive words could be from any program.
   const isLiteral = ({ facts }: LogMessage): boolean => contains(text, facts.text) || quotes(line, facts, 4);
   const literal = allOfClients(clients).filter(isLiteral);
   const ofDaemons = daemonMessagesLike(text, daemons);
@@ -45,8 +51,10 @@ export function messagesLike(
 function daemonMessagesLike(text: string, daemons: Iterable<DaemonTarget>): readonly LogMessage[] {
   const targets = [...daemons];
   const messages = all(targets);
-  const ofClients = messages.filter(({ facts }) => isClientException(facts, text, targets));
-  if (ofClients.length > 0 || isForeign(text, targets)) return ofClients;
+  // A daemon's list also has some exceptions that its clients throw, such as Kafka's ZooKeeperClientTimeoutException. Only those
+  // can match a line from other software.
+  const clientExceptions = messages.filter(({ facts }) => isClientException(facts, text, targets));
+  if (clientExceptions.length > 0 || isForeign(text, targets)) return clientExceptions;
   const weight = weigher(messages);
   const isOwn = ({ daemon }: LogMessage): boolean => isFrom(text, daemon);
   const literal = literalMessages(text, messages, weight);
@@ -60,7 +68,7 @@ function daemonMessagesLike(text: string, daemons: Iterable<DaemonTarget>): read
 function literalMessages(text: string, messages: readonly LogMessage[], weight: Weigher): readonly LogMessage[] {
   const weightOf = ({ facts }: LogMessage): number => weight(wordsOfMessage(facts.text));
   const scoreOf = (each: LogMessage): number => weightOf(each) + (isFrom(text, each.daemon) ? sameDaemonBonus : 0);
-  // Any program can print a generic message, such as "file is missing".
+  // Any program can print a generic message, such as "file is missing". With `needsClue`, the line has also matched a clue.
   const credible = matchLine(text, messages).filter(
     (each) => isFrom(text, each.daemon) || each.facts.needsClue === true || weightOf(each) >= minWeight,
   );
@@ -78,6 +86,7 @@ function similarMessages(text: string, targets: readonly DaemonTarget[], weight:
     markers.reduce((rest, mark) => (rest.includes(mark) ? rest.replaceAll(mark, " ") : rest), of);
   const line = wordsOf(withoutMarkers(text));
   const inLine = new Set(line);
+  // A clue can't be matched loosely, and neither can a status code: `status=1/FAILURE` isn't similar to `status=203/EXEC`.
   const matches = messages
     .filter(({ facts }) => facts.needsClue !== true && agreesOnCodes(text, facts.text))
     .map((message) => {
@@ -88,8 +97,10 @@ function similarMessages(text: string, targets: readonly DaemonTarget[], weight:
       const shared = weight(common);
       const own = isFrom(text, message.daemon);
       const contained = shared >= minMatchRatio * weight(words);
-      const quoted = common.length === line.length && (line.length > 4 || quotes(line, message.facts, own ? 2 : 3));
-      const found = own ? contained || quoted : (contained && shared >= minWeight) || quoted;
+      // Either the line has most of the message, or the message has all of the line. A short line could be there by chance, so
+      // its words must be consecutive, and one more is required unless the line has the daemon's marker.
+      const isExcerpt = common.length === line.length && (line.length > 4 || quotes(line, message.facts, own ? 2 : 3));
+      const found = isExcerpt || (contained && (own || shared >= minWeight));
       return {
         message,
         isQuoted: quotes(line, message.facts, 2),
