@@ -1,4 +1,15 @@
 // Formats files in the canonical style.
+//
+// A block with the lines `tickTime=2s` and `maxClientCnxns=200` goes through these steps:
+//
+//     pieces.ts      splits the source into pieces, which are tokens and comments   `tickTime`, `=`, `2s`, …
+//     structure.ts   finds the items and the brackets around them                   a block with two settings
+//     arrange.ts     chooses the gap before each piece (gaps.ts)                    a new, indented row for each setting
+//     align.ts       widens gaps to align adjacent rows                             `tickTime       = 2s`
+//     print.ts       returns a replacement, or part, for each gap and each piece    "" before the first `=` becomes 7 spaces
+//
+// A part's `token` is the index of the latest token. A token therefore shares it with the gaps and comments that follow it,
+// among which its comma can move.
 import type { Diagnostic, Edit } from "../compiler/diagnostics/code.ts";
 import type { Source, Range } from "../compiler/text/source.ts";
 import { align } from "./align.ts";
@@ -22,6 +33,7 @@ export function format(source: Source): { readonly text: string } | Unformatted 
 export function formatRange(source: Source, range: Range): { readonly edits: readonly Edit[] } | Unformatted {
   const formatted = replacements(source);
   if ("diagnostics" in formatted) return formatted;
+  // Parts with the same `token` are applied together. Otherwise, a comma that moves could be lost or doubled.
   const touched = new Set(
     formatted.parts.flatMap(({ start, end, token }) => (start <= range.end && end >= range.start ? [token] : [])),
   );
@@ -43,13 +55,18 @@ function withLineEndingsOf({ text }: Source, parts: readonly Replacement[]): rea
   return parts.map((part) => ({ ...part, text: part.text.replaceAll("\n", "\r\n") }));
 }
 
-/** A space or a comma before a comment that cuts a value would make the cut look intended, and end its warning. */
+/**
+ * In `dataDir = /mnt//data`, a comment cuts the value short, for which `check` has a warning. Such a comment has a `valueStart`.
+ * A space or a comma before it would make the cut look intended, and end that warning, so the text there stays as it is.
+ */
 function withCutsKept(parts: readonly Replacement[], { comments, span }: FileSyntax): readonly Replacement[] {
   const starts = new Set(comments.flatMap((comment) => (comment.valueStart === undefined ? [] : comment.span.start)));
   const values = new Set(parts.flatMap(({ end, token }) => (starts.has(end) ? token : [])));
   return parts.map((part) => {
     if (!values.has(part.token)) return part;
     const written = span.source.text.slice(part.start, part.end);
+    // The value and the gap end where the comment starts, and the comment itself starts there. A comma after the comment
+    // stays too, because it can't move to its usual place before the comment.
     const isKept = starts.has(part.end) || starts.has(part.start) || written.trim() === ",";
     return isKept ? { ...part, text: written } : part;
   });

@@ -1,4 +1,7 @@
 // Requires that the node has its address, and that its names resolve.
+//
+// The keys of `failures` are outcomes of the host's test, and `{detail}` is what the host has found. The second argument of
+// `failure` selects an error (true) or a warning.
 import { addressMissing, nameUnresolved } from "./codes.ts";
 import { settingOf, type Cluster, type Member, type Node } from "../../compiler/model/cluster.ts";
 import { listenAddress, withoutBrackets } from "../../compiler/model/network/listen-addresses.ts";
@@ -50,10 +53,11 @@ export function isName(host: string): boolean {
 function boundAddresses(context: ServiceContext): readonly OwnAddress[] {
   const { member, service } = context;
   const { node, role } = member;
-  // A server that listens on all addresses only needs its name to resolve.
+  // `peerHost` is a ZooKeeper server's address in its ensemble. If it listens on all addresses, only a name has to resolve.
   const peerHost = ownPeerHost(member);
   const isBound = peerHost !== undefined && (isName(peerHost) || !listensOnAllAddresses(member));
   const hosts = [isBound ? peerHost : undefined, listenAddress(member), libprocessAddress(context)];
+  // For any address other than the node's, a finding points at the option that binds the service, such as `clientPortAddress`.
   const written = settingSpan(settingOf(member, healthOf(member)?.address ?? ""), role);
   return [
     ...new Set(hosts.flatMap((host) => (host === undefined || isWildcard(host) ? [] : withoutBrackets(host)))),
@@ -81,7 +85,10 @@ function ownAddress({ host, span, service }: OwnAddress): Requirement {
   return { test: "address", arguments: [host], claim: `the host has ${host}`, failures: { missing }, service, span };
 }
 
-/** `peer` is the address of any other node. */
+/**
+ * `peer` is the address of any other node. If that resolves to a loopback address too ("both-loopback"), all nodes may share this
+ * host, so the finding is only a warning.
+ */
 function ownName({ host, span, service }: OwnAddress, peer: string | undefined): Requirement {
   const isBound = service !== undefined;
   const failures = {
@@ -100,6 +107,7 @@ function ownName({ host, span, service }: OwnAddress, peer: string | undefined):
   };
 }
 
+/** With `isCertain`, this and `loopback` are errors, and otherwise warnings. */
 export function unresolved(name: string, isCertain: boolean): Failure {
   return failure(nameUnresolved, isCertain, `${name} doesn't resolve`, "add the name to DNS or to /etc/hosts");
 }
@@ -125,6 +133,7 @@ function hostNameRequirement(context: ServiceContext): readonly Requirement[] {
   ];
 }
 
+/** Whether the daemon has the option that mesosc derives from the node's IP (`ip`), or a substitute (`ip_discovery_command`). */
 function hasAdvertisedAddress(member: Member): boolean {
   const { settings, environment, role } = member;
   const sources = Object.entries(role.target.derived).flatMap(([option, derivation]) =>

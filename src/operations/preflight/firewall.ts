@@ -1,4 +1,9 @@
-// Requires `nft`, that the host's own firewall admits the cluster's ports, and that the peers admit the node's address.
+// Requires that firewalld or ufw on the host admits the cluster's ports. With `firewall = nftables`, it also requires the command
+// `nft`, and that the node connects to its peers from an address that their rules admit.
+//
+// The keys of `failures` are outcomes of the host's test, and `{detail}` is what the host has found. The second argument of
+// `failure` selects an error (true) or a warning. `isForFirewall` makes a requirement apply to a rollout that only updates a
+// firewall.
 import { portFiltered } from "./codes.ts";
 import { membersOn, type Cluster, type Node } from "../../compiler/model/cluster.ts";
 import { addressKind, sourceAddressesOf } from "../../compiler/model/network/connection-sources.ts";
@@ -14,9 +19,14 @@ export function firewallRequirements(cluster: Cluster, node: Node, isNew: boolea
   return [...toolRequirements(node), ...hostRequirements(cluster, node, isNew), ...routeRequirements(cluster, node)];
 }
 
+/**
+ * The ports of a ZooKeeper server are `2181/tcp 2888/tcp! 3888/tcp!`, where `!` marks those that its peers need. If a marked
+ * port is blocked, the outcome has the mark too (`ufw!`), and is an error on a new node. Any other blocked port is a warning.
+ */
 function hostRequirements(cluster: Cluster, node: Node, isNew: boolean): readonly Requirement[] {
   const isRemote = ({ sources }: OwnPort): boolean =>
     sources.some(({ client, members }) => client !== undefined || members.some((member) => member.node !== node));
+  // ZooKeeper's clients don't have to be declared, so their port ("sessions") always counts.
   const ports = ownPortsOn(cluster, node).filter((port) => port.serves === "sessions" || isRemote(port));
   if (ports.length === 0 || isLoopback(node.address?.text ?? node.name)) return [];
   const words = ports.map(({ ports: { first, last }, protocol, serves }) => {

@@ -1,4 +1,7 @@
 // Requires that the keystores and truststores on the host are usable. `check` inspects those that mesosc copies.
+//
+// The keys of `failures` are outcomes of the host's test. The second argument of `failure` and `softwareFailure` selects an error
+// (true) or a warning, and an install command may still correct a `softwareFailure`.
 import type { CertificateFacts } from "../../compiler/catalog/option.ts";
 import { keystoreUnusable } from "./codes.ts";
 import { settingOf, settingsOf, type Member } from "../../compiler/model/cluster.ts";
@@ -40,13 +43,18 @@ export function keystoreRequirements(context: ServiceContext): readonly ServiceR
 }
 
 function storesInOptions(member: Member): readonly Keystore[] {
+  // `authorities` names the option with the CAs that the role's other members trust. Only a keystore for the members' connections
+  // to each other has it, so that keystore and that truststore are the ones between peers.
   const ofPeers = settingsOf(member).flatMap((setting) => {
     const authorities = setting.option.facts.certificates?.authorities;
     return authorities === undefined || isIneffective(setting, member) ? [] : [setting.option.name, authorities];
   });
   return settingsOf(member).flatMap((setting) => {
     const facts = setting.option.facts.certificates;
+    // A certificate file that has no private key, is no Java truststore and takes no password isn't a store.
     if (facts === undefined || (facts.keys ?? facts.trusted ?? facts.passwords) === undefined) return [];
+    // `type` names the option that selects the format, and `format` is a fixed one. This only excludes the formats that the
+    // script can't read, so any readable one will do as the default.
     const format = effectiveText(member, facts.type ?? "") ?? facts.format ?? "PEM";
     if (setting.value.kind !== "text" || isIneffective(setting, member) || !formats.includes(format)) return [];
     const isBetweenPeers = ofPeers.includes(setting.option.name);
@@ -57,11 +65,13 @@ function storesInOptions(member: Member): readonly Keystore[] {
 function storesInVariables(member: Member): readonly Keystore[] {
   const { environment } = member;
   const tls = tlsVariablesOf(member).filter((facts) => findEnabled(environment, [facts]) !== undefined);
+  // A variable with `content` names a file that mesosc copies to the host, and that `check` has already inspected.
   return environment
     .filter(({ name, content }) => content === undefined && tls.some(({ certificate }) => certificate === name))
     .map(({ text, origin }) => ({ path: String(text), span: writtenSpan(origin, member), facts: {} }));
 }
 
+/** An error if the members need the store to connect to each other, and otherwise a warning. */
 function unusable({ isBetweenPeers }: Keystore, { role }: Member, message: string, remedy: string): Failure {
   return softwareFailure(keystoreUnusable, isBetweenPeers === true && role.members.length > 1, message, remedy);
 }
@@ -138,6 +148,8 @@ function keyRequirement(store: Keystore, member: Member): ServiceRequirement {
         `${path} has no certificate for a private key`,
         "replace it with a PEM, JKS or PKCS#12 file that has one",
       ),
+      // These dates may be harmless, so they are always warnings: the host's clock may be wrong, and Java ignores the dates of a
+      // self-signed certificate that is itself in the truststore.
       premature: failure(
         keystoreUnusable,
         false,

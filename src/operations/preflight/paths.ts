@@ -1,4 +1,7 @@
 // Requires the service's user, the files that it reads, and the directories and disks that it writes to.
+//
+// The keys of `failures` are outcomes of the host's test. The second argument of `failure` and `softwareFailure` selects an error
+// (true) or a warning, and an install command may still correct a `softwareFailure`. `deployed` is the service in the state file.
 import { fillPath } from "../../compiler/generate/placeholders.ts";
 import { quoteShell } from "../../compiler/generate/quote/shell.ts";
 import {
@@ -108,10 +111,12 @@ function inputOfSetting(setting: Setting, member: Member): readonly Input[] {
   const { file, input, takesFileUrl } = option.facts;
   if (!isWritten(setting) || value.kind !== "text" || isIneffective(setting, member)) return [];
   const span = settingSpan(setting, member.role);
+  // `file` marks an option that names a file, and `input` any other path that the daemon reads, such as a directory.
   if (file === true || input === true)
     return [{ path: text.replace(/^file:(?:\/\/)?/, ""), span, isCertain: isEssential(setting, member) }];
   // The daemon reads the value of the option from this file, and exits if it can't.
   if (takesFileUrl === true && text.startsWith("file:///")) return [{ path: text.slice(7), span, isCertain: true }];
+  // A JSON option whose value is plain text instead of JSON has the path of a file on the host.
   return option.type === "json" ? [{ path: text, span, isCertain: false }] : [];
 }
 
@@ -164,7 +169,12 @@ function isInOwnDirectory(path: string, { service }: ServiceContext): boolean {
   return service.directories.some((each) => path.startsWith(each.replace(/\/*$/, "/")));
 }
 
-/** Whether the operator has to provide the path on the host. Of the host's files, a container sees only those next to its own. */
+/**
+ * Whether the operator has to provide the path on the host, because mesosc doesn't create it.
+ *
+ * For a container, only a path in the directory of its first generated file, which has its configuration, is known to be the
+ * host's.
+ */
 export function isHostPath(path: string, context: ServiceContext): boolean {
   const { generated, layout, service } = context;
   const isCreated = [...generated.keys(), ...service.directories].some((each) => `${each}/`.startsWith(`${path}/`));
@@ -195,7 +205,11 @@ export function directoryRequirements(context: ServiceContext): readonly Service
   ];
 }
 
-/** `creator` is an argument of `test_directory`. `isCertain` applies if the directory belongs to another user. */
+/**
+ * `creator` says who creates the directory: "root", which also makes the service's user its owner; "root-if-empty", which
+ * does that only if the directory has no files; or the "user" itself. `isCertain` applies if the directory belongs to another
+ * user.
+ */
 function writable(
   { path, span, isCertain }: Input,
   creator: "root" | "root-if-empty" | "user",
@@ -227,6 +241,7 @@ function writable(
         `${path} is on a read-only file system`,
         "check the disk, and remount it",
       ),
+      // `closed` means that the user can't enter the parent. That is no problem if root gives both directories to the user.
       ...(!(isNested && creator === "root") && { closed }),
       unwritable: softwareFailure(
         pathInaccessible,
@@ -242,6 +257,7 @@ function writable(
 /** Space is low below both of these limits. */
 export const lowSpace = { percent: 5, megabytes: 5000 };
 
+/** For ZooKeeper, `base` is the value of `dataDir`, such as /var/lib/zookeeper, and `below` is /version-2. */
 function stateRequirements({ base, below, setting }: StateDirectory, context: ServiceContext): ServiceRequirement[] {
   const { member, service, deployed } = context;
   const path = base + below;
@@ -265,6 +281,7 @@ function stateRequirements({ base, below, setting }: StateDirectory, context: Se
   return [
     { test: "mount", arguments: [path], claim: `the disk of ${base} is mounted`, failures: { missing: mount }, span },
     { test: "space", arguments: [path, service.user, ...limits], claim: `${base} has space`, failures: space, span },
+    // Unwritable data is an error only if the service is deployed with the same user, so that the rollout changes no owner.
     writable({ path, span, isCertain: deployed?.user === service.user }, creator, context),
   ];
 }
@@ -273,6 +290,9 @@ function stateRequirements({ base, below, setting }: StateDirectory, context: Se
 function storageRequirements({ member, service, deployed }: ServiceContext): ServiceRequirement[] {
   return stateDirectoriesOf(member).map((directory, index, all) => {
     const { option, fallback = option, setting, base, below } = directory;
+    // These arguments let the host find the current data: in line `index + 1` of the directories that it has stored for the
+    // service, or else in the directory from the state file. `fallback` applies if `option` isn't set, as `dataDir` for
+    // `dataLogDir`.
     const former = [service.name, String(index + 1), deployedDirectory(directory, deployed) ?? "", below];
     const remedy = `set \`${setting ? option : fallback}\` to a directory on a disk`;
     return {

@@ -1,4 +1,6 @@
 // Requires that the names of a service's peers resolve, and that their ports aren't filtered.
+//
+// The keys of `failures` are outcomes of the host's test. All of them are warnings here, which is what `false` selects.
 import { portFiltered } from "./codes.ts";
 import { settingOf, type Cluster, type Member, type Role } from "../../compiler/model/cluster.ts";
 import { connectionsOf, restrictedPorts } from "../../compiler/model/network/connections.ts";
@@ -54,7 +56,8 @@ export function peerRequirements(context: ServiceContext): readonly ServiceRequi
         `can't reach port ${port} (${purpose}) of ${host}: {detail}`,
         remedy,
       );
-      // mesosc's own rules only drop packets, so a rejection always comes from a different firewall.
+      // `silent` means that no response arrived, and `unreachable` that the packets were rejected. mesosc's own rules only drop
+      // packets, so a rejection always comes from a different firewall.
       const mayBeDropped = mayBeOpenedByRollout(peer, context);
       return {
         test: "connect",
@@ -68,10 +71,16 @@ export function peerRequirements(context: ServiceContext): readonly ServiceRequi
   ];
 }
 
-/** Preflight runs before the rollout admits a new service, or one that moves to a different ZooKeeper port. */
+/**
+ * Whether mesosc's own firewall may still drop this connection. Preflight runs before the rollout admits a new service, or
+ * one that moves to a different ZooKeeper port.
+ */
 function mayBeOpenedByRollout({ to, purpose }: Peer, { cluster, deployed, deployedCluster }: ServiceContext): boolean {
+  // If the state file has this service (`deployed`), its peers already admit it, and only its ZooKeeper port can be new.
   if (to === undefined || (deployed !== undefined && purpose !== sessionPurpose)) return false;
+  // An alias only lists other addresses of an ensemble, so the firewall is that of the original.
   const role = (to.kind === "ensemble" ? cluster.ensembles.find(({ name }) => name === to.aliasOf) : undefined) ?? to;
+  // A deployed firewall may drop it even if the cluster file no longer has one. Its rules aren't examined.
   return (
     protectedRoles(cluster).has(role) ||
     (deployedCluster !== undefined && deployedFirewalls(deployedCluster).length > 0)
@@ -118,7 +127,9 @@ function peersOf(cluster: Cluster, from: Member): readonly Peer[] {
 const essentialConnections = memoize((cluster: Cluster) => {
   const essential = connectionsOf(cluster).filter(({ source: { role: from }, destination: { serves, role: to } }) => {
     if (serves === "peers" || serves === "observers") return true;
+    // `serves` says who uses a port: "api" is for a role's clients and its own instances, and "mesos" for masters and agents.
     if (from?.kind === "masters") return serves === "api" || serves === "mesos";
+    // Other roles need the masters, and the standby of a framework with `forwarding` needs its leader, to forward requests.
     return serves === "api" && (to?.kind === "masters" || to?.target.rollout.health?.forwarding !== undefined);
   });
   essential.sort(
@@ -129,8 +140,10 @@ const essentialConnections = memoize((cluster: Cluster) => {
 
 /** Observers never lead, and take part in elections only with voters. */
 function isUsed(from: Member, { serves, key }: Destination, { member: peer, isAdditional }: Endpoint): boolean {
+  // Only a peer's main address is tested, not its `otherPeerAddresses`.
   if (peer === undefined || peer === from || isAdditional === true) return false;
   if (serves === "observers") return from.observer && !peer.observer;
   if (peer.observer) return key === "electionPort" && !from.observer;
+  // Of a peer's API ports, only the first, which is its main port, is tested.
   return serves !== "api" || portsOf(peer)[0]?.key === key;
 }

@@ -1,4 +1,16 @@
 // Derives the requirements of a node from the cluster and the target data.
+//
+// Preflight tests each host before a rollout changes it. For the ZooKeeper server z1 at 192.0.2.1, one requirement goes this way:
+//
+//     this file          `{ test: "port", arguments: ["2181", "192.0.2.1", "service:zookeeper"], failures: { held: …, … } }`
+//     allows.ts          applies the user's allow comments and severities to those failures
+//     script.ts          renders the script, in which the host runs `test_port` (src/runtime/host/preflight)
+//     results.ts         looks up the host's outcome, such as `held`, in `failures`: "port 2181 (clients) is held by {detail}"
+//     print-results.ts   prints that finding, with the host's detail, here the process, in place of `{detail}`
+//
+// An outcome that `failures` doesn't list passes. The second argument of `failure` and `softwareFailure` selects an error,
+// which is certain to break the service, or a warning. Installing software may correct a `softwareFailure`. `deployed` is
+// from the state file.
 import { daemonFiles } from "../../compiler/generate/daemon-files.ts";
 import { servicesOn, type InstalledService } from "../../compiler/generate/node-drafts.ts";
 import { Quoter } from "../../compiler/generate/quoter.ts";
@@ -51,7 +63,7 @@ const ofService = [
   serviceToolRequirements,
 ];
 
-/** The script and its output refer to a requirement by its index in this list. */
+/** The preflight script (script.ts) and its output refer to a requirement by its index in this list. */
 export function requirementsOf(
   cluster: Cluster,
   node: Node,
@@ -88,6 +100,7 @@ const nodesByAddress = memoize(
     new Map(nodes.map((node) => [node.address ?? node.name, node])),
 );
 
+/** The paths that mesosc writes, with the target of each link. Rendering a link, without quotes or markers, gives that target. */
 function generatedFiles(services: readonly InstalledService[]): ServiceContext["generated"] {
   const drafts = services.flatMap((each) => daemonFiles(each));
   const quoter = new Quoter("plain", "unmarked");
@@ -103,6 +116,13 @@ function findDeployed({ service, member }: InstalledService, node: NodeRecord | 
   );
 }
 
+/**
+ * A failure's `installs` is the software that corrects it. With `install = true`, the remedy says that the rollout installs that
+ * software, and otherwise `installs` is removed.
+ *
+ * Two kinds of failures keep their own remedy: an interrupted installation (`resumes`), and a different version (`isUpgrade`).
+ * The packages of the `daemon` itself can replace a running service's files, so they wait for its next start.
+ */
 function withInstallation(requirement: Requirement, { install }: Cluster): Requirement {
   const failures = { ...requirement.failures };
   for (const [outcome, each] of Object.entries(failures)) {
@@ -129,6 +149,8 @@ function portRequirements(context: ServiceContext): readonly ServiceRequirement[
     const bound = address ?? (index === 0 ? listenAddress(member) : undefined);
     const message = `port ${port} (${purpose}) is held by {detail}`;
     const remedy = `stop that process, or change \`${key}\``;
+    // A `managed` process belongs to a service that this rollout may remove. One that is `elsewhere` listens on a different
+    // address, which only conflicts if this service listens on all addresses.
     const uncertain = failure(portTaken, false, message, remedy);
     return {
       test: "port",
@@ -149,6 +171,7 @@ function ownersOf({ cluster, member, service, deployed, deployedNode }: ServiceC
   const layouts = membersOn(cluster, member.node).flatMap((each) => layoutOf(each) ?? []);
   const services = [
     service.name,
+    // `switchedOff` has the package's other services, which the rollout disables.
     ...layouts.flatMap((layout) => [layout.service.name, ...(layout.switchedOff ?? [])]),
     ...(deployedNode?.services ?? []).map(({ name }) => name),
   ];

@@ -1,4 +1,7 @@
 // Requires the daemon in its planned version, and the other software that it depends on.
+//
+// The keys of `failures` are outcomes of the host's test. The second argument of `softwareFailure` selects an error (true) or
+// a warning.
 import { compareVersions } from "../../compiler/catalog/version.ts";
 import { fillPath, prefixOf } from "../../compiler/generate/placeholders.ts";
 import { softwareMissing, versionMismatch } from "./codes.ts";
@@ -39,7 +42,12 @@ export function softwareRequirements(context: ServiceContext): readonly ServiceR
   ];
 }
 
-/** A command that starts with a generated file runs the target of that link, or the argument of that script. */
+/**
+ * The program that has to be installed for the service's command, such as /usr/bin/mesos-init-wrapper, if there is one.
+ *
+ * `generated` has the paths that mesosc writes, with the target of a link, or undefined for a file. A command that starts
+ * with such a link runs its target, and one that starts with such a script runs its second word.
+ */
 function executablesOf({ service, layout, generated }: ServiceContext): readonly string[] {
   const [first, second] = service.command.slice(0, layout.service.command.length).map(String);
   const path = first !== undefined && generated.has(first) ? (generated.get(first) ?? second) : first;
@@ -82,7 +90,7 @@ function packageInstallation(context: ServiceContext, isUpgrade = false): Softwa
 
 export function daemonPackages({ member, service }: ServiceContext, isUpgrade = false): DaemonPackages {
   const { packages, command } = daemonSoftware(member);
-  // `nodePreflight` keeps a command with a secret private.
+  // This reveals any secret in the install command. `nodePreflight` then makes the file with these requirements private.
   return { command: revealOutline(command), packages, services: [service.name, ...service.switchedOff], isUpgrade };
 }
 
@@ -157,10 +165,17 @@ function jarsOnClassPath(member: Member): readonly string[] {
 
 /** Whether the rollout changes the version, and fails if the service then reports a different one. */
 function isVerifiedUpgrade({ member, deployed }: ServiceContext): boolean {
+  // `asks` are the health check's requests. One of them has to report the version, and not only on the leader (`of`).
   const isReported = member.role.target.status.asks.some(({ of, tells }) => !of && tells.release !== undefined);
   return isReported && withoutSuffix(deployed?.release ?? member.release) !== withoutSuffix(member.release);
 }
 
+/**
+ * Requires a command that the daemon runs. Without Docker, an agent with that containerizer doesn't work, which is an error.
+ *
+ * With `onlyFor`, just one function fails, such as "unpacking an image" without gzip, which is a warning. It is an error again in
+ * the cases of `requiredAtStart`, in which the daemon exits at its start. `service.needs` names the services that it depends on.
+ */
 function commandRequirement(facts: DependencyFacts, context: ServiceContext): readonly ServiceRequirement[] {
   const { member, service, layout } = context;
   if (facts.command === undefined) return [];

@@ -1,4 +1,6 @@
 // Requires enough memory, the declared operating system, init system and cgroups version, and a clock that agrees with the others.
+//
+// The keys of `failures` are outcomes of the host's test. The second argument of `failure` selects an error (true) or a warning.
 import { clockSkewed, memoryInsufficient, platformMismatch } from "./codes.ts";
 import type { Member, Node } from "../../compiler/model/cluster.ts";
 import { applies } from "../../compiler/model/conditions.ts";
@@ -64,12 +66,13 @@ export function initRequirements({ member, deployed }: ServiceContext): readonly
   const { name } = member.init;
   if (name !== "systemd" && name !== "upstart") return [];
   const isChange = deployed?.init !== undefined && deployed.init !== name;
-  // An image that is being built has no init system yet.
+  // The outcome "none" usually passes, because an image that is being built has no init system yet. It fails only if the rollout
+  // moves a deployed service to this init system.
   const others = ["systemd", "upstart", "sysvinit", ...(isChange ? ["none"] : [])].filter((actual) => actual !== name);
   const entries = others.map((actual) => {
     const message = actual === "none" ? `the host doesn't run ${name}` : `the host runs ${actual}, not ${name}`;
     const remedy = `set \`os\` and \`init\` to match the host, or boot it with ${name}`;
-    // If the service is already deployed like this, its package's script runs it.
+    // A service that is already deployed with this setting runs anyway, through its package's init script, so that is a warning.
     return [actual, failure(platformMismatch, deployed === undefined || isChange, message, remedy)] as const;
   });
   const claim = `the host runs ${name}`;
@@ -83,6 +86,8 @@ export function cgroupsRequirements({ member }: ServiceContext): readonly Servic
   const { node, role } = member;
   const declared = node.cgroups;
   if (declared === undefined || role.target.cgroups.length === 0) return [];
+  // A limit lists the cgroups versions `on` which something doesn't work. These apply to the host, but not to the declared
+  // version.
   const newLimits = (actual: Cgroups): readonly CgroupsLimit[] =>
     role.target.cgroups.filter(
       (limit) => limit.on.includes(actual) && !limit.on.includes(declared) && applies(limit, member),
@@ -90,6 +95,7 @@ export function cgroupsRequirements({ member }: ServiceContext): readonly Servic
   const entries = cgroupsVersions
     .filter((actual) => (actual === "v2") !== (declared === "v2") || newLimits(actual).length > 0)
     .map((actual) => {
+      // With `when`, a limit affects only one option. Without it, the daemon doesn't start.
       const isFatal = newLimits(actual).some(({ when }) => when === undefined);
       const message = `the host has cgroups ${actual}, not ${declared}${isFatal ? `, so ${daemonTitle(member)} doesn't start` : ""}`;
       const options = node.platform.kernelOptions?.[declared];

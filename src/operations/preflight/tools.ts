@@ -11,7 +11,7 @@ import { daemonPackages } from "./software.ts";
 export function nodeToolRequirements({ install }: Cluster, { span }: Node): readonly Requirement[] {
   const tools = [toolRequirement("tar", "a rollout", span), toolRequirement("flock", "a rollout", span)];
   if (install === true) {
-    // A service starts without these tools.
+    // A service starts without these tools, so they are only warnings, and are only tested if the rollout can install them.
     tools.push(toolRequirement("cmp", "a rollout", span, false), toolRequirement("find", "a rollout", span, false));
     tools.push(finishedInstallation(span));
   }
@@ -22,6 +22,8 @@ export function serviceToolRequirements(context: ServiceContext): readonly Servi
   const { cluster, member } = context;
   const { tls, secure } = endpointOf(context) ?? {};
   const tools: ServiceRequirement[] = [];
+  // With `tls`, every health check needs TLS. With `secure`, the service also accepts plaintext, and only requests with
+  // credentials use TLS.
   if (tls !== undefined || secure !== undefined)
     tools.push(toolRequirement("openssl", "the health check", member.role.span, tls !== undefined));
   if (cluster.install === true && daemonSoftware(member).tarball !== undefined)
@@ -30,6 +32,7 @@ export function serviceToolRequirements(context: ServiceContext): readonly Servi
   return tools;
 }
 
+/** A missing tool is an error if `isCertain`, and otherwise a warning: "a rollout needs tar, which is not installed". */
 export function toolRequirement(
   tool: keyof typeof packages,
   subject: string,

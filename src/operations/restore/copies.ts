@@ -1,4 +1,8 @@
 // Reads the copies of an ensemble's data over SSH, lets the operator choose one, and fetches it as an archive.
+//
+// A copy is a backup or a data directory, and a site is a present or former server. The `Situation` has their copies, the
+// ensemble's health, and the `recommended` copy. If an interrupted restore can resume (`unfinished`), the copy that it began
+// with is recommended.
 import { existsSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { visible } from "../../compiler/diagnostics/visible.ts";
@@ -52,11 +56,16 @@ export async function readCopies(sites: readonly Site[], { ssh, shell }: Connect
   return situationOf(hosts);
 }
 
-/** Whether the operand needs the list: it names a former server, or something other than an archive on a server. */
+/**
+ * Whether the operand has to be looked up with `readCopies`. That applies to a directory, such as `z1:/var/lib/zookeeper`, and to
+ * any path on a former server. An archive on a node, such as `z1:/backup/a.tar`, can be fetched directly.
+ */
 export function mayNameCopy(operand: string, sites: readonly Site[], { shell }: Connection): boolean {
   const site = sites.find(({ host }) => operand.startsWith(`${host}:/`));
   if (site === undefined || existsSync(resolve(shell.folder, operand))) return false;
-  return site.host === site.destination || !/\.(tar|t?gz)$/.test(operand);
+  // A former server has no node name.
+  const isNamedByAddress = site.host === site.destination;
+  return isNamedByAddress || !/\.(tar|t?gz)$/.test(operand);
 }
 
 /** A survivor can regain its quorum at any time until the restore stops it. Returns a clause about the writes since `before`. */
@@ -65,7 +74,9 @@ export async function laterWritesSince(
   zxid: bigint,
   connection: Connection,
 ): Promise<string | undefined> {
+  // An unfinished restore has already begun to stop the old servers.
   if (before?.health !== "down" || before.unfinished !== undefined) return undefined;
+  // "own" data is the ensemble's current history, as opposed to foreign data, or data that an earlier restore has replaced.
   const survivors = before.hosts
     .filter((host) => serverCopy(host, before.copies)?.origin === "own")
     .map(({ site }) => site);
@@ -75,7 +86,12 @@ export async function laterWritesSince(
   return `the old servers have accepted writes since they were read, which the chosen copy lacks. ${where}`;
 }
 
-/** Loading takes as long as a server's start, so it is limited to the copies that the advice depends on. */
+/**
+ * Checks that ZooKeeper can load the recommended copy, and repeats that if a damaged one changes the recommendation.
+ *
+ * Loading takes as long as a server's start, so it is limited to that copy and the servers' own data, on which the recommendation
+ * depends. For an unfinished restore, the choice is already made.
+ */
 export async function withCheckedAdvice(found: Situation, connection: Connection): Promise<Situation> {
   let situation = found;
   for (;;) {
@@ -169,9 +185,10 @@ export async function withFetchedCopy<Result>(
       "`mesosc restore` lists the other copies",
     );
   const { unfinished, recommended } = situation;
-  const isResumed = recommended !== undefined && operandOf(recommended) === operand;
+  // An unfinished restore, if there is one, resumes only with the recommended copy, which it began with.
+  const isRecommended = recommended !== undefined && operandOf(recommended) === operand;
   const site = siteOf(situation, copy);
-  const script = buildFetchScript(site, copy, isResumed ? unfinished : undefined);
+  const script = buildFetchScript(site, copy, isRecommended ? unfinished : undefined);
   return withTemporaryDirectory(shell, async (directory) => {
     const path = join(directory, "copy.tar");
     const receive = (bytes: Buffer): void => writeFileSync(path, bytes, { flag: "a" });

@@ -1,4 +1,16 @@
 // Verifies a backup or another copy, shows the steps that restore it, and runs them after confirmation.
+//
+// `mesosc restore` without an operand goes through these steps:
+//
+//     copies.ts              reads every copy of the data on the hosts, asks for one, and fetches it as an archive
+//     local-archive.ts       provides that archive, or one from the command line, as a plain local tar file
+//     this file              verifies the archive, prints the plan, and asks for the ensemble's name
+//     ../rollout             runs the restore over SSH, unless the connection requires Ansible (run-playbook.ts)
+//     reverted-settings.ts   finds a colleague's settings that the restore would replace
+//
+// A copy is a backup, or a data directory of a present or former server. A site is such a server, and the `Situation` is what the
+// sites have reported: their copies, the ensemble's health, and the recommended copy. The review is the executor's dry run on the
+// hosts, which lists the exact steps. If one follows (`precedesReview`), the plan that is printed here omits its own steps.
 import { existsSync } from "node:fs";
 import { join, resolve } from "node:path";
 import type { Analysis } from "../../compiler/analysis.ts";
@@ -170,6 +182,8 @@ async function restoreArchive(source: Source, context: Context): Promise<ExitCod
   };
   // The transaction IDs of a clone aren't comparable.
   const isOwn = metadata.cluster === cluster.name && metadata.ensemble === ensemble.name;
+  // Reading the hosts only adds warnings about lost writes, so it is optional. An archive on a host requires SSH anyway. With
+  // a local archive, the hosts are read only if the run goes on to use mesosc's own SSH connection.
   const readSituation = async (mayConnect: boolean): Promise<Situation | undefined> =>
     source.situation ?? (mayConnect && isOwn ? readCopies(listSites(cluster, ensemble, state), context) : undefined);
   const isRemote = !existsSync(resolve(shell.folder, operand));
@@ -197,7 +211,8 @@ async function restoreArchive(source: Source, context: Context): Promise<ExitCod
 async function restoreOverSsh(restore: Restore): Promise<ExitCode> {
   const { analysis, cluster, plan, archive, output, ssh, options, variables, shell, findLaterWrites } = restore;
   const ask = options.confirm === undefined ? shell.ask : undefined;
-  // A prompt follows the review, which can add steps.
+  // A prompt has to wait for the review, which can add steps. Without one, a missing or wrong --confirm is rejected right away.
+  // `confirm` below repeats that after the review, and only then looks for later writes.
   if (ask === undefined && !(await isConfirmed(restore))) return 1;
   const stream = options.isJson ? shell.messages : shell.results;
   const request: DeployRequest = {
@@ -224,7 +239,11 @@ async function askForRevert(consents: readonly Consent[], ask: Shell["ask"]): Pr
   return { reason: "to keep those settings, update the checkout, and run the restore again", exitCode: 1 };
 }
 
-/** An `ssh` section or `--set` shows that the command line is meant for mesosc's own connection. */
+/**
+ * Whether to use an installed Ansible: it has connection settings that mesosc wouldn't apply, such as `remote_user` in
+ * ansible.cfg, or mesosc's own connection lacks `ssh` or Python. An `ssh` section or `--set` shows that the own connection is
+ * intended.
+ */
 function dependsOnAnsible({ cluster, variables, shell }: RestoreRequest, output: OutputDirectory): boolean {
   const hasVariables = Object.keys(variables).length > 0;
   if (cluster.ssh !== undefined || hasVariables || findProgram("ansible-playbook", shell) === undefined) return false;
@@ -305,6 +324,7 @@ async function writePlaybook({ analysis, cluster, plan, archive, output, shell }
   };
   // The list of files would only distract from the plan.
   const quiet = { ...shell, results: { ...shell.results, write: () => undefined } };
+  // "careful" refuses to overwrite files that mesosc didn't create.
   const exitCode = await writeOutput(quiet, request, "careful");
   if (exitCode === 0) recordSources(output.compiled.root, analysis, readAliases(output.compiled));
   if (exitCode === 0) ensureStateFile(output, previous);

@@ -1,4 +1,16 @@
 // What `apply`, `restore` and the maintenance commands have in common: review the hosts, show the plan, ask, run, and update the checkout.
+//
+// For `mesosc apply` after a change of one setting:
+//
+//     project.ts    writes the plan, the hosts' scripts and a copy of the state file to a temporary directory
+//     executor.ts   runs the Python executor for a review: a dry run that reads the hosts, and lists the remaining steps
+//     display.ts    shows those steps, and `confirm` asks the operator
+//     executor.ts   runs the executor again, with the review's `approval`, so that it takes only the reviewed steps
+//     project.ts    copies the state file back to the checkout, and updates the output directory
+//
+// The checkout is the operator's cluster file and state file. It is stale if it lacks a colleague's deployment. A decision
+// answers a refusal by setting a variable, such as `down` for an unreachable host. A consent accepts downtime, data loss or a
+// revert.
 import type { Analysis } from "../../compiler/analysis.ts";
 import { visible } from "../../compiler/diagnostics/visible.ts";
 import { formatList, pluralize } from "../../compiler/diagnostics/wording.ts";
@@ -53,11 +65,14 @@ export interface DeployRequest {
   analyze(deployed: ClusterRecord | undefined): Promise<Analysis>;
   /** Adds the operation's own files to the executor's. */
   extend?(parts: AnsibleParts): AnsibleParts;
-  /** For an operation that runs from a stale checkout: the part of the plan that it deploys, if that changes settings. */
+  /**
+   * For a restore, which may run from a stale checkout. Returns the changes in `plan` that it deploys, and that therefore
+   * revert a colleague's settings, or undefined if there are none.
+   */
   findReverted?(plan: Plan, review: ReviewEvent): Plan | undefined;
   /** Returns undefined if the plan may run. `variables` are from `--set` and the operator's decisions. */
   confirm(plan: PlanEvent, variables: Variables): Promise<Refusal | undefined>;
-  /** The command that has everything in `needs`, and the consents that the present one lacks. */
+  /** After a refusal: the next command line, with flags for the decisions and consents in `needs`, and the consents it adds. */
   advise?(needs: Needs, variables: Variables): { readonly command: NextCommand; readonly consents: readonly Consent[] };
 }
 
@@ -131,7 +146,10 @@ class Deployment {
   #planned: (Planned & { readonly state: string }) | undefined;
   #printed: Analysis | undefined;
   #interruptedAt: number | undefined;
-  /** From the latest review that has found any. A later run may be unable to read their hosts. */
+  /**
+   * The lines that name the backups from before this change, from the latest review that has found any. A later run may be unable
+   * to read their hosts.
+   */
   #backups: readonly string[] = [];
 
   constructor(request: DeployRequest, context: Context) {
@@ -225,6 +243,7 @@ class Deployment {
     if (this.#planned?.state === state) return this.#planned;
     const record = project.deployed();
     const analysis = await this.#request.analyze(record);
+    // `keptTree` generates a node's files once, for this plan and for the executor's project.
     const previous = record && {
       record,
       plan: planChange(record, analysis.checked ?? cluster, analysis, (each, node, convert) =>
@@ -243,6 +262,7 @@ class Deployment {
       parallel: this.#request.ssh.parallel,
       variables: { ...defaults, ...this.#variables },
     };
+    // Without a prompt, no time passes after the review, so the executor can reuse its preflight results.
     const approved = approval !== undefined && { approval, followsReview: this.#request.ask === undefined };
     const { display, ssh } = this.#request;
     const onSilence = (hosts: readonly string[]): void =>
@@ -266,6 +286,7 @@ class Deployment {
       });
       display.status("");
       const end = withLines(result.end, progress.hasBegun || hasSucceeded(result.end) ? await this.#save() : []);
+      // Any other outcome needs an explanation only if the executor has advice on what to do `next`.
       if (end.outcome !== "failed" && end.outcome !== "refused" && end.next === "") return end;
       const health = end.outcome === "refused" ? result.review?.health : await this.#healthAfter(end);
       return this.#explained({ ...result, end }, health ?? []);
@@ -274,7 +295,7 @@ class Deployment {
     }
   }
 
-  /** The executor reports the health only after a failed step for a service. */
+  /** The health to add to a failure's summary. If the executor hasn't reported it already, another review reads it. */
   async #healthAfter({ health, outcome }: EndEvent): Promise<readonly string[]> {
     if (health.length > 0 || outcome !== "failed") return [];
     this.#request.display.status("Reading the state of the cluster…");
@@ -309,6 +330,7 @@ class Deployment {
     const { end } = result;
     const { cause, remedy } = this.#diagnosis(end.logged);
     const state = [...connectionLines(result), ...health.map((line) => `Current state of ${line}`)];
+    // If the executor has found the backups in this run, its summary already names them.
     const lines = [...(end.backups === undefined ? this.#backups : []), ...state, ...cause];
     const explained = withLines({ ...end, health: [...end.health, ...health] }, lines);
     const advice = end.needs && this.#request.advise?.(end.needs, this.#variables);
@@ -340,8 +362,11 @@ class Deployment {
   }
 
   /**
-   * The decisions of the first refusal can be alternatives, so the first yes ends those questions. The further refusals that
-   * it leads to were printed too, and each needs a yes.
+   * Asks the operator, and returns the accepted decisions. Without any, the command ends.
+   *
+   * `decisions` are alternative answers to the refusal, so the first yes ends those questions. `needs.decisions` is a
+   * sequence: one of those answers, followed by the answers to the refusals that would come next. If the operator has chosen
+   * its first decision, each of the others needs a yes too.
    */
   async #decide({ decisions, needs }: EndEvent): Promise<readonly Decision[]> {
     const { ask } = this.#request;

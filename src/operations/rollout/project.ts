@@ -1,4 +1,7 @@
 // The executor's files and a copy of the state file, in a temporary directory. Only the `save` methods change the checkout.
+//
+// Records have digests instead of secrets, which are computed with the output directory's key. Aliases map the digests of a
+// lost key to those of the current one.
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import type { Analysis } from "../../compiler/analysis.ts";
@@ -71,7 +74,8 @@ export class Project {
   constructor(temporary: string, output: OutputDirectory) {
     this.directory = join(temporary, "out");
     this.#output = output;
-    // Only its owner can read the key. For other users, the hosts compare the secrets.
+    // This is the key, undefined if there is none yet, or an error object if it belongs to another user. That user's key must
+    // not be replaced, so a temporary one is used. Its digests match no record, so the hosts compare the secrets themselves.
     const key = attempt(() => readKey(output.compiled), "EACCES");
     this.#key = typeof key === "string" ? key : createKey();
     this.#mayUseKey = typeof key !== "object";
@@ -95,10 +99,14 @@ export class Project {
     return deployedRecord(readState(location, secretDigests(this.#digest)));
   }
 
-  /** Omits the daemons' files, because the scripts contain them, and the executor, which runs in place. */
+  /**
+   * Writes plan.json, the shared scripts in tasks/, and for each node its scripts in .services/ and its backup scripts.
+   * Omits the daemons' files, because the scripts contain them, and the executor, which runs in place.
+   */
   async write({ cluster, analysis }: Omit<Planned, "previous">, parts: AnsibleParts): Promise<void> {
     rmSync(this.directory, { recursive: true, force: true });
     this.#writeFiles(parts.playbook.filter(({ path }) => !/\.(py|yml)$/.test(path)).map(shortened));
+    // This lists the cluster file and its other inputs, with their digests.
     recordSources(this.directory, analysis, this.#aliases);
     const output = ansibleOutput(treesOf(cluster), parts);
     for (const tree of output.trees.nodes()) {
@@ -141,9 +149,10 @@ export class Project {
     if (manifest === undefined && existsSync(root) && readdirSync(root).some((name) => name !== KEY)) return [];
     const [first] = manifest?.lines() ?? [];
     const isTar = first !== undefined && entryOf(...first)?.["tar"] !== undefined;
+    // Only the Ansible format has `common` files, which belong to no node, such as the playbook.
     const format = manifest?.common ? "ansible" : isTar ? "tar" : "tree";
     const files = outputIn(format, treesOf(cluster), cluster, previous, analysis);
-    // The cluster was renamed.
+    // Only "force" overwrites files that this cluster didn't create. If it was renamed, its own files count as those.
     const mode = manifest !== undefined && manifest.cluster !== cluster.name ? "force" : "careful";
     const quiet = { ...shell, results: { ...shell.results, write: () => undefined } };
     if (

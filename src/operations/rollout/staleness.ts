@@ -1,4 +1,7 @@
 // Asks the executor whether a checkout is stale, so that `status` gives the same answer as `apply` and `restore`.
+//
+// A checkout, the operator's cluster file and state file, is stale if it lacks the last change that the hosts have recorded,
+// such as a colleague's. The verdict then starts with "This checkout is stale: it lacks the last change".
 import { spawnSync } from "node:child_process";
 import { join } from "node:path";
 import type { Analysis } from "../../compiler/analysis.ts";
@@ -40,13 +43,16 @@ const current: Verdict = { stale: "", warnings: [] };
 
 export async function judgeCheckout(request: Request, shell: Shell): Promise<Verdict> {
   const { analysis, cluster, output, facts, hasProblems } = request;
+  // A line that starts with "history" is a host's record of a deployment. Without any, there is no change to lack.
   if (![...facts.values()].flat().some((line) => line.startsWith("history "))) return current;
   const records = analysis.missingSecrets.length > 0 ? undefined : recordLines(cluster, output);
-  // Without the secrets, only the services show that the cluster file has the deployed configuration.
+  // Without the secrets, the executor can't determine whether the cluster file has the deployed configuration. If no service
+  // differs from the cluster file, it evidently does.
   if (records === undefined && !hasProblems) return current;
   const state = tryTo(() => readState(output));
   const isOwnState = state !== undefined && lineOfOtherCluster(state, cluster.name) === undefined;
   const verdict = await withTemporaryDirectory(shell, (project) => {
+    // This lists the cluster file and its other inputs, so that the executor can look them up in Git.
     recordSources(project, analysis, {});
     const input = {
       mesosc: version,
@@ -59,10 +65,14 @@ export async function judgeCheckout(request: Request, shell: Shell): Promise<Ver
     };
     return Promise.resolve(ask(JSON.stringify(input), shell));
   });
+  // An unknown verdict isn't worth a warning while all services are in sync and healthy.
   return hasProblems ? verdict : { ...verdict, warnings: [] };
 }
 
-/** As a rollout would store them. With any other key, the digests of secrets aren't compared. */
+/**
+ * The services' records, as a rollout would store them. Secrets are replaced with digests, which depend on the output
+ * directory's key. If that can't be read, a new key is used, and the executor doesn't compare those digests.
+ */
 function recordLines(cluster: CheckedCluster, output: OutputLocation): readonly string[] {
   const digestOf = secretDigests(digestWith(tryTo(() => readKey(output)) ?? createKey()));
   const scriptsOf = serviceScripts(cluster);

@@ -1,4 +1,6 @@
 // Runs the collector and the probes on hosts through `ssh`, for `import --ssh` and `status --ssh`.
+//
+// The collector is a shell script that prints an archive of a host's configuration files and processes.
 import { visible } from "../../compiler/diagnostics/visible.ts";
 import { pluralize } from "../../compiler/diagnostics/wording.ts";
 import { joinNames } from "../../compiler/link/names/collapse-ranges.ts";
@@ -72,10 +74,12 @@ export async function collectNodes(
   const hosts = nodes.map((node) => ({ name: node.name, destination: destinationOf(node), node }));
   const collect = async ({ node, ...host }: (typeof hosts)[number]): Promise<CollectorResult> => {
     const script = collectorRequest(cluster, node) + collector;
+    // A session runs bash, but the collector is a script for `sh`.
     const input = [Buffer.from(`exec sh -s\n{\n${script}\n} </dev/null\n`)];
     const result = await sessions.run({ ...host, input, seconds: settings.deadline });
     if (result.kind !== "failure") return { ...result, name: host.name, exitCode: result.status };
-    // Only the health checks need bash, which may be missing, or forbidden in sudoers.
+    // The session fails if bash is missing, or forbidden in sudoers. Only the health checks need bash, so the collector then gets
+    // its own login with `sh`.
     return /\b(?:bash|sudo):|\/bash\b/.test(result.reason)
       ? runScript({ ...host, interpreter: "sh", script }, settings, shell)
       : result;
@@ -86,12 +90,19 @@ export async function collectNodes(
   const byName = new Map(nodes.map((node) => [node.name, node]));
   const identified = sources.map((source) => ({ ...source, node: byName.get(source.name) }));
   const collected = await readHosts(identified, cluster, targets);
+  // `unclear` lists the sources that don't match exactly one node. Here, each source comes with its node, so that would be a bug.
   if ("unclear" in collected) throw new Error(collected.unclear.join("; "));
+  // `failures` has every host without an archive, and `unreached` only those on which the collector didn't run at all.
   const unreached = new Set(results.filter(({ kind }) => kind === "failure").map(({ name }) => name));
   return { ...collected, unreached, failures: new Map(failures.map(({ name, reason }) => [name, reason])) };
 }
 
-/** Sends one request at a time, because a second one would need another login. */
+/**
+ * A relay sends the health checks of `status --ssh` from the node's own host. `code` is shell code that calls the functions of
+ * relay.sh, and may take `seconds`. The result has its output and exit status, or the reason why it didn't run.
+ *
+ * It sends one request at a time, because a second one would need another login.
+ */
 export function relayTo(node: Node, sessions: Sessions, { deadline }: SshSettings): Relay {
   const turns = new Slots(1);
   const host = { name: node.name, destination: destinationOf(node) };
@@ -103,6 +114,7 @@ export function relayTo(node: Node, sessions: Sessions, { deadline }: SshSetting
 
 function printHelp(failures: readonly RemoteFailure[]): string {
   const lines: string[] = [];
+  // `groupBy` omits the failures without help.
   for (const [help, hosts] of groupBy(failures, (failure) => failure.help))
     lines.push(`cannot collect from ${joinNames(hosts.map(({ name }) => name))}: ${help}\n`);
   return lines.join("");
@@ -158,7 +170,7 @@ function rejectAliases(sources: readonly NodeSource[]): void {
   }
 }
 
-/** Renames each source from its destination to the first name that is valid and unique. */
+/** Gives each source its preferred name. If that is invalid or not unique, the destination 192.0.2.1 becomes `host-192-0-2-1`. */
 function withNodeNames(sources: readonly NodeSource[]): readonly NodeSource[] {
   const byPreferredName = groupBy(sources, preferredName);
   return sources.map((source) => {

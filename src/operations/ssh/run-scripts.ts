@@ -1,4 +1,15 @@
 // Runs one script on each of many hosts in parallel.
+//
+// To run a script on z1, this folder takes these steps:
+//
+//     settings.ts   has the options of the command, such as the user, sudo and the deadline
+//     route.ts      turns them into the arguments of `ssh`
+//     login.ts      starts `ssh` (process.ts) with a remote shell, through sudo if that is requested (sudo.ts)
+//     this file     sends the script on standard input, and returns its output and exit code as a `RemoteOutput`
+//     failure.ts    finds the reason and the remedy if the script didn't run, for a `RemoteFailure`
+//
+// That costs one login for each script. sessions.ts keeps the shell open instead, for the many commands of `apply` and `status`.
+// A host's `name` appears in messages, and its `destination` is what `ssh` connects to.
 import type { Writable } from "node:stream";
 import { visible } from "../../compiler/diagnostics/visible.ts";
 import { formatList } from "../../compiler/diagnostics/wording.ts";

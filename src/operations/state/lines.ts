@@ -1,4 +1,12 @@
 // Prints records as the lines of JSON that the hosts and the state file store.
+//
+// A record is the configuration of one service or bundle on one host. A bundle is a set of node-level files, such as a backup
+// script:
+//
+//     {"node":"z1","address":"192.0.2.1","os":"debian12","cluster":"shop","format":3,"bundle":{"name":"zookeeper-backup",…}}
+//
+// A service's line has `"format":2,"service":{"name":"zookeeper",…}` instead. `digestOf` computes the digest that is stored
+// in place of each secret. `unreached` is the date on which a host was removed while it was unreachable.
 import type { BundleRecord, ClusterRecord, NodeRecord, ServiceRecord } from "../../compiler/record/record.ts";
 import {
   storedService,
@@ -21,7 +29,7 @@ export function serviceLine(
   return stateLine(cluster, node, { format: recordFormat, service: storedService(service, digestOf) });
 }
 
-/** The same for a bundle. */
+/** The record that a host stores for a bundle. */
 export function bundleLine(
   cluster: string | undefined,
   node: LineNode,
@@ -36,6 +44,7 @@ function stateLine(cluster: string | undefined, { name, address, os, unreached }
   return JSON.stringify({ node: name, address, os, unreached, cluster, ...record } satisfies LineFields);
 }
 
+/** The content of a whole state file with only services, as `import` writes it. Each line ends with a line break. */
 export function serviceLines({ cluster, nodes }: ClusterRecord, digestOf: DigestOf): string {
   return nodes
     .flatMap((node) => node.services.map((service) => `${serviceLine(cluster, node, service, digestOf)}\n`))

@@ -35,7 +35,10 @@ export function updateState(
   replaceFile(root + STATE_SUFFIX, text);
 }
 
-/** The goal of the latest deployment that the checkout includes, or "unknown" if the file was rebuilt from the hosts. */
+/**
+ * The goal of the latest deployment that the checkout includes, or "unknown" if the file was rebuilt from the hosts.
+ * A goal is a digest of the whole deployed configuration, such as "0e23efd8cc2dfedc". The first line has it, as `seen`.
+ */
 function seenIn(lines: readonly StateLine[]): string | undefined {
   return lines.map((line) => readLineFields(parseJson(line.text), "").seen).find(Boolean);
 }
@@ -46,6 +49,7 @@ export function withSeen(text: string, previous: readonly StateLine[]): string {
   if (seen === undefined) return text;
   return text.replace(/^[^\n]+/, (first) => {
     const fields = parseJson(first);
+    // An import doesn't know the cluster's name, unless the masters configure one, so its lines lack `cluster`.
     return isObject(fields) && "cluster" in fields ? JSON.stringify({ ...fields, seen }) : first;
   });
 }
@@ -54,8 +58,10 @@ export function withSeen(text: string, previous: readonly StateLine[]): string {
 export function saveKey(location: KeyLocation, key: string): void {
   if (readKeyFile(`${location.root}/${KEY}`) === undefined) {
     mkdirSync(location.root, { recursive: true });
+    // Git must ignore the key. This adds it to .gitignore, and keeps all other entries. The text is undefined if nothing changes.
     const ignoreFile = ignoreText(location.root, [], () => true);
     if (ignoreFile !== undefined) replaceFile(`${location.root}/${IGNORE}`, ignoreFile);
+    // An empty file counts as a missing key too, and is in the way.
     rmSync(`${location.root}/${KEY}`, { force: true });
     createFile(`${location.root}/${KEY}`, key, 0o600);
   }
