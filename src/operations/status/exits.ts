@@ -43,7 +43,7 @@ export const isOutOfMemory = (line: string): boolean => line.includes("OutOfMemo
  *
  * - an exit by design while mesosc disrupts ZooKeeper or the masters, because that causes both elections and outages;
  * - any other exit by design after an election, unless it is part of a crash loop;
- * - SIGKILL while mesosc stops this service, under an init system other than systemd.
+ * - SIGKILL while mesosc restarts or stops this service, under an init system other than systemd.
  */
 export function exitsOf(status: ServiceStatus, report: HostReport, announced: Announcements): readonly Exit[] {
   const { desired } = status.service;

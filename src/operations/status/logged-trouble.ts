@@ -1,12 +1,11 @@
 // Finds the trouble that a service has logged: groups its recent warnings and errors, and looks the largest groups up.
 //
 // If a healthy server has logged "Too many connections from … - max is 60" 19 times in the last minute, `troubleOf` returns that
-// line, its count, and a cause that names `maxClientCnxns`. The cause comes from the daemon's catalog of messages, with these
-// marks:
+// line, its count, and a cause that names `maxClientCnxns`. The cause comes from the daemon's catalog, which marks some messages:
 //
 //     inconclusive   the message is routine, and is never named as a cause
 //     alsoAfter      a "probe" of mesosc, or a normal "election", also causes the message
-//     general        the message leaves the reason to another one, as "Cannot open channel to …" does
+//     general        the message leaves the reason to another one, as "Invalid config, exiting abnormally" does
 import { groupBy } from "../../support/group-by.ts";
 import { maskPasswords } from "../../support/plain-passwords.ts";
 import {

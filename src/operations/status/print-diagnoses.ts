@@ -4,8 +4,7 @@
 //
 // - Its failure or last crash. `cause` is null if there is nothing to explain, and "unknown" if no explanation was found. `ended`
 //   is how the process ended, `error` is its first error, and `isPast` means that the service has recovered.
-// - `logged`, a warning or error of the last five minutes, with its own `cause`. `logged.isPast` means that it is no longer
-//   logged.
+// - `logged`, a warning or error of the last five minutes, with its own `cause`. `logged.isPast` means that it has ceased.
 //
 // `log` is the command that shows the whole log.
 import type { Palette } from "../../compiler/diagnostics/palette.ts";

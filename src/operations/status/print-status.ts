@@ -94,8 +94,7 @@ function explanations(status: ClusterStatus, palette: Palette, width: number): r
       ? [wrap("To see why a service is unhealthy, or who has stopped it, run `mesosc status --ssh`.")]
       : [];
   }
-  // An unhealthy service is omitted if comments allow all its problems. A healthy one stays: it may be crashing or logging
-  // errors.
+  // An unhealthy service is omitted if comments allow all its problems. A healthy one stays: it may crash or log errors.
   const shown = status.services
     .filter((each) => failing.has(each) || isHealthy(each) === true)
     .toSorted((left, right) => causalRank(left) - causalRank(right));

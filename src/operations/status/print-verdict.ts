@@ -51,8 +51,7 @@ export function headline(verdict: Verdict, status: ClusterStatus): string {
       (each) => !isHealthy(each) || hasStalledWrite(each) || logsErrors(each) || keepsCrashing(each),
     ) === true;
   const open = openProblems(status);
-  // Counters at their thresholds, such as `backlog of requests on z1`. A "past" one may no longer apply, so it comes last, and
-  // never serves as the reason for the level.
+  // Counters at their thresholds, such as `backlog of requests on z1`. A "past" one may no longer apply, so it comes last.
   const ofCounters = listCounterClauses(open, "present");
   const needsReason = (level === "warning" || level === "degraded") && !namesReason && ofCounters.length === 0;
   const reasons = needsReason ? summaryClauses(status).slice(0, 1) : ofCounters;

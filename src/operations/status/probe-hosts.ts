@@ -31,8 +31,7 @@ export async function probeHosts(
 ): Promise<ClusterStatus> {
   const slots = new Slots(maxConcurrency);
   const probe = (service: LiveService): Promise<ProbeResult> => {
-    // Each query lists in `tells` the facts that it yields. One that only yields `options` is skipped, since the files have
-    // those.
+    // `tells` lists the facts that a query yields. A query that only yields `options` is skipped, since the files have those.
     const { asks } = service.member.role.target.status;
     const queries = asks.filter(({ tells }) => Object.keys(tells).join() !== "options");
     return slots.run(() => probeService(service, milliseconds, queries));

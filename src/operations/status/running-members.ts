@@ -1,7 +1,7 @@
 // Determines the members that a role runs with. They differ from the cluster file's in a stale checkout, or after an aborted change.
 //
 // If the cluster file declares z[1..5], but z4 and z5 are down, and the healthy servers list only z[1..3], the configurations
-// have three seats, and z4 and z5 are `nonMembers`. In the reverse case, they have five seats, and `unlisted` is 2.
+// have three seats, and z4 and z5 are `nonMembers`. If it declares three, but the servers list five, `unlisted` is 2.
 // A witness is a service whose own settings (its `record`) are trusted to show the members.
 import { normalHost } from "../../compiler/checks/inherited/compare-with-base.ts";
 import type { Ensemble, EnsembleServer, Masters, Member, Role } from "../../compiler/model/cluster.ts";

@@ -157,7 +157,7 @@ export function summarySentence(status: ClusterStatus): string {
  */
 export function summaryNotes(status: ClusterStatus): readonly string[] {
   const advisories = openProblems(status).filter(isAdvisory);
-  // `readExcess` is defined for the advisories about counters, and all others are about certificates.
+  // `readExcess` recognizes the advisories about counters. All others are about certificates.
   const warnings = advisories.filter((each) => readExcess(each) === undefined).length;
   const crashing = status.services.filter(keepsCrashing).length;
   return [

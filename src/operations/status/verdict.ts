@@ -42,8 +42,9 @@ export interface RoleVerdict extends Availability {
 
 export interface Verdict extends Availability {
   /**
-   * The first that applies. `down`: a role isn't serving. `unknown`: an ensemble or the masters may not be. `degraded`: a service
-   * is unhealthy or overloaded, or writes through it time out. `warning`: there is any other finding.
+   * The first that applies. `down`: a role isn't serving. `unknown`: it is unknown whether an ensemble or the masters serve.
+   * `degraded`: a leader lacks a quorum, a service is unhealthy or overloaded, or writes through it time out. `warning`: there is
+   * any other finding.
    */
   readonly level: "down" | "unknown" | "degraded" | "warning" | "ok";
   /** Each role precedes those that depend on it. Omits agents, external ensembles, and roles that weren't checked. */

@@ -2,8 +2,7 @@
 //
 // The errors are looked up in the daemon's catalog of known messages, which has a cause and a remedy for each. `evidence.trouble`
 // is the most telling warning or error that the running process is still logging, and `trouble.known` is its entry in the
-// catalog. An `Explanation` looks like `{ error: null, cause: "unknown", remedy: "Read its log" }`, here for an exit without any
-// error.
+// catalog. For an exit without any error, the result is `{ error: null, cause: "unknown", remedy: "Read its log" }`.
 import type { Member } from "../../../compiler/model/cluster.ts";
 import { healthOf } from "../../../compiler/model/health.ts";
 import { firstKnownMessage, messagesIn, remedyIn, type KnownMessage } from "../../logs/known-messages.ts";
@@ -77,7 +76,7 @@ function explainErrors(
     messagesIn([line], target).some(({ alsoAfter }) => alsoAfter === "probe");
   const relevant = errors.filter((line) => !mayBeCausedByProbe(line));
   const found = firstKnownMessage(relevant, target, { version: service.member.version, status: exitStatus, observed });
-  // Only the messages about damaged data have a `recovery`, which is a procedure that replaces the data.
+  // A message has a `recovery` if its repair may require deleting or replacing data.
   const isAboutDamage = found?.facts.recovery !== undefined;
   // While a service is down, its host searches the log for corruption since the data directory last changed. If that had found
   // any, diagnosis.ts would have reported it without calling this file. So the data was replaced after this message.

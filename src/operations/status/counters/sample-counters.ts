@@ -10,8 +10,6 @@
 //     counter-problems.ts   applies the thresholds              request-backlog: 380 requests are outstanding
 //     unknown-counters.ts   lists what couldn't be checked      heap and disk space (use `--ssh`)
 //     print-counters.ts     prints both results
-//
-// A number above its threshold is called an excess.
 import { setTimeout as pause } from "node:timers/promises";
 import type { Node } from "../../../compiler/model/cluster.ts";
 import { healthOf } from "../../../compiler/model/health.ts";

@@ -51,7 +51,7 @@ function* findHostGaps(samples: Samples, from: ClusterStatus["from"], heapPercen
   const hosts = samples.flatMap(({ host }) => host ?? []);
   let access: string | undefined;
   if (hosts.length < samples.length) access = from === "both" ? "SSH failed" : "use `--ssh`";
-  // The PID is 0 if the server's process wasn't found, which usually requires root.
+  // The PID is 0 if the server's process wasn't found. Finding another user's process requires root.
   else if (hosts.some(({ pid }) => pid === 0)) access = "use `--sudo`";
 
   const heap = measureHeap(samples);

@@ -1,7 +1,7 @@
 # The commands that the playbook runs on a host.
 #
 # The executor, which is the Python code on the operator's machine, decides what to do, and sends one command at a time. To change
-# a setting of a ZooKeeper server, it sends `gather`, `intend`, `probe`, `change` and `release`, among others. All scripts in this
+# a setting of a ZooKeeper server, it sends `gather`, `probe`, `change` and `release`, among others. All scripts in this
 # directory are joined into one, so they share their functions and these words:
 #
 #   facts         shell variables that describe one service, such as `service=zookeeper` and `port=2181`. A rollout stores them on

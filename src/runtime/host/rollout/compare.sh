@@ -106,8 +106,7 @@ lines() {
   printf 'new %s\n' "${new//$'\n'/$'\n'new }"
 }
 
-# Prints the host's file $1 in the format of SERVICE.lines. From `lines`, $new has the new lines, and $known adds the deployed
-# ones.
+# Prints the host's file $1 in the format of SERVICE.lines. $new has the new lines, and $known adds the deployed ones.
 #
 #   a deployed link that starts the service at boot   as it was deployed, because the system may rename it
 #   a file whose new version has secrets              only whether it differs

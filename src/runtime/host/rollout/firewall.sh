@@ -68,8 +68,7 @@ open_ports() {
 
 store_temporary_rules() {
   store "new/$service.nft" cat && "$(command -v nft || echo /usr/sbin/nft)" -c -f "new/$service.nft" || return
-  # This records the bundle and backs up its files. If the delivery is interrupted, the next run finds the rules through that
-  # record.
+  # This records the bundle, so that the next run finds the rules through it if the delivery is interrupted.
   [ -z "$owner" ] || save_bundle || return
   mkdir -p /etc/mesosc && store "$(temporary_rules)" synced_copy "new/$service.nft" && rm "new/$service.nft" && sync
 }

@@ -337,8 +337,7 @@ remove_boot_hook() {
 resume_predecessor() {
   local now outcome="" resumed=yes saved=$records/$service.predecessor work=$service.change
   open_records
-  # former.tar has the previous files of an unfinished change. $resumed makes `place` replace them even if they seem to be in
-  # place.
+  # former.tar has the previous files of an unfinished change. With $resumed, `place` always puts them back.
   has_predecessor && [ -e "$work/former.tar" ] && [ ! -e "$service.paused" ] && [ "$(process)" = stopped ] || return 0
   [ -e "$saved/changed" ] || [ -e "$saved/container" ] || return 0
   now=$(as_deployed print_directories)

@@ -12,8 +12,7 @@ stop_now() {
 }
 
 # After a crash, the generated job sleeps through its restart delay in `post-stop`, and upstart would wait for that.
-# So if the same `post-stop` process appears twice, 0.2 s apart, this kills its process group. One that ends at once is left
-# alone.
+# So if the same `post-stop` process appears twice, 0.2 s apart, this kills its process group.
 stop_job() {
   local stopping earlier="" pattern='stop/post-stop, process ([0-9]+)'
   initctl stop "$service" &
@@ -34,8 +33,8 @@ changes_init() {
   if [ -z "$declared" ]; then return 1
   elif ! has_systemd && has_job; then [ "$declared" != upstart ]
   elif has_own_script; then [ "$declared" != sysv ]
-  # What remains is a systemd unit. Without SERVICE.files, mesosc hasn't deployed the service, so the unit is a package's. It
-  # isn't stopped before the new files are in place; see `reload_and_stop`.
+  # What remains is a systemd unit, or a package's SysV script. Without SERVICE.files, mesosc hasn't deployed the service, so
+  # a unit is a package's too, and is left to `reload_and_stop`.
   else [ "$declared" = sysv ] && [ -e "$service.files" ]
   fi
 }

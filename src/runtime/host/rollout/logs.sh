@@ -72,7 +72,7 @@ messages_in() {
 # is usually the cause of the others. Since version 0.6, glog's date includes the year.
 errors_in() {
   local messages first severe='(^|[[ ])(ERROR|FATAL)[] ]|^E[0-9]{4,8} '
-  # With up to nine digits, the length exceeds jute.maxbuffer. A negative or longer one suggests damaged data instead.
+  # ZooKeeper calls a length beyond jute.maxbuffer unreasonable. A negative or ten-digit one suggests damaged data instead.
   local limits='OutOfMemoryError|No space left|Read-only file system|Too many open files|Unreasonable length = [0-9]{1,9}$'
   messages=$(messages_in)
   # A running daemon logs many harmless failures. Mesos marks the error that ends it.

@@ -43,8 +43,7 @@ run_command() {
   line=$(cat)
   open_under_lock
   record_progress running
-  # The operator's command inherits neither the rollout's variables, nor the file lock (descriptor 9), nor TMPDIR, which is in
-  # memory.
+  # The command must not inherit the rollout's variables, the file lock (descriptor 9), or TMPDIR, which is in memory.
   (trap - PIPE && cd / && exec env -u TMPDIR -u deployment -u holder -u imported -u permit -u progress -u unchecked setsid bash -c "$line") \
     </dev/null >maintenance.log 2>&1 9>&- &
   child=$!
@@ -133,7 +132,7 @@ facts_with_record() {
   sed '/^record=/,$d' "$service.facts" && printf 'record=%q\n' "$new_record" && sed '1,/^record=/d' "$service.facts"
 }
 
-# An agent must come back with the ID that it has now. `reload_and_stop` only requests the stop, and `stop_and_wait` verifies it.
+# An agent must come back with the ID that it has now. `reload_and_stop` doesn't verify the stop, so `stop_and_wait` follows.
 # A leader that is leaving stays down for $absence seconds, so that it can't win the election again.
 restart_as_deployed() {
   local known

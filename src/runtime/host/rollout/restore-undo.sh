@@ -1,7 +1,6 @@
 # Brings back the previous data and files if no server starts with a restored backup. commands.sh describes the commands.
 #
-# A server whose restore is `started` goes through these phases. Each command takes BACKUP EPOCH, and all but the first also
-# SERVICE:
+# A server whose restore is `started` goes through these phases:
 #
 #   restore_withdraw   withdrawn             stops the server, if it has logged nothing with the restored data
 #   restore_revert     reverting, reverted   puts the previous data and files back

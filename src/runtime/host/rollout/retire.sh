@@ -26,8 +26,7 @@ stored_identity() {
 # Callers run this for every service, so it does nothing unless the executor has requested it with $drain_seconds, the time limit.
 # The executor replaces the placeholders in `[[…]]` with its own flag and command.
 retire() {
-  # The variables up to $is_dedicated are for `disable_predecessor`, which keeps whatever runs an imported agent from restarting
-  # it.
+  # The variables up to $is_dedicated are for `disable_predecessor`, which keeps an imported agent from being restarted.
   local saved pid name launcher leader members stranger is_dedicated file running deadline=$((SECONDS + ${drain_seconds:-0}))
   file=$(deployed_identity_file)
   [ -n "${drain_seconds-}" ] && [ -n "$file" ] || return 0

@@ -33,7 +33,7 @@ fail_and_roll_back() {
     exit 5
   fi
   roll_back || result=$? status=3
-  # The service was healthy before, but now can't be checked with the same files.
+  # The service was healthy before the change, but now can't be checked even with its previous files.
   if $is_unknown && [ $result = 5 ] && is_healthy "$before"; then
     echo "The check fails with both sets of files, so the change may not be at fault."
     exit 5

@@ -1,6 +1,5 @@
 # Updates mesosc's own code in the files of a running service: its libraries, or the scripts into which version 0.5 copied them.
-# The daemon reads none of these files, so this requires the rollout's lock, but no permit (the executor's approval of a
-# disruption).
+# The daemon reads none of these files, so this requires the lock, but no permit (the executor's approval of a disruption).
 #
 # `archive` prints the tar archive of the new files, and `facts` prints the variables that describe the service. `contents` lists
 # an archive's paths, and `store FILE COMMAND…` writes a command's output atomically. SERVICE.tar is the deployed archive.
@@ -12,8 +11,7 @@ is_library() {
 
 # Whether the deployed archive differs from the new one only in mesosc's own code. $1 is `DIGEST,SIZE:DIGEST,SIZE:DIGEST`: the
 # digest of the new archive, and then the endings, of which one has to match the last SIZE bytes of the deployed archive.
-# Libraries come first in an archive, so the first ending is everything after them. The second is the archive as version 0.5 would
-# pack it.
+# Libraries come first in an archive, so the first ending is everything after them. The second is the archive in the form of 0.5.
 needs_only_scripts() {
   local ending endings
   IFS=, read -r -a endings <<<"$1"

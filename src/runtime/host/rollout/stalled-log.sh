@@ -2,12 +2,10 @@
 # while the others have a quorum without it, but it acknowledges no write.
 #
 # The log is stalled if requests join its queue, and none leaves it for $probe_seconds. With a hung disk, the counters go from
-# `590 453` to `592 453`, and stay there. The difference alone proves nothing: a server discards its queue when it loses its
-# leader.
+# `590 453` to `592 453`, and stay there. A gap alone proves nothing: a server that loses its leader discards its queue.
 #
 # src/operations/status/counters/stalled-log.ts has the same rule. test/helpers/stalled-logs.ts has the cases that both must pass.
-# The names of the counters are fixed here, because the variables that an earlier mesosc has stored for a service wouldn't have
-# them.
+# The names of the counters are fixed here, because the variables that an earlier mesosc has stored for a service lack them.
 #: reads client_sends probe_seconds request
 
 is_log_stalled() {
