@@ -30,7 +30,7 @@ export function addOption(
   const path = /^(?:file:(?:\/\/)?)?(\/.*)$/.exec(text ?? "")?.[1];
   const given = { text, content: undefined, file, written };
   daemon.options.set(name, path === undefined ? given : withContent(daemon, name, given, path));
-  // Any option becomes a secret if only the owner can read the file that sets it, or the file that it references.
+  // An option is secret if only the owner can read the file that sets it, or the file whose contents it uses.
   noteSecret(daemon, name, file);
   if (path !== undefined) noteSecret(daemon, name, path);
 }

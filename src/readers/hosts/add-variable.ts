@@ -18,7 +18,7 @@ import { unknownText } from "./syntax/shell-words.ts";
 import { hasPassword } from "../../support/plain-passwords.ts";
 import { splitAtBlanks } from "./syntax/traced.ts";
 
-/** `given.written` is the same value with its position in the file. */
+/** `given.written` is the value with its position in the file. */
 export function addVariable(daemon: DaemonDraft, given: Variable): void {
   const variable = { ...given, name: daemonVariableName(daemon, given.name) };
   const { name, value, file, written } = variable;

@@ -163,7 +163,7 @@ function readStarted(
     // service, and calls this to read the process again with that service's layout and prefix.
     readAs({ target, packaging, layout, instance, prefix, definedIn, home }) {
       const known = { target, packaging, layout, instance };
-      // If the command line doesn't match that layout, the first match is reused, without what only applied to its own layout.
+      // If the command line doesn't match that layout, the first match is reused, without its `launch` and `prefix`.
       const running = candidateFor(known, service, commands) ?? { ...candidate, ...known, ...withoutLaunch };
       // If the service's prefix is a link to the directory of the process, the service's spelling is kept.
       const isSamePlace = running.prefix === undefined || running.prefix === files.resolve(prefix ?? "");

@@ -43,7 +43,7 @@ function unusedSettings(daemon: DaemonDraft, file: string): readonly Unused[] {
     : "";
   const advice = restart + adviceFor(service.init, names);
   const unused = [notImported(names, file, advice)];
-  // Drop-ins keep applying as long as the service keeps its name. An additional instance, such as `marathon-batch`, always does.
+  // Drop-ins still apply if the service keeps its name. An additional instance, such as `marathon-batch`, is never renamed.
   if (found.instance !== undefined || service.name === generated.name) return unused;
   for (const dropIn of service.dropIns ?? []) {
     const lost = [...new Set(dropIn.unhandled)].filter(isLacking);

@@ -3,7 +3,7 @@
 // `found` is the layout (a packaging's files and start command) that matches the service. For ZooKeeper's tarball in /opt/zk,
 // this reads /opt/zk/conf/zoo.cfg and `myid`, and returns `{ packaging: "tarball", prefix: "/opt/zk", id: 1, options, … }`. Its
 // `absentVariables` are ZOOCFGDIR and ZOO_LOG_DIR, which only the generated service would set. `written` has the positions of the
-// values. `launch` is set only for an installation that fits no packaging, and has its class path and main class.
+// values. `launch` is set only for an installation that fits no specific packaging, and has its class path and main class.
 import { isWildcard } from "../../compiler/model/network/loopback.ts";
 import { listServers } from "../../compiler/record/server-line.ts";
 import type { FileFacts } from "../../compiler/targets/target.ts";
@@ -106,8 +106,8 @@ function filesToRead({ found, service, files }: DaemonDraft): readonly LocatedFi
     // The generic packaging takes this path from the command. It stays a placeholder if the command names no file, as when
     // ZooKeeper gets its port and data directory as arguments.
     if (path === "{config_file}") continue;
-    // A file such as /etc/default/marathon applies only if the host's service references it. In that case, the service's reader
-    // has read it, so it is in `seen`. With `exportsAll`, the start script sources the file itself, so it always applies.
+    // The generated service's environment file applies only if the host's service references it too. In that case, the service's
+    // reader has read it, so it is in `seen`. With `exportsAll`, the start script sources the file for every service.
     const isOfService = facts.path === found.layout.service.environmentFile && service.commands.length > 0;
     if (isOfService && facts.exportsAll !== true && !files.seen.has(files.resolve(path) ?? "")) continue;
     located.push({ facts, path });

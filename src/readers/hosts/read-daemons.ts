@@ -137,7 +137,7 @@ function customizedFileOf(layout: LayoutFacts, files: NodeFiles): string | undef
   for (const facts of layout.files) {
     const place = facts.path.replace("{instance}", "");
     if (facts.shared === true || facts.link !== undefined || place.includes("{")) continue;
-    // A file's own `layout` is "file-per-option": the path is a directory, such as /etc/mesos-master.
+    // If a file has a `layout` of its own ("file-per-option"), its path is a directory, such as /etc/mesos-master.
     const paths = facts.layout === undefined ? [place] : files.list(place).map((name) => `${place}/${name}`);
     const customized = paths.find(
       (path) => files.resolve(path) !== undefined && files.read(path) !== layout.packaged?.[path],

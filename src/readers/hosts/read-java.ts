@@ -71,7 +71,6 @@ function parseJavaHome(java = ""): string | undefined {
 /** The Java that runs, unless the generated service finds it too. The default Java isn't pinned, because updates move it. */
 function findNonDefaultJava({ service, hostFiles, environment }: DaemonDraft): string | undefined {
   const { executable, defaultJava } = installationOf(service.file, hostFiles) ?? {};
-  // An imported `PATH` goes into the generated service, and selects the same Java there.
   return executable === defaultJava || environment.has("PATH") ? undefined : executable;
 }
 

@@ -2,8 +2,8 @@
 //
 // The facts are an entry of `images` in the daemon's target.yaml: the image's command, its variables and the files that it
 // writes. Usually, the tag is the daemon's version: `zookeeper:3.8` has the newest 3.8.x. But an image with `partOf` is tagged
-// with the versions of another product. `{ since: 7.4.0, release: 3.6.4 }` says that `cp-zookeeper:7.4.0` contains ZooKeeper
-// 3.6.4.
+// with the versions of another product. `{ since: 7.4.0, release: 3.6.4 }` says that `confluentinc/cp-zookeeper:7.4.0`
+// contains ZooKeeper 3.6.4.
 import {
   compareVersions,
   entryForVersion,

@@ -51,7 +51,7 @@ export function withUnknownKeys(
 /** `path` is the setting's value on the host. It is undefined if the value was the key itself. */
 function isComparedByPath(path: RecordValue | undefined, written: RecordValue | undefined): boolean {
   if (path === undefined) return false;
-  // The cluster file lacks the setting, which is a difference whatever the key is, or it has a path too.
+  // The key doesn't matter if the cluster file lacks the setting, or if it has a path too.
   if (written === undefined || !isSecret(written)) return true;
   // A secret is usually the key, which can't be compared with a path. But a secret can also hold the path itself.
   return isSameValue(path, written) === true;

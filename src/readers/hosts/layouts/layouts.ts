@@ -10,8 +10,8 @@
 //     best-layouts.ts    ranks the candidates                    tarball, which alone explains the executable's path
 //
 // A command such as `java -cp … QuorumPeerMain zoo.cfg` can also match a generic layout (match-generic.ts), which keeps the
-// host's own command. exact-fit.ts decides between that and the others. An instance is a further service of the same daemon on
-// one host.
+// host's own command. exact-fit.ts decides between that and the others. An instance is an additional service of the same
+// daemon on one host.
 import { inVersionRange, type Version } from "../../../compiler/catalog/version.ts";
 import { instanceSuffix, layoutFor } from "../../../compiler/model/layout-of.ts";
 import type { LayoutFacts, DaemonTarget, Targets } from "../../../compiler/targets/target.ts";

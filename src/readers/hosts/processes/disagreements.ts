@@ -4,7 +4,7 @@
 // "Which port should Mesos master use", with the reason
 // "…/mesos-master.service has 5050, but the running process has 5051. Imported what runs."
 import { formatList } from "../../../compiler/diagnostics/wording.ts";
-import { hasServerId } from "../../../compiler/record/server-line.ts";
+import { isServerKey } from "../../../compiler/record/server-line.ts";
 import { isJava } from "../syntax/command-words.ts";
 import type { DaemonArguments, GivenOption, Unused } from "../daemon-arguments.ts";
 import { isReadByDaemon } from "./launcher-variables.ts";
@@ -32,10 +32,10 @@ export function disagreement(
   running: string | undefined,
 ): Unused {
   const { name, noun } = typeof subject === "string" ? { name: subject, noun: subject } : subject;
-  // A value is quoted only if it can't be a secret: a property, a number or the like, a data directory, or a server's address.
+  // A value is shown only if it can't be a secret: a property, a number or the like, a data directory, or a server's address.
   const isPublic = /^(?:integer|number|port|boolean|duration|size)$/.test(target.options.get(name)?.type ?? "");
   const canShow =
-    typeof subject !== "string" || isPublic || target.stateDirectories.includes(name) || hasServerId(name);
+    typeof subject !== "string" || isPublic || target.stateDirectories.includes(name) || isServerKey(name);
   const inFile = canShow ? (written ?? "no value") : written === undefined ? "no value" : "a value";
   const other = written === undefined ? "a value" : "a different one";
   const inProcess = running === undefined ? "none" : canShow ? running : other;
@@ -72,7 +72,7 @@ export function disagreementsBetween(
 function* inOptions(service: DaemonArguments, running: DaemonArguments): Iterable<Unused> {
   const { definedIn, options } = service;
   // Start scripts turn variables such as ZOO_LOG4J_PROP into options in their own ways, so only one side may have such an option.
-  // The layout lists these variables, and each one's `instead` starts with the name of its option, as `log_dir = …` does.
+  // The layout lists these variables. If one stands for an option, its `instead` starts with that name, as `log_dir = …` does.
   const fromVariables = new Set(service.layout.reservedVariables?.map(({ instead = "" }) => /^\w+/.exec(instead)?.[0]));
   const isImplicit = (name: string, { text }: GivenOption): boolean => {
     const defaults = service.target.options.get(name)?.default ?? [];

@@ -167,8 +167,7 @@ export function isSameDaemon(daemon: DaemonArguments, other: DaemonArguments): b
 
 /**
  * Whether mesosc generated the service, and its layout describes the container completely. `container` is set only for containers
- * that were read from `docker run`, from a user's Compose file or from the engine, so a generated one has an image layout without
- * it.
+ * that were read from `docker run`, from a user's Compose file or from the engine, and never for a generated one.
  */
 function isGeneratedContainer({ layout, container }: DaemonArguments): boolean {
   return layout.isImage === true && container === undefined;

@@ -8,7 +8,7 @@ import { queryWorkTree } from "./work-tree.ts";
 /**
  * Returns a test for the directories below the `named` ones, which the user has passed. A directory counts as ignored if all of
  * its files are. Nothing is ignored outside a repository, or if Git fails. Nor is anything ignored in a named directory that a
- * rule such as `hosts/` or `hosts/*` covers entirely, because `mesosc check hosts` would then find nothing.
+ * rule such as `hosts/` or `hosts/*` covers entirely, because the user has asked for that directory.
  */
 export function ignoredByGit(named: readonly string[]): (folder: string) => boolean {
   const roots = new Set(named);

@@ -9,7 +9,7 @@
 // has only `PORT`. `unknownText` is the placeholder for a value that only the host can compute.
 //
 // `written` has the same words as `Traced` strings (traced.ts), which record where their characters are written. With those,
-// trace-back.ts finds the `/opt/zk` of that command in the first line. The folder's other parsers are independent of these files.
+// trace-back.ts finds the `/opt/zk` of that command in the first line.
 import { nameOf, type NodeFiles } from "../files/node-files.ts";
 import { statementsAt, type SimpleCommand } from "./shell-statements.ts";
 import { unknownText } from "./shell-words.ts";

@@ -1,8 +1,7 @@
 // Translates the keys of a Compose service to `docker run` options. Unrecognized keys are reported.
 //
 // For example, `volumes: [./data:/data]` in /srv/zk/compose.yaml becomes `--volume=/srv/zk/data:/data`. A layer is one file's
-// definition of the service, with that file's directory and variables. `unknownText` stands for a value that the files don't
-// show.
+// definition of the service, with that file's directory and variables. `unknownText` stands for a value that no file shows.
 import type { NodeFiles } from "../../files/node-files.ts";
 import { resolvePath, type Layer, type Project } from "./project.ts";
 import { interpolate, parseVariables } from "./variables.ts";

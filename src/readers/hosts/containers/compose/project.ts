@@ -129,8 +129,7 @@ function addDocument(document: Fields, place: Place, project: Project, files: No
   // A file can override the services that it includes.
   for (const included of listOf(document["include"])) addIncluded(included, place, project, files);
   for (const [name, service] of Object.entries(servicesOf(document))) {
-    // A `Replacement` is `zk: !override …`, which discards the earlier layers, or `zk: !reset`, which has no value and removes
-    // `zk`.
+    // A `Replacement` is `zk: !override …`, which discards the earlier layers, or `zk: !reset`, which removes the service.
     const earlier = service instanceof Replacement ? [] : (project.services.get(name) ?? []);
     if (service instanceof Replacement && service.value === undefined) project.services.delete(name);
     else project.services.set(name, [...earlier, ...layersOf(name, document, place, project, files)]);

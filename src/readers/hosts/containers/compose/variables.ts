@@ -18,8 +18,7 @@ export type Variables = ReadonlyMap<string, Traceable>;
 
 /**
  * The unknown value that `resolveProject` gives to a variable that the project requires but doesn't set, because the user's shell
- * may set it. It is only a placeholder, so any file that does set the variable, such as the `.env` of an included file, overrides
- * it.
+ * may set it. Any file that does set the variable, such as the `.env` of an included file, overrides it.
  */
 export const fromShell: Traced = { text: unknownText };
 
