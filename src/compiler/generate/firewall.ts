@@ -169,8 +169,7 @@ function bootFiles(
     const wanted = link(`/etc/systemd/system/sysinit.target.wants/${name}.service`, `../${name}.service`);
     files.push(file(`/etc/systemd/system/${name}.service`, unit), wanted, file(dropInPath, dropIn));
   }
-  // upstart has a `job`. With SysV, a script is `enabled` by a command such as Debian's `update-rc.d`, or else `linked` by
-  // mesosc.
+  // upstart has a job. With SysV, a command such as Debian's `update-rc.d` enables the script, or else mesosc links it.
   const loader = firewallLoaderOf(member);
   if (loader?.kind === "job") files.push(file(`/etc/init/${name}.conf`, job));
   if (loader?.kind === "enabled-script") files.push(file(`/etc/init.d/${name}`, initScript, 0o755));

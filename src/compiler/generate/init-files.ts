@@ -86,13 +86,9 @@ function secretsFile({ member }: Installation, { name: service }: Service): Draf
   if (variables.length === 0) return [];
   const facts = { path: secretVariablesPath(service), mode: "0600", reader: "envfile" } as const;
   const write: Draft["write"] = (quoter) => variables.map((each) => `${each.name}=${quoter.quote(each)}\n`).join("");
-  // The path has no placeholders to fill.
-  return [
-    createDraft(
-      draftMetadata(facts, member, service, (text) => text),
-      write,
-    ),
-  ];
+  // The last argument fills placeholders, and this path has none.
+  const metadata = draftMetadata(facts, member, service, (text) => text);
+  return [createDraft(metadata, write)];
 }
 
 /** Most nodes have the same services as the previous node. */

@@ -30,7 +30,7 @@ export function startsDeclaration(peek: LookAhead, place: "file" | "brackets"): 
   if (!isOf(token, t.Keyword)) return false;
   const leadsLine = startsLine(token, before);
   if (place === "brackets" || expectsName(before)) {
-    // `x = masters` and `agents agents on a` are valid, even with a line break before the last keyword.
+    // `x = masters` and `agents agents on a` are valid, even if the keyword that is used as a name starts an indented line.
     const isName =
       isOf(before, t.Equals) ||
       (isOf(next, t.On) && [t.Ensemble, t.Agents, t.Framework, t.As].some((type) => isOf(before, type)));

@@ -1,7 +1,6 @@
 // Parses a source file, and limits the number of diagnostics for it.
 //
-// Every stage accepts mistakes, so that one run reports them all, each once, and the rest of the file is still checked. For `let
-// x = [1 2]`:
+// Every stage continues after a mistake, so that the rest of the file is still checked. For `let x = [1 2]`:
 //
 //     grammar/tokens.ts   splits the text into tokens                         `let`, `x`, `=`, `[`, `1`, `2`, `]`
 //     repairs/            rewrites syntax from other languages, such as `:=`  nothing here

@@ -1,7 +1,7 @@
 // Combines the grammar with error recovery and tree building.
 //
-// For the tokens of `let x = [1 2]`, `parse("file", …)` returns one `let` declaration as `syntax`, and the diagnostic "expected
-// `,` after `1`".
+// For the tokens of `let x = [1 2]`, `parse("file", …)` returns one `let` declaration as `syntax`, and the diagnostic
+// "expected `,` after `1`".
 import { EOF } from "chevrotain";
 import { NAME, STRING, VARIABLE, WORD, type Terminal } from "../../../grammar/notation.ts";
 import { Closer, isOf, Opener, type Token } from "../../../grammar/tokens.ts";
@@ -21,9 +21,7 @@ interface StartRules {
 interface Parsed<T> {
   readonly syntax: T;
   readonly diagnostics: readonly Diagnostic[];
-  /**
-   * False if brackets were skipped because they are nested too deeply. Text that was cut off before parsing doesn't affect it.
-   */
+  /** False if brackets were skipped because they are nested too deeply. `isCutOff` doesn't affect it. */
   readonly isComplete: boolean;
 }
 
@@ -53,7 +51,7 @@ export class MesosParser extends Reader {
       const underlined = isOf(token, EOF) ? this.LA(0) : token;
       this.misplaced(this.spanOf(underlined), "file");
     }
-    // Both lists have errors. After a `corrected` one, the syntax node is complete, because the intent was clear.
+    // `corrected` has errors too: those whose intent was clear, such as `Cluster c` for `cluster c`.
     const parsed = { syntax, diagnostics: [...this.corrected, ...this.problems], isComplete: this.isComplete };
     this.finish();
     return parsed;

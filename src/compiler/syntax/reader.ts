@@ -7,7 +7,7 @@
 //     Name      any other word: a Keyword such as `node`, a Modifier (`amend`, `drop`), or an ordinary one
 //     Text      a string of any form; String is a well-formed one in double quotes
 //
-// A Separator is `=` or `:`. In `isNext(type, 0)`, 0 is the last token that was read, and 2 would be the one after the next.
+// A Separator is `=` or `:`.
 import { EOF } from "chevrotain";
 import { GrammarParser } from "../../../grammar/parser.ts";
 import * as t from "../../../grammar/tokens.ts";
@@ -75,6 +75,7 @@ export abstract class Reader extends GrammarParser<Parts> {
     return this.LA(distance);
   }
 
+  /** `distance` is the same as for `peek`. */
   isNext(type: TokenType, distance = 1): boolean {
     return isOf(this.LA(distance), type);
   }
@@ -96,7 +97,7 @@ export abstract class Reader extends GrammarParser<Parts> {
 
   /** Whether the next token is the key of a setting or section. A quoted key must be followed by `=`, `:` or `{`. */
   startsKey(): boolean {
-    // A string directly after `=` is a value, whatever follows it.
+    // A string directly after `=` is never a key, whatever follows it.
     const isQuoted = this.isNext(t.Text) && !this.isNext(t.Equals, 0);
     return this.isNext(t.Word) || (isQuoted && (this.isNext(t.Separator, 2) || this.isNext(t.LeftBrace, 2)));
   }
@@ -222,7 +223,7 @@ export abstract class Reader extends GrammarParser<Parts> {
     // In `on on = 1`, the second word is the key of a setting.
     if (this.isNext(t.Clause)) return !this.isNext(t.Equals, 2);
     const isNamed = (this.isNext(t.Name, 2) && !this.isNext(t.Keyword, 2)) || this.isNext(t.Text, 2);
-    // `masters` has no name, so `on` takes that place in `masters masters on m1`.
+    // `masters` takes no name, so in `masters masters on m1`, `on` follows the duplicate.
     return this.sameLine() && (isNamed || (this.isNext(t.Masters) && this.isNext(t.On, 2)));
   }
 

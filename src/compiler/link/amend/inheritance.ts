@@ -28,8 +28,8 @@ export function inheritanceOf(
   const treeOf = includedBy(includes);
   const contains = ({ source }: FoundFile, other: Source): boolean => source === other || treeOf(source).has(other);
   // `amendments` maps a declaration, and each `amend` and `drop` of it, to one shared history, whose `written` lists them in
-  // order. The last entry is the final change, and the one before it is what that change inherits. Its `parent` is the smallest
-  // included file that leads to that entry. There is none if both entries are in the same file.
+  // order. The last entry is the final change, and the one before it is what that change inherits. `parent` is the smallest
+  // included file that leads to the inherited entry.
   const changes = [...new Set(amendments.values())].flatMap(({ written }) => {
     const [previous, change] = written.slice(-2) as [DeclarationSyntax, DeclarationSyntax];
     const parents = (includes.get(change.span.source) ?? []).filter((file) => contains(file, previous.span.source));

@@ -7,8 +7,8 @@
 //     session.ts     reads `zk` and its options   a session with the ensemble main, at the path /kafka
 //     uses.ts        reads `uses`                 nothing here; `uses = [main]` would give access to that role's ports
 //
-// A product is a known kind of client. A session is its connection to ZooKeeper. A client with neither a session nor `uses` is
-// reported, because it connects to nothing.
+// A product is a known kind of client. A session is its connection to ZooKeeper. Products have a session even without
+// `zk`, except for Prometheus, which scrapes metrics. Any other client needs `zk` or `uses`, or else it connects to nothing.
 import { advise, assignment, either, removal, together, type Owner } from "../../diagnostics/advice.ts";
 import { diagnose } from "../../diagnostics/code.ts";
 import { nearest } from "../../diagnostics/nearest.ts";

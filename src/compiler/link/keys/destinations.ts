@@ -52,7 +52,7 @@ export function destinationsOf(
   // The key's own declaration wins, except for a key directly in the cluster block: `port` there can be meant for `ssh { }` of
   // the same block, but just as well for a role.
   if (own !== undefined && (own.kind !== "cluster" || section !== undefined)) return [own];
-  // A node block has no particular owner, but every cluster has one. It isn't offered if the key's own declaration is.
+  // "A node block" has no `owner`, but counts as present, unless the key's own declaration is a candidate.
   const present = all.filter((each) => each.owner !== undefined || (each.kind === "node" && own === undefined));
   const local = present.filter((each) => nodesIn(each.owner?.role, owner).length > 0);
   const nearest = [local, present, all].find(({ length }) => length > 0) ?? [];

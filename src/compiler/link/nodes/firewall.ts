@@ -1,5 +1,5 @@
 // Reads `firewall` and `source_addresses`. In a node's block, both names can also be labels.
-// A label is a key of the user's choice, which has no effect unless the file refers to it, as in `${node.firewall}`.
+// A label is a key of the user's choice, to which values can refer, as in `${node.firewall}`.
 import { plainText, type Datum } from "../../catalog/datum.ts";
 import { rejectValue } from "../../catalog/types/text.ts";
 import type { Report } from "../../catalog/value-type.ts";
@@ -54,7 +54,7 @@ export function createFirewallReader(
   const read = (block: Block, view: NodeView): NodeFirewall => {
     const own = block.settings.get("firewall");
     const entry = own === undefined || isLabel(own, view) ? cluster.settings.get("firewall") : own;
-    // This follows `isLabel`, which warns about a `firewall = nftables` that has no effect.
+    // This test must come after `isLabel`, which warns about a `firewall = nftables` that has no effect.
     if (!isEnabled) return {};
     const kind = entry && readSetting(entry, languageOption("firewall"), view, context)?.text;
     const sources = block.settings.get("source_addresses") ?? cluster.settings.get("source_addresses");

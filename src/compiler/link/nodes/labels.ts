@@ -274,7 +274,7 @@ const findSimilarOption = memoizeByText(({ optionNames }: DaemonTarget, key) =>
 );
 
 /**
- * Describes a label that is named like a setting, if a block of this cluster plausibly was meant. `tickTime = 3s` on a ZooKeeper
+ * Describes a label that is named like a setting, if it was probably meant for another block. `tickTime = 3s` on a ZooKeeper
  * server gets "`tickTime` has no effect in a node block", with a fix that moves it to the ensemble.
  */
 function describeSetting(

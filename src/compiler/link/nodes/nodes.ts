@@ -195,7 +195,7 @@ type CustomSettings = Pick<Node, "settings"> & Pick<NodeDraft, "invalidKeys">;
 
 /** Reads the custom settings of a block once for all its nodes, unless a value depends on the node. */
 function createSettingsReader(block: Block, context: NodesContext): (view: NodeView) => CustomSettings {
-  // `firewall` is a setting, but can also be a label (firewall.ts decides), so its value is always stored as one too.
+  // `firewall` is a setting, but can also be a label (firewall.ts decides), so its value is always stored as a label too.
   const isLabel = ({ key }: Entry): boolean => key === "firewall" || languageSetting(key, "node") === undefined;
   const entries = [...block.settings.values()].filter(isLabel);
   const isPerNode = entries.some(({ value }) => context.resolver.dependsOnNode(value));

@@ -69,8 +69,7 @@ export function createDeploymentReader(
   return (node) => {
     const read = (): Deployment => readDeployment({ owner, target, node, settings, context });
     const entries = entriesIn(node.block);
-    // A node with an invalid `os` has a substitute platform, and skips the checks for it, so it can't share that platform's
-    // result.
+    // A node with an invalid `os` has a substitute platform, and skips its checks, so it can't share the result.
     if (isPerNode || node.invalidKeys.has("os") || dependsOnNode(entries)) return read();
     const block = entries.length === 0 ? cluster.block : node.block;
     const ofBlock = shared.get(block) ?? new Map<Platform, Deployment>();
@@ -219,7 +218,7 @@ function asProductVersion(version: string, service: Service): { release: Version
   const packaging = explicitValue("packaging", service)?.value ?? "";
   const layouts = Object.hasOwn(target.packagings, packaging) ? (target.packagings[packaging] ?? []) : [];
   const versions = layouts.map((layout) => productVersions(target, layout)).find((each) => each !== undefined) ?? [];
-  // ZooKeeper has versions 3.x too, so 3.9.2 would only be Confluent's if that had a 3.9. For 7.6.1, any Confluent 7 is enough.
+  // ZooKeeper has versions 3.x too, so 3.9.2 needs a Confluent 3.9 to match. For 7.6.1, any Confluent 7 is enough.
   const isAmbiguous = target.releases.some((release) => release.split(".")[0] === version.split(".")[0]);
   const series = `${version.split(".", isAmbiguous ? 2 : 1).join(".")}.`;
   if (!/^[\d.]+$/.test(version) || !versions.some(({ since }) => since.startsWith(series))) return undefined;

@@ -35,8 +35,7 @@ export function withoutSecrets(
     if (isKnown(part) && matches(part, /\p{Cc}|\p{Noncharacter_Code_Point}/u)) return reject("a secret on one line");
     const variable = `${secretVariablePrefix}${name.toUpperCase()}_${variables.size + 1}`;
     variables.set(variable, part);
-    // systemd's prefixes `-`, `+` and `!` may precede the command. `@` may not, because it changes the meaning of the second
-    // word.
+    // systemd's prefixes `-`, `+` and `!` may precede the command. `@` may not, because it makes the second word argv[0].
     const isWholeCommand = /^[-+!]*$/.test(text) && index === parts.length - 1;
     if (isWholeCommand) {
       if (isKnown(part) && !matches(part, /^\s*"?\//)) return reject("a command that starts with an absolute path");

@@ -86,7 +86,7 @@ export function linkRoles(declarations: Declarations, context: LinkContext): Lin
   const { masters, zk: mastersZk } = linkMasters();
 
   // `statePath` is where the role stores its state if `zk = main` has no path, such as /marathon. Agents and ensembles store
-  // none, so theirs is only a filler. `mastersPath` is the same for `master = main`.
+  // none, so their value is unused. `mastersPath` is the default path for `master = main`.
   const contextOf = (role: RoleDraft, statePath: string): RoleContext => ({
     target: role.target,
     instance: role.instance,

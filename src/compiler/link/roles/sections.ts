@@ -78,7 +78,7 @@ function linkSoftware(
 }
 
 /**
- * The settings of a section such as `jvm { heap = 2g }`, by name.
+ * The settings of a section such as `jvm { heap = 2GB }`, by name.
  *
  * Every user can read a unit's commands, so a secret in `ExecStartPre` and the like is replaced with an environment variable.
  * Those variables are added to `secrets`.
@@ -99,7 +99,7 @@ export function readOptions(
       continue;
     }
     let variables = new Map<string, Secret>();
-    // The fifth argument is the length of a tick, in which no setting of a section is measured.
+    // `tick` is undefined, because no setting of a section is measured in ticks.
     const setting = readSetting(entry, option, view, context, undefined, (datum, report) => {
       // `readSetting` may first call this with a trial value, to choose its advice. Only the last call counts.
       variables = new Map();
@@ -125,7 +125,7 @@ function readEntry(
     return plain && readDirective(directive, plain, report);
   }
   const value = readValue(datum, option, report);
-  // These values appear in messages and records, so they can't be secrets. Launch names describe an installation: `classpath`, ….
+  // These values appear in messages and records, so they can't be secrets. A launch name is a key such as `classpath` or `jar`.
   const isPublic = isLaunchName(option.name) || area === "kerberos" || (area === "software" && !isCommand(option.name));
   // A value with a secret prints as a `Secret`, not as a string.
   if (value === undefined || !isPublic || typeof printValue(value, option) === "string") return value;
@@ -156,7 +156,7 @@ export function readEnvironment(
   const variables: EnvironmentVariable[] = [];
   for (const entry of entries) {
     const { key: name, keySpan, value } = entry;
-    // `LIBPROCESS_IP = unset` removes a variable that mesosc would set.
+    // For Marathon, `LIBPROCESS_IP = unset` removes a variable that mesosc would set.
     if (unsetsVariable(entry, context.target, context.targets)) continue;
     if (!isVariableName(name)) {
       const message = `invalid environment variable name \`${name}\``;

@@ -115,8 +115,8 @@ function ambiguitiesIn(declaration: DeclarationSyntax, names: Names, resolver: R
 }
 
 /**
- * Whether the syntax is the value of a setting, a variable or a map entry, or an item of a list. After a node's `at`, only a
- * single word counts, as in `at addresses` for `at $addresses`. `bareNull` tests each of several addresses itself.
+ * Whether the syntax is the value of a setting, a variable or a map entry, or an item of a list. A node's address counts only
+ * if it is the only one, as when `at addresses` is written for `at $addresses`.
  */
 function isValue(syntax: Syntax, parent: Syntax | undefined): boolean {
   if (parent?.kind === "node") return parent.addresses.length === 1 && parent.addresses[0] === syntax;

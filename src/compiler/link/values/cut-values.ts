@@ -100,7 +100,7 @@ function restOfValue(comment: Span, path: readonly Syntax[], { hasError }: FileS
   if (isItem || path.some(({ kind }) => kind === "list" || kind === "map" || kind === "call"))
     return /^(?:\[[^[\]]*\]|\([^()]*\)|\{[^{}]*\}|[^,)\]}])*/.exec(rest)?.[0] ?? "";
   // In `{ dataDir = /a#b}`, the comment swallows the block's brace, so the file has an error. If it has none, the brace is
-  // part of the value. That test fails for `/*`, which also hides the following lines.
+  // part of the value. `/*` can hide the following lines too, so a file without errors proves nothing there.
   const mayCloseBlock = hasError === true || rest.startsWith("/*");
   return mayCloseBlock && !rest.includes("{") ? rest.replace(/\}+$/, "") : rest;
 }

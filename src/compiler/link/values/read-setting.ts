@@ -152,8 +152,7 @@ function literalSecrets(datum: Datum, option: Option): readonly Datum[] {
   if (option.type === "zk-hosts")
     return (datum.kind === "list" ? datum.items : [datum]).filter((item) => isPlain(item) && item.text.includes("@"));
   if (option.type === "credentials") return namedSecrets(datum);
-  // If a JSON string contains a secret, the whole string is treated as one. For a sensitive option, any string is one (see
-  // below).
+  // If a JSON string contains a secret, the whole string is treated as one. Sensitive options are handled below.
   if (option.type === "json" && option.facts.sensitive !== true && isPlain(datum))
     return namedSecrets(jsonIn(datum)).length > 0 ? [datum] : [];
   // In JSON that is written as a map or a list, each secret has its own position.
