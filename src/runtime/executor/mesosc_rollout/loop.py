@@ -75,11 +75,9 @@ def _survey(runner: Runner) -> None:
 def _may_look_ahead(run: Run) -> bool:
     """Whether the refusal offers a flag, which `advice.decisions` finds in its message.
 
-    The summary then repeats the survey as if the flag were set, to list any further refusals, and that requires preflight
-    results.
+    The summary then repeats the survey as if the flag were set, which requires the preflight results.
     """
-    # The summary doesn't do that for a restore. In the other two cases, the survey has ended before it could use the hosts'
-    # facts.
+    # The summary doesn't do that for a restore, or if the survey has ended before it could use the hosts' facts.
     if run.scope.is_restore or not run.cluster.is_complete or any(each.lock for each in run.cluster.facts.values()):
         return False
     return bool(advice.decisions("\n".join(summary.failure_lines(run)), run.options))

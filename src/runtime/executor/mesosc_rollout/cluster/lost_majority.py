@@ -1,7 +1,7 @@
 """Recognizes an ensemble or masters that have lost the data of a majority. No rollout can repair that without risking writes.
 
-If z2 and z3 of three ZooKeeper servers have lost their data, `certain_loss` returns "zookeeper has no usable data on z2 and z3,
-…".
+If z2 and z3 of three ZooKeeper servers have lost their data, `certain_loss` returns
+"zookeeper has no usable data on z2 and z3, …".
 
 `reports` has each host's health check. Its `data` is "lost" if the data has disappeared since the last start, and "none" if there
 is no sign of any. `is_registrar` marks the Mesos masters, and `departed` has the addresses of hosts that have left the cluster

@@ -4,8 +4,7 @@ A checkout is an operator's copy of the cluster file and the state file. The hos
 its goal, a digest of the whole configuration. The state file has the goal of the last deployment that it has `seen`.
 
 Suppose that a colleague has deployed the goal g2, while this state file has seen g1. Unless this cluster file also results in g2,
-or Git shows that it includes the colleague's commit, `verdict.stale` is "This checkout is stale: it lacks the last change (…).
-…".
+or Git shows that it includes the colleague's commit, `verdict.stale` is "This checkout is stale: it lacks the last change …".
 
 The deployments "in force" are those that a checkout has to include: the latest one, and after a restore also the earlier ones
 that the restore hasn't superseded. An owner is a cluster's name and ID, "prod 1a2b", which the history writes as "prod-1a2b".
@@ -133,9 +132,8 @@ class Staleness:
         # The same operator has deployed it from this directory. That is enough, unless both the state file and Git have lost it.
         if own.checkout == other.checkout and (has_seen or not has_git or checkout.descends_from(other.commit)):
             return True
-        # The state file is enough, unless an earlier commit than the deployed one is checked out (`is_behind`). Otherwise, Git
-        # has to show everything (`contains`): the commit, the changes that were uncommitted then, and the same overrides, such as
-        # -D.
+        # The state file is enough, unless an earlier commit than the deployed one is checked out (`is_behind`). Otherwise,
+        # `contains` requires the commit, the changes that were uncommitted then, and the same overrides, such as -D.
         return (has_seen and not checkout.is_behind(other.commit)) or checkout.contains(other)
 
     def _is_origin(self, owner: str) -> bool:

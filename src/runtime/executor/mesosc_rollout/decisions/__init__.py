@@ -6,7 +6,7 @@ plan.json has two steps: a backup, and a rolling restart of all three.
     progress.py          compares each host with the plan     z1 has the final settings, z2 and z3 have the old ones
     remaining_steps.py   gives each step its hosts            restart z2 and z3
     backups.py           adds the backups                     none, because the first run's backup is kept
-    bundles.py           compares the node-level files        update zookeeper-backup on z2 and z3
+    bundles.py           compares the node-level files        update zookeeper-backup on all three
     gate.py              permits one action on one host       z2 may restart, but not if z3 is stopped
 
 The survey is everything but the last line, and precedes the first step. The gate runs before each action, with fresh health

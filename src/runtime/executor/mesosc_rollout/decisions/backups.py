@@ -199,8 +199,7 @@ class BackupSurvey:
         An imported server counts unless it is known to be down, because the health check may not fit it. If it isn't
         healthy after all, its backup fails.
 
-        `report` is the health check of a deployed service. `data_report` falls back to the probe of a host without mesosc's
-        files.
+        `report` is the health check of a deployed service. `data_report` also covers a host without mesosc's files.
         """
         members = [each for each in self._installed(group, group.members) if each.data_report.is_serving is not False]
         return [each.host for each in members if each.presence == "imported" or each.report.is_serving]

@@ -39,8 +39,7 @@ def require_removed(cluster: Cluster, state: State) -> None:
             left.update(each.address for each in records if _has_left(cluster, each))
         hosts = [host for host in group.voters if cluster.plan.address(host) in left]
         hosts = [host for host in hosts if host not in facts or group.service in facts[host].owners]
-        # This only protects voters that stayed from an outdated vote. If all declared voters have left, there are none to
-        # protect.
+        # If all declared voters have left, there is no remaining voter to protect from an outdated vote.
         if 0 < len(hosts) < len(group.voters):
             raise RolloutError(
                 f"{listed(hosts)} was unreachable when it left {group.role}, so it may vote with outdated data. Roll out "
@@ -88,7 +87,7 @@ def _is_uncounted(record: Record, peers: list[Record], wiped: int) -> bool:
     That is the case if the masters' quorum is too small to include it, or if a server doesn't list it.
     """
     # Only a master's record has a quorum. With two deployed masters and one wiped, a quorum of 2 includes the wiped one. With
-    # three deployed masters, it doesn't. If the wiped masters are a quorum by themselves, as two are here, this test marks none.
+    # three deployed masters, it doesn't. Wiped masters that are a quorum by themselves are never uncounted.
     if quorum_in(record):
         return any(2 * wiped < 2 * quorum_in(peer) <= len(peers) + wiped for peer in peers)
     names = {record.address, record.fields["node"], record.server_address(record.server_key)}
@@ -105,8 +104,7 @@ def _has_left(cluster: Cluster, record: Record) -> bool:
     owner = cluster.ownership.owner
     others = [each for host, each in cluster.facts.items() if cluster.plan.address(host) != record.address]
     # Each host stores the addresses of its cluster (`owner`): `hosts` after the last complete rollout, and `intended` during
-    # an unfinished one. Both also list the hosts that have left, with their address in place of a node name, and `named` omits
-    # those.
+    # an unfinished one. `named` has the addresses in both lists, without those of hosts that have left.
     witnesses = [each for each in others if owner in each.hosts and owner in each.owners.values()]
     # `named` also omits a node whose name is its address, so such a node is looked up in the full lists.
     if record.fields["node"] == record.address:

@@ -15,7 +15,7 @@ A refusal only has advice for a single fault. For anything else, the summary has
     step.files         the interim configuration that the step deploys; "" for the final one
     step.kind          the action's traits: it adds members (`grows`), removes them (`shrinks`), or is a rollback (`undoes`),
                        a `mesosc stop` (`halts`) or a `mesosc start` (`resumes`)
-    step.joins         the added members start without data. In a step that `grows` without it, they have a copy of the data.
+    step.joins         the added members start without data. Voters that are added without it have a copy of the data.
     step.source        in a `copy` step: the only existing master, whose data the new ones receive
     step.resync        the hosts whose data is moved aside, and copied from the other members. They start empty (`is_fresh`).
     report.status      "working" is a healthy follower, "sole" a standalone server, "starting" runs but isn't ready,
@@ -445,8 +445,7 @@ def membership_change_reaches_all(turn: Turn) -> str | None:
         return f"{listed(turn.missing)} can't be reached, and a membership change requires all members."
     others = [host for host in turn.joined_voters if host not in turn.batch]
     absent = [host for host in others if turn.report(host).status == "stopped" or host in turn.damaged]
-    # A start that requires no healthy member, but has to end healthy, completes a quorum. The second voter of an ensemble does
-    # that.
+    # A start that requires no healthy member, but has to end healthy, completes a quorum, as an ensemble's second voter does.
     ends_downtime = step.wait == "together" or (step.kind.starts and step.ends_healthy and step.needs_count == 0)
     if absent and step.changes_membership and ends_downtime:
         problem = f"This step can't end without the vote of {listed(absent)}."
@@ -621,8 +620,7 @@ def downtime_will_end(turn: Turn) -> str | None:
     for rule in (hosts_are_ready, port_is_owned, data_is_in_place):
         if refusal := rule(upcoming):
             return f"This step takes {step.service} down until {listed(turn.upcoming)} has started. {refusal}"
-    # The same for the existing members that have to restart. If no voter is healthy, the downtime has begun, and can't be
-    # avoided.
+    # Also checks the existing members that have to restart, unless the downtime has already begun.
     if step.changes_membership and not step.ends_healthy and turn.healthy(group.voters):
         later = [*(step.hosts if step.kind.starts else ()), *turn.upcoming]
         members = tuple(host for host in later if host not in turn.joining)
@@ -800,8 +798,7 @@ def _advice_to_start(turn: Turn, hosts: Sequence[str]) -> list[str]:
     is_waiting = any(turn.report(host).status in ("starting", "restarting", "paused") for host in hosts)
     if is_waiting and len(turn.present.voters) < turn.present.quorum and turn.step.joins and turn.group.is_registrar:
         return [f"Fewer than {turn.present.quorum} masters have a log. If no other can return, [[restore_log]]."]
-    # These servers list fewer voters than there are now. If they wait although a quorum is healthy, the leader may be a new
-    # voter.
+    # These servers list too few voters. If they wait although a quorum is healthy, the leader may be a new voter.
     outdated = [host for host in hosts if host in turn.present.short_lists and turn.report(host).status == "starting"]
     if outdated and turn.step.joins and len(turn.healthy(turn.group.voters)) >= turn.present.quorum:
         return [f"The list of voters on {listed(outdated)} may lack the leader.", turn.present.advice(turn.group)]

@@ -1,7 +1,9 @@
 """Adapts a membership change of the Mesos masters to the replicated logs that they have.
 
 Both functions take the remaining steps of a rollout, and return as many. A step's `hosts` still have to take it, and
-`needs_count` of the hosts in `needs_of` must be healthy before it. In the examples, m4 replaces m3, and m1 and m2 stay.
+`needs_count` of the hosts in `needs_of` must be healthy before it. In the examples, m1 stays, and m4 and m5 replace m2 and m3:
+
+    stop m2, start m4, stop m3, start m5
 """
 
 from __future__ import annotations
@@ -16,8 +18,8 @@ from ..inputs.plan import Group, Step
 def counting_leavers(steps: Sequence[Step], group: Group) -> list[Step]:
     """Makes the start of a new master also require the masters that a later step removes, if too few masters stay.
 
-    A new master copies its log from a quorum, so it depends on those masters too. If "start m4" needs m1 and m2, and
-    "stop m3" follows, the start then needs all three: the quorum of the four masters that exist at that moment.
+    A new master copies its log from a quorum, so it depends on those masters too. In the plan, "start m4" only needs m1. It then
+    needs m1 and m3, which are a quorum of m1, m3 and m4.
     """
     result = list(steps)
     for index, step in enumerate(steps):
@@ -35,8 +37,8 @@ def restarted_together(steps: Sequence[Step], group: Group, reports: Mapping[str
     Masters have no list of their peers, so only their logs decide who votes. The gate requires a log on each of them.
     `reports` has an entry for each host that was reached.
 
-    For example, "start m4, stop m3" becomes "restart m1, m2 and m4, stop m3". The steps are unchanged in a first rollout, and if
-    a step can copy the log from a reachable `source`.
+    The example becomes "restart m1, m4 and m5, stop m2, stop m3". The steps are unchanged in a first rollout, and if a step can
+    copy the log from a reachable `source`.
     """
     places = [index for index, step in enumerate(steps) if step.group == group.name]
     own = [steps[index] for index in places]

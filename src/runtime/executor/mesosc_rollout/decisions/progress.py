@@ -1,8 +1,7 @@
 """Infers each service's progress through the plan from the hosts' records, so that no run depends on an earlier one.
 
 A record is the configuration of one service on one host. A change can pass through interim configurations, called phases. With
-one phase, a host's progress is 0 with its old record, 1 with the phase's record, and 2 with the final one. Any other record is
-drift.
+one phase, a host's progress is 0 with its old record, 1 with the phase's, and 2 with the final one. Any other record is drift.
 
 `plan.is_known` is false if the plan was compiled without a state file, so that the old record is unknown. `[[Replan]]` is a
 placeholder for the advice to make a new plan.

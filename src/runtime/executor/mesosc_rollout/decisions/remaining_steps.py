@@ -7,12 +7,12 @@ A host's progress comes from its record, the configuration that it reports. Some
 called phases, which `Step.files` names ("" is the final one). A pending record is what an interrupted change was deploying.
 A resync replaces a member's data with a copy from the others.
 
-A plan that was compiled without a state file (`not plan.is_known`) has no steps. Instead, `Group.in_advance` has a template for
-each number of joining and leaving hosts, and `_unplanned` fills in the one that matches.
+A plan that was compiled without a state file (`not plan.is_known`) has only backup steps. For the rest, `Group.in_advance` has a
+template for each number of joining and leaving hosts, and `_unplanned` fills in the one that matches.
 
     step.wait      when a host must be healthy again: before the next host ("each"), with its batch ("together"), or "later"
     step.kind      the action's traits: it adds members (`grows`), removes them (`shrinks`), or restarts existing ones
-    step.joins     the added members start without data. In a step that `grows` without it, they have a copy of the data.
+    step.joins     the added members start without data. Voters that are added without it have a copy of the data.
     group.before   the members that already have the service, according to the plan
 """
 
@@ -54,8 +54,7 @@ class Survey:
         """
         steps = with_fallbacks([self._remaining(step) for step in self.plan.steps], self.cluster, state)
         for group in self.plan.groups:
-            # A retained server is leaving, but votes until its replacement is complete. If it can't, `Overlap` uses a full
-            # restart.
+            # A retained server is leaving, but votes until its replacement is complete.
             if group.retained:
                 steps = Overlap(self.cluster, group).applied_to(steps, self._remaining)
             steps = self._with_repairs(steps, group)

@@ -104,8 +104,8 @@ class Overlap:
     def _with_leaver(self, steps: Sequence[Step], record: Record) -> list[Step]:
         """Gives the leaving server the steps that it still has to take. `record` is its configuration.
 
-        A step of the interim phase, which has `files`, is due while the server's list lacks the new voter. `extend` adds that
-        line. The other step makes the server give up any leadership, and is due while other servers still have to restart.
+        In the interim phase, whose steps have `files`, it gives up any leadership and adds the new voter to its list. Both steps
+        are due while the list lacks that voter. It gives up any leadership again if other servers still have to restart.
         """
         extended = record.with_service(options={**record.options, **self._final_voters})
         lacks_new_voter = extended != record

@@ -55,7 +55,11 @@ class Step(PlannedStep):
     ends_outage: bool = False
     """Whether the survey has found the group down, so that this full restart requires no consent to downtime."""
     may_end_quorum: bool = False
-    """Whether this rolling restart may cause brief downtime, because an interrupted change gave a voter another quorum."""
+    """Whether the step may cause brief downtime.
+
+    That applies to the masters' election without a spare vote, and to a rolling restart after an interrupted change gave a
+    voter another quorum.
+    """
     leftovers: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
     """For the last step, which has no service: the services to remove, by host."""
 

@@ -40,7 +40,7 @@ def describe(run: Run) -> Account:
 
         The restart was interrupted after 42 s.
         Restarted zookeeper on z1.
-        Still to do: step 1 on z3 and z2.
+        Still to do: step 1 on z2 and z3.
         To resume, [[again]].
 
     The second line is also in `repeated`, because the progress output has already shown it.
@@ -48,8 +48,7 @@ def describe(run: Run) -> Account:
     command = run.maintenance["command"]
     if run.scope.is_dry_run:
         return Account(review.lines(run, "Would do") or [f"Nothing to {command}."])
-    # Any one host's record is enough, so only now, after all hosts have tried `close`, can its absence fail the run.
-    # Without it, the next restart would resume this one, and skip all hosts as done.
+    # One host's record is enough, so this is only checked after all hosts have tried `close`.
     if _ends_restart(run) and not _closed(run).get():
         problem = "No host could record the end of the restart, so the next one would skip them. [[Again]]."
         run.fail("", RolloutError(problem), None)

@@ -57,7 +57,6 @@ class Goal:
     changed_service: str = ""
 
     def without(self, ids: Collection[str]) -> Goal:
-        """The same goal without the agents that have these IDs."""
         return replace(self, agents={identity: host for identity, host in self.agents.items() if identity not in ids})
 
     def problems(self, roster: Roster) -> list[str]:

@@ -78,7 +78,7 @@ def calls(run: Run) -> list[Call]:
     It runs before the plan is compared with the hosts, so it has to consider all planned steps, even those that are already done.
     """
     plan, masters = run.plan, run.plan.masters
-    # If the deployed state isn't known, the plan doesn't list the steps, so any of them may drain.
+    # If the deployed state isn't known, the plan lists only backups, so an unlisted step may drain.
     may_drain = bool(run.scope.maintenance) or not plan.is_known or any(step.drains for step in plan.steps)
     has_agents = any(each.registers for each in plan.groups)
     if not (run.scope.is_dry_run and may_drain and has_agents):

@@ -86,8 +86,7 @@ class Watch:
         if self.start.get() is None:
             self.start.put(now())
         deadline = (self.start.get() or 0) + self.goal.patience
-        # A master's last poll begins after the deadline, and can include the stable period. The other hosts keep watching
-        # meanwhile.
+        # The other hosts keep watching during a master's last poll, which follows the deadline and can include the stable period.
         for _ in self.run.polls(deadline - now() + self.goal.stable + FAILOVER_SECONDS):
             if self.verdict.is_known or (not is_polling and set(polling) <= set(self.verdicts.names())):
                 return

@@ -330,8 +330,7 @@ class RestoreSurvey:
     def _rollout(self, restore: Restore) -> Rollout:
         """The restore's effect on the deployed files, as the steps of a rollout, which are never executed.
 
-        Preflight, --diff and the state file depend only on these steps. A bundle is a set of node-level files, such as a
-        firewall.
+        Preflight, --diff and the state file depend only on these steps. Bundles are node-level files, such as a firewall.
         """
         run = self.run
         changing = [host for host in restore.hosts("swap") if self._gets_planned_files(restore, host)]

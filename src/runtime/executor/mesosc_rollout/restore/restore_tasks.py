@@ -165,8 +165,8 @@ def permit_for(task: Task, service: str, seconds: int = MAX_AGE) -> Permit:
 def run_command(task: Task, permit: Permit, command: Command) -> list[str]:
     """Runs a disruptive command, and returns its messages for the operator. Raises RolloutError if it fails.
 
-    Lines with data are removed from the output: the `note` functions store why the archive can't be loaded or the server
-    didn't start, `aside PATH` names a directory with the previous data, and `report …` is a health report.
+    Lines that are meant for the executor are removed: the `note` functions store why the archive can't be loaded or the
+    server didn't start, `aside PATH` names a directory with the previous data, and `report …` is a health report.
     """
     reply = task.host.disrupt(permit, command)
     run, host = task.run, task.host.name

@@ -53,7 +53,6 @@ def hosts(run: Run, index: int) -> list[str]:
 
 
 def act(task: Task) -> Result:
-    """Takes the undo step with the index `task.step` on one host."""
     run, restore, step = task.run, restores(task.run).require(), STEPS[task.step]
     run.may_have_changed.put(True)
     lines = step.act(task, restore)
@@ -223,8 +222,7 @@ def _verify(task: Task, restore: Restore) -> list[str]:
             run.controller.sleep(stable_seconds)
             report = host.probe(service, run.options.timeout)
         health(run).put(report, f"{host.name} {service}")
-        # A "new" host had no server before the restore. `relapse` describes a server that is unhealthy, or has exited since
-        # `first`.
+        # A "new" host had no server before the restore. Any other must be healthy, and not have exited since `first`.
         if report.status != "new" and (problem := relapse(host.name, first if first.is_serving else None, report)):
             raise RolloutError(f"With its previous data, {service} is not healthy: {problem}.")
     return []

@@ -16,11 +16,13 @@ from ..steps import backup_tasks, boot, software_tasks
 
 
 def describe(run: Run) -> Account:
-    """The summary of a dry run, or of a rollout that has failed, paused or finished. For example:
+    """The summary of a dry run, or of a rollout that has failed, paused or finished.
 
-    The rollout has finished in 42 s.
-    Restarted zookeeper on z1, z3 and z2.
-    zookeeper: 3 of 3 healthy; z2 is the leader
+    After a rolling restart, its lines are:
+
+        The rollout has finished in 42 s.
+        Restarted zookeeper on z1, z3 and z2.
+        zookeeper: 3 of 3 healthy; z3 is the leader
     """
     if run.scope.is_dry_run and not run.has_failed:
         todo = review.lines(run, "Would do")

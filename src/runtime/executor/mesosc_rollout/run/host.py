@@ -202,7 +202,6 @@ class Host:
         return [group.service for group in groups if self.name in self.run.plan.voting_leavers(group)]
 
     def _with_retained(self, facts: Facts) -> Facts:
-        """Adds a probe of each service in `_retained`. It probes nothing if another run has the lock."""
         unchecked = self.run.options.names("unchecked")
         services = [each for each in self._retained if each in facts.records and each not in unchecked]
         if not services or facts.lock:

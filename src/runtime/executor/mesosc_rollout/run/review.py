@@ -53,7 +53,6 @@ StepKey = Union[int, BundleChange, Entry, None]
 
 
 def entries(run: Run, action: str = "", subject: str = "") -> Sequence[Entry]:
-    """The list that `record` has stored, optionally filtered by action and subject."""
     return [each for each in _entries(run).get() or () if action in ("", each.action) and subject in ("", each.subject)]
 
 

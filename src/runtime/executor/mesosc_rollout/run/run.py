@@ -152,7 +152,7 @@ class Run:
         self.final_health: Table[Mapping[str, Report]] = Table(store, "final-health")
         """After a failed step: each host's reports, by service."""
         self.roster: Table[Roster] = Table(store, "roster")
-        """The agents, frameworks and tasks that the leading Mesos master listed at the latest health check."""
+        """The agents and frameworks that the leading Mesos master listed at the latest health check."""
         self.warnings: Table[str] = Table(store, "warnings")
         self.failures: Table[Failure] = Table(store, "failures")
         self.answered: Table[bool] = Table(store, "answered")

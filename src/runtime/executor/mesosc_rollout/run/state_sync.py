@@ -174,7 +174,7 @@ def _add_steps(state: State, run: Run) -> None:
             if step.record:
                 _put(state, run, host, Record.parse(step.record))
             # Each server that joins a running ensemble gets the next number (`joined`), so that a later plan can warn clients
-            # whose server list predates it. The servers that start "together" found the ensemble, and get no number.
+            # whose server list predates it. The first servers of an ensemble start "together", and get no number.
             if step.joins and step.wait != "together" and host in run.plan.group(step.group).voters:
                 clients.mark_joined(state, run.plan.address(host), step.service)
 

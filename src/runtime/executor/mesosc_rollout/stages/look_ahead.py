@@ -52,7 +52,7 @@ def needs(run: Run, determine_steps: Callable[[Run], Result], refusal: str) -> N
     """The flags and consents that would get a run past `refusal`.
 
     If two of three servers are stopped, the refusal of a rolling restart offers a full restart. The result then has the decision
-    `full_restart=zookeeper` and the consent to downtime, and its `next_step` is
+    `full_restart=zookeeper`, and its `next_step` is
     "if you agree to all of the above, [[again]] with [[set full_restart=zookeeper]]".
     """
     if run.scope.is_restore or not _has_current_facts(run):

@@ -77,6 +77,5 @@ def _probe_for_summary(task: Task) -> None:
     """Probes the host's services again, because the last health check predates the failure, the rollback or the stop."""
     run, host = task.run, task.host
     services = [group.service for group in run.plan.groups if host.name in group.members]
-    # A host that didn't reply to the release is unreachable.
     if run.released.get(host.name) is not None:
         run.final_health.put({service: host.probe(service) for service in services}, host.name)

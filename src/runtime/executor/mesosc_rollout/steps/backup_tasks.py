@@ -84,7 +84,7 @@ def with_last_backup(run: Run, command: Command, services: Sequence[str], occasi
     """
     variables = {
         "backup_id": f"{occasion}.{round(min(run.began.all().values()))}",
-        # "manual" archives are never pruned. "-" replaces the digests by which a rerun recognizes the backup of a change.
+        # "manual" archives are never pruned. The origin is "-", because a rerun takes another backup anyway.
         "backup_reason": "manual",
         "backup_origin": "-",
         "allows_stale": "yes",

@@ -309,7 +309,6 @@ def check(task: Task) -> None:
         reports[each.service] = host.probe(each.service, proves=True)
     Checkpoint(task.run, task.step).results.put(reports, host.name)
     for each in own:
-        # The summary shows the errors that a failed service has logged.
         if each.after_change and is_known_relapse(host.name, each.after_change, reports[each.service]):
             host.note_errors(each.service)
 
