@@ -141,7 +141,6 @@ function findSuitableNodes(role: Role, cluster: Cluster): readonly string[] {
     // `except` of its own, that may exclude any of the busy nodes.
     if (members.length === 0 || role.syntax.selector?.except.length !== 0) return false;
     if (members.some((member) => member.role.target === role.target)) return false;
-    // A control node with a different name is accepted only for a role with fewer than three members.
     if (isControlNode(node)) return isNamedAlike(node) || own.length < 3;
     return isNamedAlike(node) && (sharesWithAgents || !runs(node, "agents"));
   };

@@ -126,10 +126,7 @@ function bundleEntries(tree: NodeTree, digest: Digest): readonly object[] {
   }));
 }
 
-/**
- * The record of a file without secrets. Its digest doesn't depend on the HMAC key, so it is cached for all nodes that share the
- * file.
- */
+/** The record of a file without secrets doesn't depend on the HMAC key, so it is cached for all nodes that share the file. */
 const publicRecord = memoize((file: TreeFile) => fileRecord(file, () => contentDigest(file)));
 
 function fileRecord(file: TreeFile, digest: Digest): string {

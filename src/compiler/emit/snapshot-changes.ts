@@ -1,7 +1,7 @@
 // Describes the differences between the entries of two snapshots, with real values instead of a snapshot's variables.
 //
 // A snapshot has the files of all nodes as one text, with variables such as `{{address}}` for the values that differ by node.
-// Its entries are the single files of each node, and their `details` are the mode and the owner. For a new option,
+// Its entries include each file of each node, and their `details` are the mode and the owner. For a new option,
 // `printChanges` returns:
 //
 //     z[1..3]: changed file /etc/zookeeper/conf/zoo.cfg

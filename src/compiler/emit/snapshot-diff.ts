@@ -22,8 +22,7 @@ import { textDifference } from "./unified.ts";
 
 /**
  * Lines such as "z[1..3]: changed file /etc/zookeeper/conf/zoo.cfg", each followed by its diff. Empty if the snapshots are
- * equal.
- * `path` names `before`, which is empty for a snapshot that hasn't been written yet.
+ * equal. `path` names `before`, which is empty for a snapshot that hasn't been written yet.
  */
 export function snapshotDifference(path: string, before: string, after: string): string {
   const old = before === "" ? [] : readIntactEntries(before);

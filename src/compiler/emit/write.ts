@@ -14,7 +14,7 @@
 //     entry      a node's line in the manifest
 //     foreign    a file in the output directory that mesosc didn't write
 //     bundle     node-level files that belong to no service, such as a firewall
-//     snapshot   all nodes' files as one text for code review, which replaces the directory (snapshot.ts)
+//     snapshot   all nodes' files as one text for code review, written instead of a directory (snapshot.ts)
 import { mkdirSync, rmdirSync } from "node:fs";
 import { dirname } from "node:path";
 import { trimTrailingSlashes } from "../../support/trailing-slashes.ts";

@@ -32,7 +32,7 @@ export const clientRecords = memoize((cluster: Cluster): readonly ClientRecord[]
 
 /**
  * Adds two fields to a service's record if the cluster declares clients. `clients` has the result of `clientRecords`. `access`
- * has the single passwords and CAs in the service's credentials, certificate and truststore, so that a plan can tell which of
+ * has the individual passwords and CAs in the service's credentials, certificate and truststore, so that a plan can tell which of
  * them has changed. A file that the service lacks, or of which only the path is known, has no such parts.
  */
 export function withClients(service: ServiceRecord, { kind, target }: Role, cluster: Cluster): ServiceRecord {

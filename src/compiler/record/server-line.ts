@@ -136,7 +136,7 @@ type Report = (kind: FaultKind, part: string, isCorrected?: boolean) => void;
 const corrections = [
   // `zk1:2888:3888 # old`, also with `//`, `!` or `;`. A `;` starts no comment before a role or a client address.
   ["comment", /(?<!\s)(?:\s*#|\s+(?:\/\/|!|;(?=\s*[a-z][^:]*$)(?!\s*(?:observer|participant)))).*/gis, ""],
-  // `zk1:2888:3888:observer `. It is a fault of its own, because more versions accept it than the next one.
+  // `zk1:2888:3888:observer `. It is a separate fault, because more versions accept it than `trailing-blank`.
   ["blank-after-role", /(?<=:(?:observer|participant))\s+$/gi, ""],
   ["trailing-blank", /(?<!\s)\s+$/g, ""],
   // `zk1:2888:3888,`

@@ -59,7 +59,7 @@ masters on m*`,
  * gets one above the highest, because a gap may be a retired server's. After z1 = 1 and z2 = 3, it is `{ z1: 1, z2: 3, z3: 4 }`.
  */
 export function keptIds(ensemble: Ensemble, previous: ReadonlyMap<string, number>): string {
-  // A session ID contains only the low byte of the server's ID, so that byte must be unique. The usual IDs end at 254.
+  // A session ID contains only the low byte of the server's ID, so that byte must be unique. After 254, the search restarts at 1.
   const taken = new Set(Array.from(previous.values(), (id) => id % 256));
   let free = (Math.max(0, ...taken) % 254) + 1;
   const entries = ensemble.servers.flatMap(({ id, member }) => {

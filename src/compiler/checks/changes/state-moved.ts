@@ -45,8 +45,7 @@ ensemble main on m[1..3] { dataDir = "/data/zookeeper" }
         const before = previousService(member, previous);
         const moved = before && movedState(member, before);
         if (moved === undefined) return [];
-        // A rollout moves state only within one service. If the instance's name changes, as with a renamed role, the service is
-        // new.
+        // A rollout moves state only within one service. Renaming the role of an additional instance creates a new service.
         const movable = isMovable(role, moved.option) && before?.instance === role.instance;
         return [{ member, span: settingSpan(settingOf(member, moved.option), role), movable, ...moved }];
       });

@@ -31,7 +31,7 @@ export function findTakeovers(cluster: Cluster, previous: ClusterRecord): readon
   return cachedTakeovers(cluster)(previous);
 }
 
-/** Two checks read them. */
+/** `service-reassigned` and `state-moved` both need the takeovers. */
 const cachedTakeovers = memoize((cluster: Cluster) =>
   memoize((previous: ClusterRecord) => listTakeovers(cluster, previous)),
 );

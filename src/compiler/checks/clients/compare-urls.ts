@@ -165,7 +165,7 @@ function compareWithStandIn(use: ZkUse, reference: ZkUse, lookup: Lookup): UrlMi
   return {
     ...mismatch,
     ensembleReference: hasOnlyWrongPath ? `${ensemble.name}${reference.path ?? ""}` : undefined,
-    // Without `servers`, the value is the address of one master, which is fine if the undeclared masters are only one.
+    // Without `servers`, the value is the address of one master, which is fine if there is only one undeclared master.
     mayBeIntended: use.servers === undefined || (use.role !== reference.role && !isTypoOf(use, reference, lookup)),
   };
 }

@@ -5,8 +5,7 @@
 //
 //     to change it for this cluster only, edit this amendment: `amend ensemble main { service { MemoryMax = … } }`
 //
-// The inherited files (`sources`) are either a complete cluster, which is the `base`, or a template, which isn't checked by
-// itself.
+// The inherited files (`sources`) are either a complete cluster, which is the `base`, or a template, which isn't checked alone.
 import { either, remediesOf } from "../../diagnostics/advice.ts";
 import type { Diagnostic, Fix } from "../../diagnostics/code.ts";
 import { describe, helpOf, messageOf } from "../../diagnostics/describe.ts";
@@ -32,7 +31,7 @@ export function relocate(
   const { sources, anchor } = inheritance;
   const sharedByKey = new Map(shared.map((diagnostic) => [keyOf(diagnostic), diagnostic]));
   // Fixes that edit an inherited file are dropped, except for the safe fixes of a template. They only change its notation, and
-  // a template has no run of the checks in which they could be offered instead.
+  // can't be offered elsewhere, because a template isn't checked alone.
   const isForTemplate = (fix: Fix | undefined): boolean => fix?.safe === true && inheritance.base === undefined;
   const ownFix = (fix: Fix | undefined): Fix | undefined =>
     !isForTemplate(fix) && fix?.edits.some(({ span }) => sources.has(span.source)) === true ? undefined : fix;
@@ -91,7 +90,7 @@ function listsIn(declaration: DeclarationSyntax): readonly SettingSyntax[] {
   return items.filter((item) => item.kind === "setting").filter(({ value }) => value?.kind === "list");
 }
 
-/** Says which amendment to write. `ownChange` is this cluster's existing amendment of the declaration, if it has one. */
+/** Advice on which amendment to write. `ownChange` is this cluster's existing amendment of the declaration, if it has one. */
 function amendAdvice(
   declaration: DeclarationSyntax,
   ownChange: DeclarationSyntax | undefined,

@@ -60,8 +60,7 @@ function acceptedBy(member: Member): readonly AcceptedVersions[] {
 function conflictOf(member: Member, other: Member, facts: AcceptedVersions): VersionConflict {
   const { accepts, otherwise, severity = "error" } = facts;
   const accepted = other.role.target.releases.filter((each) => inVersionRange(accepts, each));
-  // The releases are sorted oldest first. With a minimum version, the oldest accepted one is the closest. Otherwise, the newest
-  // is.
+  // The releases are sorted oldest first. The closest is the oldest accepted one if there is a minimum, and else the newest.
   const nearest = recommendedVersion(
     other.role.members,
     accepts.since === undefined ? accepted.toReversed() : accepted,

@@ -65,13 +65,11 @@ function* misplacedSettings(role: Role, { roles }: Cluster): Generator<Finding |
       yield* optionAsVariable(written.key, written.keySpan, role, files);
       continue;
     }
-    // Returns the message and the fix if the key is probably a setting. Only roles are offered as its place, not the cluster
-    // block.
+    // If the key is probably a setting, the help suggests moving it to a role's block, but never to the cluster block.
     const misplaced = explainFreeFormKey(written, { cluster: undefined, roles });
     if (misplaced === undefined) continue;
     const [span, fix] = [written.keySpan, misplaced.fix];
-    // `maxClientCnxns` is certainly a mistake, and gets this warning. `heap` may be intended, and gets a notice with another
-    // code.
+    // `maxClientCnxns` is certainly a mistake, and gets this warning. `heap` may be intended, and gets only a notice.
     yield misplaced.isCertain ? { span, ...misplaced } : diagnose(settingMisplaced, span, misplaced, { fix });
   }
 }
@@ -164,8 +162,7 @@ function placeOf(name: string, member: Member): Pick<Finding, "label" | "help"> 
   if (help !== undefined) return { label: "a systemd directive", help: forClusterFiles(member.role, help) };
   const reads = (layout: LayoutFacts | undefined): boolean => variablesReadBy(layout).includes(name);
   const other = Object.keys(packagings).find((packaging) => packagings[packaging]?.some(reads));
-  // Without `scriptJvmOptions`, the data doesn't describe the start script, as with `packaging = custom`. It may read any
-  // variable.
+  // Without `scriptJvmOptions`, as with `packaging = custom`, the start script is unknown, and may read any variable.
   if (other === undefined || reads(layoutOf(member)) || layoutOf(member)?.scriptJvmOptions === undefined)
     return undefined;
   // Existing files may not show their packaging, in which case it is unknown which start script runs.

@@ -96,7 +96,6 @@ function* missingDependencies(role: Role, cluster: Cluster): Generator<Finding> 
     const facts = role.target.options.get(option);
     if (facts === undefined || !inVersionRange(facts, member.version)) continue;
     if (isSatisfied(relation, member)) continue;
-    // The message shows the value that causes the requirement, unless that value is just `true`.
     const isShown = is !== undefined && !listOf(is).includes("true");
     const wanted = value === undefined ? spell(role, option) : `\`${value}\` in ${spell(role, option)}`;
     const isSimple = value !== undefined && facts.type !== "list" && !member.settings.has(option);

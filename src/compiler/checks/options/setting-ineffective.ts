@@ -122,8 +122,7 @@ function* overriddenJvmOptions(member: Member): Generator<Finding> {
     // The value of a system property may be confidential.
     const [name = "", other] = [option, winner].map((each) => (each.name.startsWith("-D") ? each.name : each.word));
     const cause = winner.key === option.key ? `a later ${other}` : `${other} from ${describeSource(winner)}`;
-    // The source of the option is named unless it is the obvious `jvm { options }`. Existing files may have no setting with its
-    // name.
+    // The source is omitted for the obvious `jvm { options }`, and for existing files, which may have no such setting.
     const subject =
       option.key === "options" || existingFilesAt(option.span) ? name : `${name} from ${describeSource(option)}`;
     yield { ...noEffect(option.span, subject, member, `${cause} takes precedence`), help: adviceFor(winner, member) };
@@ -168,7 +167,7 @@ function adviceFor({ name, span, variable, option }: JvmAssignment, { role }: Me
 function* ignoredServiceSettings(member: Member): Generator<Finding> {
   const layout = layoutOf(member);
   // For example, Marathon's script raises `open_files` to 8192. That only overrides a value `below` 8192, and only works
-  // `asRoot`. A caveat about `user` doesn't apply if that user is root.
+  // `asRoot`.
   for (const { setting, below, asRoot, why } of layout?.serviceCaveats ?? []) {
     const origin = setting === "user" ? member.userOrigin : member.service.get(setting)?.origin;
     if (layout === undefined || origin?.kind !== "written") continue;

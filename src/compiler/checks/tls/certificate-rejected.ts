@@ -118,8 +118,7 @@ function* addressProblems(own: Certificate, { facts, member }: CertificateFile):
     isOutdated: true,
     label: `expected ${address}, found ${formatList(names)}`,
     help: `create one with \`subjectAltName = ${isByName ? "DNS" : "IP"}:${address}\``,
-    // `authorities` is the truststore with which the other servers verify this keystore. Without one, only clients may reject
-    // it.
+    // `authorities` is the truststore with which other servers verify this keystore. Without one, only clients verify it.
     ...(mayResolve || facts.authorities === undefined ? { severity: "warning" } : {}),
   };
 }

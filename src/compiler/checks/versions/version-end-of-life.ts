@@ -9,7 +9,7 @@ import { existingFilesAt } from "../../diagnostics/spell.ts";
 export default declareCheck({
   code: "version-end-of-life",
   severity: "information",
-  // The commands other than `check` merge the notices with this rank into one line, using `brief`.
+  // `compile` and `graph` merge the notices with this rank into one line, using `brief`.
   rank: "version",
   // The check also runs on a daemon's own files, such as a zoo.cfg. `existingFilesAt` describes those files, and is undefined
   // for a cluster file that the user wrote.

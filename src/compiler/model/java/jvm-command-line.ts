@@ -1,8 +1,7 @@
 // The options that a service's JVM receives from all sources, in the order in which later ones override earlier ones.
 //
-// A member is one service on one node, and its layout is the data on its packaging, including the start script. For a ZooKeeper
-// tarball
-// with `jvm { heap = 2GB  options = ["-Xmx1g"] }` on Debian 12, `jvmCommandLine` begins with:
+// A member is one role on one node, and its layout is the data on its packaging, including the start script. For a ZooKeeper
+// tarball with `jvm { heap = 2GB  options = ["-Xmx1g"] }` on Debian 12, `jvmCommandLine` begins with:
 //
 //     { word: "-Xmx1000m", variable: "ZK_SERVER_HEAP" }   from the start script
 //     { word: "-Xmx2048m", key: "heap" }
@@ -140,8 +139,8 @@ function variableOptions(variable: EnvironmentVariable | undefined): readonly Jv
 /** The variable, such as `JVMFLAGS`, that the cluster file uses instead of the `jvm` section. */
 export function scriptVariableOf(member: Member): string | undefined {
   const reserved = layoutOf(member)?.reservedVariables ?? [];
-  // The cluster file must not set a reserved variable. One that is only reserved `when` there is a `jvm` section is its
-  // alternative.
+  // The cluster file must not set a reserved variable. A variable that is reserved only `when` there is a `jvm` section is an
+  // alternative to that section.
   const alternatives = reserved.filter(({ when }) => listOf(when).some(({ section }) => section === "jvm"));
   return alternatives.find(({ name }) => variableOf(member, name) !== undefined)?.name;
 }

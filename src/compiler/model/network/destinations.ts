@@ -4,8 +4,7 @@
 // `{ title: "ensemble main", ports: { first: 2181, last: 2181 }, serves: "sessions", endpoints: [one for each server], … }`.
 //
 // `serves` names who connects: ZooKeeper clients ("sessions"), the role's own members ("peers", "observers"), masters and agents
-// ("mesos"), clients of a management port such as JMX ("monitoring"), all nodes ("nodes"), or by default the users of the role's
-// "api".
+// ("mesos"), clients that use `metrics` ("monitoring"), all nodes ("nodes"), or by default the users of the role's "api".
 import { groupBy } from "../../../support/group-by.ts";
 import { memoize } from "../../../support/memoize.ts";
 import type { NumberRange } from "../../catalog/types/ranges.ts";
@@ -154,10 +153,7 @@ function dynamicListeners(member: Member): readonly Listener[] {
     .map(({ setting: key, purpose, serves = "api" }) => ({ ports: undefined, protocol: "tcp", purpose, key, serves }));
 }
 
-/**
- * The port ranges that an agent offers to tasks. If its `resources` don't show them, tasks can use any port, as a dynamic one
- * does.
- */
+/** The port ranges that an agent offers to tasks. If they are unknown, as with `resources` in a file, they count as dynamic. */
 function taskListeners(member: Member): readonly Listener[] {
   return (taskPortsOf(member) ?? [undefined]).flatMap((ports) =>
     protocols.map((protocol): Listener => ({ ports, protocol, purpose: "tasks", key: "resources", serves: "tasks" })),

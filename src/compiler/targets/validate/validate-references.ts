@@ -1,6 +1,6 @@
 // Validates the references in a target's files: options, placeholders, template values and other files.
 //
-// A schema marks the strings that are references. `{ to: "option", text: "zk_host" }` gives the error `unknown option "zk_host"`.
+// A schema marks the strings that are references. `{ to: "option", text: "zk_host" }` is reported as an unknown option.
 // A reference's `path` and `part` locate the string in the JSON file, as a key or as a value.
 import { familyOf } from "../../catalog/option.ts";
 import { fieldKinds } from "../../catalog/shape.ts";
