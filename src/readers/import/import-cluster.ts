@@ -70,8 +70,8 @@ export interface Imported extends Pick<Analysis, "diagnostics" | "allowed"> {
   /** Configuration that was read but not imported. */
   readonly skipped: readonly Skipped[];
   /**
-   * The deployed state. Undefined if the cluster file can't be linked, or if it has new hosts for servers that share one or are
-   * only in a template.
+   * The deployed state. Undefined if the cluster file can't be linked, or if its servers get new hosts because they share a host
+   * or come from a template.
    */
   readonly deployed: ClusterRecord | undefined;
   /** Undefined if the cluster has errors that cannot be allowed, so that nothing can be compiled. */

@@ -68,8 +68,8 @@ function hostRecord(node: ImportedNode, written: NodeRecord | undefined, hostNam
 
 /**
  * Adds the predecessor: the unit, container or process that runs the daemon now, unless it already has the generated service's
- * name. The rollout handles the predecessor as a part of that service, so the record gets its name. It gets no init system,
- * because the generated service isn't installed yet.
+ * name. The rollout handles the predecessor as a part of that service, so the record gets the service's name, but no init system,
+ * because the service isn't installed yet.
  */
 function withPredecessor(
   record: ServiceRecord,

@@ -58,8 +58,7 @@ export function assumptionsFor(
       (daemon) => canRun(platform, daemon) && platform.lacks?.[daemon.container?.packaging ?? ""] === undefined,
     ),
   );
-  // The platforms are in the order of their file names. So the last is the newest Ubuntu, and the first of its family is
-  // `debian10`.
+  // The platforms are sorted by name, so these are usually the newest Ubuntu and `debian10`.
   const sameFamily = usable.filter(({ family }) => family === usable.at(-1)?.family);
   const systems = known === undefined ? [usable.at(-1), sameFamily[0]].flatMap((each) => each?.name ?? []) : [known];
   // Each combination costs a whole analysis, so the lists are paired by index: newest with newest, and oldest with oldest.
@@ -93,14 +92,14 @@ export function namedVersions(daemon: ImportedDaemon): readonly Version[] | unde
   // An image with the tag `latest` has the version that a pull yields today.
   const version = daemon.version ?? (container && versionOfLatest(container.image, target));
   if (version === undefined) return undefined;
-  // `unknownVersion` is set if the stated version is incomplete, like `3.9`, or unsupported. Without it, no release matches.
+  // `unknownVersion` is set if the stated version is incomplete, like `3.9`, or unsupported. Otherwise, `series` is empty.
   const series = target.releases.filter((each) => each.startsWith(`${unknownVersion ?? ""}.`));
   return series.length > 0 ? series : [version];
 }
 
 /**
- * The newest version, the oldest, and then the last versions of a few series, such as 3.5 and 3.6. These replace the oldest if it
- * can't be installed together with the other daemons.
+ * The newest version, the oldest, and then the last versions of a few series, such as 3.4.14 and 3.6.4. These replace the oldest
+ * if it can't be installed together with the other daemons.
  */
 function representatives(versions: readonly Version[]): readonly Version[] {
   const lastOfSeries = [...groupBy(versions, (version) => version.split(".").slice(0, 2).join(".")).values()].map(

@@ -27,7 +27,7 @@ export function mergeAlternatives<Result extends Checked>(
     const added = [...groupBy(result.diagnostics, identify)].flatMap(([place, group]) => {
       const count = counts.get(place) ?? 0;
       counts.set(place, Math.max(count, group.length));
-      // If a place has more findings than before, there is no telling which one is new, so all are kept.
+      // If a place has more findings than before, any of them can be the new one, so all are kept.
       return group.length > count ? group : [];
     });
     // A cluster without alternatives keeps all its findings. They were counted, so that no alternative repeats them.

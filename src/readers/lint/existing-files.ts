@@ -148,11 +148,11 @@ function spellInSection(subject: Subject, path: SectionKey, written: string): st
 }
 
 function toleratesInvalid({ target, options }: ImportedDaemon, option: string, version: Version): boolean {
-  // Only ZooKeeper tolerates any invalid value. `exitsIf` marks the properties for which it enforces a minimum.
+  // Only ZooKeeper tolerates invalid values, and not for a property whose minimum it enforces.
   if (!usesJavaProperties(target) || target.options.get(option)?.exitsIf === "below-minimum") return false;
   // A standalone server doesn't use these limits.
   const flag = findOption(target, version, "standaloneEnabled") && options.get("standaloneEnabled")?.text;
   if (option === "initLimit" || option === "syncLimit") return linesIn(options).length < 2 && flag !== "false";
-  // ZooKeeper raises a count below 3, and falls back to the default if a system property is invalid.
+  // ZooKeeper raises a count below 3, and replaces most invalid system properties with their defaults.
   return option === "autopurge.snapRetainCount" || isSystemProperty(target, option);
 }

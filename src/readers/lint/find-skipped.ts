@@ -61,8 +61,7 @@ function skippedParts({ hosts, ensembles }: PlainCluster): readonly SkippedInput
     unreadServices.map(({ name: service }): SkippedInput => ({ path, service, reason: "unknown-image" })),
   );
   const incomplete = hosts.flatMap((host) => {
-    // A doubt is a reason why a container's settings are uncertain, such as "it uses `build`". The main one hides the most
-    // checks.
+    // A doubt is a reason why a container's settings are uncertain, such as "it uses `build`".
     const doubt = (host.container ?? host.podContainer) && findMainDoubt(host);
     return doubt === undefined ? [] : { ...skipHost(host, "partly-checked"), detail: doubt.reason };
   });

@@ -1,9 +1,9 @@
 // Checks the files that a user already has, such as a zoo.cfg or a Compose file, with the checks for cluster files.
 //
-// Suppose that a Compose service of `zookeeper:3.9` has `ZOO_TICK_TIME: 2s`. The result is an error on that line, with the advice
-// to set `ZOO_TICK_TIME: 2000`. The files take these steps:
+// Suppose that a Compose service of `zookeeper:3.9` has `ZOO_TICK_TIME: 2`. That line gets the warning "`ZOO_TICK_TIME: 2` means
+// 2ms, but a usual value is 3000ms". The files take these steps:
 //
-//   ../import/plain       finds the hosts, and groups them into clusters: here, one ZooKeeper server with `tickTime=2s`
+//   ../import/plain       finds the hosts, and groups them into clusters: here, one ZooKeeper server with `tickTime=2`
 //   check-cluster.ts      runs the checks for each cluster. Those in zoo-cfg/, ensemble/ and container/ read the files directly.
 //   assumptions.ts        lists the versions that the files leave possible: every 3.9.x
 //   ordinary-checks.ts    imports the cluster as a cluster file in memory, and runs the compiler's checks on it

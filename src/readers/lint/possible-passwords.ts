@@ -29,8 +29,7 @@ const wordPattern = /[^\s"',;&|[\]{}]+/g;
 export function findPossiblePasswords({ text, marks, isInvalid }: QuotedLine): readonly PossiblePassword[] {
   const words = Array.from(text.matchAll(wordPattern), (match) => readWord(match[0], match.index, text));
   const isSuspect = isInvalid || words.some(hintsAtCredentials);
-  // Both have a 1 for each marked character. `subject` has only the marks on a single word, which is what the diagnostic is
-  // about.
+  // Both have a 1 for each marked character. `subject` has only the marks that cover a single word.
   const [subject, underlined] = [new Uint8Array(text.length), new Uint8Array(text.length)];
   for (const { start, end } of isInvalid ? [] : marks) {
     underlined.fill(1, start, end);

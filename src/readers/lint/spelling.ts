@@ -125,8 +125,7 @@ const findStyle = memoize((daemon: ImportedDaemon): Style => {
 function writtenForm({ origin: { form, prefix, name }, position }: UserSetting, { realPathOf }: ImportedDaemon): Form {
   if (form === "variable") return { kind: "variable", name: name.text };
   if (form !== "file") return { kind: "line", name: prefix + name.text };
-  // If the value is in the option's own file, the advice names the user's copy of it, which can be a template such as
-  // `quorum.j2`.
+  // The advice names the user's copy of the option's file, which can be a template such as `quorum.j2`.
   const path = nameOf(position.path) === name.text ? realPathOf?.(position.path) : undefined;
   return { kind: "file", name: nameOf(path ?? name.text) };
 }

@@ -80,7 +80,7 @@ function readSetting({ start, text, isConditional }: TemplateLine, source: Sourc
   const end = spaced.trimEnd().length;
   const place = {
     name: span(from, from + literalKey.length),
-    // The span stays within the line, even if it has no `=` or no value.
+    // The line may have no `=` or no value.
     value: span(Math.min(Math.max(from, separator), end), end),
   };
   return { key, value, place, isConditional };

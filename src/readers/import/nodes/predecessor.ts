@@ -1,8 +1,8 @@
 // Determines what runs an imported daemon, so that the first rollout can hand the daemon over to the generated service.
 //
 // That is the daemon's predecessor. For a ZooKeeper in the unit `zk.service`, it is `{ kind: "service", name: "zk" }`. If
-// /etc/rc.local starts the daemon, it is `{ kind: "process", bootFiles: ["/etc/rc.local"] }`, plus the main class and the
-// configuration file on the command line. The collector is the script that records a host's processes under /mesosc.
+// /etc/rc.local starts the daemon, it is `{ kind: "process", bootFiles: ["/etc/rc.local"] }`. The collector is the script that
+// records a host's processes under /mesosc. Only a recorded process adds its main class and its configuration file.
 import type { Predecessor } from "../../../compiler/record/record.ts";
 import type { Platform } from "../../../compiler/targets/target.ts";
 import type { DaemonArguments } from "../../hosts/daemon-arguments.ts";
@@ -23,7 +23,7 @@ export function predecessorOf(
   const launcher = launcherOf(daemon, files, platform);
   if (launcher === undefined) return undefined;
   const words = daemon.process === undefined || daemon.container !== undefined ? [] : wordsIn(daemon.process, files);
-  // The init system `other` stands for runit, supervisord, rc.local, cron, and a container's restart policy.
+  // The init system `other` stands for runit, supervisord, rc.local, cron and containers.
   const startFile =
     daemon.init === "other" && launcher.kind !== "service" && !isOnlyProcess(daemon) ? daemon.definedIn : undefined;
   const composeFiles = runningProcesses(hostFiles).find(({ file }) => file === daemon.runsAs)?.inspected?.composeFiles;

@@ -86,7 +86,7 @@ function readAlternatives(
   const addProfiles = (read: ProjectHosts, overlay?: ProjectOverlay): void => {
     const seen = new Set<string>();
     const sizeOfService = measure(read.paths) / read.project.services.size;
-    // Only then is a missing declaration an error. Otherwise, another file may supply it.
+    // A missing declaration is an error only in a standalone project, because another file may supply it otherwise.
     const isStandalone = read.isDefault && overlays.length === 0 && !hasOtherComposeFile(read, reader);
     for (const { profiles, services } of selectProfiles(read.project, read.hosts)) {
       if (budget < 0) return void unchecked.push(read.path);
@@ -135,7 +135,7 @@ function select(
   const definition = { project, services: names, isStandalone };
   return selected.map(({ compose, container, ...host }) => ({
     ...host,
-    // Servers with different `project` keys never run together. No path or profile contains the separator.
+    // Servers with different `project` keys never run together.
     ...(alternative && { alternative, project: [path, ...profiles].join("\0") }),
     ...(compose && { compose: { ...compose, definition } }),
     ...(container && { container: { ...container, project: containers } }),

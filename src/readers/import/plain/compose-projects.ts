@@ -91,8 +91,7 @@ export function findComposeProjects(search: ComposeSearch, reader: HostReader): 
 
 /** As `docker compose --file BASE --file OVERLAY` reads them. */
 export function resolveOverlay({ path, base }: ProjectOverlay, reader: HostReader): ResolvedProject | undefined {
-  // `composeFiles` has the real path of each of `project.files`. Only the main ones are named: not an included file or a default
-  // override.
+  // `composeFiles` has the real path of each of `project.files`. `mainFiles` excludes included files and a default override.
   const mainFiles = base.composeFiles.filter((_, index) =>
     base.project.mainFiles.includes(base.project.files[index] ?? ""),
   );

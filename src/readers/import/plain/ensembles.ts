@@ -90,13 +90,13 @@ function patternOf({ host }: Server): string {
 /** Files that list the same hosts can also be variants of one file, such as `dev/zoo.cfg` and `prod/zoo.cfg`. */
 function separateVariants(servers: Group<Server>, areRelated: boolean): readonly Parts[] {
   const alone = servers.map((server): Parts => [[server]]);
-  // Two hosts with one name, such as a/zk1 and b/zk1, are in different examples. That doesn't apply if each would be left alone.
+  // Two hosts with one name, such as a/zk1 and b/zk1, are in different examples, unless every example would have one server.
   const examples = [...groupBy(servers, ({ host }) => parentOf(host)).values()];
   const hasNameTwice = groupsOfSeveral(servers, ({ host }) => host.node.name).size > 0;
   if (hasNameTwice && examples.length > 1 && examples.length < servers.length)
     return examples.flatMap((each) => separateVariants(each, false));
-  // Two servers that were read from one host's directory are variants, unless the user named both files. The same goes for more
-  // servers than the lists have room for. Each series is then tried by itself.
+  // Servers with the same `host.path` are variants, unless the user named the files one by one. The same goes for more servers
+  // than the lists have room for. Each series is then tried by itself.
   const hasOwnFiles = new Set(servers.map(({ host }) => host.path)).size === servers.length;
   if (!(areRelated || hasOwnFiles) || !fitsOneEnsemble(servers)) {
     const series = [...groupBy(servers, patternOf).values()];

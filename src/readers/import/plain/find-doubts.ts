@@ -32,7 +32,7 @@ export function* findServiceDoubts(
   for (const { name } of compose?.keys ?? []) {
     const reason = `it uses \`${name}\``;
     if (name === "build") yield { cause: "guessed-image", reason };
-    // Both can mount files that aren't read here.
+    // These keys can mount files that aren't read here.
     if (name === "configs" || name === "volumes_from") yield { cause: "unread-options", reason };
   }
   yield* doubts;
@@ -65,8 +65,7 @@ export function* findScriptDoubts(
     return;
   }
   // Whether the configuration exists before the custom command runs. The images with `rules`, which are conditions that they
-  // check at startup, write it in their own command. The others do so in their entry point, which is only needed if it isn't
-  // mounted.
+  // check at startup, write it in their own command. The others write it in their entry point, unless zoo.cfg is mounted.
   const isConfiguredBefore = (image.rules ?? []).length === 0 && (entryPoint === "" || mountsConfiguration);
   const change = findConfigurationChange(script);
   // A file that exists when the image's script starts keeps that script from writing its own. `>>` creates such a file if

@@ -57,8 +57,7 @@ function withListedAddresses(
 ): ReadonlyMap<PlainHost, ImportedNode> {
   const result = new Map(nodes);
   for (const { servers, ids } of ensembles.filter((each) => !sharesHost(each))) {
-    // A server can list itself as 0.0.0.0 or `localhost`, which counts as neither. A single remaining line is too little
-    // evidence.
+    // A server can list itself as 0.0.0.0 or `localhost`, which counts as neither. One remaining line is too little evidence.
     const lists = servers
       .map(({ lines }) => lines.filter(({ host }) => isReachable(host)))
       .filter(({ length }) => length > 1);

@@ -232,7 +232,7 @@ export function listVariableOf({ lists = {} }: ImageFacts): string | undefined {
 function similarImage(written: ServiceDefinition, container: Container, { daemons }: Targets): string | undefined {
   const { image, environment } = container;
   const { tag = "" } = parseImage(image);
-  // ZooKeeper's own versions are 3.x, and the images of Confluent Platform have 4.0.0 to 7.x.y.
+  // ZooKeeper's own versions are 3.x, and those of Confluent Platform go up to 7.x.y.
   const hasVersion = /^(?:3\.\d|[4-7]\.\d+\.\d)/.test(tag) && image.includes("zookeeper");
   for (const target of daemons.values()) {
     const byId = target.images.find((facts) => {

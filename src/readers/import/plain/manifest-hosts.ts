@@ -180,7 +180,7 @@ function listReplicas(project: readonly PodContainer[], daemons: Daemons, { path
         daemons: firstOfEach(host.node.daemons, ({ target }) => target).map((each) => ({ ...each })),
       },
       spelling: "manifest",
-      // Servers in different namespaces get different keys, so they form no ensemble. No path contains the separator.
+      // Servers in different namespaces get different keys, so they form no ensemble.
       project: namespaces.size > 1 ? `${host.path}\0${resource.namespace}` : undefined,
       replicas,
       podContainer: container,

@@ -44,8 +44,7 @@ export function mount(
   inputs: ReadonlyMap<string, RecognizedInput>,
 ): MountedStore {
   const [treeMountPath, treePath = ""] = tree ?? [];
-  // `added` only supplies directory listings. The dummy `/etc/.` makes `/` list `etc`, and is filtered from the listing of
-  // `/etc`.
+  // `added` only supplies directory listings. The dummy `/etc/.` makes `/` list `etc`, and is filtered out below.
   const mountPaths = [...files.keys(), ...(treeMountPath === "/etc" ? ["/etc/."] : [])];
   const added = storeOf(mountPaths.map((path) => ({ kind: "file", path, content: "" })));
   const inTree = (mountPath: string): string | undefined => {

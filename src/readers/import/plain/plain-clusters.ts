@@ -61,7 +61,7 @@ export function findPlainClusters(
   const { inputs: below, ...search } = searchDirectories(operands.folders, files, targets);
   const named = operands.files.flatMap((path) => recognizeFile(path, files.peek(path) ?? "", targets) ?? []);
   const found = [...new Map([...named, ...below].map((input) => [input.path, input])).values()];
-  // Such a file stays only if its text also passes as a daemon's own file.
+  // `import` keeps a manifest or a script only if its text is also recognized as a daemon's own file.
   const toImportable = (input: RecognizedInput): readonly RecognizedInput[] | RecognizedInput =>
     startsContainers(input) ? (recognizeOwnFile(input.path, files.peek(input.path) ?? "", targets) ?? []) : input;
   const all = purpose === "check" ? found : found.flatMap(toImportable);

@@ -41,7 +41,6 @@ function readScriptHosts(path: string, reader: HostReader): readonly PlainHost[]
     mount(reader.files.store, { tree: ["/", folderOf(path)], files: new Map(), hasParents: true }, reader.inputs);
   const [store, file] = [mounted(), `/${nameOf(path)}`];
   const script = createNodeFiles(store).trace(file) ?? { text: "" };
-  // `readMounted` gives an error the user's path.
   const projects = readMounted(path, store, reader.files, () => readRunScript(file, script));
   return projects.flatMap(({ services, repeated }, index) =>
     readServiceHosts(path, [...services.values()], { mounted, used: store.used }, reader).map((host): PlainHost => ({
@@ -49,7 +48,7 @@ function readScriptHosts(path: string, reader: HostReader): readonly PlainHost[]
       spelling: "script",
       // The number of running containers is unknown if a loop or a function can repeat one, or if the projects may run together.
       isCountUnknown: projects.length > 1 || repeated.has(host.service ?? ""),
-      // A key that keeps the projects' servers apart. No path contains the separator.
+      // A key that keeps the projects' servers apart.
       project: projects.length > 1 ? `${path}\0${index}` : undefined,
     })),
   );

@@ -31,7 +31,6 @@ export function* aboutEvidence({ nodes }: ImportedCluster): Iterable<Question> {
     };
   }
   // `unused` lists the configuration that the cluster file doesn't get, and only some of its entries have a question.
-  // An entry without `names` is about no setting, so it isn't reported.
   const open = nodes.flatMap(({ name, daemons }) =>
     daemons
       .flatMap(({ unused }) => unused)

@@ -36,8 +36,7 @@ export function unreadFiles(
     : "no service that starts at boot reads it";
   const unread: Unread[] = [];
 
-  // 1. The files that a start script would read. `definedIn` is the file that defines the service, if the host's files
-  // include it.
+  // 1. The files that a start script would read. `definedIn` is the file that defines the service, if there is one.
   for (const daemon of daemons) {
     for (const path of filesOfScripts(daemon, written, files)) {
       const file = files.resolve(path);
@@ -48,8 +47,7 @@ export function unreadFiles(
     }
   }
 
-  // 2. The daemons' directories in /etc. If no file in a directory was used, the directory is reported as a whole. Only here
-  // can a file be the log configuration that mesosc has written.
+  // 2. The daemons' directories in /etc. If no file in a directory was used, the directory is reported as a whole.
   for (const [directory, all] of daemonFiles(targets)(files)) {
     const unused = all.filter((path) => !files.seen.has(path) && !isNamed(path, daemons));
     if (unused.length === 0) continue;

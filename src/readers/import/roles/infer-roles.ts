@@ -1,6 +1,6 @@
 // Infers a cluster's roles from the daemons on its nodes: the members of each ensemble, and the instances of each framework.
 //
-// Suppose that z1, z2 and z3 each have a zoo.cfg that lists all three addresses, but no `myid`, and that z1 also has a Mesos
+// Suppose that z1, z2 and z3 each have a zoo.cfg that lists these three names, but no `myid`, and that z1 also has a Mesos
 // master:
 //
 //     server-ids.ts       finds each node's own line in the server list   the IDs 1, 2 and 3

@@ -64,8 +64,7 @@ function placeSetting(name: string, values: readonly OnNode[], context: RoleCont
     selector: scopeOf(nodes, context).selector,
     setting: [name, value],
   });
-  // `withReferences` replaces each node's own name or address with `${node.name}` or `${node.address}` if that makes values
-  // equal.
+  // `withReferences` replaces a node's own name or address with `${node.name}` or `${node.address}` if that makes values equal.
   const groups = [...groupBy(withReferences(values), ([, value]) => writeValue(value)).values()];
   const [largest, ...smaller] = groups.sort((left, right) => right.length - left.length);
   if (largest === undefined) return [];

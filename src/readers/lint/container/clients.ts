@@ -203,7 +203,7 @@ function judgeUnknownHost({ written, host, name }: ResolvedAddress, context: Str
   const isEnsembleComplete = lines.length > 1 && servers.length >= lines.length;
   const mayBeOutside = name.includes(".") || client.network?.isOpen !== false;
   const isListed = project.servers.some((server) => server.lines.some((line) => line.host === name));
-  // A name that could resolve outside the project is only reported in that case, and only if no server lists it either.
+  // A name that could resolve outside the project is reported only if the ensemble is complete and no server lists that name.
   if (mayBeOutside && (!isEnsembleComplete || isListed)) return undefined;
 
   const names = omitted.map(({ facts }) => facts.name);

@@ -90,8 +90,7 @@ function* differentLine(line: ServerLine, server: Server, context: EnsembleConte
     });
     return;
   }
-  // If `myid` is wrong, the two IDs differ. The user may have meant either line as the server's own, so both get the milder
-  // rules.
+  // If `myid` is wrong, the two IDs differ. Either line may be meant as the server's own, so both get the milder rules.
   const isOwn = line.id === ids.get(server) || line.id === server.daemon.id;
   const severity = isOwn ? judgeOwnLine(line, usual, server, context) : judgePeerLine(line, usual, context);
   if (severity === undefined) return;

@@ -60,7 +60,7 @@ export function configurationOf(subject: Subject, assumptions: Assumptions): Con
     ...subject,
     ...server,
     readOption,
-    // The list is unknown if a file is missing, or if a placeholder such as `$SERVERS` stands for whole lines. Those can set any
+    // The list is unknown if a file is missing, or if a placeholder such as `$SERVERS` stands for lines. Either can set any
     // option.
     lacks: (option) => server.isListKnown && !unknown.has(option) && writtenValue(option) === undefined,
     judge: (fails) => judgeVersions(daemon, assumptions, (has, version) => fails(toRelease(has, version))),

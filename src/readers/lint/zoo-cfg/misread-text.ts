@@ -141,7 +141,7 @@ function judgeStrayKey(entry: Entry): Consequence | undefined {
   if (isDynamic || isMembershipKey(key) || malformedEscapes.length > 0) return exits;
   const lost = name ?? swallowedKey(entry);
   if (lost === undefined || !isKnownOption(configuration.daemon.target, lost)) return undefined;
-  // Another line can have the same setting. That is only tested for the line's own key (`name`), and not for a swallowed one.
+  // Another line can have the same setting.
   const lines = configuration.daemon.written.properties.get(lost) ?? [];
   return lines.length > 1 && name !== undefined ? undefined : ifKeyIsLost(configuration, lost);
 }

@@ -1,8 +1,8 @@
 // Judges the bytes of `myid`. ZooKeeper passes its first line to `Long.parseLong`, without trimming it.
 //
 // `1 ` gives "`myid` has a blank after the number, so ZooKeeper does not start". mesosc's own reader tolerates such characters,
-// so `daemon.id` is still 1. `judge` tests the versions that the server may have, and returns `who` fails, or undefined if none
-// does.
+// so `daemon.id` is still 1. `judge` tests the versions that the server may have, and returns `who` fails, or undefined if no
+// likely one does.
 import { replaceText, type Diagnostic, type Fix } from "../../../compiler/diagnostics/code.ts";
 import { myidWrong } from "../codes.ts";
 import { partOf, spanText, type Span } from "../../../compiler/text/source.ts";
@@ -20,10 +20,9 @@ export function* misreadId(
   { source, encoding }: RawFile,
 ): Iterable<Diagnostic> {
   const { text } = source;
-  // If a script fills in the server list, it may also replace any text here. So may one that replaces a word such as `MYID`.
+  // A script that fills in the server list may replace any text here too. A word such as `MYID` also suggests such a script.
   const mayBeReplaced = daemon.id === undefined && (!isListKnown || isIdPlaceholder(text));
-  // The other two conditions find templates: `${ID}` or `{{ id }}`, and a placeholder that was already replaced with
-  // `unknownText`.
+  // A template has `${ID}` or `{{ id }}`, or `unknownText` if its placeholder was already replaced.
   if (mayBeReplaced || withoutPlaceholders(text) !== text || text.includes(unknownText)) return;
   const [first = "", ...others] = text.split(/\r\n?|\n/);
   const whole: Span = { source, start: 0, end: text.length };
@@ -70,7 +69,7 @@ export function* misreadIdVariable(configuration: Configuration): Iterable<Diagn
   yield finding(myidWrong, place.value, {
     message: `the image writes \`${first}\` into \`myid\`, so ${failure.who} does not start`,
     label: /^["']/.test(first) ? "the quotes are part of the value" : "expected only a number",
-    // Some images write `myid` only once, so the help may add that the existing file has to be corrected too.
+    // Some images write `myid` only once, so the existing file may have to be corrected too.
     help: `write only ${daemon.id}${remindOfKeptId(configuration, daemon.id)}`,
     fix: spanText(place.value) === first ? replaceText(place.value, String(daemon.id)) : undefined,
     severity: failure.severity,
