@@ -8,8 +8,7 @@
 //     align.ts       widens gaps to align adjacent rows                             `tickTime       = 2s`
 //     print.ts       returns a replacement, or part, for each gap and each piece    "" before the first `=` becomes 7 spaces
 //
-// A part's `token` is the index of the latest token. A token therefore shares it with the gaps and comments that follow it,
-// among which its comma can move.
+// A token and the gaps and comments after it have the same `token` index. A comma can move between those parts.
 import type { Diagnostic, Edit } from "../compiler/diagnostics/code.ts";
 import type { Source, Range } from "../compiler/text/source.ts";
 import { align } from "./align.ts";

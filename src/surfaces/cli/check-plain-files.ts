@@ -72,8 +72,8 @@ export async function checkPlainFiles(
   const skipped = found.skipped.map((each) => showSkipped(each, disk.shown));
   const place = placeOf(operands.map((operand) => (operand === "-" ? "standard input" : operand)));
   const isEmpty = clusters.length + diagnostics.length === 0 && !isHook;
-  // If something was skipped, the report has to list it first, so the error is returned as `refusal` instead. A commit hook gets
-  // neither error, but `isAllSkipped` still keeps it from printing "no problems found".
+  // Finding nothing to check is an error, except in a commit hook. If something was skipped, the report has to list it first, so
+  // the error is returned as `refusal`. Even in a hook, `isAllSkipped` suppresses "no problems found".
   if (isEmpty && skipped.length === 0) {
     if (flags["daemonFiles"] === true) throw new UsageError(`no configuration of ZooKeeper or Mesos in ${place}`);
     throw new UsageError(`no *.mesos files in ${place}, and no configuration of ZooKeeper or Mesos`);

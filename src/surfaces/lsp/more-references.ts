@@ -35,7 +35,7 @@ export function writtenDeclarations({ files }: Analysis): readonly DeclarationSy
 export function userKeys(analysis: Analysis, ensemble: DeclarationSyntax): readonly Span[] {
   const keysIn = (owner: Syntax): readonly Span[] =>
     itemsIn(owner).flatMap((item) => {
-      // That is an override, such as `on z1 { … }`.
+      // A narrowing is an override, such as `on z1 { … }`.
       if (item.kind === "narrowing") return keysIn(item);
       if (item.key?.text !== "users") return [];
       const entries = item.kind === "setting" && item.value?.kind === "map" ? item.value.entries : itemsIn(item);
@@ -48,8 +48,7 @@ function userReferences(analysis: Analysis): readonly NameUse[] {
   const { clients = [], ensembles = [] } = analysis.cluster ?? {};
   const declarations = writtenDeclarations(analysis);
   const usersOf = memoize((ensemble: Syntax) => {
-    // An amended ensemble has the merged declaration, which is in no file, so this finds a written one. Any other is written
-    // itself.
+    // The syntax of an amended ensemble is the merged declaration, which is in no file. `userKeys` requires one that is.
     const written = declarations.find((each) => analysis.amendments.get(each)?.result === ensemble);
     return groupBy(userKeys(analysis, written ?? (ensemble as DeclarationSyntax)), spanText);
   });

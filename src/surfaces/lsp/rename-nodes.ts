@@ -29,8 +29,7 @@ export function renameNodes(declared: Span, text: string, analysis: Analysis): R
   const of = new Map(pairs(pattern.before, text));
   const written = writtenDeclarations(analysis).flatMap((each) => (each.kind === "node" ? (each.pattern ?? []) : []));
   const everyName = [...new Set(written.flatMap((each) => (isGlob(each.text) ? [] : namesIn(each.text))))];
-  // A renamed glob has to select the same nodes among `all`. For declarations and unlinked terms, those include the dropped
-  // nodes.
+  // A renamed glob must select the same nodes among `all`. For declarations and unlinked terms, `all` includes dropped nodes.
   const declaredNames: NewNames = { pattern, of, all: everyName };
 
   // Other `node` declarations can refer to these names: an amendment, a `drop`, or a new declaration of the dropped names. They
@@ -56,8 +55,7 @@ export function renameNodes(declared: Span, text: string, analysis: Analysis): R
   const uses = usesIn(analysis)
     .filter(({ kind, target }) => kind === "node" && patterns.some(({ span }) => sameSpan(span, target)))
     .map(({ span }) => ({ span, text: renameTerm(spanText(span), names) }));
-  // A term without a replacement makes the caller reject the rename. An unlinked one has no effect here, so it stays as it is
-  // instead.
+  // A term without a replacement makes the caller reject the rename, but an unlinked one has no effect here and stays unchanged.
   const unlinked = unlinkedTerms(analysis)
     .filter((term) => selectsAny(term.text, of))
     .map((term) => ({ span: term.span, text: renameTerm(term.text, declaredNames) ?? term.text }));

@@ -55,8 +55,7 @@ export async function runOperation(
   const inputs = { needsSecrets: true, disk: unchangingDisk() };
   const analysis = await analyzeFile(shell, file, flags, inputs);
   const cluster = checkedOrReported(shell, analysis);
-  // A maintenance step can be for whole hosts, and then prints a line for each service. The display sizes its columns for those
-  // names.
+  // A maintenance step for whole hosts prints a line for each service, so the display's columns must fit the services' names.
   const services = cluster && !isRollout ? serviceGroups(cluster).map(({ service }) => service) : [];
   const { results, environment } = shell;
   const display =

@@ -37,7 +37,7 @@ export async function serve(): Promise<void> {
   };
   for await (const [request] of on(parentPort, "message")) {
     const { roots, missed } = request as ReadRequest;
-    // These are already patterns: those of the files that the main thread needed, and had to read itself.
+    // `missed` has the patterns of the files that weren't prefetched, so that the main thread had to read them itself.
     for (const pattern of missed) wanted.add(pattern);
     const nodes = [];
     // After a failure, the main thread reads the node itself and reports the error.

@@ -31,7 +31,7 @@ export function readTlsIdentity({ certificates: { root, keys } }: Cluster): TlsI
     .filter(Number.isInteger);
   const newestFirst = ["", PREVIOUS, ...runs.sort((left, right) => right - left).map((run) => `${PREVIOUS}/${run}`)];
   const versionsOf = (file: string): readonly string[] => newestFirst.flatMap((each) => read(each, file) ?? []);
-  // The certificates are tried in turn. A service that rejects one would also reject an older one from the same CA.
+  // The certificates are tried in turn, but only the newest one from each CA.
   const onePerCa = firstOfEach(
     versionsOf(certificateFiles.mesosc),
     (pem) => issuerKeyOf(certificatesIn(pem)[0] ?? "") ?? pem,

@@ -123,15 +123,13 @@ function selectFindings(
   const clusters = all.filter(({ hosts }) => hosts.some((host) => host.paths.includes(identity)));
   const paths = [identity, ...clusters.flatMap(({ hosts }) => hosts.flatMap((host) => host.paths))];
   const names = new Set(paths.map((path) => relative(base, path) || "."));
-  // `unmerged` has a diagnostic for each place, where the command line merges equal ones. `allowed` marks those that a comment
-  // suppresses.
+  // The command line merges equal diagnostics, but `unmerged` has one for each place. `allowed` means suppressed by a comment.
   const diagnostics = unmerged.filter(
     ({ span, code, allowed }) => names.has(span.source.uri) && !allowed && code.code !== fileUnrecognized.code,
   );
   const program = target?.program ?? "";
   const assumptions = clusters[0]?.assumptions;
-  // `all` has each combination of versions that the checks have assumed. A version that the files state is the same in all of
-  // them.
+  // `assumptions.all` has each combination of versions that was checked. A version that the files state is the same in each.
   const isStated = assumptions?.unknownVersions.has(program) === false;
   return { diagnostics, paths, version: isStated ? assumptions.all[0]?.versions.get(program) : undefined };
 }

@@ -154,7 +154,7 @@ function replacedBy(position: FilePosition, { declaration, path, setting }: Bloc
     candidates.push(
       ...counterparts(history, [...items.slice(0, depth), ...items.slice(overrides.length)]).toReversed(),
     );
-  // 3. The node, and then the cluster. A role inherits only a few settings from them, such as `init`, and none within a section.
+  // 3. The node, and then the cluster. A role inherits only a few top-level settings from them, such as `init`.
   const isInSection = items.length !== overrides.length + 1;
   const isInheritedByRoles = levelNames.includes(setting.key.text) && !isInSection;
   // A role's `version` replaces its daemon's entry in `versions { }`.

@@ -29,7 +29,7 @@ export function hoverWord(position: FilePosition, context: BlockContext): HoverT
     const doc = leaf === call.callee ? wordDoc(leaf.text) : undefined;
     return { text: paragraphs(value, meaningOf(position, context), doc && keywordCard(doc)), span: call.span };
   }
-  // A keyword such as `on` has no node, so the leaf is then the declaration or the block around it. A string has no keywords.
+  // A keyword such as `on` isn't in the syntax tree, so the leaf is then the declaration or the block around it.
   if (leaf.kind !== "word") return leaf.kind === "string" ? undefined : hoverClause(position, path);
   const isFunction = parent?.kind === "call" && parent.callee === leaf;
   const isUnsetValue = leaf === context.setting?.value && isUnset(leaf) && canUnset(position, context);

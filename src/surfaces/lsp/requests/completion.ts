@@ -199,7 +199,7 @@ function suggestCodes(following: string): Suggestions {
 function suggestInheritedDeclarations({ analysis, source }: FilePosition, cursor: Cursor): Suggestions | undefined {
   const { declaration: current, word, following } = cursor;
   const typed = source.text.slice(current?.span.start ?? word.start, word.start);
-  // `amend masters` and `amend cluster` take no name, so the ordinary completions follow them.
+  // There is no inherited name to suggest after `amend masters`, which has none, or `amend cluster`, which takes a new one.
   const [, modifier, keyword = ""] = /^(amend|drop) +((?!masters|cluster)[a-z]+ +)?$/.exec(typed) ?? [];
   if (modifier === undefined) return undefined;
   const [next] = following;
@@ -213,7 +213,7 @@ function suggestInheritedDeclarations({ analysis, source }: FilePosition, cursor
     const last = analysis.amendments.get(declaration)?.written.at(-1) ?? declaration;
     if (last !== declaration || last.modifier?.text === "drop" || kind === "include" || kind === "unknown-declaration")
       return [];
-    // These two take neither a block nor a clause.
+    // A `let` or a `group` continues with `=`, not with a block or a clause.
     if ((kind === "let" || kind === "group") && (isOf(next, LeftBrace) || isOf(next, Clause))) return [];
     if (kind === "cluster") return modifier === "amend" ? kind : [];
     return titleOf(declaration);

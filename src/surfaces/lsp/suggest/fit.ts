@@ -38,8 +38,7 @@ export function fitDeclarations(suggestions: Suggestions, { word, following, dec
 /** Keeps only the clauses that can precede the next token. */
 export function fitClauses(suggestions: Suggestions, { word, following }: Cursor): Suggestions {
   const [next] = following;
-  // In `framework marathon o| z1`, the clause's operand is already there. Without a partial word, nothing is suggested before a
-  // name.
+  // In `framework marathon o| z1`, the clause's operand is already there. For `framework marathon | z1`, nothing is suggested.
   if (isOf(next, Name)) return isEmpty(word) ? [] : suggestions.map(labelOnly);
   const clause = [On, At, As, Except].find((type) => isOf(next, type));
   // The grammar's order is `as`, then `on` or `at`, and then `except`, which directly follows a selector.

@@ -94,16 +94,14 @@ function certificateHolder(subject: string, operatorAccess: ClientAccess, cluste
     const chain = join(root, chainFile(certificateFiles.client(client.name)));
     // A known subject is the superuser's, because any other was rejected above.
     const isVerified = access.subject !== undefined;
-    // If the certificate exists, the operator can still verify its subject with `whoami`, as a note advises. Without one, nobody
-    // can.
+    // If the certificate exists, the operator can still verify an unknown subject with `whoami`, as a note advises.
     if (hasIssuedCertificates && !isVerified && !tryTo(() => readPem(realDisk.text(chain)).certificates.length))
       throw new UsageError(
         `the subject of client ${client.name} is unknown, and if it isn't the superuser's, ACLs lock out the operators`,
         "install its certificate with `mesosc certs --accept FILE`, or restore its .crt file",
       );
     const flags = client.product?.interactive === true ? `--for ${client.name} --tls` : "--for zkcli --tls";
-    // An `interactive` client, such as zkCli.sh, is an operator's. An application's certificate is only advised if it is known to
-    // work.
+    // An `interactive` client, such as zkCli.sh, is an operator's. Any other client is only suggested if its subject is verified.
     if (client.product?.interactive === true || isVerified) return { flags, isVerified };
   }
   // mesosc's CA also issues the certificates of the nodes and the health checks.

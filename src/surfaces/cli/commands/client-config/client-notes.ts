@@ -146,8 +146,7 @@ function issuedNotes(
   const { directory, root, keys } = cluster.certificates;
   const source = (file: string): string => {
     const isSecret = keys !== undefined && isPrivate(file);
-    // Private files belong in `keys.root`, and public ones in `root`. But a private file that exists only in `root` is taken from
-    // there.
+    // Public files are in `root`. A private file is in `keys.root`, unless it exists only in `root`.
     const place = isSecret && (existsSync(join(keys.root, file)) || !existsSync(join(root, file))) ? keys.root : root;
     return join(isAbsolute(directory) ? place : relative(folder, place), file);
   };

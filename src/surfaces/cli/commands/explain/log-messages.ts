@@ -97,8 +97,8 @@ function similarMessages(text: string, targets: readonly DaemonTarget[], weight:
       const shared = weight(common);
       const own = isFrom(text, message.daemon);
       const contained = shared >= minMatchRatio * weight(words);
-      // Either the line has most of the message, or the message has all of the line. A short line could be there by chance, so
-      // its words must be consecutive, and one more is required unless the line has the daemon's marker.
+      // Either the line has most of the message, or the message has all of the line. A short line could match by chance, so its
+      // words must be consecutive. It needs at least three, or two if it has the daemon's marker.
       const isExcerpt = common.length === line.length && (line.length > 4 || quotes(line, message.facts, own ? 2 : 3));
       const found = isExcerpt || (contained && (own || shared >= minWeight));
       return {
