@@ -70,7 +70,7 @@ export function parseBlock(text: string): Block {
   return new Map(entries.toReversed());
 }
 
-/** The messages of `explain_silence` in the backup script. The scripts that hosts already have record no code for them. */
+/** The messages of `explain_silence` in the backup script. Deployed scripts record only the text, without a code. */
 const outage = /^\S+ is not (?:running|serving clients) \(/;
 
 function lastRunIn(head: Block, now: number): LastRun | undefined {

@@ -8,8 +8,7 @@
 //     compatibility.ts   chooses the ensemble, and decides whether its servers can start from the backup
 //     restore/           plans the restore. restore/situation.ts explains how a copy is chosen if the user names none.
 //
-// `mesosc backups` downloads no archive. listing.ts parses the list that each host's script prints, and print-backups.ts shows
-// it.
+// `mesosc backups` downloads no archive. listing.ts parses each host's list of backups, and print-backups.ts shows it.
 import { createHash } from "node:crypto";
 import { createReadStream } from "node:fs";
 import type { Readable } from "node:stream";

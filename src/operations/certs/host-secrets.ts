@@ -106,7 +106,6 @@ export function readHostSecrets(
   cluster: string,
 ): HostSecrets | string {
   const lines = parseState(Array.from(output.matchAll(/^record (.+\n)/gm), ([, line]) => line).join(""));
-  // `parseState` returns either the list of records, or a problem, which has a `kind`.
   if ("kind" in lines) return "its records in /var/lib/mesosc are damaged, or from a newer mesosc";
   const recordOf = (name: string | undefined) =>
     lines.find(({ service }) => service !== undefined && service.name === name);
@@ -147,8 +146,7 @@ export function readHostSecrets(
 
 /**
  * `values` has the recovered content of each setting's file. Besides the digest of a whole file, a record has digests of its
- * parts, so that `plan` can tell whom a change affects. This derives the same parts from the content, and pairs them with those
- * digests:
+ * parts, so that `plan` can report whom a change affects. This pairs those digests with the same parts of the content:
  *
  *     peerCredentials   the login that a server `presents` to its peers, and those that it `accepts` from them
  *     access            the single passwords and CAs that matter to clients

@@ -94,7 +94,7 @@ async function updateCertificates(inventory: Inventory, options: CertsOptions): 
     if (key !== undefined) inventory.directory.write(companionsOf(required.file).chain, chainPem(chain));
 }
 
-/** Reports certificates without ca.pem, as in a checkout that lacks the file. It has no private key, so it belongs in Git. */
+/** Reports certificates without ca.pem, as in a checkout to which that file was never committed. */
 function requireCa({ directory, entries, trusted, problems }: Inventory): void {
   if (trusted.length > 0 || entries.every(({ chain }) => chain.length === 0)) return;
   const path = directory.shown(certificateFiles.ca);

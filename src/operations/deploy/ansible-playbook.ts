@@ -39,8 +39,7 @@ export function playbookView(plan: ExecutorPlan, bundles: readonly string[] = []
     // removed first, the executor exchanges those two steps (replaced_servers.py).
     if (plan.steps.slice(index, index + 2).some(({ replaced }) => replaced !== undefined))
       return { service, name: surveyedName(index, `${service}: replace a server`) };
-    // A membership change (`isWhole`) may need the vote of a leaving server. If that is unhealthy, the `fallback` steps run
-    // instead.
+    // A membership change (`isWhole`) may need the vote of a leaving server. If it is unhealthy, the `fallback` steps run.
     if (isWhole && plan.groups.some((each) => each.name === group && each.fallback !== undefined))
       return { service, name: surveyedName(index, `${service}: change the voters`) };
     // Without a state file, the only steps are possible backups, which `mesosc plan` hasn't numbered.

@@ -1,8 +1,7 @@
 // The events of `mesosc apply --format json`. `npm run generate` derives their JSON Schema from these types.
 //
-// The first event merges two sources. The `Plan` is the planner's comparison of the cluster file with the configurations that
-// the hosts have recorded. The `ReviewEvent` is the result of the executor's dry run: the steps that remain, the health, and
-// the drift.
+// The first event merges two sources. The `Plan` is the planner's comparison of the cluster file with the configurations that the
+// hosts have recorded. The `ReviewEvent` is from the executor's dry run: the remaining steps, the health and the drift.
 import { joinNames } from "../../compiler/link/names/collapse-ranges.ts";
 import { groupBy } from "../../support/group-by.ts";
 import { describeNotCompared } from "../plan/changes/hidden-values.ts";

@@ -41,8 +41,7 @@ function deployedFacts(record: ServiceRecord, target: DaemonTarget): readonly Fa
   const { drained, data } = target.rollout;
   const valueOf = (name: string): string | undefined =>
     optionOf(record, name) ?? textOf(defaultOf(target, record.release ?? target.defaultRelease, name));
-  // An agent's directory (`drained`) is never moved. `unset` names the option that applies by default: `dataDir` for
-  // `dataLogDir`.
+  // An agent's directory (`drained`) is never moved. `unset` names the fallback option: `dataDir` for `dataLogDir`.
   const options = drained === true ? [] : target.stateDirectories;
   const directories = options.map((name) => valueOf(name) ?? valueOf(data?.[name]?.unset ?? ""));
   return [
@@ -57,9 +56,8 @@ function predecessorFacts(predecessor: Predecessor, record: ServiceRecord, targe
   const { kind, name, image, entryPoint, configuration, bootFiles } = predecessor;
   // Names such as `start` also occur in the command lines of other products.
   const commands = commandNames(target).filter((each) => each.includes(target.program));
-  // The operator has to edit the `manual` files, such as /etc/rc.local, and the host checks that they no longer have a
-  // `mention` of the daemon. The `definition` is the file of a program under runit or supervisor, which the rollout disables
-  // itself.
+  // The operator has to edit the `manual` files, such as /etc/rc.local, and the host checks that they no longer have a `mention`
+  // of the daemon. The `definition` is a file of runit or supervisor, which the rollout disables itself.
   const manual = manualBootFiles(predecessor);
   return [
     ["kind", kind],

@@ -36,8 +36,7 @@ function textsIn(name: string, value: RecordValue): readonly (readonly [name: st
 
 /** Each password as it is written, without escapes, and without the user of `USER:PASSWORD`. */
 function passwordsIn(text: string, name: string): readonly string[] {
-  // With the name `password`, the whole of `a password=x1234 b` counts as the password. Only the search without it finds
-  // `x1234`.
+  // With the name `password`, all of `a password=x1234 b` is the password. Only the search without a name finds `x1234`.
   return [...findPasswords(text, name), ...findPasswords(text)].flatMap((password) => [
     password.text,
     password.text.replaceAll(/\\(["\\])/g, "$1"),

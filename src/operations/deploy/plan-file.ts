@@ -96,7 +96,7 @@ interface PlannedStep extends Pick<Step, "wait" | "service" | "group" | "nodes" 
    * to confirm the loss of the data, such as `main`. Otherwise, "".
    */
   readonly abandons: string;
-  /** With `abandons`: each voter's quorum, which its host records in case it is declared again. */
+  /** With `abandons`: each voter's quorum, which its host records in case the group is declared again. */
   readonly quorums: Readonly<Record<string, number>>;
   /** Whether the nodes are agents that must be drained first. */
   readonly drains: boolean;
@@ -209,8 +209,7 @@ function clientChanges({ clients, steps }: Plan): readonly PlannedClientChange[]
     own.flatMap((step, index) => (step.clientChanges ?? []).map((each) => [each, index + 1] as const)),
   );
   return clients.map((change) => {
-    // Both count the plan's steps from 1. The client's new settings work after step `after`, and its old ones end with step
-    // `before`.
+    // The client's new settings work after step `after`, and its old ones end with step `before`. Steps count from 1.
     const { client, action, urgency, after, before = 0 } = change;
     const stop = stops.get(change) ?? 0;
     const blocks = own.findIndex((step) => step === steps[before - 1]) + 1;

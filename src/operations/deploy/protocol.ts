@@ -19,8 +19,7 @@ export interface StartMessage {
   readonly followsReview?: boolean;
   /**
    * Whether the operator has already allowed downtime; by default, true. Every full restart then lists the consent to downtime.
-   * If false, that consent isn't required for a service that is already down, but the run stops if the service has recovered
-   * since.
+   * If false, that consent isn't required for a service that is already down, but the run stops if it has recovered.
    */
   readonly allowsDowntime?: boolean;
   /** How many hosts run a task at the same time. */
@@ -38,8 +37,7 @@ export interface Maintenance {
   readonly groups: readonly string[];
   readonly nodes: readonly string[];
   /**
-   * The operands and the --node values, sorted: `["m1", "zookeeper"]`. They identify a restart to resume, even if a node was
-   * replaced.
+   * The operands and the --node values, sorted: `["m1", "zookeeper"]`. They identify a restart to resume, even if nodes change.
    */
   readonly selection: readonly string[];
   /** The shell command of --run, which each host runs before its restart, or "". */

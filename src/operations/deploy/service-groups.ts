@@ -61,10 +61,7 @@ export function serviceGroups(cluster: CheckedCluster): readonly ServiceGroup[] 
   return groups.sort(byStartOrder);
 }
 
-/**
- * Ansible doesn't allow hyphens in group names. Underscores are doubled, so that `a-b` (`a_b`) and `a_b` (`a__b`) stay
- * distinct.
- */
+/** Ansible doesn't allow hyphens in group names. `a-b` becomes `a_b`, and `a_b` becomes `a__b`, so that they stay distinct. */
 export function groupName(name: string): string {
   return name.replaceAll("_", "__").replace(/\W/g, "_");
 }

@@ -27,10 +27,9 @@ export interface TaskProtection {
 }
 
 /**
- * `limits` has each role's timeouts, shortest first. By default, the masters give up on an agent after 75 s if it doesn't
- * respond on its port (`whileSilent`), and after 600 s if it doesn't register. The deadlines are half of those, 37 s and 300 s,
- * which leaves the other half for a rollback. A silent service is subject to all limits, and one that responds only to the
- * others.
+ * `limits` has each role's timeouts, shortest first. By default, the masters give up on an agent after 75 s if it doesn't respond
+ * on its port (`whileSilent`), and after 600 s if it doesn't register. The deadlines are half of those, 37 s and 300 s, which
+ * leaves the other half for a rollback. Once a service responds, only the limits without `whileSilent` apply.
  */
 export function taskProtection(
   group: ServiceGroup,

@@ -47,9 +47,8 @@ export function recordSources(root: string, analysis: Analysis, aliases: DigestA
 
 /**
  * Lets the executor, which has no lexer, skip comments and spacing: the digest of the tokens with their line breaks, and the
- * length of each token in bytes. A length is negative if the token needs no space before it.
- * `a = 1` has the lengths "1 1 1". The executor alternately skips a gap and reads that many bytes, so `a = 1 # note` matches
- * too.
+ * length of each token in bytes. A length is negative if the token needs no space before it. `a = 1` has the lengths "1 1 1". The
+ * executor skips the gap before each token, so `a = 1 # note` matches too.
  */
 function tokensOf(code: string): { readonly tokens: string; readonly lengths: string } {
   const text = `\n${withUnixLines(withoutMark(code))}`;

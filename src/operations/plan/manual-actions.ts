@@ -4,8 +4,7 @@
 //
 //     { after: ["clientPort", "secureClientPort"], text: "update the port in clients outside the cluster file: …" }
 //
-// `after` and `unless` list events, which `eventsOf` derives from a change. With `lowered`, the option's number has to
-// decrease.
+// `after` and `unless` list events, which `eventsOf` derives from a change. With `lowered`, the value has to decrease.
 import { familyOf, type OptionFacts } from "../../compiler/catalog/option.ts";
 import { entryForVersion, inVersionRange, type Version } from "../../compiler/catalog/version.ts";
 import { membersOf, settingOf, type CheckedCluster, type Member } from "../../compiler/model/cluster.ts";

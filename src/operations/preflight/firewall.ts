@@ -2,7 +2,7 @@
 // `nft`, and that the node connects to its peers from an address that their rules admit.
 //
 // The keys of `failures` are outcomes of the host's test, and `{detail}` is what the host has found. The second argument of
-// `failure` selects an error (true) or a warning. `isForFirewall` makes a requirement apply to a rollout that only updates a
+// `failure` selects an error (true) or a warning. `isForFirewall` makes a failure stop even a rollout that only updates a
 // firewall.
 import { portFiltered } from "./codes.ts";
 import { membersOn, type Cluster, type Node } from "../../compiler/model/cluster.ts";

@@ -291,7 +291,7 @@ function storageRequirements({ member, service, deployed }: ServiceContext): Ser
   return stateDirectoriesOf(member).map((directory, index, all) => {
     const { option, fallback = option, setting, base, below } = directory;
     // These arguments let the host find the current data: in line `index + 1` of the directories that it has stored for the
-    // service, or else in the directory from the state file. `fallback` applies if `option` isn't set, as `dataDir` for
+    // service, or else in the directory from the state file. `fallback` applies if `option` isn't set: `dataDir` for
     // `dataLogDir`.
     const former = [service.name, String(index + 1), deployedDirectory(directory, deployed) ?? "", below];
     const remedy = `set \`${setting ? option : fallback}\` to a directory on a disk`;

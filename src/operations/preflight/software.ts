@@ -165,7 +165,7 @@ function jarsOnClassPath(member: Member): readonly string[] {
 
 /** Whether the rollout changes the version, and fails if the service then reports a different one. */
 function isVerifiedUpgrade({ member, deployed }: ServiceContext): boolean {
-  // `asks` are the health check's requests. One of them has to report the version, and not only on the leader (`of`).
+  // `asks` has the requests of `mesosc status`. One has to report the version, and not only on the leader (`of`).
   const isReported = member.role.target.status.asks.some(({ of, tells }) => !of && tells.release !== undefined);
   return isReported && withoutSuffix(deployed?.release ?? member.release) !== withoutSuffix(member.release);
 }

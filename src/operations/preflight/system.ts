@@ -86,8 +86,8 @@ export function cgroupsRequirements({ member }: ServiceContext): readonly Servic
   const { node, role } = member;
   const declared = node.cgroups;
   if (declared === undefined || role.target.cgroups.length === 0) return [];
-  // A limit lists the cgroups versions `on` which something doesn't work. These apply to the host, but not to the declared
-  // version.
+  // A limit lists the cgroups versions `on` which something doesn't work. These limits apply to the host's actual version, but
+  // not to the declared one.
   const newLimits = (actual: Cgroups): readonly CgroupsLimit[] =>
     role.target.cgroups.filter(
       (limit) => limit.on.includes(actual) && !limit.on.includes(declared) && applies(limit, member),

@@ -241,8 +241,7 @@ async function askForRevert(consents: readonly Consent[], ask: Shell["ask"]): Pr
 
 /**
  * Whether to use an installed Ansible: it has connection settings that mesosc wouldn't apply, such as `remote_user` in
- * ansible.cfg, or mesosc's own connection lacks `ssh` or Python. An `ssh` section or `--set` shows that the own connection is
- * intended.
+ * ansible.cfg, or mesosc's own connection lacks `ssh` or Python. An `ssh` section or `--set` selects mesosc's connection.
  */
 function dependsOnAnsible({ cluster, variables, shell }: RestoreRequest, output: OutputDirectory): boolean {
   const hasVariables = Object.keys(variables).length > 0;

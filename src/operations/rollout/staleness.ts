@@ -46,8 +46,8 @@ export async function judgeCheckout(request: Request, shell: Shell): Promise<Ver
   // A line that starts with "history" is a host's record of a deployment. Without any, there is no change to lack.
   if (![...facts.values()].flat().some((line) => line.startsWith("history "))) return current;
   const records = analysis.missingSecrets.length > 0 ? undefined : recordLines(cluster, output);
-  // Without the secrets, the executor can't determine whether the cluster file has the deployed configuration. If no service
-  // differs from the cluster file, it evidently does.
+  // Without the secrets, the executor can't compare the cluster file with the deployed configuration. That is unnecessary if all
+  // services are in sync and healthy.
   if (records === undefined && !hasProblems) return current;
   const state = tryTo(() => readState(output));
   const isOwnState = state !== undefined && lineOfOtherCluster(state, cluster.name) === undefined;

@@ -49,7 +49,7 @@ export function withSeen(text: string, previous: readonly StateLine[]): string {
   if (seen === undefined) return text;
   return text.replace(/^[^\n]+/, (first) => {
     const fields = parseJson(first);
-    // An import doesn't know the cluster's name, unless the masters configure one, so its lines lack `cluster`.
+    // The lines of an import lack `cluster`, unless the masters configure a cluster name.
     return isObject(fields) && "cluster" in fields ? JSON.stringify({ ...fields, seen }) : first;
   });
 }

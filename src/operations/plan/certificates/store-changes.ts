@@ -26,10 +26,7 @@ export interface StoreChange {
   readonly after: readonly string[];
 }
 
-/**
- * The stores with the same result have to accept each other's certificates: one kind in an ensemble, or those of all Mesos
- * roles.
- */
+/** The stores in a trust domain have to accept each other's certificates: one kind in an ensemble, or all stores of Mesos. */
 export function trustDomain(service: ServiceRecord, target: DaemonTarget, { truststore }: StoreFacts): string {
   return target.role === "ensemble" ? `${groupOf(service)} ${truststore}` : "";
 }

@@ -8,7 +8,7 @@ import { memoize } from "../../../support/memoize.ts";
 import { inlineLibraries } from "../../compat/plan/inlined-scripts.ts";
 
 /**
- * Generates and hashes the files of a node. `convert` can alter them first. It is a parameter because hashing isn't available in
+ * Generates a node's files, applies `convert`, and hashes them. Callers supply this function, because hashing isn't available in
  * browsers.
  */
 export type DigestFiles = (cluster: CheckedCluster, node: Node, convert?: (tree: NodeTree) => NodeTree) => FileDigests;

@@ -61,8 +61,7 @@ function oldestFor(need: PrerequisiteFacts, members: readonly Member[], all: rea
   const required = { version: need.release, remark: "" };
   if (provider === undefined) return required;
   const sufficient = provider.role.target.releases.filter((each) => compareVersions(need.release, each) <= 0);
-  // The package has to exist for the systems of the nodes that need it. If none does, `remark` is like " (no package for Debian
-  // 12)".
+  // Prefers a version that is packaged for these nodes. If none is, `remark` is like " (no package for Debian 12)".
   const onAffectedNodes = members.map(({ node }) => ({ ...provider, node }));
   return recommendedVersion(onAffectedNodes, sufficient) ?? required;
 }

@@ -1,6 +1,6 @@
 // When a client needs other credentials, another certificate, or another CA.
 //
-// Each export asks in which states of the servers the client's old and new settings work. `timingOf` summarizes the answers:
+// A change is found by testing the client's old and new settings in each state of the servers. `timingOf` summarizes that:
 //
 //   after     the step after which the new settings work; 0 if they already do
 //   before    the step that ends the old settings; 0 if they already fail, and undefined if they keep working

@@ -1,8 +1,7 @@
 // The addresses at which clients reach a role, and when a client has to switch from the old ones to the new ones.
 //
 // If step 1 changes `clientPort`, `addressChange` returns `{ urgency: "must", after: 1, before: 1 }` with the action "in its
-// server list, change port 2181 to 2182". The new addresses work `after` that step, and `before` is the step that ends the old
-// ones.
+// server list, change port 2181 to 2182". The new addresses work `after` that step, and step `before` ends the old ones.
 import { formatList } from "../../../compiler/diagnostics/wording.ts";
 import { addressOf } from "../../clients/connection-settings.ts";
 import { joinNames } from "../../../compiler/link/names/collapse-ranges.ts";

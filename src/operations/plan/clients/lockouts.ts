@@ -61,8 +61,7 @@ export function withLockouts(steps: readonly Step[], ensembles: readonly Timelin
     const index = steps.findIndex(({ group }) => groups.has(group));
     const step = steps[index];
     const unannounced = lockouts.filter(({ offersChoice, hasEnded }) => {
-      // `states[n]` is the state after step n, so step `end` completes the lockout. If `end` is below 1, the other tests fail
-      // anyway.
+      // `states[n]` follows step n, so step `end` completes the lockout. If `end` is below 1, the other tests fail anyway.
       const end = states.findIndex((servers) => servers.length > 0 && servers.every(hasEnded));
       const hasStop = steps.slice(0, end - 1).some(({ awaitsClients }) => awaitsClients !== undefined);
       return first.some(offersChoice) && last.every(hasEnded) && !hasStop;

@@ -24,8 +24,7 @@ export function staleList({ states, first, last }: Timeline): StaleList | undefi
   if (leaving.length === 0 || last.length === 0) return undefined;
   const staying = voters.filter(({ node }) => kept.has(node));
   const earliest = Math.min(...voters.map(joined));
-  // If all remaining voters joined later, the list of the earliest ones loses every server. Otherwise, any leaving voter may
-  // matter.
+  // If all remaining voters joined later, the earliest list loses every server. Otherwise, any leaving voter may matter.
   const isCertain = staying.every((server) => joined(server) > earliest);
   const oldest = isCertain ? leaving.filter((server) => joined(server) === earliest) : leaving;
   // `states[n]` has the servers after step n, so an index is a step's number.

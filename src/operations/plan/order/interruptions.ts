@@ -53,8 +53,7 @@ export function findInterruptions(
 function clusterAfter(steps: readonly Step[], cluster: CheckedCluster, states: readonly GroupStates[]): Cluster {
   const deploying = steps.filter((step) => kindOf(step).starts);
   const lastSteps = new Map(deploying.map((step) => [step.group, step]));
-  // A group is in the state that its latest step has deployed. For the final settings, both phases are undefined. `group.group`
-  // is its key.
+  // A group is in the state that its latest step has deployed. For the final settings, both phases are undefined.
   const isCurrent = ({ group, completed }: GroupState): boolean => {
     const step = lastSteps.get(group.group);
     return step === undefined ? completed === 0 : completed > 0 && group.strategy.phases[completed - 1] === step.phase;

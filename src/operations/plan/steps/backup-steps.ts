@@ -119,7 +119,6 @@ function backupStep(
 ): Step {
   return {
     ...nodeLevelStep("backup", service, nodes),
-    // The servers take their backups one at a time.
     wait: "each",
     group,
     rollout: { ...rollout, until: "its archive is verified" },

@@ -20,7 +20,7 @@ export function withFirewallSteps(
 ): readonly Step[] {
   const changes = bundles.filter(isFirewall);
   const [first] = changes;
-  // Every step needs a daemon's `rollout` facts. These steps belong to no daemon, so any will do, with a different `until`.
+  // Every step needs a daemon's `rollout` facts. These steps belong to no daemon, so any daemon's facts will do.
   const rollout = cluster.roles[0]?.target.rollout ?? steps[0]?.rollout;
   if (first === undefined || rollout === undefined) return steps;
 

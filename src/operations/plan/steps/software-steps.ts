@@ -28,8 +28,7 @@ export function withSoftwareSteps(
   inUse: ReadonlySet<string>,
   cluster: Cluster,
 ): readonly Step[] {
-  // Every step needs a daemon's `rollout` facts. An `install` step belongs to no daemon, so any will do, with a different
-  // `until`.
+  // Every step needs a daemon's `rollout` facts. An `install` step belongs to no daemon, so any daemon's facts will do.
   const rollout = steps[0]?.rollout;
   if (cluster.install !== true || rollout === undefined) return steps;
   const installations = changes.flatMap((change) => {

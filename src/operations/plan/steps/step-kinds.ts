@@ -64,6 +64,7 @@ function startText(step: Step, names: Names): string {
   return `${installText(step, "and")}start ${names(nodes)}${settingsText(step)}${pace}${resultText(step)}${moveText(step)}`;
 }
 
+/** `replaced` are the old servers whose IDs new ones have taken over. A rolling restart works only once they are removed. */
 function restartText(step: Step, names: Names): string {
   const { nodes, wait, becomes, replaced, retained, cause, rollout } = step;
   const isFull = wait === "together" && becomes === undefined;
@@ -72,7 +73,6 @@ function restartText(step: Step, names: Names): string {
   if (nodes.length > 1 && isFull) verb = `${installText(step, "during a")}full restart of`;
   let pace = paceText(step, rollout.health?.leads === undefined ? "" : ", leader last");
   if (wait === "later") pace = untilNextStep;
-  // `replaced` are the old servers whose IDs the new ones have taken over, which works only once the old ones are removed.
   if (isFull) pace = " (a few seconds of downtime)";
   else if (replaced !== undefined) pace += fallbackText(step, `${names(replaced)} can't be removed first`);
   if (retained !== undefined) pace += retainedText(step, names([retained]));

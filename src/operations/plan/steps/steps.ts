@@ -74,7 +74,7 @@ function stepsByStage(group: GroupChange): (readonly Step[])[] {
 }
 
 /**
- * With `strategy.pauses`, old and new instances must not run together, as in some upgrades of Marathon. Each restart is therefore
+ * With `strategy.pauses`, old and new instances must not run together, as in an upgrade of Marathon. Each restart is therefore
  * preceded by a step that stops all of its nodes.
  */
 function pausesBefore(steps: readonly Step[]): readonly Step[] {

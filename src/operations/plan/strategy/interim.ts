@@ -33,8 +33,7 @@ export function interimCluster(
   const interimMember = (member: Member, role: Role): Member => {
     const phase = phases.get(groupOfMember(member));
     if (phase === undefined) return member;
-    // A phase sets fixed values, and can keep the deployed values from a service's `changes`. An unchanged service has none to
-    // keep.
+    // A phase sets fixed values, and can keep deployed ones from a service's `changes`, of which an unchanged service has none.
     const change = changeOf(member) ?? { node: member.node.name, changes: [], target: role.target };
     const own = membershipOf(member) === "observer" ? asObserver(member) : member;
     return withSettings({ ...own, role }, settingsIn(phase, change));

@@ -47,8 +47,8 @@ export function overlapFor(changes: readonly PlannedChange[], voters: readonly s
 
   // D's line, if a list lacks it. `joining` is D's change, and is undefined if an interrupted rollout has already started D.
   const newcomer = [...all].find(([name]) => unlisted.has(name) && name !== lineOf(leaving));
-  // Not every version works with different lists, and some accept only a new server with a higher ID. `Infinity` passes that
-  // test.
+  // Not every version works with different lists, and some accept a new server only if its ID is higher. Without a joining
+  // server, `Infinity` skips that comparison.
   if (mixedListsBlocker(running, joining?.service.id ?? Infinity) !== undefined) return undefined;
   if (newcomer !== undefined) {
     const phase = { facts: [], settings: {}, voters: [...voters, leaving.node] };

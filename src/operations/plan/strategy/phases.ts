@@ -1,9 +1,8 @@
 // Plans the phases of a change: restarts with interim settings, for cases where the old and the new settings are incompatible.
 //
 // A transition rule defines its phases in `rounds`. The one for requiring client authentication has a single phase:
-// `{ settings: { "enforce.auth.enabled": "false" }, until: "clients" }`. `until: "clients"` makes the rollout pause after that
-// restart. The operator updates the clients, and runs it again, which plans anew from the interim settings that are then
-// deployed.
+// `{ settings: { "enforce.auth.enabled": "false" }, until: "clients" }`. With that `until`, the rollout pauses after the restart.
+// The operator updates the clients, and runs the rollout again, which plans anew from the interim settings.
 import type { TransitionRule } from "../../../compiler/catalog/option.ts";
 import { majority } from "../../../compiler/model/voters.ts";
 import type { Change } from "../../../readers/records/compare-settings.ts";

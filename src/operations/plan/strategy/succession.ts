@@ -63,8 +63,7 @@ function blockerOf(
   const moved = stage.stopping.find(({ member }) => member !== undefined);
   if (moved !== undefined) return `${moved.node} joins another ensemble at its old address`;
   const ids = [...replaced.keys()].flatMap((key) => parseServerId(key) ?? []);
-  // Not every version works with different lists. Some accept a new address only from a higher ID, so the lowest is the worst
-  // case.
+  // Some versions accept a new address only from a server with a higher ID, so the lowest ID is the worst case.
   const blocker = mixedListsBlocker(restarting, Math.min(...ids));
   if (blocker !== undefined) return blocker;
   if (joining.every((change) => replaced.has(lineOf(change)))) return undefined;

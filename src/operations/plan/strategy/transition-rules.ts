@@ -118,10 +118,7 @@ function versionsOf(change: PlannedChange): Versions {
   };
 }
 
-/**
- * The rule's own range applies to the new version, and its `before` to the old one. `below` lists versions that a downgrade
- * crosses.
- */
+/** The rule's range is for the new version, and `rule.before` for the old one. A downgrade must cross a version in `below`. */
 function coversVersions(rule: TransitionRule, { before, after }: Versions): boolean {
   if (!inVersionRange(rule, after) || !inVersionRange(rule.before ?? {}, before)) return false;
   const goesBelow = (version: Version): boolean =>
