@@ -10,12 +10,15 @@
 #   resync=True     with fresh=True: the operator has asked to replace its data with a copy from the other members
 #   probed=working  its state at the last health check (health.sh)
 #   undrained=…     the agents that have to keep running until a later step drains them
+#   permit=…        until when the command may begin. `check_permit` exits after that, after a reboot, or without the run's lock.
 #
 # `as_deployed` runs a command with the facts (the variables that describe the service) of the last rollout, instead of the new
 # ones. A predecessor is whatever runs an imported daemon until its first rollout. The start guard is a script that refuses to
 # start a service that is paused or has lost its data. The `#:` lines declare the variables that are shared with other scripts.
 #
-# While a service changes, /var/lib/mesosc/SERVICE.change has:
+# In /var/lib/mesosc, a deployed service has SERVICE.tar (its files), .files (their paths), .facts, .owner (its cluster) and
+# .program (its daemon's name, $program). A removal leaves .ended, and an interrupted update of mesosc's scripts leaves .next.tar.
+# While a service changes, SERVICE.change has:
 #
 #   began           the start time, the state of the service, its identity, and whether it joins as a new member
 #   former.tar      its previous files
@@ -25,7 +28,7 @@
 #   tried           the paths of all new files, including those of interrupted runs
 #   directories     where its data is, if that has changed
 #   since           the position of its log at the restart
-#   switch          see move.sh
+#   switch          both copies of the data, while it moves to other directories (move.sh)
 #   emptied         a new member's earlier data was moved aside, so any data there now is its own
 #   marker          the start guard's list of data directories, from before the data was moved aside
 #   identity        the link with an agent's ID, from before it was deleted
@@ -59,6 +62,7 @@ change() {
   [ "$joined" != kept ] || [ "${resync-}" = True ] || fresh=kept
   refuse
   problem=$(pull_image 2>&1) || give_up
+  # This completes or abandons an interrupted move of the data. It fails if the service has used both copies since.
   problem=$(settle_switch 2>&1) || give_up $?
   former=$(as_deployed print_directories) now=$(data_directories)
   down_since=$SECONDS
@@ -76,6 +80,7 @@ change() {
   rm -f "$service.paused"
   [ "${resync-}" != True ] || allow_start
   stop_others
+  # `has_taken_over` fails if the predecessor is back, and has answered the health check in place of the new service.
   if restart_cleanly && await "$([ "${fresh-}" = True ] || echo "$who")" && has_version && has_taken_over; then
     finish
   else
@@ -93,6 +98,7 @@ open_records() {
   fi
   cd "$records" || exit 4
   exec 9>lock
+  # Only the command that installs packages, such as flock itself, sets $may_lack_flock.
   has_flock || [ -n "$may_lack_flock" ] || { echo "flock is missing; install the package util-linux. Nothing was changed here."; exit 2; }
   flock_if_installed -w 60 9 || { echo "Another process is changing a service on this host. Nothing was changed here."; exit 2; }
   check_permit
@@ -146,7 +152,7 @@ refuse_resync() {
   exit 2
 }
 
-# Otherwise, Compose would pull it while the server is down.
+# Otherwise, Compose would pull the image while the server is down. The permit is checked again, because a pull can outlast it.
 pull_image() {
   if [ -z "${load_image-}" ] || docker image inspect "$load_image" >/dev/null 2>&1; then return; fi
   docker pull --quiet "$load_image" 9>&- || { echo "The image $load_image can't be pulled. Pull or load it on this host."; return 1; }
@@ -186,10 +192,12 @@ foreign_files() {
   for path in "${paths[@]}"; do
     # The daemon rewrites these files itself.
     case " ${rewritten-} " in *" /$path "*) continue ;; esac
+    # These aren't foreign either: the links that start the service at boot, and files that a rollout has written from another
+    # archive, such as a library that services share.
     if is_boot_link "$path" || is_delivered "$path"; then continue; fi
     if is_same "/$path" "$work/known/$service.tar/$path" || is_same "/$path" "$work/known/new/$service.tar/$path"; then continue; fi
-    # A file whose inode has changed during an installation is a package's default, and isn't reported. It is archived too, because
-    # the package's scripts may only have changed its owner.
+    # `installed` has a line with the start and the end time of each installation. A file whose inode has changed during one is a
+    # package's default, and isn't reported. It is archived too, because the package's scripts may only have changed its owner.
     if print installed | awk -v time="$(stat -c %Z "/$path")" '$1 <= time && time <= $2' | grep -q .; then
       tar -C / -rf "replaced/$service-defaults.tar" "$path" || return
     else
@@ -205,7 +213,8 @@ is_same() {
 
 put_in_place() {
   local result
-  # The new definition may not find a process that a different script started.
+  # In the first rollout (no .files), a package's init script may have started the daemon. If only that script can stop it, this
+  # must happen before the script is replaced, because the generated one may use a different PID file.
   if [ ! -e "$service.files" ] && is_running && depends_on_stop_command; then stop_and_wait && await_free_port || return; fi
   ! changes_init || stop_and_wait || return
   # The data is kept in an ordinary change, and if an interrupted run has already emptied it. A resync always empties it.

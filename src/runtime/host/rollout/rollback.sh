@@ -1,7 +1,8 @@
 # Restores the previous files of a service. These functions share the variables of `change` (change.sh):
 #
 #   before     the service's state before the change: a healthy one, `starting`, `restarting`, `refused` or `unknown`, or else
-#              `new` (never deployed), `stopped` or `paused` (stopped by the rollout)
+#              `new` (never deployed), `stopped` or `paused` (stopped by the rollout). It is empty if the change has failed
+#              before it could record that state.
 #   reached    its state with the new files; `outcome` describes the failure, and `advice` may say what to do
 #   fresh      True if it joins as a new member, so that its earlier data was moved aside
 #   data       empty for a service without data
@@ -60,7 +61,7 @@ revert() {
   for kind in tar files facts; do
     if [ -e "$work/records/$kind" ]; then store "$service.$kind" cat "$work/records/$kind"; else rm -f "$service.$kind"; fi || exit 4
   done
-  # This loads $before and $who, as `change` has recorded them.
+  # This loads $before and $who, as `change` has recorded them. It also sets $began and $joined, which are therefore local.
   read_beginning
   former=$(as_deployed print_directories)
   roll_back || exit 3
@@ -69,10 +70,12 @@ revert() {
 
 # Returns 2 if the previous files can't be put back, 1 if the service isn't as healthy with them as before, and 5 if that is unknown.
 roll_back() {
+  # The deadlines of `await` leave time for a rollback, so they are turned off for the rollback itself.
   local problem other result=0 deadline=0 silent_deadline=0
   stop_now
   [ "$before" != paused ] || : >"$service.paused"
   if ! problem=$(restore_files 2>&1); then
+    # The service was stopped above, so it is started with whichever files are in place.
     restart
     explain "The rollback has failed. The previous files are in $records/$work/former.tar" "$problem"
     return 2
@@ -80,6 +83,7 @@ roll_back() {
   # If the change gave the data to a new user, the previous user gets it back. For a predecessor, `enable_predecessor` does that.
   has_predecessor || ! changes_user || as_deployed chown_data
   [ "$before" = paused ] || enable_predecessor
+  # A generated SysV script is registered again to start at boot.
   register_or_warn
   for other in $stopped; do service=$other restart; done
   case $before in
@@ -104,6 +108,7 @@ restore_files() {
 await_previous() {
   local since outcome result=1 verdict="is not healthy with its previous files either"
   since=$(log_position)
+  # An agent that had an ID must get it back ($who). One that had none isn't required to get one with its previous files.
   if outcome=$(identifies='' as_deployed start_previous); then
     echo "Rolled back; the service is healthy."
     return
@@ -129,11 +134,14 @@ give_up() {
   local now=""
   explain "The new files of $service could not be put in place:" "$problem"
   [ "${1-}" != 98 ] || exit 4
-  # After an interrupted change, the predecessor's files and data may not be in place.
+  # The predecessor isn't enabled after an interrupted change, because its files and data may not be in place. A paused service
+  # has to stay stopped, and with an empty $before, this run hasn't changed anything.
   [ -n "$resumed" ] || [ "${before:-paused}" = paused ] || enable_predecessor
   case $before in
     new | stopped | paused) now=" $service is stopped, as before." ;;
     ?*)
+      # Unlike `is_running`, these checks include a predecessor. `start_as_before` starts the predecessor if it was running,
+      # whereas `restart` always starts the service itself.
       is_daemon_running || if [ -n "$resumed" ]; then restart; else start_as_before; fi
       if [ "$(daemon_process)" = stopped ]; then now=" $service is not running."; else now=" $service runs as before."; fi
       ;;
@@ -153,7 +161,9 @@ give_up() {
 # Discards the backup after the host has been restored.
 forget_attempt() {
   rm -f "$work/former.tar" && rm -rf "$work" "new/$service.tar"
+  # The predecessor of a paused service stays disabled, so the backups of its files are still needed.
   [ -e "$service.paused" ] || forget_predecessor
+  # Without .files, the service was never deployed here, so this attempt's records of its cluster and its daemon are deleted too.
   [ -e "$service.files" ] || rm -f "$service.owner" "$service.program"
 }
 

@@ -12,7 +12,8 @@ A refusal only has advice for a single fault. For anything else, the summary has
     step.needs_count   how many of the hosts in `step.needs_of` must be healthy, besides the one that changes
     step.wait          when a host must be healthy again: before the next host ("each"), with its batch ("together"),
                        or only in a later step ("later")
-    step.files         the interim configuration that the step deploys; "" for the final one
+    step.nodes         the hosts that the plan lists for the step. `step.hosts` are those that still had to take it in this run.
+    step.files         the phase (interim configuration) that the step deploys; "" for the final configuration
     step.kind          the action's traits: it adds members (`grows`), removes them (`shrinks`), or is a rollback (`undoes`),
                        a `mesosc stop` (`halts`) or a `mesosc start` (`resumes`)
     step.joins         the added members start without data. Voters that are added without it have a copy of the data.
@@ -21,6 +22,7 @@ A refusal only has advice for a single fault. For anything else, the summary has
     report.status      "working" is a healthy follower, "sole" a standalone server, "starting" runs but isn't ready,
                        "restarting" has exited, and "refused" rejects the probe's credentials
     report.is_serving  True, False, or None if the health is unknown
+    report.stop        set if the operator has taken the service out of service with `mesosc stop`
     report.data_id     a label that is stored with the data. Members with different IDs have different histories.
     is_registrar       whether the group is the Mesos masters
     present.advice()   "Postpone the rest of the membership change: in the cluster file, make z1,z2,z3 the only voters of …"
@@ -221,8 +223,9 @@ def permit(turn: Turn, host: str) -> Permit:
 def refusal_by(rules: Sequence[Callable[[Turn], str | None]], turn: Turn) -> str | None:
     """The first refusal by one of the rules, or None.
 
-    A rule's own advice may not work during a membership change or after the loss of a majority, so it is replaced or
-    extended in those cases.
+    A rule's own advice may not work during a membership change or without a majority, so it is replaced or extended then. If too
+    many members have lost their data, `lost_logs` (for masters) or `certain_loss` (for ZooKeeper) advises a restore instead:
+    "zookeeper has no usable data on z2 and z3, so the ensemble can neither form a quorum nor resync. …"
     """
     for rule in rules:
         if (refusal := rule(turn)) is None:
@@ -256,6 +259,7 @@ def hosts_are_ready(turn: Turn) -> str | None:
         report = turn.report(host)
         if report.status in ("unreachable", "busy"):
             return f"{report.describe(host)}."
+        # An agent that is drained and replaced starts fresh, with a new ID, but it is a running member until then.
         is_member = turn.step.drains or not turn.step.is_fresh(host)
         is_rolling = turn.step.kind.starts and is_member and not turn.step.is_full_restart
         if report.status == "refused" and is_rolling:
@@ -475,8 +479,8 @@ def _missing_leavers(turn: Turn) -> str | None:
     if absent:
         advice = turn.present.advice(turn.group) if down else "Repair it, and [[again]]."
         return f"{turn.describe(absent)}, and this step can't end without its vote. {advice}"
-    # The remaining cases concern leaving masters whose hosts are down or were wiped. If those are at least half of the masters,
-    # a new one has no quorum to copy its log from. In a first start, there are no masters yet.
+    # The remaining cases concern `lost_leavers`, which `present.voters` doesn't include. If they are at least as many as the
+    # present masters, a new one has no quorum to copy its log from. In a first start, there are no masters yet.
     if turn.step.joins and 0 < len(turn.present.voters) <= len(turn.lost_leavers):
         return f"The masters have no quorum without {listed(turn.lost_leavers)}. If none can return, [[restore_log]]."
     if stops and turn.lost_leavers:
@@ -495,7 +499,7 @@ def quorum_remains(turn: Turn) -> str | None:
     Steps that leave the service stopped, and full restarts without a membership change, are exempt: their downtime is planned.
     """
     step, group = turn.step, turn.group
-    # The survey found the group down, so the operator wasn't asked to consent to downtime.
+    # `ends_outage` marks a full restart of a group that was down when the run began, which required no consent to downtime.
     if step.ends_outage and turn.healthy(group.voters):
         return (
             f"{step.service} has recovered since the plan was shown, so a full restart would cause downtime. [[Again]]."
@@ -515,6 +519,7 @@ def quorum_remains(turn: Turn) -> str | None:
             f"but {turn.describe(others)}."
         )
         if step.changes_membership or not step.kind.restarts_in_place or turn.healthy(group.members):
+            # Members that run but aren't ready may be waiting for any stopped voter, so the advice then considers all voters.
             needed = sorted({*others, host, *group.voters}) if turn.are_waiting(others) else others
             return " ".join([problem, *_advice_for_members(turn, needed)])
         if any(turn.report(each).is_serving is None for each in others):
@@ -535,8 +540,9 @@ def _needed_vote(turn: Turn) -> str | None:
     The plan counts votes by the hosts' records, but a member can run with the voters of an interrupted change.
     """
     step = turn.step
+    # A step that has announced downtime is exempt. With `may_end_quorum`, it has announced a few seconds as possible.
     has_downtime = not step.ends_healthy or step.may_end_quorum or step.needs_count < turn.group.quorum
-    # A `step_down` only restarts the host if it is the leader.
+    # The task `step_down` ends a host's leadership by restarting it, and does nothing on a follower.
     stops = [host for host in turn.healthy(turn.hosts) if step.kind.task != "step_down" or turn.may_lead(host)]
     if not turn.in_place or has_downtime or not stops:
         return None
@@ -572,7 +578,8 @@ def _too_few_followers(turn: Turn) -> str | None:
 def _premature_election(turn: Turn) -> str | None:
     """Refuses to restart the leader before all other voters have the address of a replacement server.
 
-    The servers could elect the replacement, but can't follow it until they have its address.
+    Suppose that z4 has taken over the server ID of z3. The plan then restarts z1 and z2 with `keeps_leader`, which requires the
+    leader to go last. Until its restart, a server could vote for z4, but couldn't follow it, because it still has z3's address.
     """
     step = turn.step
     if not step.keeps_leader or step.wait != "each" or step.kind.undoes:
@@ -593,7 +600,8 @@ def _premature_election(turn: Turn) -> str | None:
 def retained_server_can_vote(turn: Turn) -> str | None:
     """Refuses a step that needs the vote of a leaving server if that server is unhealthy, or has become the leader.
 
-    The next run resolves both cases: it restarts a leaving leader, and falls back to a full restart without an unhealthy server.
+    If z4 replaces z3 with a new server ID, z3 is `retained` as a fourth voter beside z1, z2 and z4 until the last step. The next
+    run resolves both refusals: it restarts z3 if it leads, and falls back to a full restart if it is unhealthy.
     """
     step, report = turn.step, turn.report(turn.step.retained)
     if not step.retained:
@@ -603,8 +611,9 @@ def retained_server_can_vote(turn: Turn) -> str | None:
             f"{step.retained} doesn't have the ensemble's data" if report.is_serving else report.describe(step.retained)
         )
         return f"{problem}, and this step needs its vote. Repair it, or [[recompile]] to continue with a full restart."
-    # "extend" restarts the leaving server with the new voter in its list. If it leads, that causes an election, after which it
-    # and the new server would each lack a vote. And a server with the final files no longer lists it, so can't follow it.
+    # Two steps would fail with z3 as the leader. "extend" restarts z3 with z4 in its list, which would cause an election. z3 and
+    # z4 then list four voters, so each only joins a leader that three servers support, but only z1 and z2 would. In the other
+    # step, a server starts with the final files, which no longer list z3, so it couldn't follow z3.
     if report.is_leader and (step.kind.task == "extend" or (step.kind.starts and not step.files)):
         return f"{step.retained} has become the leader of {step.service}, so a restarted server couldn't rejoin. [[Again]]."
     return None
@@ -645,8 +654,9 @@ def downtime_will_end(turn: Turn) -> str | None:
 def host_can_rejoin(turn: Turn) -> str | None:
     """Refuses to start a member that couldn't connect to its peers.
 
-    Open connections survive an expired certificate or a wrong host name, so the group can look healthy. A restarted or
-    new member has to open new connections.
+    Open connections survive an expired certificate or a wrong host name, so the group can look healthy. A restarted or new member
+    has to open new connections. `report.blocker` says why no peer could connect to the host, such as a host name that doesn't
+    resolve, and `peer_blockers` says why the host couldn't connect to each peer.
     """
     step, peers = turn.step, _required_peers(turn)
     for host in turn.hosts if step.connects_to_peers else ():
@@ -659,6 +669,7 @@ def host_can_rejoin(turn: Turn) -> str | None:
         blockers = {peer: f"openssl can't read the certificate of {peer} to check its expiry" for peer in unread}
         blockers.update({peer: f"the certificate of {peer} has expired" for peer in expired})
         blockers.update(report.peer_blockers)
+        # A new member has no connections to lose. It is only refused for an expired certificate, which would make it time out.
         blocked = expired if is_new else [peer for peer in peers if peer in blockers]
         # Restarting a member that is down risks nothing, so that is only refused if the member can reach none of its peers.
         if blocked and (report.is_serving is not False or blocked == peers):
@@ -804,6 +815,7 @@ def _advice_to_start(turn: Turn, hosts: Sequence[str]) -> list[str]:
         return [f"The list of voters on {listed(outdated)} may lack the leader.", turn.present.advice(turn.group)]
     if is_waiting and turn.step.changes_membership:
         return [FINISH_FIRST]
+    # The change has phases, as turning TLS on does, so a member that isn't ready may have been down during an earlier one.
     if is_waiting and turn.step.files:
         restart = offer("full_restart", turn.step.service)
         return [f"A member that has missed a phase can't rejoin. To restart all members at once, add {restart}"]
@@ -824,7 +836,8 @@ def _describe_damage(turn: Turn) -> str:
 def _resync_before_membership_change(turn: Turn) -> str:
     """The advice to postpone a membership change until the damaged members are resynced.
 
-    It is empty if no member is damaged, if this step can resync the damaged members, or if the intact members are no majority.
+    It is empty if no member is damaged, or if this step can resync them all. It is also empty if a resync is impossible, because
+    no intact member is healthy, or because the intact members are no majority.
     """
     step, group, present, damaged = turn.step, turn.group, turn.present, turn.damaged
     if not damaged or not present.differ_from(group):
@@ -855,9 +868,12 @@ def _is_expendable(turn: Turn, host: str) -> bool:
     if host in turn.present.stranded and host not in group.voters:
         return True
     if step.kind.shrinks:
+        # A standalone server isn't part of the quorum of an ensemble with several voters.
         is_outsider = report.status == "sole" and len(turn.present.voters) > 1 and not group.is_registrar
-        # `waiting_observers` aren't ready, or haven't finished their first start. An observer has no vote.
+        # An observer has no vote, and `waiting_observers` aren't ready, or haven't finished their first start. While any member's
+        # data is damaged, such a removal isn't exempt, and its refusal advises that repair.
         is_idle_observer = host in turn.present.waiting_observers and report.is_serving is False and not turn.damaged
+        # The init system may bring back a service that has exited. If its data is lost, however, a guard refuses every start.
         stays_down = report.status in NOT_RUNNING or (report.status == "restarting" and report.data == "lost")
         return stays_down or is_outsider or is_idle_observer or _has_ended_quorum(turn, host)
     # A resync may continue here, because `no_empty_majority` already requires a healthy majority for it.

@@ -13,6 +13,8 @@ template for each number of joining and leaving hosts, and `_unplanned` fills in
     step.wait      when a host must be healthy again: before the next host ("each"), with its batch ("together"), or "later"
     step.kind      the action's traits: it adds members (`grows`), removes them (`shrinks`), or restarts existing ones
     step.joins     the added members start without data. Voters that are added without it have a copy of the data.
+    step.nodes     the members that the plan lists for the step, including those that have already taken it
+    step.needs_of  the members of which `needs_count` must be healthy before a host takes the step
     group.before   the members that already have the service, according to the plan
 """
 
@@ -52,6 +54,7 @@ class Survey:
         """A step for each step of rollout.yml: the steps of the plan, spare steps for each group, and one that removes
         leftover services.
         """
+        # If a new server takes over the ID of one that may still run, `with_fallbacks` turns the rolling restart into a full one.
         steps = with_fallbacks([self._remaining(step) for step in self.plan.steps], self.cluster, state)
         for group in self.plan.groups:
             # A retained server is leaving, but votes until its replacement is complete.
@@ -132,12 +135,17 @@ class Survey:
     def _peers_in_step(self, group: Group, hosts: Sequence[str]) -> Sequence[str]:
         """The members whose progress shows whether a step has been taken.
 
-        A record can match a later phase by coincidence: in a revert, an old server may still have the final list of voters, and
-        the same goes for the quorum of a master. By default, the members that have yet to join therefore count too, as evidence
-        that the step is still due. But if a ZooKeeper server may have been reinstalled, they are omitted, because that server
-        would otherwise get the files of a past phase.
+        Usually, these are all members. Suppose that z3 and z4 were removed, and the operator reverts that before z1 and z2 have
+        restarted. z1 and z2 still list four voters, so they seem to be past every phase. Only z3 and z4, which both have yet to
+        join, show that the steps are still due.
+
+        The exception is a ZooKeeper server that was reinstalled after its step. Together with a voter that has yet to join, it
+        would make a past phase seem due, and get that phase's files. If that is possible, only the voters that have joined and
+        the step's own hosts count.
         """
         joined = {each.host: each.presence for each in self.cluster.members(group, group.voters) if each.has_joined}
+        # A reinstalled host is only recognized as "wiped" if it was a member before the plan. One that has joined during the plan
+        # looks like a new host again, so a reinstall is possible as soon as any new voter has joined.
         may_be_wiped = "wiped" in joined.values() or not joined.keys() <= set(group.before)
         return list({*joined, *hosts}) if group.is_ensemble and may_be_wiped else group.members
 
@@ -178,9 +186,10 @@ class Survey:
             return steps
         is_full = self._is_full_restart(first, steps)
         if first.files != "" or first.changes_membership:
-            # A member may only be added to an intermediate step that it has already taken, unless that is the group's
-            # only remaining step. A full restart has to include every member. A rolling one only adds the resyncs, because the
-            # other members get their final files later.
+            # This step is a phase or a membership change, so a member may only repeat it: it must be in `nodes`, but no longer in
+            # `hosts`. Other members may be due for a different configuration, unless only the final one remains (`is_last`). A
+            # full restart has to include every member. A rolling one only adds the resyncs, because the others get their final
+            # files later.
             requested = self._to_restart(group) if is_full else self._to_resync(group)
             is_last = first.files == "" and len(own) == 1
             added = [host for host in requested if (host in first.nodes or is_last) and host not in first.hosts]
@@ -231,6 +240,9 @@ class Survey:
         watched = {host: {*group.watched, *group.watched_on.get(host, ())} for host in todo}
         changes = {host: self.progress[host, service].changes for host in todo}
         is_watched = any(watched[host].intersection(changes[host]) for host in todo)
+        # A template would take the rest of an interrupted membership change for a rolling restart. That only matters for voters
+        # whose settings still differ (`changes`). Unexpected lists count if hosts leave, because a removal could end their
+        # quorum.
         is_interrupted = self._has_vacated_hosts() or (leaving and self._have_unexpected_lists(group, new))
         if (
             steps is None
@@ -316,8 +328,10 @@ class Survey:
     def _before_resync(self, step: Step, group: Group) -> Step:
         """Lets a join that has already begun finish without the members that await a resync.
 
-        Such a join can't be postponed, so a quorum of the intact members has to be enough.
+        Such a join can't be postponed, so a quorum of the intact members has to be enough. `resync_follows` lets the gate, the
+        safety check before each action, tolerate the wrong data of the damaged members.
         """
+        # A member with its final files has no planned restart left, so its resync is an unplanned step, which follows the join.
         damaged = {each.host for each in self.cluster.members(group, self._to_resync(group)) if each.files == "same"}
         intact = tuple(host for host in step.needs_of if host not in damaged)
         has_begun = any(each.pending for each in self.cluster.members(group, step.hosts))
@@ -328,7 +342,9 @@ class Survey:
     def _needing_all_votes(self, step: Step, group: Group) -> list[str]:
         """The voters that may need every other vote after an interrupted change.
 
-        As the leader, each would lose its quorum in a restart.
+        Suppose that z1 may run with the list z1, z2 and z4, although the plan has z1, z2 and z3. It then depends on z2's vote
+        (`may_lack_spare_vote`), so as the leader, it would lose its quorum while z2 restarts. The result is empty for a step with
+        only one host: such a step announces no downtime, and is refused later if that host's vote is needed.
         """
         voters = self.cluster.members(group, group.voters if len(step.hosts) > 1 else ())
         leaders = [each for each in voters if each.report.is_leader]
@@ -355,7 +371,9 @@ def _with_resync_text(step: Step) -> Step:
 def _with_hosts(step: Step, group: Group, parts: Mapping[str, Sequence[str]], todo: Sequence[str]) -> Step:
     """Replaces the placeholders in a step that was planned in advance.
 
-    Such a step's `nodes` are keys of `parts`. If `parts["leaving"]` is `["z3"]`, "stop {leaving}" becomes "stop z3".
+    Such a step's `nodes` are keys of `parts`. If `parts["leaving"]` is `["z3"]`, "stop {leaving}" becomes "stop z3". A
+    placeholder in the text normally stands for the hosts that take the step. Only a copy of the data, which has a `source`, names
+    two different parts: "stop {staying}, and copy … to {joining}".
     """
     hosts = [host for part in step.nodes for host in parts[part] if host in todo or not step.kind.restarts_in_place]
     needed = [host for part in step.needs_of for host in parts[part] if host in group.voters or not group.voters]

@@ -71,7 +71,14 @@ class ReturningData:
     def _require_own_data(self) -> None:
         """Refuses to let former voters replace their data with different data that may be older.
 
-        A voter that is still deployed may have missed the removal of the group, and perhaps a restore.
+        A voter that is still deployed may have missed the removal of the group, and perhaps a restore. With the data IDs A and B,
+        and no server running:
+
+            deployed              kept data
+            z1: A                 z2: B, z3: B              refused, because z2 and z3 would lose B
+            z1: A, z2: A          z3: B                     accepted, because a quorum has A
+            z1: restore-200       z2: restore-200, z3: B    accepted, because z1 and z2 can start with the restored data
+            z1: restore-200       z2: B, z3: B              refused, because z1 alone is no quorum
         """
         service = self.group.service
         copies = {
@@ -95,8 +102,8 @@ class ReturningData:
         elif order.current_id not in ids:
             may_keep_deployed = False
         else:
-            # `_former` only has voters with the deployed ID, which is the restored one. If there are any, `applied_to` goes on to
-            # `_problem`, which refuses unless the restored copies are a quorum.
+            # This decides the last two examples. `_former` only has voters with the deployed ID, such as z2. `_problem` later
+            # checks that they and the deployed voters are a quorum.
             may_keep_deployed = self._is_in_service or bool(self._former)
         if not may_keep_deployed:
             role, members, deployed = self.group.role, self.group.members, listed(self._deployed)
@@ -112,7 +119,10 @@ class ReturningData:
         return DataOrder(self.cluster.ownership.owner, self.group, reports)
 
     def _first_start(self, planned: Step) -> Step:
-        """Starts the voters with data together, except those to which an interrupted run has already given their final files."""
+        """Starts the voters with data together, except those to which an interrupted run has already given their final files.
+
+        No member has to be healthy first (`needs_count`), and the hosts get their final files, not interim ones (`files`).
+        """
         hosts = tuple(each.host for each in self.cluster.members(self.group, self._holders) if each.files != "same")
         is_as_planned = planned.wait == "together" and set(planned.hosts) == set(hosts)
         return replace(
@@ -127,6 +137,7 @@ class ReturningData:
         )
 
     def _late_start(self, planned: Step, hosts: Sequence[str]) -> Step:
+        """Starts the other voters one at a time, each only while all `_holders` are healthy. The plan has no `number` for it."""
         return replace(
             planned,
             text=f"{planned.service}: start {listed(hosts)} empty, and copy the data from the other members",
@@ -164,6 +175,8 @@ class ReturningData:
             ended = self.cluster.facts[host].ended
             if service not in ended:
                 # The host has no record of a removal, either because the service was renamed or because /var/lib/mesosc was lost.
+                # Its copy may be of any age, so it only counts if no voter is deployed, and a quorum of the copies has the same
+                # ID.
                 return not self._deployed and ids.count(report.data_id) >= self.group.quorum
             if self._deployed and all(each.data_id != report.data_id for each in self._deployed.values()):
                 return False
@@ -172,6 +185,8 @@ class ReturningData:
                 # Without a recorded quorum, the host may have left a group that kept running, so its data only counts
                 # if it is newer.
                 return report.data != "none" and (report.epoch or 0) > newest
+            # With a quorum above 0, the host was a member until the end, so the same epoch as the deployed voters' is enough. A
+            # copy without an epoch can't be shown to be older: masters have none, and `_problem` reports data that can't be read.
             return quorum > 0 and (report.epoch or newest) >= newest
 
         return {host: report for host, report in unused.items() if is_former(host, report)}
@@ -257,6 +272,7 @@ class ReturningData:
         if recorded:
             return max(recorded)
         ended = {plan.address(host) for host in facts if facts[host].ended.get(service, 0) is None}
+        # `hosts` has the addresses of each cluster's hosts after its last complete rollout, by its name and ID: "prod 1a2b".
         lists = [each for host in self._former for each in facts[host].hosts.items()]
         known = {address for owner, each in lists if owner.split(" ")[0] == plan.cluster for address in each}
         return len(ended | (known - set(plan.nodes.values()))) // 2 + 1

@@ -30,7 +30,11 @@ STRAGGLER_SECONDS = 30
 """How long to wait for an agent of unknown health after the first agent has registered, in addition to the agents' backoff."""
 
 Shortfall = Literal["doubtful", "agents", "other"]
-"""Why a goal wasn't reached: only services of unknown health are missing, only agents are, or anything else."""
+"""Why a goal wasn't reached: only services of unknown health are missing, only agents with known IDs are, or anything else.
+
+"other" includes agents that can only be counted, because the masters hide their list. It also covers a roster that lacks nothing,
+which can still fail the step if the leader keeps changing.
+"""
 
 _dead: RunTable[float] = RunTable("dead-agents")
 """When the host of an agent didn't answer a master, by the agent's ID."""
@@ -89,7 +93,12 @@ class Goal:
 
 
 def goal_after(run: Run, index: int | None, patience: float, *, is_last: bool) -> Goal:
-    """The goal after the step with this index, if any. Everything that was healthy before the step has to recover."""
+    """The goal after the step with this index, if any. Everything that was healthy before the step has to recover.
+
+    `is_last` marks the health check at the end of a run. It also requires the leader, the frameworks and the healthy agents of
+    all `finished_groups`, whether or not the run has changed them. Those are the groups that have no step left, unless the
+    operator has excluded them with --tags or `unchecked`.
+    """
     step = None if index is None else run.step(index)
     # A step that removes (`shrinks`) masters (the `registrar`) can't bring a leader back if none led before. No leader is
     # required then, because the safety check of the next step refuses it with better advice.
@@ -161,7 +170,7 @@ def _still_dead(run: Run, roster: Roster | None) -> set[str]:
 
 
 def require_no_cut_off_agents(run: Run, reports: Mapping[tuple[str, str], Report]) -> None:
-    """Fails if the `reports` of a checkpoint show that an agent runs, although its host counts as dead."""
+    """Fails if the health check after a step (`reports`) shows that an agent runs, although its host counts as dead."""
     dead = _still_dead(run, run.roster.get())
     if hosts := [host for (host, _), each in reports.items() if each.identity in dead and each.is_serving]:
         raise RolloutError(
@@ -294,13 +303,14 @@ class _Requirements:
         return group is self.changed or (self.affects_all and was_active) or self._is_final(group)
 
     def _is_final(self, group: Group) -> bool:
-        """Whether the run ends here, and is responsible for the group."""
+        """Whether the run ends here, and the group has no step left, isn't excluded, and has a member that may be running."""
         return self.is_last and group in schedule.finished_groups(self.run) and _may_run(self.run, group)
 
     def _can_register(self, group: Group) -> bool:
         """Whether the group is expected to register with the masters.
 
-        In a change that may disconnect it, that is only expected once the voters and the group itself have their final settings.
+        Some changes may disconnect it (`may_disconnect`), such as turning on the masters' TLS, or removing a server from a
+        ZooKeeper URL. It is then only expected to register once the voters and the group itself have their final settings.
         """
         plan, pending = self.run.plan, schedule.pending_groups(self.run)
         has_pending_step = group.name in pending or any(plan.group(name).voters for name in pending)

@@ -189,6 +189,9 @@ class RestoreSurvey:
             self.require_quorum(restore)
             self.require_same_files(restore)
         if not has_started:
+            # Old servers that can't be stopped keep their data. In this order, the restore is refused if no record lists the old
+            # servers, if the unreachable ones could form a quorum, if one could damage the restored data when it returns, or if
+            # the operator hasn't declared them `down`. Once a server has started, an earlier run has passed these checks.
             self.old.require_known()
             self.old.require_no_quorum()
             self.old.require_harmless_returns()
@@ -334,8 +337,8 @@ class RestoreSurvey:
         """
         run = self.run
         changing = [host for host in restore.hosts("swap") if self._gets_planned_files(restore, host)]
-        # Step 0 removes the former servers, and only counts as done at the end of the restore. "former" is a dummy name:
-        # until a step without a service is done, no bundle on its hosts is changed or removed.
+        # Step 0 removes the former servers, and only counts as done at the end of the restore. It has the dummy service "former",
+        # because an empty name would hold back the changes to all bundles on its hosts until then.
         steps = [Step("stop", service="former", hosts=tuple(restore.former), leftovers=restore.former)]
         for group in run.plan.groups:
             members = [host for host in changing if host in group.members]
@@ -347,8 +350,9 @@ class RestoreSurvey:
         # `staged` splits a firewall's change into an early part, which opens ports, and a late one, which closes them.
         opening = [each for each in changes if each.is_early and each.host in restore.servers]
         bundles = [each for each in changes if self._belongs_to(restore, each) or each in opening]
-        # The dummy step "others" has the hosts with services or bundles that the restore leaves alone. It is never done, so
-        # the state file and the hosts' lists keep what they would drop after a complete rollout.
+        # The dummy step "others" has the hosts with services or bundles that the restore leaves alone. It is never done, so the
+        # run doesn't count as complete. The state file therefore keeps the services that the cluster file has dropped, and the
+        # nodes keep the addresses of such services' hosts, so that a later rollout can still remove them.
         others = {each.host for each in changes if each not in bundles}
         others.update(host for host in self.facts if _services(self.facts[host]) - restore.services_on(host))
         steps.append(Step("stop", service="others", hosts=tuple(sorted(others))))
@@ -367,12 +371,18 @@ class RestoreSurvey:
         A stale checkout must not revert a colleague's change, such as how many backups to keep, unless the restored
         server needs the change.
         """
+        # `files` is "same" if the bundle's service is already as planned. Otherwise, it gets new files, which may need the
+        # update.
         is_needed = change.action != "update" or self.facts[change.host].files.get(change.service) != "same"
         is_restored = change.service in restore.services_on(change.host) and change.host not in restore.left_out
         # `lacking` has the deployments on the hosts that this checkout isn't known to include.
         return is_restored and (is_needed or not history.standing(self.run).lacking)
 
     def _checked(self, rollout: Rollout) -> Rollout:
+        """Refuses the restore if preflight, the test of each host's requirements, has failed. A dry run stores the refusal.
+
+        While servers still have to get the restored data, `partition` also refuses if the voters couldn't connect to a quorum.
+        """
         preflight.compare_clocks(self.run)
         refusal = Preflight(self.run, rollout).refusal()
         if not refusal and any(step.kind.starts and step.hosts for step in rollout.steps):
@@ -395,4 +405,5 @@ def host_problem(host: str, service: str, report: Report) -> str | None:
 
 def _services(facts: Facts) -> set[str]:
     """The services that are deployed on the host, that the plan removes from it, or that the cluster file declares for it."""
+    # `files` is "off" for a service that must not run on the host.
     return {*facts.owners, *facts.leaving, *(service for service, files in facts.files.items() if files != "off")}

@@ -7,6 +7,10 @@ deployed. To detect that, each host stores a line for each deployment, whose `go
 After a rollout that has restarted only z1, the line has the format version, the cluster, the run's token, and then:
 
     paused {"number":1,"by":"ops@build1","goal":"0e23efd8cc2dfedc",…,"remaining":"restart zookeeper on z2 and z3"}
+
+Some rollouts pause until the operator has reconfigured the clients, as when TLS is turned on. So that the next run can continue,
+`awaited_clients` is true once this run (`has_reached_stop`) or an earlier one with the same goal (`were_awaited`) has reached
+that pause. `confirmed` has a digest of each change to a client that the operator has confirmed.
 """
 
 from __future__ import annotations
@@ -60,7 +64,11 @@ def former_hosts(run: Run) -> list[str]:
 
 
 def adopts_former_hosts(run: Run) -> bool:
-    """Whether the operator's `adopt` covers all those nodes, so that their earlier cluster is disregarded."""
+    """Whether the operator's `adopt` covers all those nodes.
+
+    Such a node keeps the history of the cluster that it has left, and the checkout may be an outdated one of that cluster.
+    `adopt` declares that the nodes are reused on purpose, so the checkout isn't compared with that history.
+    """
     names = set(run.options.names("adopt"))
     return bool(names) and ("all" in names or names.issuperset(former_hosts(run)))
 
@@ -96,6 +104,8 @@ def inspect(run: Run) -> None:
     # For a stale checkout, the verdict has two wordings: `stale` says that it "lacks the last change", and `reverts` that it
     # "would revert the last change". A rollout only uses the second, a maintenance only the first, and a restore both.
     if run.scope.maintenance:
+        # `mesosc restart`, `stop` and `start` deploy nothing. They get a separate history, which makes no checkout stale. The
+        # state file keeps its goal, and the warning that the checkout may lack a change doesn't apply.
         own = own._replace(cluster=own.cluster + MAINTENANCE, command=run.maintenance["command"])
         result = result._replace(own=own, seen=found.state.seen, warnings=())
     elif not run.scope.is_restore:
@@ -167,9 +177,10 @@ def is_open(run: Run) -> bool:
 
 
 def inherited_advice(run: Run) -> list[str]:
-    """Reminds the operator of an unfinished run's changes to clients.
+    """Reminds the operator that an unfinished run has required changes to clients.
 
-    The current plan lacks those whose steps are already complete.
+    The current plan omits the changes that follow from steps which are already complete. The history only has a digest of that
+    run's advice (`client_advice`), so the reminder is a general one, for whenever the current plan's digest differs.
     """
     if standing(run).own.client_advice == _client_advice(run):
         return []
@@ -211,6 +222,7 @@ def _as_restore(run: Run, own: Deployment) -> Deployment:
 def _changes_files(run: Run) -> bool:
     for step in run.rollout.steps:
         states = {run.cluster.facts_of(host).files.get(step.service) for host in step.hosts}
+        # `leftovers` are the services that the step removes, because the cluster file no longer declares them.
         if step.leftovers or (step.kind.starts and states - {"same"}):
             return True
     return bool(run.rollout.bundles)

@@ -97,7 +97,9 @@ def unlocked_hosts(run: Run) -> tuple[str, ...]:
 def service_entries(run: Run) -> list[Entry]:
     """An entry for each step that some host still has to take.
 
-    The run pauses where it must wait for clients, or for hosts that --limit leaves out. The entries after a pause have no hosts.
+    The run can pause before a step, if the operator has yet to confirm a change to the clients that the step would cut off
+    (`awaited`). It always pauses after a step that lets the clients switch to new settings (`step.clients`), and after one from
+    which --limit leaves out hosts. The entries after a pause have no hosts.
     """
     result = []
     # No step can begin if --limit leaves out a host whose firewall has ports to open.
@@ -117,6 +119,7 @@ def service_entries(run: Run) -> list[Entry]:
 
 def find(run: Run, step: StepKey) -> tuple[int, str]:
     """The number and the subject of a step in the list."""
+    # In a maintenance (`mesosc restart`, `stop` or `start`), an entry can have several steps, so each has its entry's number.
     if run.scope.maintenance and isinstance(step, int):
         return run.step(step).number, run.step(step).service
     for number, entry in enumerate(entries(run), 1):
@@ -215,21 +218,27 @@ def event(run: Run) -> ReviewEvent:
         type="review",
         hosts=len(run.cluster.reached),
         unreachable=[host for host, facts in run.cluster.gathered.all().items() if facts.unreachable],
+        # The removed nodes by address: {"192.0.2.3": "z3"}.
         formerNames=run.plan.former_names,
         health=health_lines(run),
         lastChange=standing.latest.describe() if standing.latest else "",
         steps=steps,
+        # A maintenance deploys no files, so it overwrites no drift.
         drift=[] if run.scope.maintenance else drift(run),
         clients=clients.planned_lines(run) if run.scope.operation == "rollout" else [],
         warnings=[*rollout.warnings, *Preflight(run, rollout).warnings(with_blockers=not rollout.refusal)],
         consents=required,
+        # How messages refer to each step of `mesosc plan`. If only the second of two remains: ["the rollout", "step 1"].
         citations=clients.citations(run, omitted="the rollout"),
         approval=_approval(run, steps, required),
     )
 
 
 def _approval(run: Run, steps: Sequence[ReviewStep], required: Sequence[Consent]) -> str:
-    """A digest of the steps and of what they overwrite. It omits health and leaders, because the gate checks those again."""
+    """A digest of the steps and of what they overwrite.
+
+    It omits health and leaders, because those are checked again just before each host is disrupted.
+    """
     changing = {host for step in steps for host in step["hosts"]}
     deployed = []
     for host, facts in run.cluster.gathered.all().items():
@@ -308,6 +317,7 @@ def _consents(run: Run, step: Step) -> Iterator[Consent]:
     group = run.plan.group(step.group)
     # Observers restart together while the voters keep serving.
     spares_voters = bool(group.voters) and set(group.voters).isdisjoint(step.hosts)
+    # A step doesn't end healthy if the service only recovers in a later one, as when the masters stop for a copy of their log.
     is_down = not step.ends_healthy or step.may_end_quorum or (step.wait == "together" and not spares_voters)
     if is_down and step.kind.disrupts and not step.kind.grows and not step.ends_outage:
         yield Consent(kind="downtime", reason=step.text)

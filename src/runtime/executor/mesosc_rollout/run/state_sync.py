@@ -7,6 +7,7 @@ into the record of z1, and leaves 100 in those of z2 and z3. A record can have t
     "files": "drifted"    the host's files were edited or are missing, so the next plan restarts the service
     "ended": DATE         the service was removed; the plan ignores the record, but a restore can still find the host
     "unreached": DATE     the host was removed from the cluster while it was unreachable
+    "temporary rules"     the firewall still admits both the old and the new members, so the next plan closes its ports
 
 An imported service predates mesosc. Its record names the `predecessor`, which is the service that ran it.
 """
@@ -28,7 +29,10 @@ write_error: RunTable[str] = RunTable("state-file-error")
 
 
 def save(run: Run, *, prune: bool = False) -> None:
-    """Records the gathered facts and the completed steps. `prune`, after a successful run, also drops obsolete records."""
+    """Records the gathered facts and the completed steps. `prune`, after a successful run, also drops obsolete records.
+
+    A maintenance (`mesosc restart`, `stop` or `start`) deploys nothing, so its steps must not be recorded.
+    """
     if run.scope.maintenance:
         return
     state = run.project.read_state()
@@ -42,6 +46,7 @@ def save(run: Run, *, prune: bool = False) -> None:
         _mark_left_out(state, run)
         _prune(state, run)
         if not run.has_work_left:
+            # A service's record lists the `clients` that are declared for it, which no step updates.
             clients.mark_updated(state, run)
     _write(run, state)
 
@@ -58,6 +63,7 @@ def save_facts(run: Run) -> None:
 def _write(run: Run, state: State) -> None:
     """Writes the state file. A read-only checkout only causes a warning, because the hosts keep their own records."""
     file = run.project.state_path
+    # The digest of the latest deployment that this checkout includes. Later runs use it to detect a stale checkout.
     state.seen = history.seen(run)
     # The cluster may have been renamed.
     for record in [record for record in state if "cluster" in record.fields]:
@@ -138,6 +144,7 @@ def _add_bundle_changes(state: State, run: Run) -> None:
             for record in state.find(run.plan.address(change.host), change.bundle):
                 state.remove(record)
         elif planned is not None:
+            # An early change precedes the services' steps. It loads the temporary `rules`, which a later change drops.
             has_temporary_rules = change.is_early and change.rules
             _put(state, run, change.host, planned.with_temporary_rules() if has_temporary_rules else planned)
 
@@ -158,9 +165,11 @@ def _deployed(run: Run, host: str, service: str, facts: Facts) -> Record | None:
 
 
 def _add_steps(state: State, run: Run) -> None:
+    """Records each step for the hosts on which it is in effect: they have taken it, and weren't rolled back."""
     for index, step in enumerate(run.rollout.steps):
         for host in run.in_effect(index):
             if step.kind.shrinks:
+                # One step removes the `leftovers`: by host, the services that neither the cluster file nor the plan has.
                 for service in step.leftovers.get(host, (step.service,)):
                     for stopped in state.find(run.plan.address(host), service):
                         state.remove(stopped)

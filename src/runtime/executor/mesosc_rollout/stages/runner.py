@@ -5,6 +5,8 @@ take a step together. A rolling restart probes z2 before it restarts z1 with thi
 
     runner.perform("probe", host="z2", hosts=("z1", "z3", "z2"), batch=("z1",), step=0)
 
+`step` is an index into the run's steps, or ROLLBACK (-1) for the step that rolls back a failed one.
+
 The playbook doesn't use this module. The commands that do run twice: first as a review, which is a dry run whose steps the
 operator approves, and then with that approval. Both runs have `has_review`, but only the first `is_review`.
 """
@@ -114,7 +116,7 @@ class Runner:
     def at_once(self, calls: Iterable[Call], hosts: tuple[str, ...]) -> None:
         """Runs consecutive calls of the same task in parallel.
 
-        A run with a limit can have such calls for thousands of other hosts.
+        A run with a limit still locks and releases the hosts that it leaves out, which can take thousands of calls.
         """
         for name, same in groupby(calls, lambda call: call.do):
             self.driver.in_parallel(partial(self.perform, name, hosts=hosts), [call.node for call in same])
@@ -128,7 +130,8 @@ class Runner:
             self.run().fail(host, error, None)
         except Exception:
             crash = RolloutError(f"{INTERNAL_ERROR}\n{traceback.format_exc(-4)}")
-            # Only a failure that names the rollback halts it. `tasks.perform` does that for a task's own RolloutError.
+            # The last argument is the step that has failed. Any failure halts the ordinary steps, but the rollback only halts for
+            # one in the step ROLLBACK. `tasks.perform` records the step of a task's own RolloutError.
             self.run().fail(host, crash, ROLLBACK if step == ROLLBACK else None)
 
     def stops(self) -> bool:
@@ -142,6 +145,11 @@ class Runner:
         return True
 
     def begin(self, step: review.StepKey, hosts: Sequence[str], text: str, phase: ActionEventPhase = "step") -> Action:
+        """Reports the start of an action on each host, under the number that its step has in the review.
+
+        `step` is the index of a step, a change of node-level files, or the review's entry itself. The review doesn't list a
+        rollback, so that gets the number of the step that has failed.
+        """
         run = self.run()
         action = Action(self, phase, *review.find(run, run.failed_step() if step == ROLLBACK else step))
         self.has_begun = True
@@ -193,13 +201,16 @@ class Runner:
             decisions=_decision_events(offers),
             stale=history.standing(run).stale,
         )
+        # `offers` are individual flags. After a refusal, `needs` has all flags that together would let the run begin, and the
+        # consents that it would then require, such as to downtime. `condition` introduces them: "if you agree to all of the
+        # above".
         if (needs := summary.needs).decisions:
             decisions = _decision_events(needs.decisions)
             end["needs"] = Needs(condition=needs.condition, decisions=decisions, consents=list(needs.consents))
         if logged := run.logged_errors.get():
             end["logged"] = logged
-        # The advice on restoring is included whatever the outcome. `mesosc apply` keeps these lines, and prints them if a later
-        # run fails and can't read the hosts that have the backups.
+        # `is_refused` adds the advice on restoring, which a successful run would omit. `mesosc apply` keeps these lines, and
+        # prints them if a later run fails and can't read the hosts that have the backups.
         if self.scope.operation == "rollout" and (backups := backup_tasks.describe(run, is_refused=True)):
             end["backups"] = backups
         self.emit(end)
@@ -221,7 +232,11 @@ def _decision_events(offers: Sequence[advice.Decision]) -> list[Decision]:
 
 
 def _default_next_step(run: Run) -> str:
-    """Refers to the failure's own advice. Without any, the command advises from the service's log, or to run it again."""
+    """Refers to the failure's own advice, if its message has any.
+
+    An empty result lets the command advise from the service's logged errors, or else to run it again. Logged errors take
+    precedence, because they may show the cause. A restore always leaves the advice to its summary or to the command.
+    """
     has_advice = advice.terms_in("\n".join(failure_lines(run))) and not run.logged_errors.get()
     return "resolve the problem as described above." if has_advice and not run.scope.is_restore else ""
 

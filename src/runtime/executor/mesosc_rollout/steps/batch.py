@@ -13,7 +13,7 @@ its first host, which identifies it. Suppose that a rolling restart of z1, z2 an
     needs_of    the members of which `needs_count` must be healthy
     settles     whether a leader can be elected before this step, which isn't so after a step with downtime
     source      the member whose data the step copies to its other hosts
-    abandons    set if no member has the data after the step
+    abandons    set if the step removes a whole ensemble or all masters. `quorums` then has an entry for each of their voters.
 """
 
 from __future__ import annotations
@@ -115,12 +115,15 @@ class Batch:
     def probe(self, host: Host) -> Report:
         """Probes one host. `rejoin` also checks that it could connect to its peers after a restart.
 
-        `retained` checks a leaving member with the facts that its host has stored, because the project has no script for it.
+        The project has no script for a leaving member. `retained` checks its data with the facts that its host has stored, which
+        is only needed in a group with a quorum. A group that is removed as a whole has no `voters` left, but its step has
+        `quorums`.
         """
         is_own_turn = host.name in self.hosts
         rejoin = is_own_turn and self.step.connects_to_peers
         is_leaving = is_own_turn and self.step.kind.shrinks
-        # If all masters are replaced, only the leaving ones have the ID of the data, which the first new master needs.
+        # If all masters are replaced, the first new master needs the ID of the data, and the leaving ones are its only source.
+        # This is unrelated to `step.source`.
         is_source = self.step.joins and host.name not in self.group.members and self.joining >= set(self.group.voters)
         # The step that removes leftovers has no service. A probe of any leftover service shows whether the host is still locked.
         service = self.step.service or self.step.leftovers[host.name][0]
@@ -167,9 +170,11 @@ class Batch:
             missing=self._missing(),
             excluded=self._excluded(),
             upcoming=self._upcoming(),
+            # How many hosts have to start together to end the downtime: 3 if one master's log is copied to two new ones.
             simultaneous=max((len(each.hosts) for each in self._downtime() if each.wait == "together"), default=0),
             leaving=self._leaving if self.group.voters else (),
             lost_leavers=self._lost_leavers(),
+            # The addresses of the hosts that have left the cluster file, for the advice on where to find lost data.
             departed=run.cluster.ownership.departed,
             imported=[each.host for each in voters if each.presence == "imported"],
             planned_quorum=quorum_in(run.project.record(host, step.service, step.files)) if voters else 0,
@@ -185,6 +190,7 @@ class Batch:
     def others(self) -> list[str]:
         """The reached hosts outside the batch whose state the gate reads."""
         members = [host for host in self.group.members if host not in self.joining] if self.group.voters else []
+        # The cluster file no longer lists the members whose data is abandoned, so they are taken from the step.
         members += self.step.hosts if self.step.abandons else ()
         # Leaving servers are removed first, so they don't count. Masters have no list of their peers, so they vote
         # until their removal.
@@ -211,8 +217,9 @@ class Batch:
         hosts = sorted(self.others(), key=self._was_healthy)
         if not group.voters or run.probes(self.index).get():
             return [Call("probe", host) for host in [*hosts, *(self.hosts if with_batch else ())]]
-        # Each probe commits a transaction, so a member that doesn't show the previous probe's transaction has different data.
-        # In a step's first turn, the first healthy host is probed again at the end, so that every host has a previous probe.
+        # Each probe commits a transaction, so a member that doesn't show the previous probe's transaction has different data. In
+        # a step's first turn, every healthy host is therefore probed both before and after another one. That includes the batch's
+        # host even without `with_batch`, and the first healthy host is probed again at the end.
         includes_batch = with_batch or (self._was_healthy(self.turn) and bool(hosts))
         hosts = sorted([*(self.hosts if includes_batch else ()), *hosts], key=self._was_healthy)
         healthy = [host for host in hosts if self._was_healthy(host) and host not in self.joining]
@@ -262,7 +269,10 @@ class Batch:
         return DataOrder(owner, self.group, earlier).current_id or first_data_id(owner, step.group, founders)
 
     def _present(self, reports: dict[str, Report]) -> Membership:
-        """Who votes at this moment: the members that have joined, and those that have yet to leave."""
+        """Who votes at this moment: the members that have joined, and those that have yet to leave.
+
+        A `waiting` member runs but isn't ready. It counts as a voter too, unless no other server lists it as one.
+        """
         if not self.group.voters:
             return Membership()
         hosts = [*(host for host in self.group.members if host not in self.joining), *self._leaving]
@@ -279,6 +289,10 @@ class Batch:
         return {each.host: records for each in members if is_interrupted and (records := each.in_place)}
 
     def _missing(self) -> list[str]:
+        """The unreachable hosts that a membership change requires. If there are any, the gate refuses the step.
+
+        A leaving host isn't required, because it may be down for good. A rollback never changes the members.
+        """
         # The later steps of a membership change count too, so that a change that can't be finished doesn't begin.
         end = None if self.step.changes_membership else self.index + 1
         steps = self.run.rollout.steps[:end] if self.index != ROLLBACK else ()
@@ -298,6 +312,10 @@ class Batch:
         return [host for step in self._downtime()[1:] if step.kind.starts for host in step.hosts]
 
     def _excluded(self) -> list[str]:
+        """The hosts that --limit leaves out, although the step's downtime can't end without them. The gate then refuses the step.
+
+        Removed hosts aren't nodes, so they may be missing from `selected` even without a limit, which `is_limited` rules out.
+        """
         hosts = [host for step in self._downtime() for host in step.hosts]
         selected = {*self.run.rollout.selected, *self.run.scope.hosts}
         is_limited = not selected.issuperset(self.run.plan.nodes)

@@ -193,11 +193,13 @@ class Checkpoint:
             for group in affected
             if not group.is_batched
             for host in run.cluster.serving(group.service, group.members)
+            # A `joining` host only starts in a later step. If it serves now, its package or another cluster has started it.
             if not (group is own and host in joining)
         }
         agents = [(host, group.service) for group in run.plan.groups if group.registers for host in group.members]
-        # A single agent has no other agent to compare with, so only SSH shows whether its host has died; see
-        # `without_failed_agents`.
+        # After a step of ZooKeeper or the masters, a missing agent can cause a rollback, unless its host has died. With several
+        # agents, the master tests that host once another agent has registered. A single agent gets an optional probe instead,
+        # which shows `_findings` whether SSH reaches its host.
         if own.voters and len(agents) == 1:
             found[agents[0]] = Check(agents[0][1])
         changed = schedule.last_batch(run, self.finished) if own.is_batched else list(done)
@@ -336,6 +338,8 @@ def evaluate(task: Task) -> Result:
         report = reports[host, service]
         if each.is_required and (problem := _problem(host, each, report)):
             problems.setdefault(service, []).append(problem)
+            # Only a service that is known to be unhealthy causes a rollback. One that doesn't answer, or whose host can't be
+            # reached, just fails the checkpoint.
             if is_known_relapse(host, each.after_change, report) or report.status == "forwarding":
                 unhealthy.append(host)
     findings, blamed = _findings(watch, reports) if watch else ([], [])
@@ -415,6 +419,7 @@ def _failure(
     )
     run, masters = checkpoint.run, checkpoint.run.plan.masters
     without_quorum = _ensembles_without_quorum(run)
+    # Masters can't elect a leader without ZooKeeper, so they only get their own advice if no ensemble has a problem.
     has_zookeeper = not any(each.service in problems for each in run.plan.ensembles)
     if has_zookeeper and run.cluster.lacks_quorum(masters):
         without_quorum.append((masters, run.cluster.voter_reports(masters)))
@@ -440,8 +445,8 @@ def _require_own_data(run: Run) -> None:
         reports = run.cluster.data_order(group).reports
         in_service = {host: each for host, each in reports.items() if each.data_id and not each.stop}
         order = DataOrder(run.cluster.ownership.owner, group, in_service)
-        # A server that missed a restore has "caught up" if it has since received the restored data from the leader. It is
-        # tolerated, because the next rollout resyncs it.
+        # `replaceable` hosts are known to have another cluster's data, or to have missed a restore. The latter have "caught up"
+        # if they have since received the restored data from the leader. That is tolerated, because the next rollout resyncs them.
         wrong = [host for host in order.replaceable if host not in order.caught_up]
         if hosts := [host for host in wrong if host in run.rollout.selected]:
             whose = "the data from before the last restore" if order.restore_epoch else "another cluster's data"
@@ -450,6 +455,8 @@ def _require_own_data(run: Run) -> None:
                 f"{group.service} on {listed(hosts)} has {whose}. To replace it with that of the others, add {resync}"
             )
         compared = {host: each for host, each in order.ids.items() if host not in (*wrong, *order.caught_up)}
+        # The IDs differ, but it is unknown which is right. That fails the run unless --limit leaves out one of these hosts.
+        # `mesosc restore` can compare the copies of ZooKeeper's data, but not those of the Mesos masters (`is_registrar`).
         if len(set(compared.values())) > 1 and set(compared) <= set(run.rollout.selected):
             raise RolloutError(
                 f"The members of {group.service} have different data: {order.describe()}. To compare it, "

@@ -11,6 +11,8 @@ Suppose that the app `web` has two tasks, one of them on a1, and a step drains a
 These run on a master (the "registrar"), and read its lists of agents and tasks (the roster). Just before, `await_apps` or
 `check_apps` asks Marathon on its own host. The `check_*` tasks belong to the health check, whose `task.step` is the next step.
 
+    answers   Marathon's replies. `added_to` gives the roster's tasks the health that Marathon has reported. `covering` returns
+              the `Answer` for an app, or `NoApps` with a reason, as for another framework or a Marathon that doesn't reply.
     due       the recorded apps that have to be healthy now
     proven    the tasks that have run long enough to count as replacements
     resumed   the hosts that are still to be drained. An interrupted run may have killed tasks there, which aren't required
@@ -58,6 +60,10 @@ def calls_after_step(run: Run, index: int) -> list[Call]:
 
 
 def await_apps(task: Task) -> None:
+    """Before a batch: waits until Marathon reports the due apps as healthy, and stores its answer for `await_relocation`.
+
+    It also waits until the tasks on the batch's agents have the results of their health checks, which shows how many must return.
+    """
     if _has_agents(task.run):
         batch = Batch(task.run, task.step)
         app_health.await_apps(task, _wait(task.run, task.step, batch.hosts), batch.identities().values())
@@ -84,6 +90,7 @@ def await_relocation(task: Task) -> None:
 
 
 def check_apps(task: Task) -> None:
+    """Like `await_apps`, but after the step, for `check_relocation`. No batch follows, so there are no agents to pass."""
     index = task.step - 1
     app_health.await_apps(task, _wait(task.run, index, _pending(task.run, index)), ())
 
@@ -125,6 +132,7 @@ def _with_affected_apps(
         app = apps.get((new.framework, new.name), new)
         killed = {host: count for host, tasks in affected.items() if (count := len(app.select(tasks)))}
         count = max(app.count, new.count)
+        # If a host's drain is resumed, its first count stays, because that includes the tasks that are already gone.
         apps[app.framework, app.name] = replace(app, count=count, killed={**killed, **app.killed}, is_warning=False)
     # The app without a framework and a name stands for all hidden tasks.
     if ("", "") in apps:
@@ -165,6 +173,10 @@ def _verify(
 def _await_replacements(
     task: Task, index: int, answers: Answers, due: Sequence[App], resumed: Collection[str]
 ) -> list[Shortfall]:
+    """Polls the masters, and returns a `Shortfall` for each due app that still lacks tasks at the end.
+
+    `wait.observe` updates the proven tasks, and `wait.lacks` is true if more tasks are missing than the `resumed` hosts excuse.
+    """
     run, wait = task.run, _wait(task.run, index, resumed)
     missing: list[Shortfall] = []
     for _ in wait.polls():
@@ -172,7 +184,8 @@ def _await_replacements(
         sources = [(app, answers.covering(app, roster)) for app in due]
         wait.observe(roster.usable_tasks)
         missing = [each for app, answer in sources if wait.lacks(each := _shortfall(wait, app, answer, roster))]
-        # The wait for the apps of a framework that has answered is already over.
+        # `await_apps` or `check_apps` has already waited for the apps that Marathon's answer covers, so only the others prolong
+        # this loop. `wait.polls` reads them, and allows more time if their replacements only await a health check.
         wait.shortfalls = [each for each in missing if isinstance(answers.covering(each.app, roster), NoApps)]
         if not wait.shortfalls:
             break

@@ -65,6 +65,7 @@ def intention(run: Run, index: int) -> str:
     text = step.describe(step.kind.verb, hosts)
     probes = {probe.host: probe.report for probe in run.probes(index).get() or () if probe.turn == batch.turn}
     known = {host: probes.get(host) or run.cluster.report(host, step.service) for host in (*probes, *batch.hosts)}
+    # A host that has yet to join isn't the group's leader. If it leads, its package or another cluster has started the service.
     leader = next((host for host, each in known.items() if each.is_leader and host not in batch.joining), "")
     if leader:
         text += f" (leader: {leader})"
@@ -92,6 +93,7 @@ def act(task: Task) -> Result:
     elif step.record:
         # The step has changed a retained server. The project has no record for it, so the step has its own.
         run.cluster.note_deployed(host, step.service, Record.parse(step.record))
+    # This moves the lines `replaced PATH`, about overwritten files that mesosc didn't write, to the run's summary.
     lines = task.host.note_replaced(step.service, lines)
     for number, warning in enumerate(words_after("Warning:", lines)):
         run.warnings.put(f"On {host}, {warning}", f"{host} {task.step} {number}")
@@ -172,11 +174,13 @@ def _change(task: Task, batch: Batch, permit: gate.Permit) -> Outcome:
         "expects": "runs" if step.wait == "later" or (is_rollback and permit.is_group_down) else "works",
         # "True" starts the member without data, and "kept" with the data that it had before an earlier removal.
         "fresh": "kept" if host.name in step.returning else str(step.is_fresh(host.name)),
+        # With "True", the host may discard the data of an existing member, which then copies it from the others.
         "resync": str(host.name in step.resync),
         # An agent is only healthy once the masters have given it an ID.
         "identifies": str(bool(registration.registrar_for(run, step))),
         # The ID to store with the data, which all members share.
         "data_id": step.data_id or permit.data_id,
+        # The host's agents that a later step drains. The host must not stop them, even if the new files disable them.
         "undrained": " ".join(schedule.undrained_agents(run, host.name)),
     }
     if step.drains:
@@ -218,11 +222,14 @@ def _change(task: Task, batch: Batch, permit: gate.Permit) -> Outcome:
         messages.append(f"{listed(peers)} may run with the settings of an interrupted change. {restart}")
     # A master stops for its backup, so a failed backup restarts it with its previous files too.
     has_previous_files = reply.status == ROLLED_BACK or has_failed_backup
+    # The health check after a rollback requires the noted hosts to be healthy, so only a restart of a healthy service counts.
     was_undone = has_previous_files and permit.status in HEALTHY and step.kind.restarts_in_place
     if was_undone or (is_rollback and reply.status == 0):
         _note_rollback(task, batch, began)
     if reply.status != 0 or report is None:
         raise RolloutError(f"{host.name}: " + "\n".join(messages or [f"exit status {reply.status}"]), unhealthy)
+    # The host reports `revertible` if the service was healthy with different files, and has kept its data. That sets
+    # `can_roll_back`, so that it is rolled back too if the step fails later.
     return Done(now, batch.turn, report, f"report {step.service} revertible" in reply.lines, began), messages
 
 
@@ -239,6 +246,10 @@ def _skips_rotation(batch: Batch) -> bool:
 
 
 def _interrupted_peers(batch: Batch) -> list[str]:
+    """The voters that may run with the files of an earlier run's interrupted change (`pending`).
+
+    Only those in later batches count, because this run has already replaced the files of the earlier ones.
+    """
     later = set(batch.run.remaining(batch.index)).difference(batch.hosts)
     voters = batch.run.cluster.members(batch.group, batch.group.voters)
     return [each.host for each in voters if each.pending and each.host in later]
@@ -310,6 +321,7 @@ def _stop(task: Task, batch: Batch, permit: gate.Permit) -> Outcome:
     # If the whole group ends, the host records its quorum, for a later run that declares the host again. A stray server, which a
     # package has started on a reinstalled host, doesn't have the group's data.
     variables["last_quorum"] = removals.last_quorum(run, step, host.name, is_stray=permit.is_stray)
+    # With `probed`, the host waits until a running server has freed its port, because a survivor could form a second quorum.
     if batch.group.voters:
         variables["probed"] = permit.status
     command = Command(ANY_SERVICE, ("stop", run.cluster.ownership.owner, *services), variables, seconds)
@@ -320,6 +332,7 @@ def _stop(task: Task, batch: Batch, permit: gate.Permit) -> Outcome:
     removals.await_batch(task, is_leader=permit.status == "leading")
     reply = host.disrupt(permit, command)
     backup_tasks.record(task, reply.lines)
+    # The lines `kept SERVICE DIRECTORY` name the data that stays on the host. If the whole group ends, the summary lists it.
     removals.record(task, reply.lines)
     lines = [line for line in reply.lines if not line.startswith(("backup ", "kept ", "report "))]
     lines += [f"{each} has no data to back up." for each in saved if f"report {each} no-data" in reply.lines]
@@ -329,7 +342,10 @@ def _stop(task: Task, batch: Batch, permit: gate.Permit) -> Outcome:
 
 
 def retirement(task: Task, batch: Batch, permit: gate.Permit) -> dict[str, str]:
-    """The variables that a host needs to shut down an agent and its remaining tasks."""
+    """The variables that a host needs to shut down an agent and its remaining tasks.
+
+    They are the time limit, whether the masters have drained the agent, and `former_identity_file`, the path of the agent's ID.
+    """
     run, host = task.run, task.host.name
     if batch.step.drains and permit.status in (*NOT_RUNNING, "restarting"):
         warning = f"{batch.step.service} on {host} wasn't running, so it couldn't end its tasks. Check for leftover processes."
