@@ -4,6 +4,10 @@
 // layout that matches a service. `/opt/zk/bin/zkServer.sh start-foreground` has candidates for `debian`, `tarball` and `bigtop`,
 // of which the tarball, with the `prefix` /opt/zk, fits best. `java -cp /srv/zk/app.jar …QuorumPeerMain zoo.cfg` gets the generic
 // packaging, whose candidate alone has a `launch`: the class path and main class to keep.
+//
+// The first command's `daemon` has `{ packaging: "tarball", prefix: "/opt/zk", home: "/opt/zk", fitsExactly: true }`, and its
+// unit's path in `definedIn`. `home` is the parent of the executable's `bin`. A layout fits exactly if it would start the daemon
+// in the same way as the host does. Otherwise, it is only the closest one, and import asks about the installation.
 import type { Version } from "../../compiler/catalog/version.ts";
 import type { Platform, DaemonTarget, Targets } from "../../compiler/targets/target.ts";
 import { layoutsByDaemon, type BestLayouts } from "./layouts/best-layouts.ts";
@@ -133,7 +137,8 @@ function candidatesOn({ service, files, commands, contained }: Runtime, context:
   const isPackaged = possible.some(({ layout }) => layout.service.name === service.name);
   const layouts = isPackaged ? possible : possible.map((layout) => instanceLayout(layout, service.name, files));
   const candidates = layouts.flatMap((layout) => candidateFor(layout, service, commands) ?? []);
-  // The paths of an installation in a container don't exist on the host.
+  // The paths of an installation in a container don't exist on the host. They can't be checked for an exact fit, and the generic
+  // packaging, whose `launch` would keep them, isn't an option.
   return contained === undefined ? withoutMisfits(candidates, files) : candidates.filter(({ launch }) => !launch);
 }
 
@@ -159,8 +164,8 @@ function readStarted(
   const daemon = read(candidate);
   return {
     daemon,
-    // Here, `daemon` is a running process, whose command line often fits several layouts. processes/running.ts pairs it with its
-    // service, and calls this to read the process again with that service's layout and prefix.
+    // This is only called if `daemon` is a running process, whose command line often fits several layouts. processes/running.ts
+    // pairs the process with its service, and calls this to read it again with that service's layout and prefix.
     readAs({ target, packaging, layout, instance, prefix, definedIn, home }) {
       const known = { target, packaging, layout, instance };
       // If the command line doesn't match that layout, the first match is reused, without its `launch` and `prefix`.
@@ -168,9 +173,11 @@ function readStarted(
       // If the service's prefix is a link to the directory of the process, the service's spelling is kept.
       const isSamePlace = running.prefix === undefined || running.prefix === files.resolve(prefix ?? "");
       const own = { ...running, prefix: isSamePlace ? prefix : running.prefix };
-      // If the service would start a different installation than the one that is running, the first reading stays.
+      // If the service would start a different installation than the running one, the first reading stays. An inexact one is only
+      // a guess, so the service's layout replaces it anyway.
       if (daemon.fitsExactly && !explainsProcess(own, { definedIn, home }, files)) return daemon;
-      // A tarball needs a known prefix to fit exactly. A system package has none.
+      // The service has determined the packaging, so it counts as an exact fit if its location is known. A tarball needs a prefix
+      // for that, whereas a system package has fixed paths.
       const isLocated = own.prefix !== undefined || layout.prefix === undefined;
       return read(own, isLocated);
     },

@@ -4,6 +4,8 @@
 // this reads /opt/zk/conf/zoo.cfg and `myid`, and returns `{ packaging: "tarball", prefix: "/opt/zk", id: 1, options, … }`. Its
 // `absentVariables` are ZOOCFGDIR and ZOO_LOG_DIR, which only the generated service would set. `written` has the positions of the
 // values. `launch` is set only for an installation that fits no specific packaging, and has its class path and main class.
+// `home` is the parent of the executable's `bin`, here /opt/zk. `behavior` has the service's limits and restart policy, such as
+// `open_files` for `LimitNOFILE=4096`. `instance` is "batch" for a second Marathon, `marathon-batch`, that has its own files.
 import { isWildcard } from "../../compiler/model/network/loopback.ts";
 import { listServers } from "../../compiler/record/server-line.ts";
 import type { FileFacts } from "../../compiler/targets/target.ts";
@@ -45,6 +47,8 @@ export function readDaemon(
   addClientPort(daemon, id);
   const { jvm, written: writtenJvm } = readJava(daemon, command.jvm);
 
+  // `findUnused` searches for `NAME=value` lines that no reader has consumed, so it gets the files in that syntax: shell scripts,
+  // environment files and properties. The start script that mesosc generates for the generic packaging has such lines too.
   const withNames = located.filter(({ facts }) => hasVariables(facts) || facts.reader === "properties");
   const paths = [...environmentFiles, ...withNames.map(({ path }) => path)].concat(ownScriptOf(found) ?? []);
   const unused = findUnused(daemon, command.others, paths);
@@ -111,6 +115,8 @@ function filesToRead({ found, service, files }: DaemonDraft): readonly LocatedFi
     const isOfService = facts.path === found.layout.service.environmentFile && service.commands.length > 0;
     if (isOfService && facts.exportsAll !== true && !files.seen.has(files.resolve(path) ?? "")) continue;
     located.push({ facts, path });
+    // ZooKeeper's script sources `java.env` after zookeeper-env.sh, from the same directory. If a host only has `java.env`, then
+    // `path` is already that file.
     if (facts.thenReads === undefined) continue;
     const next = siblingPath(path, facts.thenReads);
     if (next !== path) located.push({ facts, path: next });
@@ -118,7 +124,10 @@ function filesToRead({ found, service, files }: DaemonDraft): readonly LocatedFi
   return located;
 }
 
-/** The variables that the service sets. */
+/**
+ * Adds the variables that the service sets. `commandVariables` are skipped, because they only serve its command, as `CFG` does in
+ * `ExecStart=/opt/zk/bin/zkServer.sh start-foreground $CFG`.
+ */
 function readEnvironment(daemon: DaemonDraft): void {
   const { environmentFiles = [], commandVariables } = daemon.service;
   const variableFiles = environmentFiles.map((path) => ({
@@ -132,7 +141,10 @@ function readEnvironment(daemon: DaemonDraft): void {
   }
 }
 
-/** Adds the options that the start script takes from other daemons' files, such as `/etc/mesos/zk`. */
+/**
+ * Adds the options that the start script takes from other daemons' files. If /etc/mesos/zk has `zk://z1:2181/mesos`, Marathon's
+ * `master` is that URL. Its `zk` has the template `as: "zk://{hosts}/marathon"`, and becomes `zk://z1:2181/marathon`.
+ */
 function addImplied(daemon: DaemonDraft): void {
   const { found, files, options } = daemon;
   for (const { option, path, as = "" } of found.layout.implied ?? []) {

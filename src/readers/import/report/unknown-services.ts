@@ -35,6 +35,8 @@ export function unknownServices(
   daemons: readonly DaemonArguments[],
   platform: Platform | undefined,
 ): readonly Unread[] {
+  // `servicesOn` has the services that start at boot. If the files show no enabled service, as a copy of a few files may not,
+  // every service that they define counts too.
   const services = [...servicesOn(files, platform)];
   if (!hasBootInformation(files)) services.push(...definedServices(files));
   const seenImages = new Set(daemons.map(({ container }) => imageName(container?.image ?? "")));
@@ -60,12 +62,13 @@ function unknownIn(service: ServiceDefinition, context: NodeContext): readonly U
 
   const started = commandsOf(service, files, targets).map(({ words }) => words);
   const containers = unknownContainers(service, started, context).map((reason) => ({ path, reason }));
-  // Every running process has `isRunning`, even if it is false. Only its image is reported here. `unsupportedProcesses` in
-  // ../nodes/imported-node.ts reports the other processes that mesosc can't manage.
+  // Only processes have `isRunning`, which is false if their environment wasn't collected. For a process, only the image is
+  // reported here. `unsupportedProcesses` in ../nodes/imported-node.ts reports the other processes that mesosc can't manage.
   const isProcess = service.isRunning !== undefined;
   if (containers.length > 0 || isProcess) return containers;
 
   const composed = daemonsStartedByCompose(service, files, daemons);
+  // The advice to remove the service only fits if it runs no other command.
   if (composed.length > 0 && commands.length === 1) {
     return composed.map(({ target }) => ({
       path,
@@ -138,6 +141,7 @@ function daemonsStartedByCompose(
   );
 }
 
+/** An entry's `names` are its subjects, such as unsupported keys or an unreadable file. Without any, it has nothing to report. */
 function unreadableParts({ unused = [] }: ServiceDefinition): readonly Unread[] {
   return unused.filter(({ names }) => names.length > 0).map(({ file, reason }) => ({ path: file, reason }));
 }
