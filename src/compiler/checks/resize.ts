@@ -49,7 +49,7 @@ export function offer(...alternatives: readonly (Resize | undefined)[]): Omit<Pr
 /** Adds `count` declared nodes at the end of the selector. */
 export function addNodes(role: Role, count: number, cluster: Cluster): Resize | undefined {
   const selector = editableSelector(role);
-  // Observers can be numbered after the selector.
+  // IDs follow the order of the nodes, and observers outside the selector come last. A new node could change their IDs.
   if (selector === undefined || role.members.some(({ observer }) => observer)) return undefined;
   const names = findSuitableNodes(role, cluster).slice(0, count);
   if (names.length < count) return undefined;
@@ -84,7 +84,10 @@ export function leaveOutStray(role: Role, cluster: Cluster): Resize | undefined 
   return stray.observer || namesInOverrides(role).has(stray.node.name) ? undefined : leaveOut(role, [stray], cluster);
 }
 
-/** Replaces a wildcard with the names of the nodes that it selects, in their order. */
+/**
+ * Replaces a wildcard with the names of the nodes that it selects, in their order. Undefined for a selector with `except`, which
+ * could be left with nothing to exclude.
+ */
 export function replaceWildcard(role: Role, wildcard: Span): Resize | undefined {
   const selector = editableSelector(role);
   if (selector === undefined || selector.except.length > 0 || !isWithin(wildcard, selector.span)) return undefined;
@@ -107,6 +110,7 @@ export function promoteObservers(ensemble: Ensemble, count: number): Resize | un
   const promoted = observers.slice(0, count);
   if (selector === undefined || promoted.length < count) return undefined;
   const outside = nodeNames(promoted.filter(({ span }) => !isWithin(span, selector.span)));
+  // `except` may be the reason why an observer is outside the selector, and would also exclude the appended name.
   if (outside.length > 0 && selector.except.length > 0) return undefined;
   return combine(`let ${formatList(nodeNames(promoted))} vote`, [
     ...(outside.length === 0 ? [] : [extendSelector(selector, outside)]),
@@ -141,6 +145,8 @@ function findSuitableNodes(role: Role, cluster: Cluster): readonly string[] {
     // `except` of its own, that may exclude any of the busy nodes.
     if (members.length === 0 || role.syntax.selector?.except.length !== 0) return false;
     if (members.some((member) => member.role.target === role.target)) return false;
+    // With fewer than three members, the role tolerates no failure, so even a node with an unlike name is worth suggesting:
+    // masters on m1 and m2 may get the ZooKeeper node z1. A fifth master must be named alike, or idle.
     if (isControlNode(node)) return isNamedAlike(node) || own.length < 3;
     return isNamedAlike(node) && (sharesWithAgents || !runs(node, "agents"));
   };
@@ -187,7 +193,10 @@ export function leaveOut(role: Role, members: readonly Member[], cluster: Cluste
   ]);
 }
 
-/** `m[1..3]` for `m[1..2]` and m3. Names that don't continue the last range become terms of their own. */
+/**
+ * Adds names in the user's style: `m[1..2]` or a lone `m1` grows into `m[1..3]`, whereas the list `m1, m2` becomes `m1, m2, m3`.
+ * Names that follow a wildcard, or don't continue the last range, also become terms of their own.
+ */
 function extendSelector(selector: SelectorSyntax, names: readonly string[]): Step | undefined {
   const last = selector.terms.at(-1);
   if (last === undefined) return undefined;

@@ -254,6 +254,7 @@ function plannedGroup(group: ServiceGroup, all: readonly ServiceGroup[], plan: P
     interrupts: describeDependents(group.dependents.filter(({ onlyByDowntime }) => !onlyByDowntime)),
     interruptsByDowntime: describeDependents(group.dependents),
     isBatched: restart === "batches",
+    // Only Mesos agents are `drained`, and they are also the services whose members register with the masters.
     registers: drained,
     until,
     stableSeconds,
@@ -261,6 +262,7 @@ function plannedGroup(group: ServiceGroup, all: readonly ServiceGroup[], plan: P
     ...backupFacts(group, plan),
     files: plan?.strategies.get(id)?.phases.map((_, index) => phaseDirectory(index)) ?? [],
     watched: watchedSettings(target, members),
+    // Only ZooKeeper servers have an `id`. Each watches that and its own line: `{ z1: ["id", "server.1"], … }`.
     watchedOn: Object.fromEntries(
       members.flatMap((member) => (member.id === undefined ? [] : [[member.node.name, watchedOwnSettings(member)]])),
     ),
@@ -314,7 +316,7 @@ function advanceSteps(group: ServiceGroup, hasPlan: boolean): PlannedGroup["inAd
 function plannedStep(step: AdvanceStep, previous: Step | undefined): PlannedStep {
   const { text, textForOne, action, wait, service, group, nodes, needs, isWhole, installs } = step;
   const { adds = false, removes = false } = kindOf(step);
-  // After a copy, the new members have the data that they need.
+  // Only ZooKeeper and the masters have `data`. A new member starts without any, unless the previous step has copied it there.
   const startsEmpty = step.rollout.data !== undefined && previous?.from === undefined;
   return {
     number: 0,
@@ -332,7 +334,8 @@ function plannedStep(step: AdvanceStep, previous: Step | undefined): PlannedStep
     source: step.from ?? "",
     // After a step whose nodes only become healthy later, the group is down.
     settles: previous?.wait !== "later",
-    // New voters, and agents that are replaced (which both `adds` and `removes`), must not reuse state that is on their hosts.
+    // These must not reuse state that is on their hosts: members that start empty, new voters (`isWhole`), and agents that are
+    // replaced, which both `adds` and `removes`. The start after a copy doesn't have `isWhole`, so its `joins` is false.
     joins: adds && (startsEmpty || isWhole || removes),
     files: "",
     // A new node may lack the daemon, whereas a replaced agent already has it.

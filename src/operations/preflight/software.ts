@@ -2,6 +2,9 @@
 //
 // The keys of `failures` are outcomes of the host's test. The second argument of `softwareFailure` selects an error (true) or
 // a warning.
+//
+// A `layout` describes how a packaging installs the daemon, and `layout.installed` names its executable or JAR. The packaging
+// `custom` has `layout.launch` instead: the cluster file gives the executable or the class path, which `launchOf` returns.
 import { compareVersions } from "../../compiler/catalog/version.ts";
 import { fillPath, prefixOf } from "../../compiler/generate/placeholders.ts";
 import { softwareMissing, versionMismatch } from "./codes.ts";
@@ -84,10 +87,18 @@ export function daemonInstallation(context: ServiceContext): Software | undefine
   return tarball === undefined ? packageInstallation(context) : { tarball };
 }
 
+/**
+ * Undefined unless a package or an install command provides the daemon. For an upgrade, a package only counts if its name pins
+ * the planned version, because the package manager would otherwise install the newest one.
+ */
 function packageInstallation(context: ServiceContext, isUpgrade = false): Software | undefined {
   return hasPackageSource(context.member, isUpgrade) ? { daemon: daemonPackages(context, isUpgrade) } : undefined;
 }
 
+/**
+ * For ZooKeeper's Debian package: `{ command: "", packages: ["zookeeper"], services: ["zookeeper"], isUpgrade: false }`. The
+ * installation must not start these `services`. `switchedOff` are the package's other ones, such as `mesos-slave` on a master.
+ */
 export function daemonPackages({ member, service }: ServiceContext, isUpgrade = false): DaemonPackages {
   const { packages, command } = daemonSoftware(member);
   // This reveals any secret in the install command. `nodePreflight` then makes the file with these requirements private.
@@ -131,6 +142,7 @@ function versionRequirements(context: ServiceContext): readonly ServiceRequireme
     `install ${daemonTitle(member)}, or ${alternative}`,
   );
   const different = { ...mismatch, installs: packageInstallation(context, true) };
+  // The executable is empty if `packaging = custom` requires one, but the cluster file doesn't give it.
   if (executable !== undefined && executable !== "") {
     const path = fillPath(executable, context);
     const broken = softwareFailure(softwareMissing, true, `${path} doesn't run: {detail}`, "install its libraries");

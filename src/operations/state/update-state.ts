@@ -43,18 +43,23 @@ function seenIn(lines: readonly StateLine[]): string | undefined {
   return lines.map((line) => readLineFields(parseJson(line.text), "").seen).find(Boolean);
 }
 
-/** Copies `seen` from the previous lines to the new contents, unless those are from an import, which starts anew. */
+/**
+ * Copies `seen` from the previous lines to the new contents, if those name their `cluster`. An import starts anew, and normally
+ * omits that name, because it is only a placeholder. If the imported masters configure a name, `seen` is kept.
+ */
 export function withSeen(text: string, previous: readonly StateLine[]): string {
   const seen = seenIn(previous);
   if (seen === undefined) return text;
   return text.replace(/^[^\n]+/, (first) => {
     const fields = parseJson(first);
-    // The lines of an import lack `cluster`, unless the masters configure a cluster name.
     return isObject(fields) && "cluster" in fields ? JSON.stringify({ ...fields, seen }) : first;
   });
 }
 
-/** Saves the key that a state file depends on. Throws system errors. */
+/**
+ * Saves the key with which a state file's secrets are hashed, as out/.mesosc.key, unless that file has a key already. `keepKey`
+ * then copies it to secrets/out.digest-key, if that is missing, so that it survives the deletion of out/. Throws system errors.
+ */
 export function saveKey(location: KeyLocation, key: string): void {
   if (readKeyFile(`${location.root}/${KEY}`) === undefined) {
     mkdirSync(location.root, { recursive: true });

@@ -4,6 +4,9 @@
 // the daemon (`target`) if it is a role's block, possibly a `section`, and the key's `meaning` there. That is a daemon's
 // "option", mesosc's own "setting", a "section", a "resource", a "label" such as `rack`, or a "product", which is a key of
 // `versions`.
+//
+// A `WrittenKey` is the key as the user wrote it. `item` is its whole setting or section, and is undefined for an entry of a map.
+// `value` is undefined for a section. `override` is the innermost `on` block around the key, if there is one.
 import type { Datum } from "../../catalog/datum.ts";
 import type { Option } from "../../catalog/option.ts";
 import { readValue } from "../../catalog/types.ts";
@@ -52,7 +55,8 @@ export function destinationsOf(
   // The key's own declaration wins, except for a key directly in the cluster block: `port` there can be meant for `ssh { }` of
   // the same block, but just as well for a role.
   if (own !== undefined && (own.kind !== "cluster" || section !== undefined)) return [own];
-  // "A node block" has no `owner`, but counts as present, unless the key's own declaration is a candidate.
+  // "A node block" has no `owner`, but every cluster has one, so it counts as present. If `own` is set, the key is in the cluster
+  // block, which has a home for it already. For `port`, the result is then the cluster's `ssh { }`, and not also a node's.
   const present = all.filter((each) => each.owner !== undefined || (each.kind === "node" && own === undefined));
   const local = present.filter((each) => nodesIn(each.owner?.role, owner).length > 0);
   const nearest = [local, present, all].find(({ length }) => length > 0) ?? [];
@@ -75,6 +79,7 @@ function rolesNear({ syntax, role, nodes = new Set() }: Owner, roles: readonly R
 function instancesOf(home: Home, { key, owner }: WrittenKey, { cluster, roles }: Declared): readonly Destination[] {
   const title = blockTitle(home);
   if (home.kind === "cluster") return [{ ...home, title, owner: cluster && { syntax: cluster } }];
+  // A node block or a client block. Only the key's own one can be singled out: `rack` in `masters` just gets "a node block".
   if (home.target === undefined)
     return [{ ...home, title, owner: home.kind === owner.syntax.kind ? owner : undefined }];
   const instances = roles.flatMap((role) => {
@@ -145,7 +150,10 @@ function literalDatum(value: ValueSyntax): Datum | undefined {
   return text !== undefined && (kind === "word" || kind === "string") ? { kind, text, span } : undefined;
 }
 
-/** Undefined if the move would need a change in another file, or replace a value. */
+/**
+ * Undefined if the move would need a change in another file, replace a value, or change the nodes that the key applies to. Also
+ * undefined if a destination isn't one particular declaration, or doesn't accept the key or its value.
+ */
 export function moveTo(written: WrittenKey, destinations: readonly Destination[]): Fix | undefined {
   const { item } = written;
   const additions = allOf(destinations.map((destination) => addTo(destination, written)));
@@ -161,6 +169,7 @@ export function moveTo(written: WrittenKey, destinations: readonly Destination[]
 function addTo(destination: Destination, written: WrittenKey): Edit | undefined {
   const { owner, section, option } = destination;
   const { item, key, override } = written;
+  // Users must not set a `managed` option in any block, for example because mesosc derives its value.
   if (owner === undefined || item === undefined || option?.facts.managed !== undefined) return undefined;
   if (fits(written, destination) === false || (item.kind === "setting" && item.value === undefined)) return undefined;
   const isOwn = owner.syntax === written.owner.syntax;
@@ -179,7 +188,7 @@ function addTo(destination: Destination, written: WrittenKey): Edit | undefined 
   );
 }
 
-/** Whether an `on` block can't have the key. */
+/** Whether an `on` block can't have the key, as with an ensemble's `ids` and `observers`. */
 export function isForWholeRole(key: string, { target }: Home): boolean {
   return target !== undefined && languageSetting(key, target.role)?.narrowing === "refused";
 }

@@ -3,6 +3,7 @@
 // A stage takes the services of one role to an interim configuration (its `phase`), or to the final one if `phase` is undefined.
 // `before` and `after` are the voters on either side of it, `staying` are in both, and `quorum` is the one before it. `checkable`
 // are the staying voters that no later stage removes. `stopping`, `starting` and `restarting` are the services' changes.
+// `mustRestartTogether` is set if the old and the new settings can't work together, or if a quorum needs a particular server.
 //
 // From z[1..3] to z[1..5], `stepsIn` returns: start z4, restart z[1..3] one at a time, start z5. Each step has these details:
 //
@@ -56,6 +57,8 @@ export function stepsIn(stage: Stage): readonly Step[] {
   if (staying.length === 0) return startFromScratch(stage);
   if (staying.length < majority(after.length)) return growFromOne(stage);
   if (allowsRollingRestart(stage)) return rollingRestart(stage);
+  // New ZooKeeper servers that take over the IDs of leaving ones can still avoid downtime. A `blocker` says why these can't, such
+  // as that other settings change too.
   const succession = successionIn(stage);
   if (succession === undefined || succession.blocker !== undefined) return fullRestart(stage, succession?.blocker);
   return takeOverIds(stage, succession.replaced);
@@ -67,6 +70,8 @@ function withoutVoters(stage: Stage): readonly Step[] {
   const { added, removed, restart: pace } = target.rollout;
   // Agents are independent. A framework needs one other instance to take over during a restart.
   const needs = { of: nodesOf(restarting), count: pace === "batches" ? 0 : Math.min(1, restarting.length - 1) };
+  // A change is "refused" if an agent can't restart with it and keep its tasks. The first stage then replaces the agent: it
+  // drains it, and starts it with a new ID. In later stages, that new agent restarts like any other.
   const accepting = restarting.filter(({ kind }) => kind !== "refused" || !stage.isFirst);
   const refusing = restarting.filter(({ kind }) => kind === "refused" && stage.isFirst);
   const restart = [
@@ -203,7 +208,9 @@ function unlistedVoters({ restarting, staying, after, mustRestartTogether }: Sta
 function earlyVoters(stage: Stage): readonly PlannedChange[] {
   const { staying, after, restarting, promoting, target } = stage;
   const areEnough = staying.length - 1 >= majority(after.length);
+  // Only ZooKeeper can add a voter before the restarts. New masters always start last.
   if (areEnough || target.rollout.added !== "first") return [];
+  // The old servers don't list a new one yet. In some versions, they only accept it if its ID is higher than theirs.
   const accepted = newVoters(stage).filter(
     (change) => promoting.includes(change) || restarting.every((old) => acceptsUnlisted(old, change.service.id)),
   );
@@ -324,7 +331,9 @@ function makeStep(
     product: productOf(first),
     moves: [...new Set(firstStarts.flatMap(movedDirectories))],
     phase: stage.phase,
+    // The stage's part in replacing a CA. It describes the new files, which only a step that starts the service deploys.
     rotation: starts ? stage.rotation : undefined,
+    // How the final settings differ from the last phase's. That only describes a service that has run with that phase.
     final: restartsInPlace ? stage.final : undefined,
     rollout: first.target.rollout,
   };

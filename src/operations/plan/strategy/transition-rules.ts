@@ -62,8 +62,9 @@ function meetsConditions(rule: TransitionRule, change: PlannedChange, all: reado
   if (rule.if !== undefined && !wasTrue(change, rule.if)) return false;
   if (rule.unless !== undefined && changesHere(rule.unless)) return false;
   if (rule.with !== undefined && !changesHere(rule.with) && !changedAnywhere(all).has(rule.with)) return false;
-  // "manual" rules are for the user's own certificates, whereas a service with `tls = true` has a `ca`. "issued" rules need the
-  // deployed files, whose values are a `PemFile` only if they were found in the certificate directory.
+  // "manual" rules are for the user's own certificates, whereas a service with `tls = true` has a `ca`. An "issued" rule is for
+  // certificates from `mesosc certs`. Its phase keeps the deployed ones, so it only applies if mesosc can write them again. That
+  // requires finding them in the certificate directory, which makes their values a `PemFile`.
   if (rule.certificates === "manual" && change.service.ca !== undefined) return false;
   if (rule.certificates === "issued" && !change.changes.some(({ before }) => before instanceof PemFile)) return false;
   if (rule.peerCredentials === true && canAuthenticate(change, all)) return false;
@@ -109,7 +110,10 @@ interface Versions {
   readonly after: Version;
 }
 
-/** If the deployed version is unknown, it is assumed to be unchanged. */
+/**
+ * If the deployed version is unknown, it is assumed to be unchanged. A version that is newer than mesosc's data counts as the
+ * known one before it, such as 3.8.7 for 3.8.9.
+ */
 function versionsOf(change: PlannedChange): Versions {
   const after = versionOf(change);
   return {
@@ -164,7 +168,7 @@ function wasTrue({ previous, target }: PlannedChange, name: string): boolean {
   return option !== undefined && effectiveText(previous?.options[name], option) === "true";
 }
 
-/** `mesos-master.credentials` */
+/** The settings that change on any service, each with its daemon's name, as `rule.with` has them: `mesos-master.credentials`. */
 const changedAnywhere = memoize(
   (all: readonly PlannedChange[]): ReadonlySet<string> =>
     new Set(all.flatMap(({ target, changes }) => changes.map(({ name }) => `${target.name}.${name}`))),
@@ -196,9 +200,11 @@ export function watchedSettings(target: DaemonTarget, members: readonly Member[]
   // The JAAS file also changes with the users of clients, which matters only if the servers authenticate to each other.
   const matters = ({ rule }: DeclaredRule): boolean =>
     rule.peerCredentials !== true || members.some((member) => effectiveSetting(member, rule.if ?? "") === "true");
+  // An "issued" rule depends on the deployed certificates, and not only on its option, so that option isn't watched.
   const names = rulesOf(target)
     .filter((each) => matters(each) && each.rule.certificates !== "issued")
     .map(({ watched }) => watched);
+  // With `tls = true`, replacing the CA takes several phases too. That shows as a change of `ca` and of the truststores.
   if (members.some((member) => featureOf(member, "tls")))
     names.push("ca", ...storesOf(target).map(({ truststore }) => truststore));
   // A family such as `server.N` changes whenever a server joins or leaves. `watchedOwnSettings` has the line that matters.

@@ -5,6 +5,9 @@
 // operator can connect as one.
 //
 // A `ClientAccess` describes how to connect to an ensemble. Its `original` is that ensemble, or the one that it is an alias for.
+// `login` is set if the servers accept SASL. `users` are the names in the ensemble's `users` section, and are empty with Kerberos
+// or the user's own JAAS file. `hasIssuedCertificates` means `tls = true`, with which `mesosc certs` keeps the certificates.
+// Their `issuer` is either mesosc's own CA, which determines the subjects, or an external one, which may change them.
 import { join } from "node:path";
 import { visible } from "../../../../compiler/diagnostics/visible.ts";
 import { aclsOf } from "../../../../operations/clients/acls.ts";
@@ -94,7 +97,8 @@ function certificateHolder(subject: string, operatorAccess: ClientAccess, cluste
     const chain = join(root, chainFile(certificateFiles.client(client.name)));
     // A known subject is the superuser's, because any other was rejected above.
     const isVerified = access.subject !== undefined;
-    // If the certificate exists, the operator can still verify an unknown subject with `whoami`, as a note advises.
+    // If the certificate exists, the operator can still verify an unknown subject with `whoami`, as a note advises. Without
+    // `tls = true`, mesosc has no copy of the certificates, so a missing file proves nothing.
     if (hasIssuedCertificates && !isVerified && !tryTo(() => readPem(realDisk.text(chain)).certificates.length))
       throw new UsageError(
         `the subject of client ${client.name} is unknown, and if it isn't the superuser's, ACLs lock out the operators`,
@@ -132,6 +136,7 @@ function superusersOf({
   };
   const found: string[] = [];
   const user = common("superUser");
+  // Without `users`, the valid names are unknown, so any superuser is assumed to exist.
   if (user !== undefined && login !== undefined && (users.length === 0 || users.includes(user)))
     found.push(`sasl:${user}`);
   const subject = common(x509SuperuserOption);
