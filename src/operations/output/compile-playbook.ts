@@ -13,12 +13,15 @@ import { recordSources } from "./sources.ts";
 
 /** Call the methods once `output` has been written. */
 export interface Playbook {
+  /** The nodes' files, with the playbook and its plan. */
   readonly output: ClusterOutput;
+  /** If the deployed state came from the files that `output` has replaced, saves it as `out.deployed`. */
   ensureStateFile(): void;
+  /** Writes the digests of the input files to `out/.mesosc.sources`, with which the playbook detects a stale compile. */
   recordSources(): void;
 }
 
-/** Plans the change from the deployed state, and prints the plan's warnings. */
+/** Plans the change from the deployed state, and warns about unsafe changes, and about services whose installed version is unknown. */
 export function compilePlaybook(
   { messages }: Shell,
   directory: OutputDirectory,

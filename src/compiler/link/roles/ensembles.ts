@@ -139,6 +139,7 @@ function serverOf(
     idKey: id?.key,
     host,
     clientHost: role.nodes.length > 1 ? chooseClientHost(member, host, "clientPortAddress") : host,
+    // `clientPort = 0` disables the plaintext port.
     clientPort: clientPort === 0 ? (portOfSetting("secureClientPort") ?? defaultClientPort) : clientPort,
     peerPort,
     electionPort,
@@ -161,7 +162,7 @@ function portIn(setting: Setting | undefined, key: string): number {
   return setting?.value.kind === "number" ? setting.value.value : Number(languageOption(key).default);
 }
 
-/** ZooKeeper requires the suffix to match `clientPortAddress`, and listens at the suffix. */
+/** `advertiseClientPort` appends `;HOST:PORT` to the `server.N` line. ZooKeeper requires HOST to match `clientPortAddress`. */
 function advertisedBy(setting: Setting | undefined, { settings, span }: Member): EnsembleServer["advertised"] {
   if (setting?.text !== "true") return undefined;
   return { host: settings.get("clientPortAddress")?.text, span: setting.keySpan ?? span };
@@ -215,6 +216,7 @@ function linkExternal(
   const datum = resolver.datum(servers.value, undefined);
   const items = datum === undefined ? [] : datum.kind === "list" ? datum.items : [datum];
   const listed = items.flatMap((item) => readServer(item, report));
+  // Reports an empty list.
   if (datum !== undefined && items.length === 0) readValue(datum, serversOption, report);
   const ensemble: Ensemble = {
     kind: "ensemble",

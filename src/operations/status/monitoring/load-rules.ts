@@ -87,6 +87,15 @@ const conditions: readonly Condition[] = [
   },
 ];
 
+/**
+ * With `metrics = true`, an alert with a `queryEndpoint` queries the servers' own Prometheus endpoint, once for each set of metric
+ * names that their versions use (`perNaming`). Other alerts read the output of `mesosc status` while it is recent:
+ *
+ *     max by (node) ((mesosc_zookeeper_threshold_reached{cluster="zk",role="main",code="disk-filling",past="false"})
+ *     and on (job, instance) time() - mesosc_status_timestamp_seconds{cluster="zk",source="hosts"} < 3600)
+ *
+ * The source `hosts` is `status --ssh`, and `services` is a plain `status`.
+ */
 export function* loadRules(scope: Scope): Iterable<Alert> {
   const { cluster, role } = scope;
   const thresholds = role.target.status.counters?.thresholds;
@@ -127,6 +136,7 @@ function queryHeap(endpoint: Endpoint): string {
   return `100 * ${share} >= ${endpoint.thresholds.heapPercent}\nand on (node) increase(${collections}[5m]) > 0`;
 }
 
+/** If the limit of a server is unknown, its threshold is infinite, so the alert never fires for it. */
 function queryResponses(endpoint: Endpoint): string {
   const { scope, thresholds } = endpoint;
   const option = scope.role.target.status.counters?.responseLimit ?? "";
