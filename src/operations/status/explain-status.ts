@@ -16,7 +16,7 @@ import { isHealthy, withServices, type ClusterStatus, type ServiceStatus } from 
  *
  *     unreported   why a reachable host has sent no report, by node
  *     unfinished   the locks and the interrupted runs of mesosc
- *     membership   each host's `fact …` lines, which list its deployed services and last runs, and can reveal a stale checkout
+ *     membership   each host's `fact …` lines, which list its deployed services and last runs, and can expose a stale checkout
  *     history      the recorded runs, with `--history`
  *
  * `now` is in milliseconds since 1970.

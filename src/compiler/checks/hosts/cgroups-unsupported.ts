@@ -2,7 +2,7 @@
 //
 // The target data lists what a daemon doesn't support. Each entry is a `CgroupsLimit`, which is unrelated to resource limits:
 //
-//     { on: ["v2"], until: "1.11.0-0.5.0", when: { option: "containerizers", is: ["docker"] } }
+//     { on: [v2], until: 1.11.0-0.5.0, when: { option: containerizers, is: [docker] } }
 //
 // Without `when`, the daemon doesn't start at all. The "words" of a setting are its value, or the items of its list.
 import { listOf } from "../../catalog/condition.ts";

@@ -2,7 +2,7 @@
 //
 // For example, Marathon 1.11.24 has this entry:
 //
-//     { of: "masters", accepts: { since: "1.5.0" }, library: "also", otherwise: "Marathon exits" }
+//     { of: masters, accepts: { since: 1.5.0 }, library: also, otherwise: Marathon exits }
 //
 // With masters at 1.4.0, `versionConflicts` returns a conflict that `needs` 1.5.0. A daemon "accepts" the versions that it
 // works with, and its maintainers may "support" fewer. With `library: "also"`, the range applies to the libmesos on the

@@ -29,7 +29,7 @@ interface MissingDependency {
 
 /**
  * For an upgrade of Marathon from 1.6.590 to 1.7.189 on z2: "install libmesos 1.5.0 or newer on z2 first". The target's fact for
- * that is `{ since: "1.7.37", program: "libmesos", release: "1.5.0", comesWith: "mesos" }`, where `since` is Marathon's version.
+ * that is `{ since: 1.7.37, program: libmesos, release: 1.5.0, comesWith: mesos }`, where `since` is Marathon's version.
  *
  * `all` are the members of the cluster after the change.
  */

@@ -43,7 +43,7 @@ function* runningName(daemon: VersionedDaemon, files: NodeFiles): Iterable<Impli
 function* taskUser({ target, user = "root", version }: VersionedDaemon): Iterable<Implied> {
   const option = target.contracts.registration?.user ?? "";
   const derivation = target.derived[option];
-  // A derived constant is an object: `{ value: "root", since: "1.5.0" }`. For Chronos, mesosc derives no user.
+  // A derived constant is an object: `{ value: root, since: 1.5.0 }`. For Chronos, mesosc derives no user.
   if (typeof derivation !== "object") return;
   // An unknown version may be one for which mesosc derives nothing. Its tasks run as root either way if the framework does.
   if (version === undefined ? user !== "root" : inVersionRange(derivation, version)) yield [option, user];
