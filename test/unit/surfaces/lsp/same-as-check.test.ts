@@ -130,7 +130,12 @@ test("for the bad example of every code, typed into the good one", async () => {
     await editor.diagnostics(main);
     const here = shownDiagnostics(editor).filter(({ file }) => file.startsWith(`${name}/`));
     const found = (await checked(editor.folder, main, environment)).filter(({ file }) => file.startsWith(`${name}/`));
-    expect(here, name).toEqual(found);
+    // An editor has no working directory, so it names the state file relative to the cluster file.
+    const relative = found.map((each) => ({
+      ...each,
+      words: each.words.replaceAll(`${name}/out.deployed`, "out.deployed"),
+    }));
+    expect(here, name).toEqual(relative);
     await editor.close(main);
   }
 });

@@ -129,6 +129,8 @@ test("a damaged file never causes an internal error", async () => {
       text = text.slice(0, at) + (insertions[below(insertions.length)] ?? "") + text.slice(at + below(6));
     }
     const { exitCode, messages } = await mesosc(["check", "-"], { folder: temporaryFolder({}), input: text });
-    expect({ text, failure: exitCode === 2 ? messages : "" }).toEqual({ text, failure: "" });
+    // A Compose file whose `image` key is damaged is valid, but has no server.
+    const hasNoServer = messages.startsWith("mesosc: nothing could be checked in standard input; skipped");
+    expect({ text, failure: exitCode === 2 && !hasNoServer ? messages : "" }).toEqual({ text, failure: "" });
   }
 });
