@@ -73,3 +73,8 @@ export function readPem(content: Text): Pem {
     },
   };
 }
+
+/** The earliest expiry of these certificates, in milliseconds since 1970. Infinity if there are none. */
+export function expiryOf(chain: readonly Pick<Certificate, "validTo">[]): number {
+  return Math.min(...chain.map(({ validTo }) => Date.parse(validTo)));
+}

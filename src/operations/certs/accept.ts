@@ -1,10 +1,11 @@
 // Verifies and installs the certificates that a company's CA has signed.
+import { expiryOf } from "../../support/pem.ts";
 import type { KeyObject, X509Certificate } from "node:crypto";
 import { formatList } from "../../compiler/diagnostics/wording.ts";
 import { outputProblem } from "../../compiler/emit/problem.ts";
 import { certificateFiles } from "../../compiler/model/tls/certificates.ts";
 import { decodeText } from "../../compiler/text/decode.ts";
-import { assess, buildPath, distinct, expiryOf, isRoot, shortName, type Certificates } from "./assess.ts";
+import { assess, buildPath, distinct, isRoot, shortName, type Certificates } from "./assess.ts";
 import { rejected } from "./codes.ts";
 import { readCertificates } from "./containers.ts";
 import {

@@ -1,4 +1,5 @@
 // Decides whether a certificate meets its requirements.
+import { expiryOf } from "../../support/pem.ts";
 import type { X509Certificate } from "node:crypto";
 import { canonicalIPv6, isIPv6 } from "../../compiler/catalog/ip-address.ts";
 import { formatList } from "../../compiler/diagnostics/wording.ts";
@@ -19,10 +20,6 @@ export interface Assessment {
   readonly reason?: string;
   /** Set if the reason is only the certificate's own expiry date, and not that of a CA. */
   readonly isOwnExpiry?: boolean;
-}
-
-export function expiryOf(chain: Certificates): number {
-  return Math.min(...chain.map(({ validTo }) => Date.parse(validTo)));
 }
 
 /** The common name, or else the whole name. Node reports an empty subject as undefined. */

@@ -1,10 +1,11 @@
 // The certificates and keys in the directory, as one run of `mesosc certs` reads and replaces them.
+import { expiryOf } from "../../support/pem.ts";
 import { isUtf8 } from "node:buffer";
 import { createPrivateKey, type KeyObject } from "node:crypto";
 import type { OutputProblem } from "../../compiler/emit/problem.ts";
 import { certificateFiles, isNewer, type RequiredCertificate } from "../../compiler/model/tls/certificates.ts";
 import { tryTo } from "../../support/try-to.ts";
-import { assess, buildPath, distinct, expiryOf, type Assessment, type Certificates, type Policy } from "./assess.ts";
+import { assess, buildPath, distinct, type Assessment, type Certificates, type Policy } from "./assess.ts";
 import type { CertificateJson, StoresJson } from "./certs-json.ts";
 import { readCertificates } from "./containers.ts";
 import type { CertificateDirectory } from "./directory.ts";

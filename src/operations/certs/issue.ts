@@ -1,7 +1,8 @@
 // Issues certificates with mesosc's own CA.
+import { expiryOf } from "../../support/pem.ts";
 import { OutputError, outputProblem } from "../../compiler/emit/problem.ts";
 import { certificateFiles, type RequiredCertificate } from "../../compiler/model/tls/certificates.ts";
-import { assessDates, expiryOf, isIssuedTo, isRoot } from "./assess.ts";
+import { assessDates, isIssuedTo, isRoot } from "./assess.ts";
 import { caDates, caUnavailable, otherCluster } from "./codes.ts";
 import {
   assessEntry,

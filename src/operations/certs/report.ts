@@ -3,10 +3,11 @@
 // The inventory has the trusted CAs, and an entry for each certificate that the cluster requires. The report has a row for each,
 // such as `{ kind: "node", name: "zk1", file: "nodes/zk1.pem", state: "valid", hasKey: true, … }`, and for each leftover file.
 // A certification path (`pathOf`) is a certificate followed by its issuers.
+import { expiryOf } from "../../support/pem.ts";
 import { certificateFiles } from "../../compiler/model/tls/certificates.ts";
 import { formatSubject } from "../../support/subject.ts";
 import { tryTo } from "../../support/try-to.ts";
-import { assess, assessDates, expiryOf, namesIn, shortName, type Certificates, type Assessment } from "./assess.ts";
+import { assess, assessDates, namesIn, shortName, type Certificates, type Assessment } from "./assess.ts";
 import type { CertificateJson, CertsJson } from "./certs-json.ts";
 import { issuedFiles, pathOf, readChain, type Entry, type Inventory } from "./inventory.ts";
 import { companionsOf } from "./layout.ts";

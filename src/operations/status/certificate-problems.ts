@@ -1,15 +1,11 @@
 // Finds the presented certificates that expire, differ from the cluster file, or couldn't be read.
+import { expiryOf } from "../../support/pem.ts";
 import { formatInstant } from "../../support/instant.ts";
 import { diagnose } from "../../compiler/diagnostics/code.ts";
 import { formatList } from "../../compiler/diagnostics/wording.ts";
 import { certificateDiffers, certificateExpired, certificateExpiring, certificateUnknown } from "./codes.ts";
 import { groupBy } from "../../support/group-by.ts";
-import {
-  expiryOf,
-  isKnownCertificate,
-  type KnownCertificate,
-  type PresentedCertificate,
-} from "./presented-certificates.ts";
+import { isKnownCertificate, type KnownCertificate, type PresentedCertificate } from "./presented-certificates.ts";
 import { hasVoters } from "../plan/strategy/membership.ts";
 import type { LiveService } from "./service.ts";
 import { isHealthy, type ClusterStatus, type Problem } from "./status.ts";
@@ -57,7 +53,7 @@ function* findFaults(
     return;
   }
   const { leaf, expires, isInSync } = certificate;
-  const subject = expires === expiryOf(leaf) ? "certificate" : "CA certificate";
+  const subject = expires === expiryOf([leaf]) ? "certificate" : "CA certificate";
   const [date, remedy] = [formatDay(expires), remedyFor(certificate, service, now)];
   if (expires < now) yield { code: certificateExpired, subject, predicate: `expired on ${date}`, remedy };
   else if (expires < due) yield { code: certificateExpiring, subject, predicate: `expires on ${date}`, remedy };

@@ -3,7 +3,7 @@ import { addressOf } from "../clients/connection-settings.ts";
 import { quoteShell } from "../../compiler/generate/quote/shell.ts";
 import { membersOn, type Cluster, type Node } from "../../compiler/model/cluster.ts";
 import { tlsPortsOf, type TlsPort } from "./tls-ports.ts";
-import { readPem, type Certificate } from "../../support/pem.ts";
+import { expiryOf, readPem, type Certificate } from "../../support/pem.ts";
 import { ifKnown, isKnown } from "../../support/secret.ts";
 import type { NodeFiles } from "../../readers/hosts/files/node-files.ts";
 import { requestChain } from "./connection.ts";
@@ -44,17 +44,13 @@ function fromChain(
   if (leaf === undefined || last === undefined) return undefined;
   // A CA certificate can be renewed with the same key.
   const roots = authorities.filter((each) => last.checkIssued(each) && last.verify(each.publicKey));
-  const rootExpires = roots.length === 0 ? Infinity : Math.max(...roots.map(expiryOf));
-  const caExpires = Math.min(rootExpires, ...chain.slice(1).map(expiryOf));
+  const rootExpires = roots.length === 0 ? Infinity : Math.max(...roots.map((root) => expiryOf([root])));
+  const caExpires = Math.min(rootExpires, expiryOf(chain.slice(1)));
   const { content = "", isManaged } = at.store;
   const pem = isManaged && !isKnown(content) ? (issuedChain?.(node.name) ?? "") : content;
   const desired = ifKnown(() => readPem(pem).certificates[0]);
   const isInSync = desired && desired.fingerprint256 === leaf.fingerprint256;
-  return { at, leaf, expires: Math.min(expiryOf(leaf), caExpires), caExpires, isInSync };
-}
-
-export function expiryOf({ validTo }: Certificate): number {
-  return Date.parse(validTo);
+  return { at, leaf, expires: Math.min(expiryOf([leaf]), caExpires), caExpires, isInSync };
 }
 
 const useSsh = "use `--ssh`";
