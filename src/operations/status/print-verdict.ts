@@ -127,7 +127,7 @@ function stateClause(verdict: RoleVerdict): string {
   if (serving === true) return `${subject} serving, ${toleranceClause(verdict, { isWhole, isPlural })}`;
   const wereAllChecked = services.length === role.members.length && running.unlisted === 0;
   // A server that is `starting` has found no quorum. That suggests an outage, unless members went unchecked. It is no proof,
-  // hence "probably": the members that don't respond may have a quorum on the other side of a partition.
+  // so the verdict says "probably": the members that don't respond may have a quorum on the other side of a partition.
   const isWaiting = wereAllChecked && services.some(({ probe }) => probe.state === "starting" && !probe.isStandalone);
   return isWaiting && role.kind === "ensemble" ? `${subject} probably down` : `${subject} not known to be serving`;
 }

@@ -126,7 +126,7 @@ uptime_of() {
 }
 
 # Prints the time of each event in seconds since 1970 or else 0, and `started`, `stopped`, `oom`, `status NUMBER`, or `signal`
-# with a name or a number. Only systemd distinguishes a stop from other ends. `overdue` follows if it has ended a slow start.
+# with a name or a number. Only systemd distinguishes a stop from other ends. `overdue` follows if the start has timed out.
 # A start is only listed if it is the journal's last event, which shows that the latest run hasn't ended.
 list_ends() {
   local how time

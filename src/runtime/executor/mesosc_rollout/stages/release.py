@@ -68,7 +68,7 @@ def note_release(task: Task) -> None:
 def _release_lock(task: Task, words: Sequence[str]) -> None:
     """Releases the lock. An unreachable host is ignored, because a remaining lock is no reason to fail a finished run."""
     with suppress(UnreachableError):
-        # The command belongs to no service, hence the empty name. It also adds the run's outcome to the host's history.
+        # The command belongs to no service, so the name is empty. It also adds the run's outcome to the host's history.
         reply = task.host.call("", "release", *words, variables={"deployment": history.final_line(task.run)})
         task.run.released.put(reply.status == 0, task.host.name)
 
