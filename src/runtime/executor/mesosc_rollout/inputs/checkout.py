@@ -12,6 +12,7 @@ from __future__ import annotations
 
 import hmac
 import json
+import os
 import re
 import subprocess
 from codecs import BOM_UTF8
@@ -115,14 +116,45 @@ class Checkout:
     def _is_ancestor(self, earlier: str, later: str) -> bool:
         return bool(earlier and later) and self._git("merge-base", "--is-ancestor", earlier, later) is not None
 
+    @cached_property
+    def _repository(self) -> list[str]:
+        """The options that select the repository; empty without one. src/support/git.ts explains why Git must not search for it."""
+        root = _find_root(self.directory.resolve())
+        git_dir = os.environ.get("GIT_DIR") or (root and root / ".git")
+        # Git checks the repository's owner only without `--git-dir`.
+        top = git_dir and _run_git(root or self.directory, "rev-parse", "--show-toplevel")
+        return [f"--git-dir={Path(git_dir).absolute()}", f"--work-tree={top}"] if git_dir and top else []
+
     def _git(self, *words: str) -> str | None:
-        """None if the command fails, or Git isn't installed."""
-        command = ["git", "--no-optional-locks", "--literal-pathspecs", "-C", str(self.directory), *words]
-        try:
-            result = subprocess.run(command, stdin=subprocess.DEVNULL, capture_output=True, timeout=30, check=True)
-        except (OSError, subprocess.SubprocessError):
-            return None
-        return result.stdout.decode(errors="surrogateescape").rstrip("\n")
+        return _run_git(self.directory, *self._repository, *words) if self._repository else None
+
+
+def _find_root(start: Path) -> Path | None:
+    """The nearest directory with a `.git`, which no commit can supply."""
+    ceilings = os.environ.get("GIT_CEILING_DIRECTORIES", "").split(os.pathsep)
+    excluded = {os.path.realpath(each) for each in ceilings if Path(each).is_absolute()}
+    for path in (start, *start.parents):
+        with suppress(OSError):
+            if (path / ".git").is_file() or (path / ".git/HEAD").exists():
+                return path
+        if str(path.parent) in excluded:
+            break
+    return None
+
+
+def _run_git(directory: Path, *words: str) -> str | None:
+    """None if the command fails, or Git isn't installed."""
+    settings = ["-c", "core.fsmonitor=", "-c", "core.hooksPath=/dev/null"]
+    command = ["git", "--no-optional-locks", "--literal-pathspecs", *settings, "-C", str(directory), *words]
+    names = [name for name in ("GIT_DIR", "GIT_WORK_TREE") if os.environ.get(name)]
+    paths = {name: str(Path(os.environ[name]).absolute()) for name in names}
+    try:
+        result = subprocess.run(
+            command, stdin=subprocess.DEVNULL, capture_output=True, timeout=30, check=True, env={**os.environ, **paths}
+        )
+    except (OSError, subprocess.SubprocessError):
+        return None
+    return result.stdout.decode(errors="surrogateescape").rstrip("\n")
 
 
 def digest_aliases(project: Path) -> dict[str, str]:
