@@ -102,7 +102,7 @@ const allowedImports: readonly { readonly name: RegExp; readonly may: RegExp; re
   { name: /^commander$/, may: /^src\/\w+\/cli\//, why: "only the CLI parses arguments" },
   {
     name: /^(node:)?(fs|fs\/promises|os|child_process|process|tty|readline|net|http|https)$/,
-    may: /^src\/\w+\/(emit\/|hosts\/stores\/|backup\/read-backup|certs\/(directory|exposure|list-files|stray-keys)|workspace\/(real-disk|builtin-targets)|runtime-files\.ts|status\/connection|lsp\/temporary-files|(state|output|ssh|rollout|restore|cli)\/)/,
+    may: /^src\/\w+\/(git\.ts|emit\/|hosts\/stores\/|backup\/read-backup|certs\/(directory|exposure|list-files|stray-keys)|workspace\/(real-disk|builtin-targets)|runtime-files\.ts|status\/connection|lsp\/temporary-files|(state|output|ssh|rollout|restore|cli)\/)/,
     why: "the stages between parsing and emitting must not use the disk, clock, environment or console",
   },
   {
@@ -112,7 +112,7 @@ const allowedImports: readonly { readonly name: RegExp; readonly may: RegExp; re
   },
   {
     name: /^(node:)?(path|path\/posix|stream|stream\/promises|url|util|events|buffer)$/,
-    may: /^src\/\w+\/(emit|hosts\/stores|backup\/read-backup|status\/connection|runtime-files|certs|targets|settings|workspace|state|output|ssh|rollout|restore|cli|lsp|library)[/.]/,
+    may: /^src\/\w+\/(git|emit|hosts\/stores|backup\/read-backup|status\/connection|runtime-files|certs|targets|settings|workspace|state|output|ssh|rollout|restore|cli|lsp|library)[/.]/,
     why: "only the outer layers may handle local paths",
   },
 ];
@@ -295,7 +295,7 @@ describe("layers", () => {
     const forbidden = /\b(process\.|console\.|Date\.now|new Date\b|Math\.random|performance\.)/;
     const pure = files.filter(
       (file) =>
-        !/^src\/\w+\/(emit|hosts\/stores|certs|output|ssh|rollout|restore|cli|lsp|workspace\/real-disk|library\/api)/.test(
+        !/^src\/\w+\/(git\.ts|emit|hosts\/stores|certs|output|ssh|rollout|restore|cli|lsp|workspace\/real-disk|library\/api)/.test(
           file,
         ),
     );

@@ -39,7 +39,6 @@ function listIgnored(root: string): ReadonlySet<string> {
 
 /** Empty if Git fails. */
 function askGit(folder: string, command: string): string {
-  // `core.fsmonitor` would let the configuration of a downloaded repository run a program.
-  const output = queryWorkTree(folder, ["-c", "core.fsmonitor=false", ...command.split(" ")]);
+  const output = queryWorkTree(folder, command.split(" "));
   return typeof output === "string" ? output : "";
 }

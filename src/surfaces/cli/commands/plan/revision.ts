@@ -1,10 +1,10 @@
 // Reads cluster files as they were at a git revision.
-import { spawnSync } from "node:child_process";
 import { existsSync, mkdtempSync, realpathSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join, relative, resolve } from "node:path";
 import { visible } from "../../../../compiler/diagnostics/visible.ts";
 import { UsageError } from "../../../../compiler/shell.ts";
+import { runGit } from "../../../../support/git.ts";
 
 /**
  * Checks out the revision to a temporary directory and calls `read` with the file's path in it, and with its former
@@ -17,34 +17,24 @@ export async function atRevision<Result>(
 ): Promise<Result | undefined> {
   const path = realpathSync(resolve(file));
   const copy = mkdtempSync(join(tmpdir(), "mesosc-"));
-  const git = (...words: readonly string[]): string => {
-    const { status, stdout, stderr, error } = spawnSync("git", ["-C", dirname(path), ...words], {
-      encoding: "utf8",
-      // Leaves the repository's own index untouched.
-      env: { ...process.env, GIT_INDEX_FILE: join(copy, "index") },
-    });
-    if (error !== undefined) throw new UsageError("--since requires git", error.message);
-    if (status !== 0) {
-      if (words.includes("--verify")) {
-        throw new UsageError(
-          `--since ${visible(revision)}: unknown git revision`,
-          "use a branch, a tag or a commit, such as HEAD~1",
-        );
-      }
-      const reason =
-        stderr
-          .trim()
-          .split("\n")[0]
-          ?.replace(/^(?:fatal|error): /, "") ?? "";
-      throw new UsageError(`--since ${visible(revision)}: ${visible(reason)}`);
-    }
-    return stdout.trim();
+  const git = (directory: string, ...words: readonly string[]): string => {
+    // Leaves the repository's own index untouched.
+    const output = runGit(directory, words, { environment: { GIT_INDEX_FILE: join(copy, "index") } });
+    if (typeof output === "string") return output.trim();
+    if (output.isMissing === true) throw new UsageError("--since requires git", output.reason);
+    if (!words.includes("--verify")) throw new UsageError(`--since ${visible(revision)}: ${visible(output.reason)}`);
+    throw new UsageError(
+      `--since ${visible(revision)}: unknown git revision`,
+      "use a branch, a tag or a commit, such as HEAD~1",
+    );
   };
   try {
-    const root = git("rev-parse", "--show-toplevel");
-    const tree = git("rev-parse", "--verify", "--end-of-options", `${revision}^{tree}`);
-    git("read-tree", tree);
-    git("-C", root, "checkout-index", "--all", `--prefix=${copy}/tree/`);
+    const folder = dirname(path);
+    const root = git(folder, "rev-parse", "--show-toplevel");
+    const tree = git(folder, "rev-parse", "--verify", "--end-of-options", `${revision}^{tree}`);
+    // Git would write the shared part of a split index into the repository.
+    git(folder, "-c", "core.splitIndex=false", "read-tree", tree);
+    git(folder, "-C", root, "checkout-index", "--all", `--prefix=${copy}/tree/`);
     const old = join(copy, "tree", relative(root, path));
     if (existsSync(old)) return await read(old, undefined);
     const formerName = renamedFrom(root, tree, path);
@@ -57,14 +47,14 @@ export async function atRevision<Result>(
 /** The name that a file has in `tree`, relative to the repository's root, if git detects a rename. */
 function renamedFrom(root: string, tree: string, path: string): string | undefined {
   const words = ["-C", root, "diff-index", "--find-renames", "--diff-filter=R", "--name-status", "-z", tree];
-  const { status, stdout, stderr } = spawnSync("git", words, { encoding: "utf8", maxBuffer: Infinity });
-  if (status !== 0) throw new UsageError("--since: can't search for renamed files", visible(stderr.trim()));
-  const renames = [...stdout.matchAll(/R\d+\0([^\0]+)\0([^\0]+)\0/g)];
+  const output = runGit(dirname(path), words);
+  if (typeof output !== "string")
+    throw new UsageError("--since: can't search for renamed files", visible(output.reason));
+  const renames = [...output.matchAll(/R\d+\0([^\0]+)\0([^\0]+)\0/g)];
   return renames.find(([, , name = ""]) => resolve(root, name) === path)?.[1];
 }
 
 /** Whether the file's repository has a branch, tag or commit with this name. */
 export function isRevision(file: string, revision: string): boolean {
-  const words = ["-C", dirname(file), "rev-parse", "--verify", "--end-of-options", `${revision}^{tree}`];
-  return spawnSync("git", words).status === 0;
+  return typeof runGit(dirname(file), ["rev-parse", "--verify", "--end-of-options", `${revision}^{tree}`]) === "string";
 }
