@@ -16,6 +16,7 @@ import { showStatus } from "./status.mts";
 
 let client: LanguageClient | undefined;
 let starting: Promise<void> | undefined;
+let startedExecutable: string | undefined;
 let filesView: ReturnType<typeof createFilesView> | undefined;
 const lensCommands = new Set<string>();
 
@@ -24,6 +25,9 @@ export async function activate(context: vscode.ExtensionContext): Promise<void> 
   filesView = createFilesView(request);
   const running = vscode.languages.createDiagnosticCollection("mesosc status");
   const restart = (): Promise<void> => (starting = start(bundled));
+  const restartIfReplaced = async (): Promise<void> => {
+    if (starting !== undefined && configuredExecutable() !== startedExecutable) await restart();
+  };
   const startFor = (document: vscode.TextDocument): Promise<void> | undefined =>
     starting ?? (needsServer(document) ? restart() : undefined);
   context.subscriptions.push(
@@ -37,9 +41,8 @@ export async function activate(context: vscode.ExtensionContext): Promise<void> 
     // An alias that keeps key bindings from the first version working.
     vscode.commands.registerCommand("mesosc.showNodeFile", showFiles),
     vscode.commands.registerCommand("mesosc.restart", restart),
-    vscode.workspace.onDidChangeConfiguration(async (change) => {
-      if (starting !== undefined && change.affectsConfiguration("mesosc.path")) await restart();
-    }),
+    vscode.workspace.onDidChangeConfiguration(restartIfReplaced),
+    vscode.workspace.onDidGrantWorkspaceTrust(restartIfReplaced),
     vscode.workspace.onDidOpenTextDocument((document) => isClusterFile(document) && enableFilesView()),
     vscode.workspace.onDidOpenTextDocument(startFor),
     vscode.workspace.onDidChangeTextDocument(({ document }) => startFor(document)),
@@ -80,6 +83,7 @@ export async function deactivate(): Promise<void> {
 }
 
 async function start(bundled: string): Promise<void> {
+  startedExecutable = configuredExecutable();
   await deactivate();
   client = new LanguageClient("mesosc", "mesosc", serverOptions(bundled), clientOptions);
   client.registerFeature(daemonFiles(client));
@@ -89,7 +93,8 @@ async function start(bundled: string): Promise<void> {
 
 /** The configured executable; empty for the bundled one. */
 function configuredExecutable(): string {
-  return vscode.workspace.getConfiguration("mesosc").get("path", "");
+  // Even the user's own setting can name a program in the workspace, such as `node_modules/.bin/mesosc`.
+  return vscode.workspace.isTrusted ? vscode.workspace.getConfiguration("mesosc").get("path", "") : "";
 }
 
 function serverOptions(bundled: string): ServerOptions {
@@ -189,6 +194,12 @@ async function compile(bundled: string): Promise<void> {
 
 /** Runs `mesosc status` for the active file's cluster. */
 async function checkStatus(bundled: string, running: vscode.DiagnosticCollection): Promise<void> {
+  if (!vscode.workspace.isTrusted) {
+    return void vscode.window.showErrorMessage(
+      "The status check contacts the hosts that the cluster file names, so it requires a trusted workspace. " +
+        'To trust this one, run "Workspaces: Manage Workspace Trust".',
+    );
+  }
   const picked = await pickCluster();
   if (picked === undefined) return;
   await vscode.workspace.saveAll(false);

@@ -1,9 +1,10 @@
 // The packaged extension in a simulated VS Code, with the real client and server.
-import { cpSync } from "node:fs";
+import { cpSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { unzipSync } from "fflate";
 import { expect, onTestFinished, test, vi } from "vitest";
+import manifest from "../../../editors/vscode/package.json" with { type: "json" };
 import { packageExtension } from "../../../editors/vscode/package.mjs";
 import { temporaryFolder } from "../../helpers/folder.ts";
 import { waitTimeout } from "../../helpers/timeouts.ts";
@@ -170,4 +171,27 @@ test("one server runs after a restart, and none after deactivation", async () =>
   expect(record.commands.has("mesosc.showFile")).toBe(true);
   await extension.deactivate();
   expect(record.commands.has("mesosc.showFile")).toBe(false);
+});
+
+test("an untrusted workspace gets the bundled mesosc, and no status check", async () => {
+  const programs = temporaryFolder();
+  const path = join(programs, "mesosc");
+  writeFileSync(path, `#!/bin/sh\ntouch '${programs}/marker'\n`, { mode: 0o755 });
+  const { record, command } = await startExtension({ isTrusted: false, settings: { path } });
+  expect(readdirSync(programs)).toEqual(["mesosc"]);
+  await vi.waitUntil(() => record.diagnostics.size > 0, hangs);
+  await command("mesosc.status");
+  expect(record.errorMessages).toEqual([expect.stringMatching(/contacts the hosts .* requires a trusted workspace/)]);
+});
+
+test("every setting that accepts arbitrary strings is restricted in untrusted workspaces", () => {
+  const { properties } = manifest.contributes.configuration;
+  // A definition gives a variable a value that the cluster file could also give it.
+  const harmless = ["mesosc.definitions"];
+  const open = Object.entries(properties)
+    .filter(([, setting]) => !("enum" in setting) && !["boolean", "number"].includes(setting.type))
+    .map(([name]) => name);
+  expect([...manifest.capabilities.untrustedWorkspaces.restrictedConfigurations, ...harmless].sort()).toEqual(
+    open.sort(),
+  );
 });

@@ -12,6 +12,7 @@ export interface StubOptions {
   /** The path of the file in the active editor. */
   readonly open: string;
   readonly settings?: Readonly<Record<string, unknown>>;
+  readonly isTrusted?: boolean;
 }
 
 export interface Shown {
@@ -60,6 +61,7 @@ export interface Recording {
   readonly languageFeatures: Set<string>;
   /** The text of the output panel. */
   readonly log: string[];
+  readonly errorMessages: string[];
 }
 
 export interface Execution {
@@ -141,7 +143,7 @@ function partialStub(given: object): unknown {
 }
 
 /** Creates the module, and a record of its use. */
-export function createStub({ folder, open, settings = {} }: StubOptions) {
+export function createStub({ folder, open, settings = {}, isTrusted = true }: StubOptions) {
   const record: Recording = {
     commands: new Map(),
     shown: [],
@@ -154,6 +156,7 @@ export function createStub({ folder, open, settings = {} }: StubOptions) {
     providers: new Map(),
     languageFeatures: new Set(),
     log: [],
+    errorMessages: [],
   };
   const text = readFileSync(open, "utf8");
   const document = { uri: Uri.file(open), languageId: "mesos", version: 1, getText: () => text, isClosed: false };
@@ -228,7 +231,7 @@ export function createStub({ folder, open, settings = {} }: StubOptions) {
     window: partialStub({
       showOpenDialog: () => Promise.resolve([Uri.file(`${folder}/nodes`)]),
       showSaveDialog: () => Promise.resolve(Uri.file(`${folder}/new.mesos`)),
-      showErrorMessage: () => Promise.resolve(undefined),
+      showErrorMessage: (message: string) => Promise.resolve(void record.errorMessages.push(message)),
       createOutputChannel: () => partialStub(outputChannel),
       activeTextEditor: { document },
       visibleTextEditors: [{ document }],
@@ -256,6 +259,7 @@ export function createStub({ folder, open, settings = {} }: StubOptions) {
       tabGroups: partialStub({ all: [], activeTabGroup: { tabs: [] } }),
     }),
     workspace: partialStub({
+      isTrusted,
       textDocuments: [document],
       notebookDocuments: [],
       workspaceFolders: [workspaceFolder],
