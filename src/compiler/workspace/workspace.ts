@@ -136,8 +136,13 @@ function createHost(request: AnalysisRequest, main: FoundFile): CompilerHost {
       const text = readReference(disk, file, from.name, { ...main, identity });
       const absolute = resolveReference(file, from.name, { identity });
       // `filesRead` lists the inputs of the analysis. A file that was once read as a secret stays marked as one.
-      if (text !== undefined && filesRead.get(absolute)?.isSecret !== true)
-        filesRead.set(absolute, { isSecret, hasText: (other) => other === text });
+      if (text === undefined) return undefined;
+      const earlier = filesRead.get(absolute);
+      filesRead.set(absolute, {
+        isSecret: isSecret || earlier?.isSecret === true,
+        isData: !isSecret || earlier?.isData === true,
+        hasText: earlier?.isSecret === true ? earlier.hasText : (other) => other === text,
+      });
       return text;
     };
     const text = readBeside(path);

@@ -6,6 +6,8 @@ import type { Source } from "../../text/source.ts";
 
 export interface FileRead {
   readonly isSecret: boolean;
+  /** Whether it was read as plain data, which a plan can quote. A file can be read both as data and as a secret. */
+  readonly isData?: boolean;
   /** Compares with the text that was read, without exposing it. */
   readonly hasText: (text: string) => boolean;
 }

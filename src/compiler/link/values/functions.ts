@@ -1,4 +1,5 @@
 // The built-in functions `secret(…)`, `file(…)` and `json(…)`. They read their contents through the `CompilerHost`.
+import { hasPrivateKey } from "../../../support/pem-text.ts";
 import { Secret } from "../../../support/secret.ts";
 import type { Datum } from "../../catalog/datum.ts";
 import { rejectValue } from "../../catalog/types/text.ts";
@@ -119,9 +120,9 @@ function readFile(argument: Datum, span: Span, context: CallContext): Datum | un
   if (text === undefined) return undefined;
   checkContents(text, path, span, report);
   // A private key is a secret, even if it is read with `file(…)`.
-  const hasPrivateKey = /^-----BEGIN [A-Z ]*PRIVATE KEY-----/m.test(text);
-  if (hasPrivateKey) secretUses.set(`${spanKey(span)} ${path}`, { name: `file:${path}`, span });
-  return hasPrivateKey
+  const isSecret = hasPrivateKey(text);
+  if (isSecret) secretUses.set(`${spanKey(span)} ${path}`, { name: `file:${path}`, span });
+  return isSecret
     ? { kind: "secret", text: new Secret(text), span, file: path }
     : { kind: "file", text, span, file: path };
 }

@@ -372,10 +372,17 @@ describe.skipIf(lacks("git"))("--since", () => {
     'environment { A = file(".git/token") } }',
     'environment { A = json("../token.json#/a") } }',
     'environment { A = $a } }\ninclude "../token.mesos"',
+    'environment { A = json("../token.json#/a")  B = secret("file:../token.json") } }',
+    'environment { B = secret("file:../token.json")  A = json("../token.json#/a") } }',
+    'environment { A = file("../token")  B = secret("file:../token") } }',
+    'environment { B = secret("file:link")  A = file("link") } }',
+    'environment { A = file("../token.pem") } }',
+    'environment { A = json("../token.crt#/a") } }',
   ])("a comment omits the details while a change starts to read outside the repository: %s", async (rest) => {
     const start = "cluster c { os = debian12 }\nnode z1 at 10.0.0.1\nensemble main on z1 { ";
     const outside = { token: "hunter2", "token.json": '{ "a": "hunter2" }', "token.mesos": 'let a = "hunter2"' };
-    const folder = join(temporaryFolder({ ...outside, "repo/c.mesos": `${start}}` }), "repo");
+    const misnamed = { "token.pem": outside.token, "token.crt": outside["token.json"] };
+    const folder = join(temporaryFolder({ ...outside, ...misnamed, "repo/c.mesos": `${start}}` }), "repo");
     const comment = async (): Promise<string> =>
       (await mesosc(["plan", "--since", "HEAD", "--format", "markdown"], { folder })).results;
     git(folder, "init", "--quiet");
@@ -392,6 +399,23 @@ describe.skipIf(lacks("git"))("--since", () => {
     writeFileSync(join(folder, "c.mesos"), `${start}tickTime = 3000  ${rest}`);
     expect(await comment()).toContain("3000");
   });
+
+  test.each(['secret("file:../token")', 'file("../ca")', 'file("../key")'])(
+    "a comment keeps the details if an outside file is a secret or a certificate: %s",
+    async (value) => {
+      const start = "cluster c { os = debian12 }\nnode z1 at 10.0.0.1\nensemble main on z1 { ";
+      const pem = (kind: string, body: string): string => `-----BEGIN ${kind}-----\n${body}\n-----END ${kind}-----\n`;
+      const outside = { token: "hunter2", ca: pem("CERTIFICATE", "AAAA"), key: pem("PRIVATE KEY", "hunter2") };
+      const folder = join(temporaryFolder({ ...outside, "repo/c.mesos": `${start}}` }), "repo");
+      git(folder, "init", "--quiet");
+      git(folder, "add", ".");
+      git(folder, "commit", "--quiet", "--message", "before");
+      writeFileSync(join(folder, "c.mesos"), `${start}tickTime = 3000  environment { A = ${value} } }`);
+      const { results } = await mesosc(["plan", "--since", "HEAD", "--format", "markdown"], { folder });
+      expect(results).toContain("3000");
+      expect(results).not.toContain("hunter2");
+    },
+  );
 
   test("plans the first rollout of a new cluster file", async () => {
     const folder = temporaryFolder({ "c.mesos": cluster("m[1..3]") });
