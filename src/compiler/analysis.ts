@@ -4,6 +4,7 @@ import { dropRolesWithErrors } from "./checks/drop-roles-with-errors.ts";
 import { ownHistory, reportUnreadable, type History } from "./checks/history.ts";
 import { compareWithBase } from "./checks/inherited/compare-with-base.ts";
 import type { Diagnostic } from "./diagnostics/code.ts";
+import { withMaskedPasswords } from "./diagnostics/mask-passwords.ts";
 import { fileClashes } from "./generate/file-clashes.ts";
 import { includeCycle } from "./link/codes.ts";
 import { withSuggestionsInLets, withSuggestionsInText } from "./link/fix-safety.ts";
@@ -63,6 +64,17 @@ export interface Analysis extends Linked {
 
 /** Never throws for invalid input. Each stage continues with the valid parts, so that one run reports as many errors as it can. */
 export function analyze(input: AnalysisInput): Analysis {
+  const analysis = analyzeUnmasked(input);
+  const { diagnostics, allowed, sources, definitions, cluster } = analysis;
+  const flags = [...definitions.values()].map(({ span }) => span.source);
+  const daemons = [...new Set(cluster?.roles.map(({ target }) => target))];
+  const isSensitive = (name: string): boolean => daemons.some(({ options }) => options.get(name)?.sensitive === true);
+  const masked = withMaskedPasswords([...diagnostics, ...allowed], [...sources, ...flags], isSensitive);
+  return { ...analysis, diagnostics: masked.slice(0, diagnostics.length), allowed: masked.slice(diagnostics.length) };
+}
+
+/** The diagnostics of a base are compared with those of the cluster, so neither can be masked yet. */
+function analyzeUnmasked(input: AnalysisInput): Analysis {
   const { main, host, targets, settings = noSettings } = input;
 
   const parsed = parse(input);
@@ -160,7 +172,7 @@ function analyzeBase({ inheritance }: Linked, input: AnalysisInput): Analysis | 
   const main = inheritance?.base;
   if (main === undefined) return undefined;
   const host = { ...input.host, secret: () => undefined };
-  return analyze({ ...input, main, host, previous: undefined, history: undefined, needsSecrets: false });
+  return analyzeUnmasked({ ...input, main, host, previous: undefined, history: undefined, needsSecrets: false });
 }
 
 interface Problems extends Pick<Checked, "cluster"> {

@@ -10,6 +10,7 @@
 //
 // A token and the gaps and comments after it have the same `token` index. A comma can move between those parts.
 import type { Diagnostic, Edit } from "../compiler/diagnostics/code.ts";
+import { withMaskedPasswords } from "../compiler/diagnostics/mask-passwords.ts";
 import type { Source, Range } from "../compiler/text/source.ts";
 import { align } from "./align.ts";
 import { arrange } from "./arrange.ts";
@@ -44,7 +45,7 @@ export function formatRange(source: Source, range: Range): { readonly edits: rea
 
 function replacements(source: Source): { readonly parts: readonly Replacement[] } | Unformatted {
   const { file, diagnostics } = parse(source);
-  if (diagnostics.length > 0) return { diagnostics };
+  if (diagnostics.length > 0) return { diagnostics: withMaskedPasswords(diagnostics, [source]) };
   return { parts: withCutsKept(withLineEndingsOf(source, print(source, align(arrange(file)))), file) };
 }
 

@@ -86,3 +86,14 @@ export function mentionsPassword(text: string): boolean {
 export function isRelatedToPasswords(key: string): boolean {
   return relatedWord.test(key);
 }
+
+/** `Hx7Qz9Lm`, but not `Xmx1024m` or `X509AuthenticationProvider`. */
+export function looksRandom(text: string): boolean {
+  const parts = text.match(/[a-z\d]{8,}/gi) ?? [];
+  return parts.some((part) => /[a-z]/.test(part) && /[A-Z]/.test(part) && /\d[a-z]+\d/i.test(part));
+}
+
+/** For text in which a password has no name, such as a line of a file that an editor wrapped. */
+export function maskRandomWords(text: string): string {
+  return text.replaceAll(/[a-z\d]{8,200}/gi, (word) => (looksRandom(word) ? "(secret)" : word));
+}

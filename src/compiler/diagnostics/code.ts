@@ -133,6 +133,8 @@ export interface Fix {
    * review. Other fixes are suggestions: they guess a name or a unit, choose a value, or add or remove a setting.
    */
   readonly safe?: boolean;
+  /** An edit repeats a password, as when it moves a setting. Editors and `--fix` apply such a fix, but reports omit it. */
+  readonly quotesPassword?: true;
 }
 
 export interface Edit {

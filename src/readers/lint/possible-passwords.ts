@@ -2,7 +2,7 @@
 // `echo hunter2 | docker login`, the result is the range of `hunter2`.
 import type { Range } from "../../compiler/text/source.ts";
 import { harmless } from "../../support/password-patterns.ts";
-import { isRelatedToPasswords } from "../../support/plain-passwords.ts";
+import { isRelatedToPasswords, looksRandom } from "../../support/plain-passwords.ts";
 
 export interface QuotedLine {
   readonly text: string;
@@ -90,10 +90,4 @@ const commonWord =
 /** Punctuation, ports, addresses, paths and references. */
 function isOrdinary(value: string): boolean {
   return /^(?:[-#:\\>]|\d+(?:[.:]\d+)+)$/.test(value) || commonWord.test(value) || harmless.test(value);
-}
-
-/** `Hx7Qz9Lm`, but not `Xmx1024m` or `X509AuthenticationProvider`. */
-function looksRandom(text: string): boolean {
-  const parts = text.match(/[a-z\d]{8,}/gi) ?? [];
-  return parts.some((part) => /[a-z]/.test(part) && /[A-Z]/.test(part) && /\d[a-z]+\d/i.test(part));
 }

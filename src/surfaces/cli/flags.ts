@@ -67,11 +67,12 @@ export function definitionsOf(flags: Flags): Map<string, string> {
   return new Map(
     repeated(flags, "define").map((definition) => {
       const equals = definition.indexOf("=");
-      if (equals < 1)
-        throw new UsageError(
-          `-D ${definition}: missing value`,
-          `use -D ${definition.replace(/=.*/s, "") || "name"}=value`,
-        );
+      if (equals < 1) {
+        // In `-D password:hunter2`, the text after the name is the value.
+        const name = /^[\w.-]*/.exec(definition)?.[0] ?? "";
+        const shown = name === definition ? name : `${name}…`;
+        throw new UsageError(`-D ${shown}: missing value`, `use -D ${name || "name"}=value`);
+      }
       return [definition.slice(0, equals), definition.slice(equals + 1)];
     }),
   );

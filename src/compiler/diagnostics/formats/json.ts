@@ -105,7 +105,7 @@ function diagnosticJson(diagnostic: Diagnostic): DiagnosticJson {
     related: diagnostic.related.map((related) => ({ ...fileRange(related.span), message: related.message })),
     help: help ?? null,
     fix:
-      fix === undefined
+      fix === undefined || fix.quotesPassword === true
         ? null
         : {
             title: fix.title,

@@ -54,7 +54,7 @@ function resultOf(diagnostic: Diagnostic, ruleIndex: number): object {
     message: { text: withoutLinks(fullText(description)) },
     locations: [{ physicalLocation: physicalLocation(diagnostic.span) }],
     ...(related.length === 0 ? {} : { relatedLocations: related.map(relatedLocation) }),
-    ...(fix === undefined ? {} : { fixes: [fixOf(fix)] }),
+    ...(fix === undefined || fix.quotesPassword === true ? {} : { fixes: [fixOf(fix)] }),
     ...(allowed === undefined ? {} : { suppressions: [{ kind: "inSource", justification: allowed }] }),
   };
 }

@@ -6,10 +6,12 @@ import type { Source, Span } from "../../text/source.ts";
 import type { Diagnostic } from "../code.ts";
 import { countDiagnostics, summarize } from "../count.ts";
 import { describe } from "../describe.ts";
+import { blankOut } from "../mask-passwords.ts";
 import { plain, type Palette } from "../palette.ts";
 import { listRepetitions } from "../repetitions.ts";
 import { snippetRows, type Pointer } from "../snippet.ts";
 import { sortDiagnostics } from "../sort.ts";
+import { findSourcePasswords } from "../source-passwords.ts";
 import { visible } from "../visible.ts";
 
 /** All unsuppressed diagnostics and a summary line (`2 errors, 1 warning`). Empty if there is nothing to report. */
@@ -98,13 +100,10 @@ const redactorOf = memoize((secrets: readonly Span[]) => {
   return memoize((source: Source) => withMasks(source, bySource.get(source) ?? []));
 });
 
-/** The source with the text of `spans` masked. All offsets stay the same. */
-function withMasks(source: Source, spans: readonly Span[]): Source {
-  if (spans.length === 0) return source;
-  let text = "";
-  for (const { start, end } of spans.toSorted((left, right) => left.start - right.start)) {
-    text += source.text.slice(text.length, start);
-    text += source.text.slice(text.length, end).replace(/[^"\r\n]/g, "*");
-  }
-  return { ...source, text: text + source.text.slice(text.length) };
+/** The diagnostics of `plan` and `status` quote cluster files too, but no analysis has marked the passwords in them. */
+const passwordsIn = memoize((source: Source) => (source.name.endsWith(".mesos") ? findSourcePasswords([source]) : []));
+
+function withMasks(source: Source, marked: readonly Span[]): Source {
+  const spans = [...marked, ...passwordsIn(source)];
+  return spans.length === 0 ? source : { ...source, text: blankOut(source, spans) };
 }
