@@ -15,7 +15,7 @@ import { fillNames, meansJvmArguments } from "./layouts/layouts.ts";
 import { addOmittedFile, addOmittedValue, hasOmittedKey } from "./files/omitted-keys.ts";
 import { addUnknown, noteSecret, resolveLayoutPath, type DaemonDraft, type Variable } from "./daemon-draft.ts";
 import { unknownText } from "./syntax/shell-words.ts";
-import { hasPassword } from "../../support/plain-passwords.ts";
+import { isPasswordValue } from "./daemon-record.ts";
 import { splitAtBlanks } from "./syntax/traced.ts";
 
 /** `given.written` is the value with its position in the file. */
@@ -89,7 +89,7 @@ function addToEnvironment(daemon: DaemonDraft, { name, value, file }: Variable):
   noteSecret(daemon, key, file);
   // `noteSecret` relies on the permissions of `file`. That misses a password in a world-readable unit, or in the environment of a
   // process. Content from a deployed file is always treated as a secret.
-  if (content !== undefined || hasPassword(value, name)) daemon.secrets.add(key);
+  if (content !== undefined || isPasswordValue(value, name)) daemon.secrets.add(key);
 }
 
 /** Records a variable that the start script interprets. `isFirst` is false if another script passed it on. */

@@ -1,12 +1,14 @@
 // Converts a daemon's arguments, as read from a host's files, to a record.
 import type { Option } from "../../compiler/catalog/option.ts";
 import type { Version } from "../../compiler/catalog/version.ts";
+import { isPasswordKey } from "../../compiler/diagnostics/source-passwords.ts";
 import { peerCredentialsIn } from "../../compiler/record/peer-credentials.ts";
 import type { RecordValue, ServiceRecord } from "../../compiler/record/record.ts";
 import { hidePasswords, parseOptionValue } from "../../compiler/record/value.ts";
 import type { DaemonTarget } from "../../compiler/targets/target.ts";
-import { Secret } from "../../support/secret.ts";
-import { hasPassword } from "../../support/plain-passwords.ts";
+import { harmless } from "../../support/password-patterns.ts";
+import { Secret, type Text } from "../../support/secret.ts";
+import { hasPassword, isRelatedToPasswords, looksRandom } from "../../support/plain-passwords.ts";
 import { resolveOption, type ResolvedOption } from "./given-option.ts";
 import type { GivenOption, DaemonArguments } from "./daemon-arguments.ts";
 import { readLimits } from "./init/service-limits.ts";
@@ -45,7 +47,7 @@ function* recordOptions(daemon: DaemonArguments, version: Version | undefined): 
     }
     const resolved = resolveInLatest(daemon.target, version, name, given);
     if (resolved === undefined) {
-      yield [name, markSecret(daemon, name, hidePasswords(given.text ?? "true"))];
+      yield [name, markSecret(daemon, name, unknownOptionValue(name, given.text ?? "true"))];
       continue;
     }
     const { option } = resolved;
@@ -54,6 +56,17 @@ function* recordOptions(daemon: DaemonArguments, version: Version | undefined): 
     const value = givenValue(resolved);
     yield [option.name, canBeSecret(option) ? markSecret(daemon, name, value) : value];
   }
+}
+
+/** No target says whether an unknown option is sensitive, and it can be a misspelled one. */
+function unknownOptionValue(name: string, text: string): Text {
+  const isSuspect = isPasswordKey(name) || isRelatedToPasswords(name) || looksRandom(text);
+  return isSuspect && !harmless.test(text) ? new Secret(text) : hidePasswords(text);
+}
+
+/** Like `hasPassword`, but the name of the variable or the property can be misspelled. */
+export function isPasswordValue(value: string, name = ""): boolean {
+  return hasPassword(value, isPasswordKey(name) ? "password" : name);
 }
 
 /** Whether two spellings of an option mean the same, such as `--quiet` and `--quiet=true`, or attributes in different orders. */
@@ -79,7 +92,7 @@ function resolveInLatest(
 /** `-Djavax.net.ssl.keyStorePassword=…`, but not the path of a password file or a flag. */
 export function isSecretJvmOption({ secrets }: DaemonArguments, word: string): boolean {
   const [, property, value = word] = /^-D([^=]+)=(.*)/s.exec(word) ?? [];
-  return secrets.has("jvm") || hasPassword(value, property);
+  return secrets.has("jvm") || isPasswordValue(value, property);
 }
 
 /** Wraps a string as a secret if it comes from a file that only its owner can read. */

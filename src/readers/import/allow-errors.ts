@@ -1,6 +1,7 @@
 // Handles the errors in an imported cluster file. The cluster already runs with them, so most get an `allow` comment. A
 // setting whose error can't be allowed is called invalid here: it gets a `TODO` comment, and the user is asked to replace it.
 import type { Analysis } from "../../compiler/analysis.ts";
+import { findSourcePasswords } from "../../compiler/diagnostics/source-passwords.ts";
 import { applyFix } from "../../compiler/diagnostics/fixes.ts";
 import type { Diagnostic, Edit } from "../../compiler/diagnostics/code.ts";
 import { format } from "../../formatter/format.ts";
@@ -86,8 +87,9 @@ function editClusterFile(edits: readonly Edit[]): string {
 }
 
 function askForReplacement(setting: string): Question {
+  const hasPassword = findSourcePasswords([{ uri: "", name: "", text: setting }]).length > 0;
   // Import generates references such as `${node.rack}`, so the user wouldn't recognize a value that has one.
-  const subject = setting.includes("${node.") ? extractName(setting) : setting;
+  const subject = hasPassword || setting.includes("${node.") ? extractName(setting) : setting;
   return { text: `What should replace the invalid setting \`${subject}\`?`, help: "Run `mesosc check` for details." };
 }
 

@@ -11,6 +11,7 @@ import type { Skipped } from "../../../../readers/import/report/skipped.ts";
 import { joinNames } from "../../../../compiler/link/names/collapse-ranges.ts";
 import type { RecordValue } from "../../../../compiler/record/record.ts";
 import { isUnknownText, printRecordValue } from "../../../../compiler/record/value.ts";
+import { maskRandomWords } from "../../../../support/plain-passwords.ts";
 import { Secret } from "../../../../support/secret.ts";
 import { alignColumns } from "../../../../compiler/text/columns.ts";
 import { withoutPasswords } from "../../../../operations/plan/changes/hidden-values.ts";
@@ -120,7 +121,7 @@ function printSkipped(skipped: readonly Skipped[]): readonly string[] {
     const [{ path, lines = [], reason }] = entries;
     const hasLines = lines.length > 0 && entries.every((entry) => entry.lines?.join() === lines.join());
     const place = hasLines ? `${path}:${lines.join(",")}` : path;
-    return `  ${joinNames(entries.map(({ node }) => node))}  ${visible(`${place}: ${reason}`)}`;
+    return `  ${joinNames(entries.map(({ node }) => node))}  ${visible(`${place}: ${maskRandomWords(reason)}`)}`;
   });
   return ["not imported:", ...rows];
 }
@@ -149,7 +150,7 @@ function describe(
     else if (after === undefined) changed.push(`- ${name} = ${old}`);
     else changed.push(`${shownName} = ${old} → ${now}`);
   }
-  return visible([...changed, ...added].join(", "));
+  return visible(maskRandomWords([...changed, ...added].join(", ")));
 }
 
 /** Replaces the node's own name and address with placeholders, so that nodes with the same difference share a line. */
