@@ -1,0 +1,170 @@
+// Plants a password in each position of a cluster file, damages its line in every way, and searches every report for it.
+import { describe, expect, test } from "vitest";
+import type { Diagnostic } from "../../../src/compiler/diagnostics/code.ts";
+import { applyFix } from "../../../src/compiler/diagnostics/fixes.ts";
+import { printJson } from "../../../src/compiler/diagnostics/formats/json.ts";
+import { printText } from "../../../src/compiler/diagnostics/formats/text.ts";
+import { diagnosticsOf } from "../../helpers/analyze.ts";
+import { mesosc } from "../../helpers/cli.ts";
+import { temporaryFolder } from "../../helpers/folder.ts";
+
+const header = "cluster c { os = debian12 }\nnode z[1..3] at 10.0.0.[1..3]\n";
+const ensemble = (line: string): string => `${header}ensemble main on z* {\n  ${line}\n}\n`;
+const masters = (line: string): string => `${ensemble("")}masters on z* {\n  ${line}\n}\n`;
+const marathon = (line: string): string => `${masters("")}framework marathon on z1 {\n  ${line}\n}\n`;
+const topLevel = (line: string): string => `${line}\n${ensemble("users { kafka = $password }")}`;
+
+/** `%` is the password. */
+const positions: readonly (readonly [(line: string) => string, string])[] = [
+  [ensemble, 'users { kafka = "%" }'],
+  [ensemble, 'peer_users { quorum = "%" }'],
+  [ensemble, 'users { kafka = secret("%") }'],
+  [ensemble, 'ssl.keyStore.password = "%"'],
+  [ensemble, "ssl.keyStore.password = %"],
+  [ensemble, 'tickTime = x  ssl.trustStore.password = "%"  initLimit = y'],
+  [ensemble, 'environment { DB_PASSWORD = "%" }'],
+  [ensemble, 'jvm { options = ["-Dzookeeper.ssl.keyStore.password=%"] }'],
+  [masters, 'zk = "zk://mesos:%@10.0.0.1:2181/mesos"'],
+  [masters, 'credentials = [{ principal: agent, secret: "%" }]'],
+  [topLevel, 'let password = "%"'],
+];
+
+/** It does not look random, so only its position identifies it. */
+const password = "plugh xyzzy";
+const leaks = (output: string): boolean => /plugh|xyzzy/i.test(output);
+
+/** Each line has one typo outside the password. */
+function* withTypos(line: string): Iterable<string> {
+  yield line;
+  for (let index = 0; index <= line.length; index++) {
+    const [before, after] = [line.slice(0, index), line.slice(index)];
+    if (!after.startsWith("%")) yield before + after.slice(1);
+    // Punctuation within a name would make it a different name.
+    if (/[\w.]$/.test(before) && /^[\w.]/.test(after)) continue;
+    for (const sign of '"=:,;{}[)') yield before + sign + after;
+  }
+  yield line.replaceAll('"', "'");
+  yield line.replaceAll('"', "");
+  yield line.replace(/"(.*)"/, "“$1”");
+  yield line.replaceAll(" = ", ": ");
+  yield line.replaceAll(" = ", " := ");
+  yield line.replaceAll(" = ", " ");
+  yield line.replaceAll(" = ", " =\n");
+  yield line.replace(/"[^"]*"/, "[$&]");
+  yield line.replace(/"[^"]*"/, "{ a: $& }");
+  yield `${line}  ${line}`;
+}
+
+/** These typos join the password to its key, remove the key, or validly end the block of users. */
+const unrecognizable = /password%|users \{ ?\} ?\w/;
+
+/** JSON has every part of a diagnostic that the other formats and the language server have, except the snippets. */
+const reportsOf = (diagnostics: readonly Diagnostic[]): string => printText(diagnostics) + printJson(diagnostics);
+
+describe.each(positions)("position %#", (file, line) => {
+  test(`no typo reveals the password in ${line}`, () => {
+    const word = password.replace(" ", "");
+    const lines = [...new Set(withTypos(line))]
+      .filter((each) => !unrecognizable.test(each))
+      .map((each) => each.replaceAll("%", word));
+    expect(lines.filter((each) => leaks(reportsOf(diagnosticsOf(file(each)))))).toEqual([]);
+  });
+
+  test(`no character reveals a part of the password in ${line}`, () => {
+    // In a flag or a URL, these end the password.
+    const signs = [..."!#$&'()*+,-./:;<=>?@[\\]^_`{|}~é \"", "${", "//"].filter(
+      (sign) => !/[=:]%/.test(line) || !/["'`\\ ]/.test(sign),
+    );
+    const lines = signs.map((sign) => line.replace("%", () => password.replace(" ", () => sign)));
+    expect(lines.filter((each) => leaks(reportsOf(diagnosticsOf(file(`${each}  oops = 1`)))))).toEqual([]);
+  });
+});
+
+test.each([
+  'users { kafka = secret("env:KAFKA_PASSWORD") }  tickTime = soon',
+  'ssl.keyStore.pasword = secret("file:secrets/store")',
+  'ssl.keyStore.password = file("store")  tickTime = soon',
+  'ssl.keyStore.passwordPath = "/etc/zookeeper/store"  tickTime = soon',
+  "ssl.keyStore.password = $missing",
+  'users { kafka = "${missing}" }',
+  'users { kafka = secret("env:KAFKA_PASSWORD"); }',
+  "ssl.clientAuth = needed",
+])("keeps %s readable", (line) => {
+  expect(printText(diagnosticsOf(ensemble(line)))).toContain(line);
+});
+
+test("masks an option that only its target marks as sensitive", () => {
+  expect(leaks(reportsOf(diagnosticsOf(marathon("sentry = 'plugh'"))))).toBe(false);
+});
+
+test("the carets stay under the masked text", () => {
+  expect(printText(diagnosticsOf(ensemble('users { kafka = secret("open sesame") }')))).toMatchInlineSnapshot(`
+    "error[wrong-type]: expected "env:NAME" or "file:PATH" for \`secret\`, found \`"(secret)"\`
+     ┌─ cluster.mesos:4:26
+    4│   users { kafka = secret("***********") }
+     │                          ^^^^^^^^^^^^^ expected "env:NAME" or "file:PATH"
+
+    1 error
+    "
+  `);
+});
+
+test("a fix leaves the password in place", () => {
+  const diagnostics = diagnosticsOf(ensemble("users { kafka = 'plugh' }"));
+  const fix = diagnostics.find((each) => each.fix !== undefined)?.fix;
+  expect(leaks(JSON.stringify([fix?.title, fix?.edits.map(({ text }) => text)]))).toBe(false);
+  expect(fix && [...applyFix(fix).values()]).toEqual([ensemble('users { kafka = "plugh" }')]);
+});
+
+describe("commands", () => {
+  const files = {
+    "c.mesos": `include "lets.mesos"\n${ensemble("users { kafka = secret($a)  solr = [$b] }")}`,
+    "lets.mesos": 'let a = "plugh"\nlet b = ""\n',
+    "broken.mesos": ensemble('users { kafka = "plugh }'),
+  };
+  test.each([
+    ...["text", "json", "sarif", "github", "gitlab"].map((format) => `check c.mesos -D b=xyzzy --format ${format}`),
+    "check c.mesos -D password:xyzzy",
+    "compile c.mesos -o out -D a=xyzzy",
+    "explain wrong-type c.mesos",
+    "fmt broken.mesos",
+  ])("%s", async (command) => {
+    const { results, messages } = await mesosc(command.split(" "), { folder: temporaryFolder(files) });
+    expect(results + messages).toMatch(/error|wrong-type|missing value/);
+    expect(results + messages).not.toMatch(/plugh|xyzzy/);
+  });
+
+  test("import moves the values of misspelled flags and variables to secrets", async () => {
+    const unit = [
+      "[Service]",
+      "Environment=DB_PASWORD=plugh",
+      "Environment=JVMFLAGS=-Djavax.net.ssl.keyStorePasword=xyzzy",
+      "ExecStart=/opt/zookeeper/bin/zkServer.sh start-foreground /etc/zookeeper/zoo.cfg",
+    ];
+    const folder = temporaryFolder({
+      "nodes/z1/etc/systemd/system/zookeeper.service": `${unit.join("\n")}\n`,
+      "nodes/z1/etc/zookeeper/zoo.cfg": "tickTime=2000\ndataDir=/data\nclientPort=2181\n",
+    });
+    const { results, messages } = await mesosc(["import", "nodes"], { folder });
+    expect(results).toContain("DB_PASWORD");
+    expect(results + messages).not.toMatch(/plugh|xyzzy/);
+  });
+
+  test.each([
+    "ssl.keyStore.pasword=plugh",
+    "ssl.keyStore.passwrod plugh xyzzy",
+    "ssl.keyStor.password=plugh",
+    "ssl.keyStore.password.=plugh",
+    "keystore.pin=plugh",
+    "unheardOf=Plugh7x9y",
+    "ssl.keyStore.password=\nPlugh7x9y",
+    "upstream=zk:/bob:plugh@zk1",
+  ])("import of %j", async (line) => {
+    const folder = temporaryFolder({
+      "zoo.cfg": `tickTime=2000\ndataDir=/data\nclientPort=2181\n${line}\nsize=large\n`,
+    });
+    const { results, messages } = await mesosc(["import", "zoo.cfg"], { folder });
+    expect(messages).toContain("- size = large");
+    expect(results + messages).not.toMatch(/plugh|xyzzy/i);
+  });
+});
