@@ -78,8 +78,9 @@ function createMask(distinctive: ReadonlySet<string>, near: readonly string[]): 
         const isPart = near.some((each) => (isCut ? each.startsWith(found) : each === found));
         return distinctive.has(found) || (isPart && isQuoted(text, offset)) ? "(secret)" : found;
       })
-      // The punctuation between the words of a password is a part of it.
-      .replaceAll(/\(secret\)(?:[^"\n(]{0,3}\(secret\))+/g, "(secret)");
+      // The punctuation between and around the words of a password is a part of it.
+      .replaceAll(/\(secret\)(?:[^"\n(]{0,3}\(secret\))+/g, "(secret)")
+      .replaceAll(/(?<=["`])[!#-&*-/:-@^_~]{0,9}\(secret\)[!#-&*-/:-@^_~]{0,9}(?=["`])/g, "(secret)");
 }
 
 /** Double quotes aren't counted, because the quoted source can have any number of them. */
