@@ -134,6 +134,15 @@ describe("commands", () => {
     expect(results + messages).not.toMatch(/plugh|xyzzy/);
   });
 
+  test("a plan masks the value of a misspelled variable", async () => {
+    const withValue = (value: string): string => ensemble(`environment { DB_PASWORD = "${value}" }`);
+    const folder = temporaryFolder({ "old.mesos": withValue("plugh"), "new.mesos": withValue("xyzzy") });
+    await mesosc(["compile", "old.mesos", "-o", "out"], { folder });
+    const { results } = await mesosc(["plan", "new.mesos"], { folder });
+    expect(results).toContain("DB_PASWORD");
+    expect(leaks(results)).toBe(false);
+  });
+
   test("import moves the values of misspelled flags and variables to secrets", async () => {
     const unit = [
       "[Service]",

@@ -1,4 +1,5 @@
 // Reports hidden values: secrets, and other values that records store only as digests, such as the contents of files.
+import { isPasswordKey } from "../../../compiler/diagnostics/source-passwords.ts";
 import { visible } from "../../../compiler/diagnostics/visible.ts";
 import { formatList } from "../../../compiler/diagnostics/wording.ts";
 import type { Member, Setting } from "../../../compiler/model/cluster.ts";
@@ -29,7 +30,7 @@ export function withHiddenValues(change: Change, member: Member): Change {
 
 /** Masks hard-coded passwords, because plans are posted on pull requests. */
 export function withoutPasswords(value: RecordValue | undefined, name: string): RecordValue | undefined {
-  if (typeof value === "string") return maskPasswords(value, name);
+  if (typeof value === "string") return maskPasswords(value, isPasswordKey(name) ? "password" : name);
   // This is a secret or its digest, which is never printed.
   if (value === undefined || isRecordText(value)) return value;
   if (isList(value)) return value.map((item) => (typeof item === "string" ? maskPasswords(item) : item));
