@@ -178,7 +178,10 @@ function* findAssigned(tokens: readonly Token[], takesPassword: KeyTest, flag?: 
 function isReference(tokens: readonly Token[], index: number): boolean {
   if (tokens[index + 1]?.text !== "(") return false;
   const argument = tokens[index + 2]?.text ?? "";
-  return /^"(?:env|file):/.test(argument) || /^(?:file|json|env|getenv)$/.test(tokens[index]?.text ?? "");
+  const callee = tokens[index]?.text ?? "";
+  // The mistaken `env("NAME")` counts too, unless its argument is the value itself.
+  if (callee === "env" || callee === "getenv") return /^"[A-Z_][A-Z\d_]*"$/.test(argument);
+  return /^"(?:env|file):/.test(argument) || callee === "file" || callee === "json";
 }
 
 /** A name before `=`, `:` or `{`. At the start of an entry, the separator can be missing or wrong. */

@@ -21,6 +21,7 @@ const positions: readonly (readonly [(line: string) => string, string])[] = [
   [ensemble, 'users { kafka = secret("%") }'],
   [ensemble, 'ssl.keyStore.password = "%"'],
   [ensemble, "ssl.keyStore.password = %"],
+  [ensemble, 'ssl.keyStore.password = env("%")'],
   [ensemble, 'tickTime = x  ssl.trustStore.password = "%"  initLimit = y'],
   [ensemble, 'environment { DB_PASSWORD = "%" }'],
   [ensemble, 'jvm { options = ["-Dzookeeper.ssl.keyStore.password=%"] }'],
