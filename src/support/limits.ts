@@ -10,6 +10,8 @@ export const maxMissingFiles = 1000;
 export const maxWildcards = 8;
 /** Alternatives that the braces in a glob expand to. */
 export const maxAlternatives = 1000;
+/** How often the search for one glob may reach a directory again through symbolic links. */
+export const maxRevisits = 10_000;
 export const maxIncludeDepth = 100;
 /** Nodes in a cluster, and names that one pattern expands to. */
 export const maxNodes = 100_000;

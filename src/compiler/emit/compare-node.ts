@@ -5,7 +5,6 @@ import { manifestDamage, writtenFiles, type Manifest, type WrittenFile } from ".
 import {
   checkForLoss,
   compareWithDisk,
-  directoryLookup,
   findOverwrittenData,
   findStrays,
   type FileState,
@@ -22,6 +21,7 @@ import {
   type Output,
 } from "./output.ts";
 import { otherCluster, stray } from "./output-codes.ts";
+import { directoryLookup } from "./own-files.ts";
 import { outputProblem, type OutputProblem } from "./problem.ts";
 
 /** The effect of a compile on one node, or on the files that belong to no node. */
@@ -105,9 +105,8 @@ function compareFiles(
 
   const isDirectory = directoryLookup(old.root);
   const wanted = new Set(outputs.map(({ path }) => path));
-  const existingFolders = optionFolders.filter(({ path }) => isDirectory(path));
   const changes = findChanges(old, outputs, isDirectory);
-  const strays = findStrays(old.root, wanted, existingFolders, isDirectory);
+  const strays = findStrays(old.root, wanted, optionFolders, isDirectory);
   const unchanged = outputs.length - changes.size;
 
   // Most compiles change few nodes. Returning here saves parsing the manifest entries of the others.

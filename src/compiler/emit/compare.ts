@@ -11,11 +11,12 @@ import {
   type WrittenFile,
 } from "./manifest.ts";
 import { KEY, MANIFEST, NO_NODE, parentOf, type ClusterOutput, type Output } from "./output.ts";
-import { directoryLookup, type OldTree } from "./old-tree.ts";
+import type { OldTree } from "./old-tree.ts";
 import { locateFor } from "./output-folder.ts";
 import { damaged, unwritable } from "./output-codes.ts";
 import { withoutOwnCode } from "./own-code.ts";
-import { outputProblem, type OutputProblem } from "./problem.ts";
+import { directoryLookup } from "./own-files.ts";
+import { OutputError, outputProblem, type OutputProblem } from "./problem.ts";
 import type { WriteOptions } from "./write-outcome.ts";
 import { errnoOf, pathOf } from "./system.ts";
 import { asText, unifiedDifference, type Side } from "./unified.ts";
@@ -66,7 +67,7 @@ interface Baseline {
 /** The changes that `writeOutput` would make, and the problems that would stop it. */
 export async function* compareOutput(output: ClusterOutput, directory: string, options: CompareOptions): Changes {
   try {
-    const folder = locateFor(output.trees, directory);
+    const folder = locateFor(output.trees, directory, "read");
     if ("code" in folder) {
       yield folder;
       return;
@@ -85,8 +86,9 @@ export async function* compareOutput(output: ClusterOutput, directory: string, o
     yield* compareWith(createBaseline(old, output, options, key !== undefined), output, options);
   } catch (error) {
     const errno = errnoOf(error);
-    if (errno === undefined) throw error;
-    yield outputProblem(unwritable, { path: pathOf(error) ?? directory, directory, errno });
+    if (error instanceof OutputError) yield error.problem;
+    else if (errno === undefined) throw error;
+    else yield outputProblem(unwritable, { path: pathOf(error) ?? directory, directory, errno });
   }
 }
 

@@ -1,9 +1,9 @@
 // The digests that let the next compile recognize generated files.
 import * as crypto from "node:crypto";
-import { readFileSync } from "node:fs";
 import { memoize } from "../../support/memoize.ts";
 import type { DigestOf } from "../record/stored.ts";
 import { KEY, type Digest } from "./output.ts";
+import { isLink, readMounted, refusal } from "./own-files.ts";
 import { keyFileOf, writeSecretFile } from "./secrets-directory.ts";
 import { attempt } from "./system.ts";
 
@@ -35,9 +35,17 @@ export function readKey({ root, keyFile = keyFileOf(root) }: KeyLocation): strin
   return readKeyFile(`${root}/${KEY}`) ?? readKeyFile(keyFile, "EACCES");
 }
 
+/** The key is copied between the output directory and secrets/, so a link must not pass off another file as one. */
 export function readKeyFile(path: string, ...ignored: readonly string[]): string | undefined {
-  const key = attempt(() => readFileSync(path, "utf8"), "ENOENT", "ENOTDIR", ...ignored);
-  return typeof key === "string" && key !== "" ? key : undefined;
+  const key = readText(path, ...ignored);
+  if (key === undefined || /^[\da-f]{64}\s*$/.test(key) || !isLink(path)) return key;
+  throw refusal(path, "is a link to a file that isn't a digest key");
+}
+
+/** Undefined if the file is missing or empty, or if reading it fails with one of the `ignored` errors. */
+function readText(path: string, ...ignored: readonly string[]): string | undefined {
+  const text = attempt(() => readMounted(path)?.toString(), ...ignored);
+  return typeof text === "string" && text !== "" ? text : undefined;
 }
 
 /** Copies the output directory's key to secrets/, unless the checkout is read-only. A key in secrets/ may be the only copy, so it stays. */
@@ -54,7 +62,7 @@ export type DigestAliases = Readonly<Record<string, string>>;
 
 /** Omits the aliases for a different key, as after a backup of the lost key was found. */
 export function readAliases(location: KeyLocation): DigestAliases {
-  const text = readKeyFile(aliasFileOf(location), "EACCES");
+  const text = readText(aliasFileOf(location), "EACCES");
   const key = text && readKey(location);
   if (!text || !key) return {};
   const fingerprint = secretDigests(digestWith(key))("").replace(/:.*/, ":");

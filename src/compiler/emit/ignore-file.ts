@@ -1,7 +1,6 @@
 // The output directory's .gitignore, which lists the files with secrets, so that the other files can be committed.
-import { readFileSync } from "node:fs";
 import { IGNORE, KEY, STAGING, type Output } from "./output.ts";
-import { attempt } from "./system.ts";
+import { readOwn } from "./own-files.ts";
 
 const start = "# Files with secrets. mesosc rewrites these lines, and keeps those that you add below them.\n";
 const end = "# End of the files with secrets.\n";
@@ -14,8 +13,7 @@ export function secretPaths(outputs: readonly Output[]): readonly string[] {
 
 /** `listed` are the paths in mesosc's part of the file, and `own` is the user's part. */
 function readIgnoreFile(root: string): { readonly listed: ReadonlySet<string>; readonly own: string } {
-  const found = attempt(() => readFileSync(`${root}/${IGNORE}`, "utf8"), "ENOENT", "ENOTDIR");
-  const text = typeof found === "string" ? found.replaceAll("\r\n", "\n") : "";
+  const text = readOwn(root, IGNORE)?.toString().replaceAll("\r\n", "\n") ?? "";
   const [from, to] = [text.indexOf(start), text.indexOf(end)];
   if (from < 0 || to < from) return { listed: new Set(), own: text };
   const lines = text.slice(from + start.length, to).match(/(?<=^\/).+/gm) ?? [];

@@ -1,6 +1,6 @@
 // A lock that allows one compile at a time. It names the owning process, and is taken over once that process has exited.
 // Otherwise, a second command would treat a running compile as interrupted, and remove its staged files.
-import { readFileSync, readlinkSync, renameSync, symlinkSync, unlinkSync } from "node:fs";
+import { readFileSync, readlinkSync, renameSync, rmSync, symlinkSync } from "node:fs";
 import { attempt } from "./system.ts";
 import { tryTo } from "../../support/try-to.ts";
 
@@ -25,7 +25,7 @@ export function takeLock(lock: string): undefined | number | "gone" {
 function removeStale(lock: string, stale: string): void {
   const aside = `${lock}.${process.pid}`;
   if (attempt(() => renameSync(lock, aside), "ENOENT") !== undefined) return;
-  if (holderOf(aside) === stale) unlinkSync(aside);
+  if (holderOf(aside) === stale) rmSync(aside, { recursive: true });
   else renameSync(aside, lock);
 }
 
@@ -37,7 +37,7 @@ function holderOf(lock: string): string | undefined {
 }
 
 function pidOf(holder: string): number {
-  return Number.parseInt(holder, 10) || 0;
+  return Number(/^\d{1,9}(?!\d)/.exec(holder)?.[0] ?? 0);
 }
 
 function isAlive(holder: string): boolean {

@@ -15,7 +15,7 @@
 //
 // A `Digest` returns a file's SHA-256. If its second argument marks a secret, it returns an HMAC with the directory's key
 // instead.
-import { closeSync, lstatSync, openSync, readFileSync, readSync } from "node:fs";
+import { closeSync, lstatSync, openSync, readSync } from "node:fs";
 import { StringDecoder } from "node:string_decoder";
 import { bundleRecord } from "../generate/bundles.ts";
 import type { NodeTree, TreeFile } from "../generate/tree.ts";
@@ -39,6 +39,7 @@ import {
   type Output,
 } from "./output.ts";
 import { damaged, newer, settings } from "./output-codes.ts";
+import { ownFile, readOwn } from "./own-files.ts";
 import { outputProblem, type OutputProblem } from "./problem.ts";
 import { kindOf } from "./system.ts";
 
@@ -190,13 +191,13 @@ export function createManifestWriter(old: Manifest | undefined, header: string, 
 
 /** Opens the manifest of an output directory; `shown` is the directory's name in messages. */
 export function openManifest(root: string, shown: string): OpenManifest | OutputProblem | undefined {
-  const [file, path] = [`${root}/${MANIFEST}`, `${shown}/${MANIFEST}`];
-  const status = lstatSync(file, { throwIfNoEntry: false });
+  const path = `${shown}/${MANIFEST}`;
+  const status = lstatSync(`${root}/${MANIFEST}`, { throwIfNoEntry: false });
   if (status === undefined) return undefined;
   if (!status.isFile()) return outputProblem(damaged, { path, what: `it is ${kindOf(status)}` });
-  const opened = openLines(() => linesOf(file));
+  const opened = openLines(() => linesOf(ownFile(root, MANIFEST)));
   if (opened !== undefined) return opened.format > recordFormat ? outputProblem(newer, { path }) : opened;
-  const text = textOf(file);
+  const text = textOf(root);
   const format = Number(/^[^]{0,200}?"format":\s*(\d+)/.exec(text)?.[1] ?? 1);
   if (format > recordFormat) return outputProblem(newer, { path });
   const value = parseJson(text);
@@ -208,8 +209,8 @@ export function openManifest(root: string, shown: string): OpenManifest | Output
   return laidOut === undefined ? manifestDamage(root, shown) : { ...laidOut, header: "", format };
 }
 
-function textOf(file: string): string {
-  return withoutMark(decodeText(readFileSync(file)));
+function textOf(root: string): string {
+  return withoutMark(decodeText(readOwn(root, MANIFEST) ?? Buffer.of()));
 }
 
 /** Locates the damaged line. `entry` names a node whose entry is invalid, although it may be well-formed JSON. */
@@ -218,7 +219,7 @@ export function manifestDamage(
   shown: string,
   entry?: { readonly node: string; readonly what: string },
 ): OutputProblem {
-  const text = textOf(`${root}/${MANIFEST}`);
+  const text = textOf(root);
   const at = (offset: number, what: string): OutputProblem => {
     const line = text.slice(0, offset).split("\n").length;
     return outputProblem(damaged, { path: `${shown}/${MANIFEST}`, line, what });

@@ -6,7 +6,7 @@ import type { Manifest, WrittenFile } from "./manifest.ts";
 import { parentOf, type Digest, type Output } from "./output.ts";
 import { edited, foreign } from "./output-codes.ts";
 import { outputProblem, type OutputProblem } from "./problem.ts";
-import { attempt, kindOf } from "./system.ts";
+import { kindOf } from "./system.ts";
 
 /** The existing output directory. */
 export interface OldTree {
@@ -17,20 +17,6 @@ export interface OldTree {
   readonly names: ReadonlySet<string>;
   readonly manifest: Manifest | undefined;
   readonly digest: Digest;
-}
-
-/** Returns a cached test of whether a path is a directory that is reached without following links. */
-export function directoryLookup(root: string): (path: string) => boolean {
-  const known = new Map([["", true]]);
-  const isDirectory = (path: string): boolean => {
-    const answer = known.get(path);
-    if (answer !== undefined) return answer;
-    const status = isDirectory(parentOf(path)) ? lstatSync(`${root}/${path}`, { throwIfNoEntry: false }) : undefined;
-    const found = status?.isDirectory() === true;
-    known.set(path, found);
-    return found;
-  };
-  return isDirectory;
 }
 
 /** Node would convert the string "utf8" to such an object on every call, which is a fifth of the time to read a small file. */
@@ -67,8 +53,8 @@ export function findStrays(
   }
   const found: string[] = [];
   for (const [folder, ignores] of folders) {
-    const names = attempt(() => readdirSync(`${root}/${folder}`), "ENOENT", "ENOTDIR");
-    for (const name of "errno" in names ? [] : names) {
+    // The files behind a link are outside the output directory.
+    for (const name of isDirectory(folder) ? readdirSync(`${root}/${folder}`) : []) {
       const path = `${folder}/${name}`;
       if (!wanted.has(path) && !new RegExp(ignores).test(name) && !isDirectory(path)) found.push(path);
     }

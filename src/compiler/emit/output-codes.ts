@@ -46,7 +46,7 @@ mesosc recognizes its files by the digests in mesosc.json. Digests of files with
 export const escapes: OutputCode<{ node: string; path: string }> = {
   code: "output-escapes",
   title: "path outside the node's directory",
-  why: `mesosc writes all files of a node to the directory with the node's name. A name or path that is empty, has an extra slash or contains \`..\` could point somewhere else, so mesosc writes nothing at all.`,
+  why: `mesosc writes all files of a node to the directory with the node's name. A name or path that is empty, has an extra slash or contains \`..\` could point somewhere else, and one that contains \`.git\` could configure Git, so mesosc writes nothing at all.`,
   message: ({ node, path }) => `path ${JSON.stringify(path)} is outside the directory of node ${JSON.stringify(node)}`,
   help: () => "change the name of the node, or the setting that contains the path",
 };
@@ -59,6 +59,17 @@ export const foreign: OutputCode<{ path: string; is: string; replaceable: boolea
 This also applies to symbolic links. mesosc never follows them, because they can point outside the output directory.`,
   message: ({ path, is }) => `${path} already exists: it is ${is} that mesosc did not create`,
   help: ({ replaceable }) => (replaceable ? "move it, or use --force to replace it" : "move it"),
+};
+
+export const interrupted: OutputCode<{ directory: string }> = {
+  code: "output-interrupted",
+  title: "unfinished compile",
+  why: `A compile keeps a journal while it replaces files. As long as the journal exists, the output directory can have a mix of old and new files. Either the compile is still running, or it was killed.
+
+The next \`mesosc compile\` restores the old files before it writes new ones. Commands that only read never change the directory, because a journal can also come with somebody else's commit.`,
+  message: ({ directory }) => `${directory} has an unfinished compile, so \`mesosc compile\` has to run first`,
+  help: ({ directory }) =>
+    `if another compile is still running, wait for it; otherwise, repair the directory by compiling with -o ${directory}`,
 };
 
 export const newer: OutputCode<{ path: string }> = {
@@ -162,6 +173,18 @@ export const stray: OutputCode<{ path: string }> = {
   why: `The packages' wrappers turn every file in a directory such as /etc/mesos-master into an option. An editor backup named \`quorum.bak\` becomes \`--quorum.bak\`, which is not a valid option, so the master does not start. A file that happens to have the name of an option changes the cluster without appearing in the .mesos file. Other files that mesosc did not create can stay in the output directory, but one in such a directory would be deployed with the rest. mesosc therefore writes nothing until it is gone. Hidden files, whose names start with a dot, can stay, except with the packages of ClusterD, which read them too.`,
   message: ({ path }) => `${path} would be read as an option, but mesosc did not create it`,
   help: () => "move it, or use --force to delete it; set options in the .mesos file instead",
+};
+
+export const unsafePath: OutputCode<{ path: string; what: string; help: string | undefined }> = {
+  code: "path-unsafe",
+  title: "path that could lead outside the project",
+  why: `A commit can contain symbolic links, and files that look like mesosc's own. If mesosc followed them, a pull request could overwrite or delete any file that you can write.
+
+The directories out, secrets and certs can be links. Below them, mesosc writes through no link, and uses only regular files. A key or a certificate can be a link to a regular file, as mounted secrets are. --force doesn't override this error.`,
+  message: ({ path, what }) => `refusing to use ${path}, which ${what}`,
+  help: ({ path, help }) =>
+    help ??
+    `replace ${path} with the real file or directory; to keep the files elsewhere, link out, secrets or certs itself`,
 };
 
 export const unwritable: OutputCode<{ path: string; directory: string; errno: string }> = {

@@ -67,12 +67,18 @@ export const STAGING = ".mesosc";
 
 /** Whether a node's name can be the name of its directory. */
 export function isSafeNode(node: string): boolean {
-  return /^[^/\0]+$/.test(node) && ![".", "..", MANIFEST, KEY, SOURCES, IGNORE, STAGING].includes(node);
+  return !node.includes("/") && isSafePath(`/${node}`) && ![MANIFEST, KEY, SOURCES, IGNORE, STAGING].includes(node);
 }
 
-/** Whether a path is absolute and normalized, so that it stays inside the node's directory. */
+/** Whether a path is absolute and normalized, so that it stays inside its directory, and is none of Git's own files. */
 export function isSafePath(path: string): boolean {
-  return path.startsWith("/") && !/\/(?:\.{0,2})(?:\/|$)|\0/.test(path);
+  // A backslash separates names on Windows.
+  return path.startsWith("/") && !/\/\.?(?:\/|$)|[\\/]\.\.(?:[\\/]|$)|\0/.test(path) && !isInGit(path);
+}
+
+/** Whether an absolute path has a part named `.git`, also in the spellings that macOS and Windows take for that name. */
+export function isInGit(path: string): boolean {
+  return /[\\/](?:\.git[. ]*|git~1)(?:[\\/]|$)/i.test(path);
 }
 
 /** Rejects a node with a path outside its directory, or with paths that conflict. */

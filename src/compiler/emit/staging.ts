@@ -4,7 +4,7 @@ import { chmodSync, closeSync, fstatSync, lstatSync, mkdirSync, readdirSync, rmd
 import { journalPath, recover } from "./exchange.ts";
 import { takeLock } from "./lock.ts";
 import { busy, damaged, foreign } from "./output-codes.ts";
-import { outputProblem, type OutputProblem } from "./problem.ts";
+import { OutputError, outputProblem, type OutputProblem } from "./problem.ts";
 import { attempt, errnoOf, kindOf, openDirectory } from "./system.ts";
 
 export interface Staging extends ReturnType<typeof openDirectory> {
@@ -14,8 +14,8 @@ export interface Staging extends ReturnType<typeof openDirectory> {
   readonly place: string;
 }
 
-/** Locks the staging directory and cleans up after an interrupted compile. Throws system errors. */
-export function openStaging(place: string, shown: string): Staging | OutputProblem {
+/** Locks the staging directory and cleans up after an interrupted compile. `onlyName` is as in `recover`. Throws system errors. */
+export function openStaging(place: string, shown: string, onlyName?: string): Staging | OutputProblem {
   for (;;) {
     attempt(() => mkdirSync(place, { mode: 0o700 }), "EEXIST");
     const directory = attempt(() => openDirectory(place), "ENOENT", "ENOTDIR", "ELOOP");
@@ -28,7 +28,7 @@ export function openStaging(place: string, shown: string): Staging | OutputProbl
       ? undefined
       : outputProblem(foreign, { path: place, is: "a directory", replaceable: false });
     const holder = problem === undefined ? takeLock(`${staging.path}/lock`) : undefined;
-    if (problem === undefined && holder === undefined) return recovered(staging);
+    if (problem === undefined && holder === undefined) return recovered(staging, onlyName);
     closeSync(staging.descriptor);
     if (problem !== undefined) return problem;
     if (typeof holder === "number") {
@@ -37,15 +37,21 @@ export function openStaging(place: string, shown: string): Staging | OutputProbl
   }
 }
 
-function recovered(staging: Staging): Staging | OutputProblem {
-  if (recover(staging.path, staging.target) === "done") {
-    clear(staging);
-    return staging;
+function recovered(staging: Staging, onlyName: string | undefined): Staging | OutputProblem {
+  try {
+    if (recover(staging.path, staging.target, onlyName) === "done") {
+      clear(staging);
+      return staging;
+    }
+  } catch (error) {
+    // mesosc writes no journal that leads through a link, so such a journal counts as damaged.
+    if (!(error instanceof OutputError)) throw error;
   }
   unlinkSync(`${staging.path}/lock`);
   closeSync(staging.descriptor);
-  const what = `an earlier compile was interrupted; the old files are in ${staging.place}/old`;
-  return outputProblem(damaged, { path: journalPath(staging.place), what });
+  const what = "it doesn't describe an interrupted compile of this directory";
+  const help = `move ${staging.place} away, and compile again; if a compile was interrupted, the files that it replaced are in old/ there`;
+  return { ...outputProblem(damaged, { path: journalPath(staging.place), what }), help };
 }
 
 /** Removes the staging directory. Anything that cannot be removed is left for the next compile. */

@@ -1,11 +1,13 @@
-// Reads the state file next to the output directory, so that the checks can compare a cluster with the deployed state.
-import { readFileSync, statSync } from "node:fs";
+// The state file next to the output directory, with which the checks compare a cluster with the deployed state.
+import { statSync } from "node:fs";
+import { basename, dirname } from "node:path";
 import { lineOfOtherCluster, parseState, type StateLine } from "../record/state-file.ts";
 import type { DigestOf } from "../record/stored.ts";
 import { decodeText } from "../text/decode.ts";
 import { readAliases, type KeyLocation } from "./digest.ts";
 import { stateDamaged, stateNewer, stateOtherCluster, stateUnreadable } from "./output-codes.ts";
 import { STATE_SUFFIX } from "./output.ts";
+import { readMounted, writeOwn } from "./own-files.ts";
 import { OutputError, outputProblem } from "./problem.ts";
 import { errnoOf, pathExists, kindOf } from "./system.ts";
 import { systemReason } from "./system-reason.ts";
@@ -36,11 +38,16 @@ function stateText(file: string, path: string): string {
     const status = statSync(file, { throwIfNoEntry: false });
     if (status === undefined) throw unreadable("it is a broken symbolic link");
     if (!status.isFile()) throw unreadable(`it is ${kindOf(status)}`);
-    return decodeText(readFileSync(file));
+    return decodeText(readMounted(file) ?? Buffer.of());
   } catch (error) {
     const errno = errnoOf(error);
     throw errno === undefined ? error : unreadable(systemReason(errno));
   }
+}
+
+/** Throws `OutputError` if the file is a link, and system errors. */
+export function writeState({ root }: KeyLocation, text: string): void {
+  writeOwn(dirname(root), basename(root) + STATE_SUFFIX, text);
 }
 
 /** Throws `OutputError`. A plan from the state of a different cluster would stop all of that cluster's services. */

@@ -1,6 +1,6 @@
 // Helpers for file system calls and their errors.
 import { constants, existsSync, lstatSync, openSync, realpathSync, type Stats } from "node:fs";
-import { basename, dirname, join } from "node:path";
+import { basename, dirname, isAbsolute, join, relative, sep } from "node:path";
 
 /** The name of a system error, such as ENOSPC; undefined for any other error. */
 export function errnoOf(error: unknown): string | undefined {
@@ -38,6 +38,17 @@ export function pathExists(path: string): boolean {
 /** Resolves the symbolic links in a path that may not exist yet. */
 export function physicalPath(path: string): string {
   return existsSync(path) ? realpathSync(path) : join(physicalPath(dirname(path)), basename(path));
+}
+
+/** Whether a path is the directory, or is below it. Doesn't resolve links. */
+export function isWithin(folder: string, path: string): boolean {
+  const rest = relative(folder, path);
+  return rest.split(sep)[0] !== ".." && !isAbsolute(rest);
+}
+
+/** Like `isWithin`, but false for the directory itself. */
+export function isInside(folder: string, path: string): boolean {
+  return isWithin(folder, path) && relative(folder, path) !== "";
 }
 
 /** The type of a file, for messages. */

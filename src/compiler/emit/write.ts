@@ -15,13 +15,14 @@
 //     foreign    a file in the output directory that mesosc didn't write
 //     bundle     node-level files that belong to no service, such as a firewall
 //     snapshot   all nodes' files as one text for code review, written instead of a directory (snapshot.ts)
-import { mkdirSync, rmdirSync } from "node:fs";
+import { rmdirSync } from "node:fs";
 import { dirname } from "node:path";
 import { trimTrailingSlashes } from "../../support/trailing-slashes.ts";
 import { STAGING, type ClusterOutput } from "./output.ts";
 import { busy, unwritable } from "./output-codes.ts";
 import { locateFor, type OutputFolder } from "./output-folder.ts";
-import { outputProblem, type OutputProblem } from "./problem.ts";
+import { createDirectories } from "./own-files.ts";
+import { OutputError, outputProblem, type OutputProblem } from "./problem.ts";
 import { closeStaging, openStaging, type Staging } from "./staging.ts";
 import { attempt, errnoOf, pathOf } from "./system.ts";
 import { updateFiles } from "./update-files.ts";
@@ -29,8 +30,8 @@ import { failWith, type WriteOptions, type WriteOutcome } from "./write-outcome.
 
 /**
  * Updates a directory so that it contains exactly the cluster's files, plus any foreign files that don't conflict. After a failure,
- * the directory is unchanged. After an interruption, the next command that opens it rolls it back. Throws only errors from
- * generating the files.
+ * the directory is unchanged. After an interruption, the next write rolls it back. Throws only errors from generating
+ * the files.
  */
 export async function writeOutput(
   output: ClusterOutput,
@@ -39,11 +40,12 @@ export async function writeOutput(
 ): Promise<WriteOutcome> {
   const shown = trimTrailingSlashes(directory);
   try {
-    const folder = locateFor(output.trees, shown);
+    const folder = locateFor(output.trees, shown, "write");
     if ("code" in folder) return failWith(folder);
     if (folder.status === undefined) return await createAndWrite(output, folder, options);
     return await lockAndWrite(output, folder, options);
   } catch (error) {
+    if (error instanceof OutputError) return failWith(error.problem);
     const errno = errnoOf(error);
     if (errno === undefined) throw error;
     const path = toOutputPath(pathOf(error) ?? shown, shown);
@@ -56,7 +58,7 @@ async function createAndWrite(
   folder: OutputFolder,
   options: WriteOptions,
 ): Promise<WriteOutcome> {
-  const topmostCreated = makeDirectories(folder.root);
+  const topmostCreated = createDirectories(folder.root) ?? folder.root;
   let isBusy = false;
   try {
     const outcome = await lockAndWrite(output, folder, options);
@@ -86,14 +88,6 @@ async function lockAndWrite(output: ClusterOutput, folder: OutputFolder, options
   } finally {
     closeStaging(staging);
   }
-}
-
-/** Returns the topmost directory that it created. */
-function makeDirectories(root: string): string {
-  const first = mkdirSync(dirname(root), { recursive: true });
-  // With `recursive`, Node reports a read-only disk as ENOENT.
-  attempt(() => mkdirSync(root), "EEXIST");
-  return first ?? root;
 }
 
 function removeEmptyDirectories(directory: string, topmost: string): void {

@@ -1,16 +1,16 @@
-// Opens the output directory and its state file, for the commands that write to it.
+// Opens the output directory and its state file, for the commands that compile or deploy.
 //
 // The state file, such as `out.deployed`, has the deployed configuration of each service, called its record. The manifest in the
 // directory has the records of the last compile. One of the two is the baseline, with which the cluster file is compared to find
 // unsafe changes.
-import { rmSync } from "node:fs";
 import { dirname, isAbsolute, join, relative, resolve } from "node:path";
 import type { Analysis } from "../analysis.ts";
 import { keepKey } from "../emit/digest.ts";
-import { isInside } from "../emit/secrets-directory.ts";
-import { physicalPath } from "../emit/system.ts";
+import { isInside, physicalPath } from "../emit/system.ts";
 import { SOURCES } from "../emit/output.ts";
 import { otherCluster } from "../emit/output-codes.ts";
+import type { Access } from "../emit/output-folder.ts";
+import { removeOwn } from "../emit/own-files.ts";
 import { OutputError, outputProblem } from "../emit/problem.ts";
 import { readState, requireCluster } from "../emit/state-file.ts";
 import type { CheckedCluster } from "../model/cluster.ts";
@@ -33,6 +33,7 @@ export interface OutputDirectory {
 }
 
 interface OpenOptions {
+  readonly access: Access;
   readonly force: boolean;
   /** Reads a node's records back from its generated files. The manifests of mesosc 0.1 and 0.2 have none. */
   readonly recoverNode: RecoverNode;
@@ -48,7 +49,7 @@ export async function openOutputDirectory(
   const folder = given ?? defaultOutputOf(file);
   if (folder === "") throw new UsageError("-o: missing directory", "use -o out/");
   const directory = isAbsolute(folder) ? folder : relative(process.cwd(), resolve(shell.folder, folder)) || ".";
-  const compiled = openOutput(directory, directory, locationOf(shell, folder, file).keyFile);
+  const compiled = openOutput(directory, directory, locationOf(shell, folder, file).keyFile, options.access);
   const state = readState(compiled, compiled.digestOf);
   return { folder, directory, compiled, state, baseline: await deployedOrCompiled(compiled, state, options) };
 }
@@ -98,5 +99,5 @@ export function keepKeyOfDeployable({ compiled, state }: OutputDirectory, { host
 
 /** Removes the list of the files that a playbook was compiled from. */
 export function forgetSources(root: string): void {
-  rmSync(join(root, SOURCES), { force: true });
+  removeOwn(root, SOURCES);
 }

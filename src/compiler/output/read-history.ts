@@ -1,6 +1,6 @@
 // Reads the earlier state in an output directory for `check` and editors, which must not fail if it is unreadable.
 import type { History } from "../checks/history.ts";
-import { busy, damaged } from "../emit/output-codes.ts";
+import { damaged } from "../emit/output-codes.ts";
 import { MANIFEST } from "../emit/output.ts";
 import { OutputError, outputProblem, type OutputProblem } from "../emit/problem.ts";
 import { readState, requireCluster } from "../emit/state-file.ts";
@@ -27,9 +27,8 @@ export async function readHistory(
 }
 
 async function readOpened(compiled: OpenedOutput, recoverNode: RecoverNode): Promise<History | undefined> {
-  const { manifest, problem, systemError, shown } = compiled;
+  const { manifest, systemError, shown } = compiled;
   if (systemError !== undefined) throw systemError;
-  if (problem?.code === busy.code) return { owner: undefined, problem };
   const state = readState(compiled, compiled.digestOf);
   const record = await readBaseline(compiled, state, linkedBuiltinTargets(), recoverNode);
   if (record === undefined) return undefined;

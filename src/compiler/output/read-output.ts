@@ -12,9 +12,9 @@ import type { OutputLocation } from "../emit/state-file.ts";
 import { digestWith, readKey, secretDigests } from "../emit/digest.ts";
 import { entryOf, manifestDamage, openManifest, type OpenManifest } from "../emit/manifest.ts";
 import { settingsDecoder, type SettingsDecoder } from "../emit/shared-settings.ts";
-import { damaged, newer } from "../emit/output-codes.ts";
+import { damaged, interrupted, newer, unsafePath } from "../emit/output-codes.ts";
 import { MANIFEST } from "../emit/output.ts";
-import { locate } from "../emit/output-folder.ts";
+import { locate, type Access } from "../emit/output-folder.ts";
 import { OutputError, outputProblem, type OutputProblem } from "../emit/problem.ts";
 import { attempt, errnoOf } from "../emit/system.ts";
 import { systemReason } from "../emit/system-reason.ts";
@@ -55,15 +55,20 @@ export interface OpenedOutput extends OutputLocation {
 }
 
 /** `name` is the directory's name in messages. `keyFile` is its digest key in secrets/. */
-export function openOutput(directory: string, name = directory, keyFile?: string): OpenedOutput {
-  return { ...openWithKey(directory, name, keyFile), keyFile };
+export function openOutput(
+  directory: string,
+  name = directory,
+  keyFile?: string,
+  access: Access = "read",
+): OpenedOutput {
+  return { ...openWithKey(directory, name, keyFile, access), keyFile };
 }
 
-function openWithKey(directory: string, name: string, keyFile: string | undefined): OpenedOutput {
+function openWithKey(directory: string, name: string, keyFile: string | undefined, access: Access): OpenedOutput {
   const shown = trimTrailingSlashes(name);
   let root = directory;
   try {
-    const folder = locate(directory);
+    const folder = locate(directory, access, shown, keyFile);
     if ("code" in folder) return { root, shown, manifest: undefined, problem: folder, digestOf: undefined };
     root = folder.root;
     // Only its owner can read the key. For other users, secrets are reported as not compared.
@@ -74,6 +79,8 @@ function openWithKey(directory: string, name: string, keyFile: string | undefine
       return { root, shown, manifest: undefined, problem: manifest, digestOf };
     return { root, shown, manifest, digestOf };
   } catch (error) {
+    if (error instanceof OutputError)
+      return { root, shown, manifest: undefined, problem: error.problem, digestOf: undefined };
     if (errnoOf(error) === undefined) throw error;
     // The command that writes to the directory reports the system error.
     return { root, shown, manifest: undefined, systemError: error as Error, digestOf: undefined };
@@ -92,7 +99,7 @@ function openIntactManifest(root: string, shown: string): OpenManifest | OutputP
   return manifest;
 }
 
-/** The deployed state, or else the last compile. Undefined if there is neither. Throws `OutputError` if the manifest is damaged. */
+/** The deployed state, or else the last compile. Undefined if there is neither. Throws `OutputError` if the manifest is unusable. */
 export async function readBaseline(
   output: OpenedOutput,
   state: readonly StateLine[],
@@ -106,7 +113,7 @@ export async function readBaseline(
 
 /** Why an existing manifest can't be used. */
 function findManifestProblem({ problem }: OpenedOutput): OutputProblem | undefined {
-  return problem?.code === damaged.code || problem?.code === newer.code ? problem : undefined;
+  return [damaged, newer, interrupted, unsafePath].some(({ code }) => code === problem?.code) ? problem : undefined;
 }
 
 async function readLastCompile(

@@ -41,22 +41,21 @@ export function findOnDisk(disk: Disk, main: FoundFile, folder: string): FindFil
     }
     const excess = exceededLimit(pattern);
     if (excess !== undefined) return { reason: `the glob has more than ${excess}` };
-    const paths = isGlob ? disk.glob(pattern, base) : [resolve(base, pattern)];
-    if (paths.length === 0) return { reason: "no file matches" };
-    if (paths.length > maxFiles) return { reason: `more than ${maxFiles.toLocaleString("en-US")} files match` };
-    const found: FoundFile[] = [];
-    for (const path of paths) {
-      try {
-        const inFolder = `${pattern.replace(/\/+$/, "")}/*.mesos`;
-        if (disk.kind(path) === "folder")
-          return { reason: `it is a directory; to include the files in it, write \`${inFolder}\`` };
-        const source = { uri: displayPath(path, folder), name: nameOf(path, mainFolder), text: disk.text(path) };
-        found.push({ identity: disk.identity(path), source });
-      } catch (error) {
-        return { reason: reasonOf(error) };
-      }
+    try {
+      const paths = isGlob ? disk.glob(pattern, base) : [resolve(base, pattern)];
+      if (paths.length === 0) return { reason: "no file matches" };
+      if (paths.length > maxFiles) return { reason: `more than ${maxFiles.toLocaleString("en-US")} files match` };
+      if (paths.some((path) => disk.kind(path) === "folder"))
+        return {
+          reason: `it is a directory; to include the files in it, write \`${pattern.replace(/\/+$/, "")}/*.mesos\``,
+        };
+      return paths.map((path) => ({
+        source: { uri: displayPath(path, folder), name: nameOf(path, mainFolder), text: disk.text(path) },
+        identity: disk.identity(path),
+      }));
+    } catch (error) {
+      return { reason: reasonOf(error) };
     }
-    return found;
   };
 }
 

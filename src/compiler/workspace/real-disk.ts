@@ -49,6 +49,10 @@ export function readBytes(path: string): Uint8Array | undefined {
   return tryTo(() => (statSync(path).isFile() ? readFileSync(path) : undefined));
 }
 
+function notRegular(path: string): Error {
+  return Object.assign(new Error("it is not a regular file"), { code: "EINVAL", syscall: "read", path });
+}
+
 function kindOf(entry: { isDirectory(): boolean }): Entry["kind"] {
   return entry.isDirectory() ? "folder" : "file";
 }
@@ -60,12 +64,16 @@ export const realDisk: Disk = {
     if (!stat.isFile()) throw new Error("it is not a regular file");
     return withoutMark(openText(path).text);
   },
-  textOfAny: (path) => openText(path).text,
+  textOfAny(path) {
+    // `<(command)` is a link in /dev to a pipe. Any other link may come from a commit, and reading a pipe or a terminal would block.
+    const isLink = lstatSync(path).isSymbolicLink() && !/^\/(?:dev|proc)\//.test(path);
+    if (isLink && !statSync(path).isFile()) throw notRegular(path);
+    return openText(path).text;
+  },
   bytes: readBytes,
   beginning(path) {
     if (lstatSync(path, { throwIfNoEntry: false }) === undefined) return undefined;
-    if (!statSync(path).isFile())
-      throw Object.assign(new Error("it is not a regular file"), { code: "EINVAL", syscall: "read", path });
+    if (!statSync(path).isFile()) throw notRegular(path);
     const descriptor = openSync(path, "r");
     const bytes = Buffer.alloc(256);
     const length = readSync(descriptor, bytes);

@@ -6,24 +6,33 @@
 //     keyRoot   secrets/certs/prod   ca.key, and nodes/zk1.pem, which has the key and the certificate
 //
 // A stray key is a real private file in `root` although `keyRoot` differs. mesosc 0.5 wrote such files.
-import * as fs from "node:fs";
+import { existsSync, readdirSync, readlinkSync, statSync } from "node:fs";
 import { basename, dirname, join, relative } from "node:path";
 import { takeLock } from "../../compiler/emit/lock.ts";
 import { busy } from "../../compiler/emit/output-codes.ts";
+import { isInGit, IGNORE } from "../../compiler/emit/output.ts";
+import {
+  createOwnDirectory,
+  isLink,
+  linkOwn,
+  listOwn,
+  ownPath,
+  readMounted,
+  readOwn,
+  refusal,
+  removeOwn,
+  writeOwn,
+} from "../../compiler/emit/own-files.ts";
 import { OutputError, outputProblem } from "../../compiler/emit/problem.ts";
 import { prepareSecretsDirectory } from "../../compiler/emit/secrets-directory.ts";
-import { attempt, pathExists, physicalPath } from "../../compiler/emit/system.ts";
+import { pathExists, physicalPath } from "../../compiler/emit/system.ts";
 import { tryTo } from "../../support/try-to.ts";
-import { replaceFile } from "../../compiler/emit/whole-file.ts";
 import { damaged } from "./codes.ts";
 import { ignorePatterns, isPrivate, PREVIOUS } from "./layout.ts";
-import { listFiles } from "./list-files.ts";
-import { moveStrayKeys } from "../compat/certs/stray-keys.ts";
+import { commitChanges, completeCommit, discardStaged, isCommitted } from "./journal.ts";
+import { findStrayKeys, moveStrayKeys } from "../compat/certs/stray-keys.ts";
 
-const [LOCK, STAGED, COMMITTED, JOURNAL] = [".mesosc-lock", ".mesosc-staged", ".mesosc-committed", "journal.json"];
-
-/** The content of the entry at index N is in the file N, next to the journal. */
-type Journal = readonly { readonly file: string; readonly isRemoved: boolean }[];
+const LOCK = ".mesosc-lock";
 
 /** Changes stay in memory until `update` commits them. File names are relative to the directory. */
 export class CertificateDirectory {
@@ -31,6 +40,8 @@ export class CertificateDirectory {
   private readonly shownRoot: string;
   /** Where private files are created. */
   readonly keyRoot: string;
+  /** False if the cluster file names the directory. */
+  private readonly isDefault: boolean;
   private readonly changes = new Map<string, Buffer | undefined>();
 
   /**
@@ -41,7 +52,8 @@ export class CertificateDirectory {
     this.root = root;
     this.shownRoot = shownRoot;
     this.keyRoot = inSecrets;
-    const hasOwnKeys = (): boolean => listFiles(root).some((file) => isPrivate(file) && !this.isLink(file));
+    this.isDefault = inSecrets !== root;
+    const hasOwnKeys = (): boolean => listOwn(root).some((file) => isPrivate(file) && !this.isLink(file));
     if (inSecrets !== root && !pathExists(inSecrets) && hasOwnKeys()) this.keyRoot = root;
   }
 
@@ -55,10 +67,14 @@ export class CertificateDirectory {
   }
 
   private pathOf(file: string): string {
-    const own = join(this.root, file);
+    return join(this.rootOf(file), file);
+  }
+
+  private rootOf(file: string): string {
+    const { root, keyRoot } = this;
     // A stray key takes precedence until `update` has moved it, because it supersedes the one in `keyRoot`.
-    const isOwn = this.keyRoot === this.root || !isPrivate(file) || (pathExists(own) && !this.isLink(file));
-    return isOwn ? own : join(this.keyRoot, file);
+    const isOwn = keyRoot === root || !isPrivate(file) || (pathExists(join(root, file)) && !this.isLink(file));
+    return isOwn ? root : keyRoot;
   }
 
   private linkTarget(file: string): string {
@@ -68,9 +84,9 @@ export class CertificateDirectory {
   /** Whether `linkPrivateFiles` has created this entry, possibly before the cluster was renamed. */
   private isLink(file: string): boolean {
     const path = join(this.root, file);
-    const target = tryTo(() => fs.readlinkSync(path));
+    const target = tryTo(() => readlinkSync(path));
     if (target === undefined) return false;
-    return target === this.linkTarget(file) || (target.includes("/secrets/certs/") && !fs.existsSync(path));
+    return target === this.linkTarget(file) || (target.includes("/secrets/certs/") && !existsSync(path));
   }
 
   /**
@@ -80,12 +96,9 @@ export class CertificateDirectory {
   private linkPrivateFiles(): void {
     if (this.keyRoot === this.root) return;
     const isLinked = (file: string): boolean => isPrivate(file) && !/^previous\/|\.key$/.test(file);
-    for (const file of listFiles(this.root).filter(isLinked))
-      if (this.isLink(file) && !fs.existsSync(join(this.root, file))) fs.unlinkSync(join(this.root, file));
-    for (const file of listFiles(this.keyRoot).filter(isLinked)) {
-      fs.mkdirSync(dirname(join(this.root, file)), { recursive: true });
-      attempt(() => fs.symlinkSync(this.linkTarget(file), join(this.root, file)), "EEXIST", "EPERM", "ENOTSUP");
-    }
+    for (const file of listOwn(this.root).filter(isLinked))
+      if (this.isLink(file) && !existsSync(join(this.root, file))) removeOwn(this.root, file);
+    for (const file of listOwn(this.keyRoot).filter(isLinked)) linkOwn(this.root, file, this.linkTarget(file));
   }
 
   /** An unused directory in previous/. */
@@ -107,10 +120,10 @@ export class CertificateDirectory {
   read(file: string): Buffer | undefined {
     if (this.changes.has(file) || !this.has(file)) return this.changes.get(file);
     const path = this.pathOf(file);
-    const status = fs.statSync(path, { throwIfNoEntry: false });
+    const status = statSync(path, { throwIfNoEntry: false });
     if (status === undefined) throw this.damaged(file, "is a broken symbolic link");
     if (!status.isFile()) throw this.damaged(file, "is not a regular file");
-    return fs.readFileSync(path);
+    return readMounted(path);
   }
 
   damaged(file: string, reason: string, help?: string): OutputError {
@@ -119,15 +132,13 @@ export class CertificateDirectory {
 
   /** The entries of a subdirectory on disk. */
   list(folder: string): readonly string[] {
-    const names = this.roots.flatMap((root) =>
-      pathExists(join(root, folder)) ? fs.readdirSync(join(root, folder)) : [],
-    );
+    const names = this.roots.flatMap((root) => (pathExists(join(root, folder)) ? readdirSync(join(root, folder)) : []));
     return [...new Set(names)].sort().map((name) => `${folder}/${name}`);
   }
 
   /** Everything below a subdirectory, including new files. */
   listAll(folder: string): readonly string[] {
-    const names = this.roots.flatMap((root) => listFiles(join(root, folder)));
+    const names = this.roots.flatMap((root) => listOwn(join(root, folder)));
     const added = [...this.changes.keys()].filter((file) => file.startsWith(`${folder}/`));
     return [...new Set([...names.map((name) => `${folder}/${name}`), ...added])].sort();
   }
@@ -144,87 +155,78 @@ export class CertificateDirectory {
   /** The private files that other users have permission to access. */
   exposedFiles(): readonly string[] {
     if (process.platform === "win32") return [];
-    const files = [...new Set(this.roots.flatMap(listFiles))].filter(isPrivate).sort();
-    return files.filter((file) => (fs.statSync(this.pathOf(file), { throwIfNoEntry: false })?.mode ?? 0) & 0o077);
+    const files = [...new Set(this.roots.flatMap(listOwn))].filter(isPrivate).sort();
+    return files.filter((file) => (statSync(this.pathOf(file), { throwIfNoEntry: false })?.mode ?? 0) & 0o077);
+  }
+
+  /** Whether the user has linked the file to one elsewhere, as with a mounted secret. */
+  isMounted(file: string): boolean {
+    return isLink(this.pathOf(file));
   }
 
   /** Whether a run has committed its changes, but hasn't moved them all into place. */
   get isInterrupted(): boolean {
-    return this.has(COMMITTED);
+    return isCommitted(this.root);
   }
 
   /** Runs `change` under a lock, and commits its changes unless it throws. First completes an interrupted run. */
   async update<Result>(change: () => Promise<Result>): Promise<Result> {
+    const { root } = this;
+    const rootOf = (file: string): string => this.writable(this.rootOf(file));
+    this.writable(root);
     const pid = this.lock();
     if (pid !== undefined)
       throw new OutputError(outputProblem(busy, { directory: this.shown(), pid, lock: this.shown(LOCK) }));
     try {
-      this.discard(STAGED);
-      this.applyCommitted();
+      discardStaged(root);
+      completeCommit(root, rootOf);
       const result = await change();
+      // A refusal after the commit would leave the directory half changed.
+      for (const file of this.changes.keys()) for (const each of [root, rootOf(file)]) ownPath(each, file);
       this.ignorePrivateFiles();
-      if (this.changes.size > 0) this.commit();
-      this.applyCommitted();
+      if (this.changes.size > 0) commitChanges(root, this.changes);
+      this.changes.clear();
+      completeCommit(root, rootOf);
       // This must follow `change`, which throws if a stray key is outdated. Such a key must not replace the one in `keyRoot`.
-      moveStrayKeys(this, this.newArchive());
+      if (findStrayKeys(this).length > 0)
+        moveStrayKeys({ root, keyRoot: this.writable(this.keyRoot) }, this.newArchive());
       this.linkPrivateFiles();
       return result;
     } finally {
-      this.discard(STAGED);
-      fs.unlinkSync(join(this.root, LOCK));
+      discardStaged(root);
+      removeOwn(root, LOCK);
     }
   }
 
-  private lock(): number | undefined {
-    if (fs.statSync(this.root, { throwIfNoEntry: false })?.isDirectory() === false)
-      throw this.damaged("", "is not a directory", "change `directory` in the `certificates` section");
-    fs.mkdirSync(this.root, { recursive: true });
-    const holder = takeLock(join(this.root, LOCK));
-    return holder === "gone" ? this.lock() : holder;
+  /** A project chooses where certs/ and secrets/ are, or names the directory. It can't redirect certs/prod or secrets/certs. */
+  private writable(root: string): string {
+    if (isInGit(`/${this.shownRoot}`)) throw refusal(this.root, "is in .git", changeDirectory);
+    const name = basename(root);
+    if (root !== this.root) ownPath(dirname(dirname(root)), `certs/${name}/${LOCK}`);
+    else if (this.isDefault) ownPath(dirname(root), `${name}/${LOCK}`);
+    return root;
   }
 
-  private discard(folder: string): void {
-    fs.rmSync(join(this.root, folder), { recursive: true, force: true });
+  private lock(): number | undefined {
+    if (statSync(this.root, { throwIfNoEntry: false })?.isDirectory() === false)
+      throw this.damaged("", "is not a directory", changeDirectory);
+    createOwnDirectory(this.root);
+    const holder = takeLock(join(this.root, LOCK));
+    if (holder === "gone" && isLink(this.root)) throw this.damaged("", "is a broken symbolic link", changeDirectory);
+    return holder === "gone" ? this.lock() : holder;
   }
 
   /** Not part of the transaction, because Git must ignore the staged keys too. */
   private ignorePrivateFiles(): void {
-    const text = this.read(".gitignore")?.toString() ?? "# Private keys and passwords. Commit the other files.";
+    const text = readOwn(this.root, IGNORE)?.toString() ?? "# Private keys and passwords. Commit the other files.";
     const lines = text.trimEnd().split(/\r?\n/);
     const missing = ignorePatterns.filter((pattern) => !lines.includes(pattern));
-    if (missing.length > 0) replaceFile(join(this.root, ".gitignore"), [...lines, ...missing, ""].join("\n"));
+    if (missing.length > 0) writeOwn(this.root, IGNORE, [...lines, ...missing, ""].join("\n"));
     // If keys are in secrets/certs, or are about to be written there, secrets/.gitignore has to cover them too.
     const certs = dirname(this.keyRoot);
     if (this.keyRoot !== this.root && (pathExists(this.keyRoot) || [...this.changes.keys()].some(isPrivate)))
       prepareSecretsDirectory(dirname(certs), [basename(certs)]);
   }
-
-  /** The final rename is the commit point. */
-  private commit(): void {
-    const staged = join(this.root, STAGED);
-    fs.mkdirSync(staged, { mode: 0o700 });
-    const journal: Journal = [...this.changes].map(([file, content], index) => {
-      const options = { mode: isPrivate(file) ? 0o600 : 0o644, flush: true };
-      if (content !== undefined) fs.writeFileSync(join(staged, String(index)), content, options);
-      return { file, isRemoved: content === undefined };
-    });
-    fs.writeFileSync(join(staged, JOURNAL), Buffer.from(JSON.stringify(journal)), { flush: true });
-    fs.renameSync(staged, join(this.root, COMMITTED));
-    this.changes.clear();
-  }
-
-  /** Idempotent, so that it can be interrupted at any point. */
-  private applyCommitted(): void {
-    const journal = JSON.parse(this.read(`${COMMITTED}/${JOURNAL}`)?.toString() ?? "[]") as Journal;
-    for (const [index, { file, isRemoved }] of journal.entries()) {
-      const [from, to] = [join(this.root, COMMITTED, String(index)), this.pathOf(file)];
-      if (isRemoved) fs.rmSync(to, { force: true });
-      else if (pathExists(from)) {
-        fs.mkdirSync(dirname(to), { recursive: true });
-        // secrets/ can be a different file system.
-        if (attempt(() => fs.renameSync(from, to), "EXDEV") !== undefined) fs.copyFileSync(from, to);
-      }
-    }
-    this.discard(COMMITTED);
-  }
 }
+
+const changeDirectory = "change `directory` in the `certificates` section";

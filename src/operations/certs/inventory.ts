@@ -125,6 +125,10 @@ function archive(inventory: Inventory, file: string): void {
   const { directory } = inventory;
   const content = directory.read(file);
   if (content === undefined) return;
+  // The target of a link stays as it is. Unless this run has read it as a certificate, it could be any file of the user.
+  const isCertificate =
+    file === certificateFiles.ca || inventory.entries.some(({ required }) => required.file === file);
+  if (!isCertificate && directory.isMounted(file)) return;
   inventory.archive ??= directory.newArchive();
   directory.write(`${inventory.archive}/${file}`, content);
 }

@@ -8,12 +8,13 @@
 //
 // `overrides` has the names in -D and --as. `key` is a digest of the random key with which secrets are hashed. `aliases` maps
 // the digests that a lost key has left on the hosts to those with the current key.
-import { readFileSync, realpathSync, statSync, writeFileSync } from "node:fs";
+import { readFileSync, realpathSync, statSync } from "node:fs";
 import { join, relative, resolve } from "node:path";
 import { endOf, tokenize } from "../../../grammar/tokens.ts";
 import type { Analysis } from "../../compiler/analysis.ts";
 import { digestWith, readKeyFile, sha256, type DigestAliases } from "../../compiler/emit/digest.ts";
 import { KEY, SOURCES } from "../../compiler/emit/output.ts";
+import { isLink, writeOwn } from "../../compiler/emit/own-files.ts";
 import type { FileRead } from "../../compiler/link/values/compiler-host.ts";
 import { forgetSources } from "../../compiler/output/output-directory.ts";
 import { allowPattern } from "../../compiler/syntax/allows.ts";
@@ -38,11 +39,11 @@ export function recordSources(root: string, analysis: Analysis, aliases: DigestA
   });
   const overrides = [...definitions.keys(), ...(versions?.keys() ?? [])].sort();
   const text = `${JSON.stringify({ files, overrides, key: sha256(key ?? ""), aliases }, undefined, 1)}\n`;
-  if (contentOf(join(root, SOURCES))?.toString() === text) return;
+  if (!isLink(join(root, SOURCES)) && contentOf(join(root, SOURCES))?.toString() === text) return;
   // The old file is removed, because the mode only applies to a new file.
   forgetSources(root);
   // Private, because a cluster file can contain a short password.
-  writeFileSync(join(root, SOURCES), text, { mode: 0o600, flag: "wx" });
+  writeOwn(root, SOURCES, text, 0o600);
 }
 
 /**

@@ -193,7 +193,7 @@ async function restoreArchive(source: Source, context: Context): Promise<ExitCod
     return 0;
   }
 
-  const output = await openOutputDirectory(shell, options.output, file, { force: false, recoverNode });
+  const output = await openOutputDirectory(shell, options.output, file, { access: "write", force: false, recoverNode });
   requireOwnOutput(output, cluster);
   const usesAnsible = ansibleArguments.length > 0 || dependsOnAnsible(context, output);
   const canConfirm = options.confirm !== undefined || shell.ask !== undefined;
@@ -334,7 +334,7 @@ async function writePlaybook({ analysis, cluster, plan, archive, output, shell }
 /** Empty if the deployed state is unknown. A dry run also works with a damaged state file. */
 async function stateLines({ shell, options, file }: RestoreRequest): Promise<readonly StateLine[]> {
   try {
-    return (await openOutputDirectory(shell, options.output, file, { force: true, recoverNode })).state;
+    return (await openOutputDirectory(shell, options.output, file, { access: "read", force: true, recoverNode })).state;
   } catch (error) {
     if (error instanceof OutputError) return [];
     throw error;

@@ -17,10 +17,10 @@ import {
 } from "../../compiler/emit/digest.ts";
 import { entryOf } from "../../compiler/emit/manifest.ts";
 import { KEY, STATE_SUFFIX, type Digest, type Output } from "../../compiler/emit/output.ts";
-import { readState } from "../../compiler/emit/state-file.ts";
+import { OutputError } from "../../compiler/emit/problem.ts";
+import { readState, writeState } from "../../compiler/emit/state-file.ts";
 import { systemReason } from "../../compiler/emit/system-reason.ts";
 import { attempt, errnoOf } from "../../compiler/emit/system.ts";
-import { replaceFile } from "../../compiler/emit/whole-file.ts";
 import { generate } from "../../compiler/generate/generate.ts";
 import type { ClusterTrees, NodeTree } from "../../compiler/generate/tree.ts";
 import type { CheckedCluster, Node } from "../../compiler/model/cluster.ts";
@@ -117,20 +117,20 @@ export class Project {
 
   /** Returns warnings. The hosts keep their own records, so a read-only checkout doesn't stop a rollout. */
   saveState(): readonly string[] {
-    const { root, shown } = this.#output.compiled;
+    const { shown } = this.#output.compiled;
     try {
       if (this.#usesKey && this.#mayUseKey) saveKey(this.#output.compiled, this.#key);
       const text = this.stateText();
       if (text === this.#savedText) return [];
-      mkdirSync(dirname(root), { recursive: true });
-      replaceFile(root + STATE_SUFFIX, text);
+      writeState(this.#output.compiled, text);
       this.#savedText = text;
       return [];
     } catch (error) {
       const errno = errnoOf(error);
-      if (errno === undefined) throw error;
+      const reason = error instanceof OutputError ? visible(error.problem.message) : errno && systemReason(errno);
+      if (reason === undefined) throw error;
       const file = shown + STATE_SUFFIX;
-      return [`Warning: ${file} can't be written (${systemReason(errno)}), so \`mesosc plan\` won't see this run.`];
+      return [`Warning: ${file} can't be written (${reason}), so \`mesosc plan\` won't see this run.`];
     }
   }
 

@@ -1,6 +1,4 @@
 // Writes the state file, which the compiler only reads. The executor also writes it, during a rollout.
-import { mkdirSync, rmSync } from "node:fs";
-import { dirname } from "node:path";
 import type { StateLine } from "../../compiler/record/state-file.ts";
 import type { DigestOf } from "../../compiler/record/stored.ts";
 import {
@@ -12,9 +10,10 @@ import {
   readKeyFile,
   type KeyLocation,
 } from "../../compiler/emit/digest.ts";
-import { STATE_SUFFIX, IGNORE, KEY } from "../../compiler/emit/output.ts";
-import { replaceFile, createFile } from "../../compiler/emit/whole-file.ts";
-import { readState, type OutputLocation } from "../../compiler/emit/state-file.ts";
+import { IGNORE, KEY } from "../../compiler/emit/output.ts";
+import { outputRoot } from "../../compiler/emit/output-folder.ts";
+import { removeOwn, writeOwn } from "../../compiler/emit/own-files.ts";
+import { readState, writeState, type OutputLocation } from "../../compiler/emit/state-file.ts";
 import { isObject, parseJson } from "../../support/json.ts";
 import { readLineFields } from "../../compiler/record/readers.generated.ts";
 import { ignoreText } from "../../compiler/emit/ignore-file.ts";
@@ -24,15 +23,13 @@ export function updateState(
   output: OutputLocation,
   change: (lines: readonly StateLine[], digestOf: DigestOf) => string,
 ): void {
-  const { root } = output;
   const key = readKey(output) ?? createKey();
   const digestOf = secretDigests(digestWith(key));
   const lines = readState(output, digestOf);
   const text = withSeen(change(lines, digestOf), lines);
-  mkdirSync(dirname(root), { recursive: true });
   // The next compile needs the same key to compare the secrets.
   if (text.includes('{"secret":')) saveKey(output, key);
-  replaceFile(root + STATE_SUFFIX, text);
+  writeState(output, text);
 }
 
 /**
@@ -61,14 +58,14 @@ export function withSeen(text: string, previous: readonly StateLine[]): string {
  * then copies it to secrets/out.digest-key, if that is missing, so that it survives the deletion of out/. Throws system errors.
  */
 export function saveKey(location: KeyLocation, key: string): void {
-  if (readKeyFile(`${location.root}/${KEY}`) === undefined) {
-    mkdirSync(location.root, { recursive: true });
+  const root = outputRoot(location.root);
+  if (readKeyFile(`${root}/${KEY}`) === undefined) {
     // Git must ignore the key. This adds it to .gitignore, and keeps all other entries. The text is undefined if nothing changes.
-    const ignoreFile = ignoreText(location.root, [], () => true);
-    if (ignoreFile !== undefined) replaceFile(`${location.root}/${IGNORE}`, ignoreFile);
+    const ignoreFile = ignoreText(root, [], () => true);
+    if (ignoreFile !== undefined) writeOwn(root, IGNORE, ignoreFile);
     // An empty file counts as a missing key too, and is in the way.
-    rmSync(`${location.root}/${KEY}`, { force: true });
-    createFile(`${location.root}/${KEY}`, key, 0o600);
+    removeOwn(root, KEY);
+    writeOwn(root, KEY, key, 0o600);
   }
   keepKey(location);
 }

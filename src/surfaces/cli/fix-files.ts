@@ -17,9 +17,11 @@ import type { Disk } from "../../support/disk.ts";
 import { groupBy } from "../../support/group-by.ts";
 import { tryTo } from "../../support/try-to.ts";
 import { analyzeFiles, analysisRequest, unchangingDisk } from "./analyze-files.ts";
+import type { Call } from "./command.ts";
 import { repeated, type Flags } from "./flags.ts";
 import { defaultHistory } from "./history-reader.ts";
 import { isExcluded } from "./input-files.ts";
+import { outsideProject, projectBounds } from "./project-bounds.ts";
 import { UsageError, type Shell } from "../../compiler/shell.ts";
 
 export interface FixedFiles {
@@ -28,11 +30,11 @@ export interface FixedFiles {
   readonly fixed: readonly FixedProblem[];
 }
 
-/** Fixes the files and the files that they include. */
+/** Fixes the files and the files that they include, as far as they are in the project of the command's `operands`. */
 export async function fixFiles(
   shell: Shell,
   files: readonly string[],
-  flags: Flags,
+  { operands, flags }: Call,
   source: Disk,
 ): Promise<FixedFiles> {
   const isFilter = files.includes("-");
@@ -54,10 +56,12 @@ export async function fixFiles(
   const overridden = hasOverrides ? requested : [];
 
   const parts = clusters.map(({ main, find }) => reachableFrom(main, find));
+  const isInProject = projectBounds(operands, shell.folder);
   const reasons = new Map<string, string | undefined>();
   for (const path of new Set(parts.flatMap((paths) => [...paths]))) {
     const isInput = isFilter && path === clusters[0]?.main.identity;
-    reasons.set(path, isFilter ? whyNotFiltered(isInput, shell) : await whyNotWritable(path, disk, shell.folder));
+    if (isFilter) reasons.set(path, whyNotFiltered(isInput, shell));
+    else reasons.set(path, isInProject(path) ? await whyNotWritable(path, disk, shell.folder) : outsideProject);
   }
   const hasFixes = hasOverrides || analyses.some(({ diagnostics }) => diagnostics.some(({ fix }) => fix?.safe));
   const sharing = hasFixes && !isFilter ? await inputsOf(otherClusters(parts, disk, shell.folder), plainFlags) : [];

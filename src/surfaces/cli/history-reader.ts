@@ -2,6 +2,7 @@
 import { lstatSync, statSync } from "node:fs";
 import { join, resolve } from "node:path";
 import type { History } from "../../compiler/checks/history.ts";
+import { locateVersion03Staging } from "../../compiler/compat/emit/interrupted-compiles.ts";
 import { MANIFEST, STAGING, STATE_SUFFIX } from "../../compiler/emit/output.ts";
 import { errnoOf } from "../../compiler/emit/system.ts";
 import type { RecoverNode } from "../../compiler/output/read-output.ts";
@@ -25,7 +26,9 @@ export function createHistoryReader(): HistoryReader {
   return async (folder, output, file) => {
     const root = resolve(folder, output);
     // An interrupted compile may have left the manifest in the staging directory.
-    const stamp = [join(root, MANIFEST), root + STATE_SUFFIX, join(root, STAGING)].map(stampOf).join("");
+    const stamp = [join(root, MANIFEST), root + STATE_SUFFIX, join(root, STAGING), locateVersion03Staging(root)]
+      .map(stampOf)
+      .join("");
     if (stamp === "") return undefined;
     // Imported on demand, so that a check without an output directory doesn't load it.
     const { readHistory } = await import("../../compiler/output/read-history.ts");

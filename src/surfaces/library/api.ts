@@ -3,8 +3,10 @@ import { resolve } from "node:path";
 import { analyze, type AnalysisInput } from "../../compiler/analysis.ts";
 import { describe } from "../../compiler/diagnostics/describe.ts";
 import { comparesStates, isError } from "../../compiler/reporting.ts";
+import { interrupted } from "../../compiler/emit/output-codes.ts";
+import type { Access } from "../../compiler/emit/output-folder.ts";
 import { OutputError } from "../../compiler/emit/problem.ts";
-import type { ClusterRecord } from "../../compiler/record/record.ts";
+import { openOutput } from "../../compiler/output/read-output.ts";
 import { tarOutput } from "../../compiler/emit/tar.ts";
 import { treeOutput } from "../../compiler/emit/tree.ts";
 import type { Counts } from "../../compiler/emit/write-outcome.ts";
@@ -87,8 +89,8 @@ export async function check(input: Input): Promise<CheckResult> {
 export async function compile(input: Input & { readonly output?: string }): Promise<CompileResult<GeneratedPlan>> {
   const complete = withDefaults(input);
   const { folder } = complete;
-  const previous = input.output === undefined ? undefined : await previousIn(resolve(folder, input.output));
-  const request = await readInput(complete, realDisk, { previous, needsSecrets: true });
+  const earlier = input.output === undefined ? {} : await earlierState(resolve(folder, input.output), "read");
+  const request = { ...(await readInput(complete, realDisk, { needsSecrets: true })), ...earlier };
   const { result, trees } = compileResult(analyze(request));
   return {
     ...result,
@@ -134,7 +136,7 @@ export async function exportCluster(input: Input): Promise<ExportJson> {
 /** The directory that is written may not be the `output` that the cluster was compared with. */
 async function rejectUnsafeChanges(request: AnalysisInput, directory: string): Promise<void> {
   // The writer reports a damaged directory, or replaces it.
-  const previous = await previousIn(directory).catch(() => undefined);
+  const previous = (await earlierState(directory, "write").catch(() => undefined))?.previous;
   if (previous === undefined) return;
   const errors = analyze({ ...request, previous })
     .diagnostics.filter(comparesStates)
@@ -148,11 +150,17 @@ async function rejectUnsafeChanges(request: AnalysisInput, directory: string): P
   );
 }
 
-async function previousIn(output: string): Promise<ClusterRecord | undefined> {
+/** An interrupted compile is only a notice, because `write` repairs the directory, and then compares with it. */
+async function earlierState(
+  directory: string,
+  access: Access,
+): Promise<Partial<Pick<AnalysisInput, "previous" | "history">>> {
+  const output = openOutput(directory, directory, undefined, access);
+  if (output.problem?.code === interrupted.code) return { history: { owner: undefined, problem: output.problem } };
   const { readDeployedCluster } = await import("../../readers/hosts/stores/deployed-state.ts");
   try {
-    const previous = await readDeployedCluster(output, linkedBuiltinTargets());
-    return previous === undefined || "gone" in previous ? undefined : previous;
+    const previous = await readDeployedCluster(directory, linkedBuiltinTargets(), output);
+    return previous === undefined || "gone" in previous ? {} : { previous };
   } catch (error) {
     throw error instanceof OutputError ? new WriteError([error.problem]) : error;
   }

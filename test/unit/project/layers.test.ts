@@ -102,7 +102,7 @@ const allowedImports: readonly { readonly name: RegExp; readonly may: RegExp; re
   { name: /^commander$/, may: /^src\/\w+\/cli\//, why: "only the CLI parses arguments" },
   {
     name: /^(node:)?(fs|fs\/promises|os|child_process|process|tty|readline|net|http|https)$/,
-    may: /^src\/\w+\/(git\.ts|emit\/|hosts\/stores\/|backup\/read-backup|certs\/(directory|exposure|list-files|stray-keys)|workspace\/(real-disk|builtin-targets)|runtime-files\.ts|status\/connection|lsp\/temporary-files|(state|output|ssh|rollout|restore|cli)\/)/,
+    may: /^src\/\w+\/(git\.ts|emit\/|hosts\/stores\/|backup\/read-backup|certs\/(directory|exposure|journal|stray-keys)|workspace\/(real-disk|glob|builtin-targets)|runtime-files\.ts|status\/connection|lsp\/temporary-files|(state|output|ssh|rollout|restore|cli)\/)/,
     why: "the stages between parsing and emitting must not use the disk, clock, environment or console",
   },
   {

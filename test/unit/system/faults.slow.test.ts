@@ -1,4 +1,4 @@
-// After an interrupted compile, the next command finds either the old or the new output, and cleans up.
+// After an interrupted compile, the next write finds either the old or the new output, and cleans up.
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { readFileSync, utimesSync, watch, writeFileSync } from "node:fs";
@@ -59,8 +59,8 @@ test.each(["tree", "tar"] as const)(
       const next = current === "a" ? "b" : "a";
       if (await killed(folder, format, next, moment)) kills++;
       const out = join(folder, "out");
-      // Every command starts with this.
-      locate(out);
+      // Every write starts with this.
+      locate(out, "write");
       const found = completeOutputs[format].get(digestOf(out));
       expect(["a", "b"]).toContain(found);
       current = found ?? current;

@@ -1,29 +1,31 @@
 // Writes a set of new files, such as the output of `import`, without overwriting any.
-import { mkdirSync, rmSync } from "node:fs";
-import { dirname, join } from "node:path";
-import { reveal, Secret, type Text } from "../../../support/secret.ts";
+import { dirname, join, posix } from "node:path";
+import { reveal, Secret, secretsDirectory, type Text } from "../../../support/secret.ts";
+import { createOwnDirectory, ownPath, removeOwn } from "../../../compiler/emit/own-files.ts";
 import { createFile } from "../../../compiler/emit/whole-file.ts";
 
 export interface NewFile {
-  /** Relative to the directory that is passed to `createFiles`. */
+  /** Relative to the directory that is passed to `createFiles`, with forward slashes. */
   readonly path: string;
   /** A secret gets mode 0600, in a directory that only its owner can enter. */
   readonly content: Text;
 }
 
-/** Creates all files or none. Throws system errors, including if one of the files exists. */
+/** Creates all files or none. Throws `OutputError` and system errors, including if one of the files exists. */
 export function createFiles(directory: string, files: readonly NewFile[]): void {
-  const created: string[] = [];
+  const created: (readonly [root: string, name: string])[] = [];
   try {
     for (const { path, content } of files) {
-      const file = join(directory, path);
-      const isSecret = content instanceof Secret;
-      mkdirSync(dirname(file), { recursive: true, mode: isSecret ? 0o700 : 0o777 });
+      // Of the subdirectories, only secrets/ can be a link.
+      const top = path.startsWith(`${secretsDirectory}/`) ? secretsDirectory : ".";
+      const [root, name] = [join(directory, top), posix.relative(top, path)];
+      const [file, isSecret] = [ownPath(root, name), content instanceof Secret];
+      createOwnDirectory(dirname(file), isSecret ? 0o700 : 0o777);
       createFile(file, reveal(content), isSecret ? 0o600 : 0o666);
-      created.push(file);
+      created.push([root, name]);
     }
   } catch (error) {
-    for (const file of created) rmSync(file);
+    for (const file of created) removeOwn(...file);
     throw error;
   }
 }

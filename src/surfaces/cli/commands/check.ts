@@ -15,7 +15,7 @@ import { alreadyRead, analyzeFiles } from "../analyze-files.ts";
 import { withExamples, withSection, type CliCommand, type Call } from "../command.ts";
 import { checkOperands, daemonOperands, type CheckOperands } from "../check-operands.ts";
 import { UsageError, type Shell, type ExitCode } from "../../../compiler/shell.ts";
-import { repeatable, repeated, sharedFlag, single, withClusterFlags, type Flags } from "../flags.ts";
+import { repeatable, repeated, sharedFlag, single, withClusterFlags } from "../flags.ts";
 import { defaultHistory } from "../history-reader.ts";
 import type { CheckResults, ClusterResults, PlainResult } from "../check-results.ts";
 
@@ -74,7 +74,7 @@ async function run(shell: Shell, call: Call): Promise<ExitCode> {
   rejectInapplicableFlags(call, inputs);
 
   const format = single(flags, "format") ?? "text";
-  const results = await checkFiles(shell, inputs, flags, formatsWithFixes.includes(format));
+  const results = await checkFiles(shell, inputs, call, formatsWithFixes.includes(format));
   await printResults(shell, results, format, call);
   if (results.plain?.refusal !== undefined) throw results.plain.refusal;
 
@@ -98,11 +98,12 @@ function isFixingStandardInput({ operands, flags }: Call): boolean {
 async function checkFiles(
   shell: Shell,
   inputs: CheckOperands,
-  flags: Flags,
+  call: Call,
   printsFixes: boolean,
 ): Promise<CheckResults> {
+  const { flags } = call;
   // Cluster files come first, because a file that one of them includes is never a plain file, whatever it contains.
-  const clusters = await checkClusterFiles(shell, inputs, flags);
+  const clusters = await checkClusterFiles(shell, inputs, call);
   const plainOperands = withoutClusterSources(inputs.others, clusters.analyses, shell.folder);
   let plain: PlainResult | undefined;
   if (plainOperands.length > 0) {
@@ -125,13 +126,14 @@ async function checkFiles(
 async function checkClusterFiles(
   shell: Shell,
   { clusterFiles, texts }: CheckOperands,
-  flags: Flags,
+  call: Call,
 ): Promise<ClusterResults> {
+  const { flags } = call;
   const disk = alreadyRead(texts, shell);
   const shouldFix = flags["fix"] === true;
   if (shouldFix && clusterFiles.length > 0) {
     const { fixFiles } = await import("../fix-files.ts");
-    return fixFiles(shell, clusterFiles, flags, disk);
+    return fixFiles(shell, clusterFiles, call, disk);
   }
   const analyses = await analyzeFiles(shell, clusterFiles, flags, { disk, historyOf: defaultHistory(shell, flags) });
   return { analyses, fixed: shouldFix ? [] : undefined };

@@ -55,9 +55,10 @@ async function run(shell: Shell, { operands: [file], flags }: Call): Promise<Exi
   if (isSnapshotRequested(shell, flags)) return compileSnapshot(shell, file ?? onlyClusterFile(shell.folder), flags);
   rejectPartialPlaybook(flags);
   const force = flags["force"] === true;
+  const access = flags["check"] === true ? "read" : "write";
 
   // 1. Open the output directory. This comes first, because some checks compare the cluster with its previous state.
-  const opened = await openOutputDirectory(shell, single(flags, "output"), file, { force, recoverNode });
+  const opened = await openOutputDirectory(shell, single(flags, "output"), file, { access, force, recoverNode });
   const format = chooseFormat(flags, opened);
 
   // 2. Check the cluster file.
@@ -84,7 +85,7 @@ async function run(shell: Shell, { operands: [file], flags }: Call): Promise<Exi
     keyFile: opened.compiled.keyFile,
     nodes: selectedNodes(repeated(flags, "node"), analysis),
   };
-  if (flags["check"] === true) return compareOutput(shell, output);
+  if (access === "read") return compareOutput(shell, output);
 
   // 4. Write the files.
   const exitCode = await writeOutput(shell, output, force ? "force" : "careful");

@@ -11,6 +11,7 @@ import { encodeLike, withoutMark } from "../../../compiler/text/decode.ts";
 import { withExamples, withSection, type CliCommand } from "../command.ts";
 import { sharedFlag } from "../flags.ts";
 import { inputFiles } from "../input-files.ts";
+import { outsideProject, projectBounds } from "../project-bounds.ts";
 import { replaceFile } from "../../../compiler/emit/whole-file.ts";
 import type { ExitCode, Shell } from "../../../compiler/shell.ts";
 
@@ -43,12 +44,21 @@ export const fmt: CliCommand = {
       shell.messages.write(`${printText(settingsErrors, shell.messages.palette)}nothing was formatted\n`);
       return 1;
     }
-    const outcomes = files.map((file) => outcomeOf(file, shell));
     const mode = flags["check"] === true ? "compare" : "write";
+    const selected = mode === "write" ? withoutOutsideFiles(files, operands, shell) : files;
+    const outcomes = selected.map((file) => outcomeOf(file, shell));
     for (const outcome of outcomes) finish(outcome, mode, shell);
     return printSummary(outcomes, mode, shell);
   },
 };
+
+/** A directory or a glob can reach other files through links. A file that the user names is formatted wherever it is. */
+function withoutOutsideFiles(files: readonly string[], operands: readonly string[], shell: Shell): readonly string[] {
+  const [named, isInProject] = [new Set(operands), projectBounds(operands, shell.folder)];
+  const outside = new Set(files.filter((file) => !named.has(file) && !isInProject(file)));
+  for (const file of outside) shell.messages.write(`skipped ${visible(file)}: ${outsideProject}\n`);
+  return files.filter((file) => !outside.has(file));
+}
 
 type Mode = "write" | "compare";
 

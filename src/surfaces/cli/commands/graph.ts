@@ -1,5 +1,5 @@
 // `mesosc graph`: draws a cluster.
-import { extname, resolve } from "node:path";
+import { extname } from "node:path";
 import type { Analysis } from "../../../compiler/analysis.ts";
 import { visible } from "../../../compiler/diagnostics/visible.ts";
 import { replaceFile } from "../../../compiler/emit/whole-file.ts";
@@ -12,6 +12,7 @@ import { openProblems } from "../../../operations/status/status.ts";
 import { analyzeFile, analyzeWithoutCertificates } from "../analyze-files.ts";
 import { printDiagnostics } from "../../../compiler/output/print-diagnostics.ts";
 import { clusterFileHelp, onlyClusterFile } from "../input-files.ts";
+import { outputFile } from "../project-bounds.ts";
 import { withExamples, type CliCommand } from "../command.ts";
 import { UsageError, type ExitCode } from "../../../compiler/shell.ts";
 import { readTlsIdentity } from "../hosts/tls-identity.ts";
@@ -41,7 +42,7 @@ export const graph: CliCommand = {
     const text = draw(flags["live"] === true ? await withLiveStatus(analysis) : analysis);
     if (text === undefined) shell.messages.write("nothing was drawn\n");
     else if (output === undefined) shell.results.write(text);
-    else replaceFile(resolve(shell.folder, output), text);
+    else replaceFile(outputFile(output, shell.folder), text);
     return analysis.checked === undefined ? 1 : 0;
   },
 };

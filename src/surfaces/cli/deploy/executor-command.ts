@@ -65,12 +65,17 @@ export async function runOperation(
     return 1;
   }
   const start = operation.start(cluster, analysis, variablesOf(repeated(flags, "set"), cluster));
-  const output = await openOutputDirectory(shell, single(flags, "output"), given, { force: false, recoverNode });
+  const isDryRun = flags["dryRun"] === true;
+  const access = isRollout && !isDryRun ? "write" : "read";
+  const output = await openOutputDirectory(shell, single(flags, "output"), given, {
+    access,
+    force: false,
+    recoverNode,
+  });
   // If this cluster amends another, as staging may amend production, it must not use that one's output directory.
   rejectOutputOfBase(output, analysis);
   // A renamed cluster adopts its hosts, and keeps its state file.
   if (start.variables["adopt"] !== "all") requireOwnOutput(output, cluster);
-  const isDryRun = flags["dryRun"] === true;
   // `decided` has the variables from `--set` and from the operator's answers. A rollout's `unsafe` and `revert` include the
   // consent to downtime and to a revert.
   const allowedWith = (decided: Variables) => (isRollout ? [...allowed, ...impliedConsents(decided)] : allowed);

@@ -1,5 +1,5 @@
 // `mesosc compile --format snapshot`: prints a snapshot, writes it to a file, or compares it with that file.
-import { mkdirSync, statSync } from "node:fs";
+import { statSync } from "node:fs";
 import { dirname, join, relative, resolve } from "node:path";
 import type { Analysis } from "../../../compiler/analysis.ts";
 import { formatList } from "../../../compiler/diagnostics/wording.ts";
@@ -9,6 +9,7 @@ import { visible } from "../../../compiler/diagnostics/visible.ts";
 import { clusterOfSnapshot, isSnapshot, printSnapshot } from "../../../compiler/emit/snapshot.ts";
 import { snapshotDifference } from "../../../compiler/emit/snapshot-diff.ts";
 import { maskAsVersion07 } from "../../../compiler/compat/emit/snapshot-masks.ts";
+import { createOwnDirectory } from "../../../compiler/emit/own-files.ts";
 import { replaceFile } from "../../../compiler/emit/whole-file.ts";
 import { generate } from "../../../compiler/generate/generate.ts";
 import { withUnixLines } from "../../../compiler/text/decode.ts";
@@ -18,6 +19,7 @@ import { analyzeFile, unchangingDisk } from "../analyze-files.ts";
 import { printDiagnostics } from "../../../compiler/output/print-diagnostics.ts";
 import { repeated, single, type Flags } from "../flags.ts";
 import { selectedNodes } from "../node-selection.ts";
+import { outputFile } from "../project-bounds.ts";
 import { UsageError, type ExitCode, type Shell } from "../../../compiler/shell.ts";
 
 /** Whether `-o` names an existing snapshot, which makes `--format` optional. */
@@ -80,7 +82,7 @@ export async function compileSnapshot(shell: Shell, file: string, flags: Flags):
     shell.messages.write("nothing was written\n");
     return 1;
   }
-  mkdirSync(dirname(path), { recursive: true });
+  createOwnDirectory(dirname(outputFile(output, shell.folder)));
   replaceFile(path, text);
   shell.messages.write(`wrote ${name}\n`);
   return 0;

@@ -98,6 +98,17 @@ test("changes nothing if the journal is damaged", () => {
   expect(files(base)).toEqual(before);
 });
 
+test("doesn't follow a link that the rollback itself has moved to the staging directory", () => {
+  const { work, base } = prepared();
+  const elsewhere = temporaryFolder();
+  symlinkSync(elsewhere, join(base, "link"));
+  put(join(work, "old/link/x"), "planted");
+  // The last entry is undone first. It swaps the link for a directory, whose file the first entry then moves behind the link.
+  writeJournal(work, [{ name: "link/x", old: false, new: true }, { ...gone }, { name: "link", old: true, new: true }]);
+  expect(() => recover(work, base)).toThrow("path-unsafe");
+  expect(contents(elsewhere)).toEqual({});
+});
+
 describe("the next compile after an earlier version of mesosc was interrupted", () => {
   const old = treesOf(nodeTree("m1", { "/a": "old" }, { ids: { main: 7 } }));
   const next = treesOf(nodeTree("m1", { "/a": "next" }, { ids: { main: 7 } }));
@@ -144,18 +155,14 @@ describe("the next compile after an earlier version of mesosc was interrupted", 
     expect(files(out)).toEqual({ "m1/a": "0644 next" });
   });
 
-  test("repairs the directory before reading the deployed state", async () => {
-    const { out } = await interrupted(1, "with journal");
-    expect(await readDeployedCluster(out, targets)).toMatchObject({ nodes: [{ name: "m1" }] });
-    expect(files(out)).toEqual({ "m1/a": "0644 old" });
-  });
-
-  test("repairs the directory with --check too", async () => {
+  test("is left to a write: reading changes nothing, and reports it", async () => {
     const { folder, out } = await interrupted(1, "with journal");
+    const found = contents(folder);
+    await expect(readDeployedCluster(out, targets)).rejects.toThrow("output-interrupted");
     const differences = [];
     for await (const difference of compareOutput(treeOutput(next), out, { version: "1" })) differences.push(difference);
-    expect(differences).toMatchObject([{ path: "m1/a", change: "change" }]);
-    expect(Object.keys(files(folder))).toEqual(["out/m1/a", "out/mesosc.json"]);
+    expect(differences).toMatchObject([{ code: "output-interrupted" }]);
+    expect(contents(folder)).toEqual(found);
   });
 
   test("repairs an exchange of single entries", async () => {

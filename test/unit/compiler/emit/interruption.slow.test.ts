@@ -34,7 +34,7 @@ async function killed(out: string, salt: string, milliseconds: number): Promise<
   return signal === null ? "finished" : "killed";
 }
 
-test("after a kill at any time, the next command finds all old or all new files, and cleans up", async () => {
+test("after a kill at any time, the next write finds all old or all new files, and cleans up", async () => {
   const parent = temporaryFolder();
   const out = join(parent, "out");
   const trees = new Map<string, string>();
@@ -49,7 +49,7 @@ test("after a kill at any time, the next command finds all old or all new files,
   for (let moment = 0; kills < numRuns; moment = (moment + 67) % 160) {
     const next = current === "a" ? "b" : "a";
     if ((await killed(out, next, moment)) === "killed") kills++;
-    locate(out);
+    locate(out, "write");
     const found = trees.get(JSON.stringify(contents(out)));
     expect(["a", "b"]).toContain(found);
     current = found ?? current;

@@ -29,7 +29,7 @@ function interleaved<Result>(name: "statSync" | "readlinkSync", interfere: () =>
 test("an output directory that another compile has just created isn't a broken link", () => {
   const out = join(temporaryFolder(), "out");
   const create = (): void => fs.mkdirSync(out);
-  expect(interleaved("statSync", create, () => locate(out))).toMatchObject({ root: out });
+  expect(interleaved("statSync", create, () => locate(out, "write"))).toMatchObject({ root: out });
   expect(fs.existsSync(out)).toBe(true);
 });
 

@@ -1,6 +1,6 @@
 // For output directories of mesosc 0.1 and 0.2, whose manifests have no records: recovers a node's records from its files.
 // Without this, `compile` and `plan` would have nothing to compare with, and would miss unsafe changes.
-import { statSync } from "node:fs";
+import { lstatSync } from "node:fs";
 import type { MissingFiles, UnrecordedNode } from "../../../../compiler/output/read-output.ts";
 import type { NodeRecord } from "../../../../compiler/record/record.ts";
 import type { Targets } from "../../../../compiler/targets/target.ts";
@@ -49,8 +49,9 @@ function sortByLikelihood(daemons: Targets["daemons"], fixed: unknown): Targets[
   return new Map([...likely, ...[...daemons].reverse()]);
 }
 
+/** A link counts as missing, because it leads out of the output directory. */
 async function openNodeFiles(path: string): Promise<FileStore | undefined> {
-  if (statSync(path, { throwIfNoEntry: false })?.isDirectory() === true) return directoryStore(path);
+  if (lstatSync(path, { throwIfNoEntry: false })?.isDirectory() === true) return directoryStore(path);
   const archive = `${path}.tar`;
-  return statSync(archive, { throwIfNoEntry: false })?.isFile() === true ? readArchive(archive) : undefined;
+  return lstatSync(archive, { throwIfNoEntry: false })?.isFile() === true ? readArchive(archive) : undefined;
 }

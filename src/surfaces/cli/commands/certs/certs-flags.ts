@@ -1,6 +1,6 @@
 // Reads and validates the flags of `mesosc certs`.
-import { readdirSync, readFileSync, statSync } from "node:fs";
-import { join, resolve, sep } from "node:path";
+import { readFileSync, statSync } from "node:fs";
+import { join, relative, resolve } from "node:path";
 import { visible } from "../../../../compiler/diagnostics/visible.ts";
 import { didYouMean, formatList } from "../../../../compiler/diagnostics/wording.ts";
 import { compileGlob } from "../../../../compiler/link/names/glob.ts";
@@ -8,6 +8,7 @@ import { nearestPattern } from "../../../../compiler/link/names/nearest-pattern.
 import { expandPattern } from "../../../../compiler/link/names/patterns.ts";
 import { requiredCertificates, type RequiredCertificate } from "../../../../compiler/model/tls/certificates.ts";
 import type { Cluster } from "../../../../compiler/model/cluster.ts";
+import { globFiles } from "../../../../compiler/workspace/glob.ts";
 import { checkSize } from "../../../../compiler/workspace/real-disk.ts";
 import type { DeliveredFile } from "../../../../operations/certs/accept.ts";
 import type { CertsOptions } from "../../../../operations/certs/run-certs.ts";
@@ -85,7 +86,7 @@ function readDelivered(path: string, folder: string): readonly DeliveredFile[] {
     checkSize(path, status.size);
     return [{ path, content: readFileSync(absolute) }];
   }
-  const names = status.isDirectory() ? readdirSync(absolute, { recursive: true, encoding: "utf8" }) : [];
+  const names = status.isDirectory() ? globFiles("**", absolute).map((file) => relative(absolute, file)) : [];
   const files = names.filter((name) => mayHaveCertificates(absolute, name)).sort();
   if (files.length === 0)
     throw new UsageError(`--accept ${visible(path)}: no certificate files`, "pass the files that your CA delivered");
@@ -96,11 +97,9 @@ function readDelivered(path: string, folder: string): readonly DeliveredFile[] {
   }));
 }
 
-/** Any extension can, because mail filters block `.cer` and `.crt`. Hidden files are metadata, such as `._zk1.pem` from macOS. */
+/** Any extension can, because mail filters block `.cer` and `.crt`. The glob omits hidden files, such as `._zk1.pem` from macOS. */
 function mayHaveCertificates(directory: string, name: string): boolean {
-  if (name.split(sep).some((part) => part.startsWith("."))) return false;
-  const status = statSync(join(directory, name), { throwIfNoEntry: false });
-  return status?.isFile() === true && status.size <= largestBundle;
+  return statSync(join(directory, name)).size <= largestBundle;
 }
 
 /** A bundle of all public CAs takes about 220 kB. */

@@ -1,12 +1,12 @@
 // `mesosc certs --recover`: fetches the deployed keys and passwords from the hosts, after the checkout has lost them.
-import { dirname, join, relative, resolve } from "node:path";
+import { dirname, join, relative, resolve, sep } from "node:path";
 import type { Analysis } from "../../../../compiler/analysis.ts";
 import { visible } from "../../../../compiler/diagnostics/visible.ts";
 import { formatList } from "../../../../compiler/diagnostics/wording.ts";
 import { createKey, digestWith, readKey, saveAliases, secretDigests } from "../../../../compiler/emit/digest.ts";
-import { isInside, prepareSecretsDirectory, writeSecretFile } from "../../../../compiler/emit/secrets-directory.ts";
+import { prepareSecretsDirectory, writeSecretFile } from "../../../../compiler/emit/secrets-directory.ts";
 import { readState, requireCluster, type OutputLocation } from "../../../../compiler/emit/state-file.ts";
-import { pathExists } from "../../../../compiler/emit/system.ts";
+import { isInside, pathExists } from "../../../../compiler/emit/system.ts";
 import { createCache } from "../../../../compiler/generate/generate.ts";
 import { quoteShell } from "../../../../compiler/generate/quote/shell.ts";
 import { joinNames } from "../../../../compiler/link/names/collapse-ranges.ts";
@@ -168,8 +168,10 @@ async function recoverPasswords(request: RecoveryRequest, files: HostSecrets["fi
       problems.push(`${shown} is empty or unreadable: remove it, and run this command again`);
     else {
       if (isInside(home, path)) prepareSecretsDirectory(home, [relative(home, path)]);
+      const directory = dirname(isInside(home, path) ? home : path);
       // Reading a secret removes one final newline.
-      createFiles("/", [{ path, content: new Secret(`${value}\n`) }]);
+      const content = new Secret(`${value}\n`);
+      createFiles(directory, [{ path: relative(directory, path).replaceAll(sep, "/"), content }]);
       saved.push(shown);
     }
   }

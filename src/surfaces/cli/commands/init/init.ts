@@ -1,8 +1,9 @@
 // `mesosc init`: writes a commented starter cluster file.
-import { basename, resolve } from "node:path";
+import { basename } from "node:path";
 import { attempt } from "../../../../compiler/emit/system.ts";
 import { createFile } from "../../../../compiler/emit/whole-file.ts";
 import { visible } from "../../../../compiler/diagnostics/visible.ts";
+import { outputFile } from "../../project-bounds.ts";
 import { withExamples, type CliCommand } from "../../command.ts";
 import { UsageError, type ExitCode, type Shell } from "../../../../compiler/shell.ts";
 import { clientNamed, loadTargets, withClients } from "../../load-targets.ts";
@@ -56,7 +57,7 @@ export const init: CliCommand = {
       shell.results.write(text);
       return 0;
     }
-    if (attempt(() => createFile(resolve(shell.folder, file), text), "EEXIST") !== undefined) {
+    if (attempt(() => createFile(outputFile(file, shell.folder), text), "EEXIST") !== undefined) {
       throw new UsageError(`${visible(file)} already exists`, "choose another name, or delete the file first");
     }
     const shown = visible(file);
