@@ -163,7 +163,7 @@ export const exceptions: readonly Exception[] = [
   },
   {
     rule: "types",
-    versions: ["0.7.0", "0.8.0", "0.9.0"],
+    versions: ["0.7.0", "0.8.0", "0.9.0", "0.10.0"],
     findings: [/^\(it: Written\d+\): (api\.(CompileResult|NodePlan|NodeTree)|browser\.Compiled) => it; \(inexact\)$/],
     reason:
       "These releases reject these lines too: a tree can omit `record` and `bundles`, but they can't be undefined.",

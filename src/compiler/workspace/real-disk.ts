@@ -65,8 +65,8 @@ export const realDisk: Disk = {
     return withoutMark(openText(path).text);
   },
   textOfAny(path) {
-    // `<(command)` is a link in /dev to a pipe. Any other link may come from a commit, and reading a pipe or a terminal would block.
-    const isLink = lstatSync(path).isSymbolicLink() && !/^\/(?:dev|proc)\//.test(path);
+    // `<(command)` is a link in /dev/fd to a pipe. Any other link may come from a commit, and reading a pipe or a terminal would block.
+    const isLink = lstatSync(path).isSymbolicLink() && !/^\/(?:dev\/fd\/|dev\/stdin$|proc\/)/.test(path);
     if (isLink && !statSync(path).isFile()) throw notRegular(path);
     return openText(path).text;
   },

@@ -41,7 +41,7 @@ export function outputFile(output: string, folder: string): string {
   const path = resolve(folder, output);
   requireOutsideGit(path);
   const isInCheckout = isWithin(folder, path) || repositoryOf(dirname(path)) !== undefined;
-  if (!isInCheckout || !isLink(path) || path.startsWith("/dev/")) return path;
+  if (!isInCheckout || !isLink(path) || dirname(path) === "/dev") return path;
   if (projectBounds([output], folder)(path) && extname(physicalPath(path)) === extname(path)) return path;
   const what = "is a link to a file outside the project, or to a different kind of file";
   throw refusal(path, what, "remove the link, or pass its target to -o");

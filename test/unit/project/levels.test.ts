@@ -73,7 +73,17 @@ const otherVariables = {
     "npm_execpath",
   ],
   "repeats existing tests with other inputs or output": [
-    ...["DRIVER", "KINDS", "MESOSC", "SCENARIO", "SCREENSHOTS", "TABLE", "UPDATE", "ZOOKEEPER_VERSION"],
+    ...[
+      "DRIVER",
+      "KINDS",
+      "MESOSC",
+      "MESOSC_SOURCES",
+      "SCENARIO",
+      "SCREENSHOTS",
+      "TABLE",
+      "UPDATE",
+      "ZOOKEEPER_VERSION",
+    ],
   ],
 };
 

@@ -28,7 +28,7 @@ test("linked directories, an outside include, an absolute secret and mounted key
   for (const line of ["certs", "compile"]) expect(await run(line)).toMatchObject({ exitCode: 0 });
   expect(contents(join(base, "out"))).toHaveProperty(["z1/etc/zookeeper/conf/zoo.cfg"]);
 
-  const keys = ["secrets/out.digest-key", "secrets/certs/c/ca.key", "secrets/certs/c/nodes", "certs/c/ca.pem"];
+  const keys = ["out/.mesosc.key", "secrets/certs/c/ca.key", "secrets/certs/c/nodes", "certs/c/ca.pem"];
   for (const [index, key] of keys.entries()) {
     renameSync(join(base, key), join(base, `shared/mounted-${index}`));
     symlinkSync(join(base, `shared/mounted-${index}`), join(base, key));

@@ -249,6 +249,8 @@ const forgeries: Readonly<Record<string, Alteration>> = {
     replaceWithLink(join(project, "certs/prod/link"), join(outside, "directory"));
   },
   "a link from out to the project, with a manifest": (project) => {
+    // With certificates, the link would already be refused because it leads to them.
+    put(join(project, "cluster.mesos"), cluster(20).replace("tls = true", ""));
     replaceWithLink(join(project, "out"), ".");
     put(join(project, ".git/token"), marker);
     forgeManifest(project, "/untracked.key", "/.git/token");
