@@ -165,7 +165,8 @@ const ownFiles = words(`
 const namedFiles = words(
   `cluster.mesos mesosc.json parts/a.mesos secrets/certs/prod/nodes/zk1.pem certs/prod/nodes/zk1.pem certs/prod/nodes/zk1.crt`,
 );
-const isNamed = (path: string): boolean => namedFiles.includes(path) || path.endsWith("/ca.pem");
+/** `check out` reads out/mesosc.json as the settings of that directory, unless it is a manifest. */
+const isNamed = (path: string): boolean => [...namedFiles, "certs/prod/ca.pem", "out/mesosc.json"].includes(path);
 
 /** Each makes `path` a link, or the pipe itself. */
 const replacements: Readonly<Record<string, (path: string, outside: string, isDirectory: boolean) => void>> = {
