@@ -125,6 +125,17 @@ java:
 authenticates:
   - { party: HTTP requests, when: { option: http_credentials } }
 
+# mesos/chronos@v3.0.2: src/main/scala/org/apache/mesos/chronos/scheduler/config/ZookeeperModule.scala
+taskAccess:
+  - through: its API
+    unless: { option: http_credentials }
+    missing: "`http_credentials`"
+  - through: its jobs in ZooKeeper
+    since: 3.0.0
+    unless: { option: zk_auth }
+    missing: "`zk_auth`"
+    inZooKeeper: true
+
 rollout:
   restart: leader-last
   until: it responds to /ping
@@ -159,6 +170,9 @@ rollout:
     requiresCredentials:
       - { option: http_credentials }
   outside:
+    - after: [zk_auth]
+      when: { option: zk_auth }
+      text: afterward, protect the existing znodes with `setAcl`, because `zk_auth` protects only new ones
     - after: [removed]
       text: remove the nodes that it no longer runs on from load balancers
     - after: [http_port, https_port]

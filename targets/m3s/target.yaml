@@ -17,6 +17,10 @@ status:
   tlsPorts:
     - { port: FRAMEWORK_PORT, certificate: SSL_CRT_BASE64, when: [{ option: SSL_CRT_BASE64 }, { option: SSL_KEY_BASE64 }] }
 
+taskAccess:
+  - { through: its API, unless: { option: AUTH_USERNAME }, missing: "`AUTH_USERNAME`" }
+  - { through: its API, unless: { option: AUTH_PASSWORD }, missing: "`AUTH_PASSWORD`" }
+
 contracts:
   tls: MESOS_SSL
   ciphers:

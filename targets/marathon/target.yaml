@@ -356,6 +356,18 @@ java:
 authenticates:
   - { party: HTTP requests, when: { option: http_credentials } }
 
+# mesosphere/marathon@v1.9.109: src/main/scala/mesosphere/marathon/ZookeeperConf.scala (zkDefaultCreationACL)
+taskAccess:
+  - through: its API
+    # A plugin can authenticate requests too.
+    unless: [{ option: http_credentials }, { option: plugin_conf }]
+    missing: "`http_credentials`"
+  - through: its apps in ZooKeeper
+    since: 1.3.0
+    unless: { option: zk, like: "@|^file:" }
+    missing: credentials in `zk`
+    inZooKeeper: true
+
 rollout:
   restart: leader-last
   until: it responds to /ping
@@ -412,6 +424,9 @@ rollout:
       text: remove the nodes that it no longer runs on from load balancers
     - after: [ended]
       text: "migrate its apps first: when `failover_timeout` expires, usually after a week, Mesos kills their tasks"
+    - after: [zk]
+      when: { option: zk, like: "@" }
+      text: afterward, protect the existing znodes with `setAcl`, because credentials in `zk` protect only new ones
     - after: [http_port, https_port]
       text: update load balancers and API clients with the new port
     - after: [release]

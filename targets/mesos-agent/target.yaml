@@ -386,6 +386,18 @@ authenticates:
   - { party: HTTP reads, when: { option: authenticate_http_readonly, is: "true" } }
   - { party: HTTP writes, when: { option: authenticate_http_readwrite, is: "true" } }
 
+# apache/mesos@1.11.0: src/slave/slave.cpp (initialize, subscribe), and src/slave/http.cpp (launchContainer)
+taskAccess:
+  - through: the operator API
+    since: 1.0.0
+    unless: { option: authenticate_http_readwrite, is: "true" }
+    missing: "`authenticate_http_readwrite`"
+  # A false executor replaces the connection of the real one, and can report its tasks as finished.
+  - through: the executor API
+    since: 1.3.0
+    unless: { option: authenticate_http_executors, is: "true" }
+    missing: "`authenticate_http_executors`"
+
 rollout:
   afterRestore: tasks survive the restart if their framework uses checkpointing
   needs:

@@ -321,6 +321,46 @@ authenticates:
   - { party: HTTP writes, when: { option: authenticate_http_readwrite, is: "true" } }
   - { party: HTTP writes, when: { option: authenticate_http, is: "true" } }
 
+# apache/mesos@1.11.0: src/master/master.cpp (initialize, which gives each route its realm), and src/zookeeper/group.cpp
+taskAccess:
+  - through: the scheduler driver
+    until: 0.28.3
+    unless: { option: authenticate, is: "true" }
+    missing: "`authenticate`"
+  - through: the scheduler driver
+    since: 1.0.0
+    unless: { option: authenticate_frameworks, is: "true" }
+    missing: "`authenticate_frameworks`"
+  # Before 1.0, `authenticate` disables this API.
+  - through: the scheduler API
+    since: 1.0.0
+    unless: { option: authenticate_http_frameworks, is: "true" }
+    missing: "`authenticate_http_frameworks`"
+  # Before 0.27, the endpoint that removes a framework requires credentials as soon as the master has any.
+  - through: the operator API
+    since: 0.27.0
+    until: 0.28.3
+    unless: { option: authenticate_http, is: "true" }
+    missing: "`authenticate_http`"
+  - through: the operator API
+    since: 1.0.0
+    unless: { option: authenticate_http_readwrite, is: "true" }
+    missing: "`authenticate_http_readwrite`"
+  # A false agent receives other users' tasks, and can drop them.
+  - through: the registration of agents
+    until: 0.28.3
+    unless: { option: authenticate_slaves, is: "true" }
+    missing: "`authenticate_slaves`"
+  - through: the registration of agents
+    since: 1.0.0
+    unless: { option: authenticate_agents, is: "true" }
+    missing: "`authenticate_agents`"
+  # Agents run the tasks of whichever master the znodes name as the leader.
+  - through: the election in ZooKeeper
+    when: { option: zk, unlike: "@|^file:" }
+    missing: credentials in `zk`
+    inZooKeeper: true
+
 rollout:
   restart: leader-last
   until: it has recovered its log
@@ -364,6 +404,9 @@ rollout:
         - "apache/mesos: docs/modules.md"
     - after: [zk]
       text: configure frameworks that are not in the cluster file with the masters' new ZooKeeper URL
+    - after: [zk]
+      when: { option: zk, like: "@" }
+      text: afterward, protect the existing znodes with `setAcl`, because credentials in `zk` protect only new ones
     - after: [port]
       text: switch tools that use the HTTP API to the new port
     - after: [credentials]

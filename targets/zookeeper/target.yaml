@@ -570,6 +570,18 @@ authenticates:
   - { party: clients, when: { option: enforce.auth.enabled, is: "true" } }
   - { party: servers, when: { option: quorum.auth.serverRequireSasl, is: "true" } }
 
+# Each of these bypasses the ACLs of the znodes that Mesos and its frameworks keep here.
+taskAccess:
+  # The leader trusts the identities in the requests that another server forwards (LearnerHandler.java).
+  - through: the ports between servers
+    since: 3.4.10
+    when: { members: 2 }
+    unless: [{ option: quorum.auth.serverRequireSasl, is: "true" }, { option: sslQuorum, is: "true" }]
+    missing: "`peer_users`"
+  - through: znodes with ACLs
+    when: { option: skipACL, is: "yes" }
+    missing: "`skipACL = no`"
+
 rollout:
   restart: leader-last
   until: "`srvr` reports its mode"

@@ -92,6 +92,7 @@ const manifestDefaults = {
   identity: [],
   traits: {},
   authenticates: [],
+  taskAccess: [],
   contracts: {},
   cgroups: [],
   requiredCgroups: [],

@@ -268,6 +268,8 @@ export interface DaemonManifest {
   readonly traits?: Traits;
   /** The parties that must authenticate to the daemon, such as `agents`, for `mesosc graph`. */
   readonly authenticates?: readonly (Conditional & { readonly party: SingleLine })[];
+  /** The interfaces through which anyone can run or kill tasks until a setting closes them, for `tasks-unrestricted`. */
+  readonly taskAccess?: readonly TaskAccess[];
   /**
    * The daemon reads variables with this prefix, such as `MESOS_`, as options, except those in `freeVariables`. An
    * option's variable defaults to the prefix followed by the option's name in uppercase.
@@ -557,4 +559,14 @@ export interface VariablesUse extends VariableSet {
    * @expects a daemon such as "mesos"
    */
   readonly program: string;
+}
+
+/** An interface of a daemon. It is open if the conditions apply. */
+export interface TaskAccess extends Conditional {
+  /** Such as `the operator API`. */
+  readonly through: SingleLine;
+  /** The setting that closes it. Completes "missing: …", such as "`http_credentials`". */
+  readonly missing: SingleLine;
+  /** The interface is the daemon's znodes, so the firewall that closes it is the ensemble's. */
+  readonly inZooKeeper?: true;
 }

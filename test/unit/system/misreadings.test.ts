@@ -148,10 +148,11 @@ describe("risky defaults are announced", () => {
   const announced = (text: string): string[] =>
     reported(text, settings).filter((each) => each.startsWith("information"));
 
-  test("anyone can run tasks, unless a firewall or authentication prevents that", () => {
-    expect(announced(mesos(""))).toEqual([expect.stringContaining("connect to masters can run tasks as root")]);
-    expect(announced(mesos(`${credentials}  authenticate_frameworks = true`))).toHaveLength(1);
-    expect(announced(mesos(authenticated))).toEqual([]);
+  test("anyone can run tasks, unless a firewall prevents that, even if frameworks authenticate", () => {
+    expect(announced(mesos(""))).toEqual([expect.stringContaining("can run or kill tasks")]);
+    expect(announced(mesos(authenticated))).toEqual([
+      expect.stringContaining("missing: `authenticate_http_readwrite`"),
+    ]);
     expect(announced(mesos("", "", "firewall = nftables")).join()).not.toContain("tasks-unrestricted");
   });
 

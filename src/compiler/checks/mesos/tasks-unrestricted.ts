@@ -1,10 +1,13 @@
-// tasks-unrestricted: a Mesos cluster on which anyone who can connect can run tasks.
+// tasks-unrestricted: a Mesos cluster on which anyone who can connect can run or kill tasks.
+import { groupBy } from "../../../support/group-by.ts";
 import { either, type Help } from "../../diagnostics/advice.ts";
 import { formatList } from "../../diagnostics/wording.ts";
-import { type Cluster, type Member, type Role } from "../../model/cluster.ts";
-import { optionOf } from "../../model/member-settings.ts";
-import { hasValue, isNameSet } from "../../model/option-values.ts";
+import { usesEnsemble } from "../../model/clients/zk-uses.ts";
+import type { Cluster, Member, Role } from "../../model/cluster.ts";
+import { applies } from "../../model/conditions.ts";
+import { isNameSet } from "../../model/option-values.ts";
 import { roleTitle } from "../../model/role-title.ts";
+import type { TaskAccess } from "../../targets/target.ts";
 import { declareCheck } from "../check.ts";
 import { firewallAdvice } from "../network/firewall-advice.ts";
 import { existingFilesAt } from "../../diagnostics/spell.ts";
@@ -15,15 +18,18 @@ export default declareCheck({
   rank: "security",
   existingFiles: { about: "daemon", help: "restrict access with a firewall, or require authentication" },
   title: "cluster on which anyone can run tasks",
-  why: `By default, the masters accept any framework, and Marathon and Chronos accept any request. Tasks can run as root, so anyone who can reach one of these ports controls every agent.
+  why: `By default, Mesos, its frameworks and ZooKeeper accept every request. Tasks can run as root, so anyone who can reach one of their ports controls every agent.
 
-Restrict the ports with \`firewall = nftables\`, or require authentication:
+Restrict the ports with \`firewall = nftables\`, or require authentication everywhere:
 
-  - On the masters, set \`authenticate_frameworks = true\` (named \`authenticate\` before Mesos 1.0) and \`credentials = [{ principal: …, secret: secret("env:MESOS_SECRET") }]\`. Since Mesos 1.0, also set \`authenticate_http_frameworks = true\` and \`http_framework_authenticators = basic\`.
-  - Give each framework its principal and secret. For Marathon, set \`mesos_authentication = true\`, \`mesos_authentication_principal = …\` and \`mesos_authentication_secret_file = secret("env:MESOS_SECRET")\`. For other frameworks and versions, \`mesosc check\` names the options once the masters require authentication.
-  - Protect the API of Marathon and Chronos with \`http_credentials = secret("env:USER_AND_PASSWORD")\`.
+  - On the masters, set \`credentials = [{ principal: …, secret: secret("env:MESOS_SECRET") }]\`, \`authenticate_frameworks = true\`, \`authenticate_agents = true\`, \`authenticate_http_readwrite = true\`, \`authenticate_http_frameworks = true\` and \`http_framework_authenticators = basic\`.
+  - On the agents, set \`credential = { principal: …, secret: secret("env:MESOS_SECRET") }\`, \`http_credentials = [{ principal: …, secret: secret("env:MESOS_SECRET") }]\`, \`authenticate_http_readwrite = true\`, \`authenticate_http_executors = true\` and \`jwt_secret_key = secret("env:EXECUTOR_KEY")\`.
+  - For Marathon, set \`mesos_authentication = true\`, \`mesos_authentication_principal = …\`, \`mesos_authentication_secret_file = secret("env:MESOS_SECRET")\` and \`http_credentials = secret("env:USER_AND_PASSWORD")\`.
+  - Put a user and a password into the ZooKeeper URLs of the masters and of Marathon, as in zk://USER:PASSWORD@HOST:2181/mesos, and give the ensemble \`peer_users\`. Credentials protect only new znodes, so give existing ones an ACL.
 
-If the network already restricts them, allow this diagnostic. It never fails \`--strict\`.`,
+The help names the options for your versions and frameworks. Only a firewall stops forged messages between Mesos' own processes, which have no authentication. docs/mesos/security.md has a complete example.
+
+If the network already restricts the ports, allow this diagnostic. It never fails \`--strict\`.`,
   bad: `
 masters on m[1..3]
 ^^^^^^^ no authentication or firewall
@@ -34,45 +40,86 @@ masters on m[1..3]
 agents on a[1..2]
 client operators at 10.9.0.0/24 { uses = [main, masters, agents, tasks] }`,
   *run(cluster) {
-    const { masters, agents, frameworks } = cluster;
+    const { masters, agents } = cluster;
     if (masters === undefined || agents.length === 0) return;
-    const open = [masters, ...frameworks].filter(({ members }) => members.some(acceptsAnyone));
+    const open = findOpenInterfaces(masters, cluster);
     if (open[0] === undefined) return;
+    const inZooKeeper = open.filter(({ access }) => access.inZooKeeper === true);
+    const reached = new Set([
+      ...open.filter((each) => !inZooKeeper.includes(each)).map(({ role }) => roleTitle(role)),
+      ...inZooKeeper.flatMap(({ role }) => ensembleTitles(role, cluster)),
+    ]);
+    // A notice is printed without its help. Once the user has begun to secure the cluster, the message itself lists the rest.
+    const hasBegun = masters.members.some((member) => isNameSet(member, "credentials") === true);
+    const missing = hasBegun ? `; missing: ${formatList([...new Set(open.map(({ access }) => access.missing))])}` : "";
     yield {
-      span: open[0].span,
-      message: `anyone who can connect to ${formatList(open.map(roleTitle))} can run tasks as root on the agents`,
+      span: open[0].role.span,
+      message: `anyone who can connect to ${formatList([...reached])} can run or kill tasks${missing}`,
       label: existingFilesAt(masters) ? "no authentication" : "no authentication or firewall",
       help: helpFor(open, cluster),
     };
   },
 });
 
-/** Authentication takes many settings, so the help only names those that turn it on. */
-function helpFor(open: readonly Role[], cluster: Cluster): Help | undefined {
-  const firewall = firewallAdvice(cluster);
-  const hasCredentials = cluster.masters?.members.some((member) => isNameSet(member, "credentials") === true) === true;
-  const lines = ["require authentication, as `mesosc explain tasks-unrestricted` describes"];
-  for (const role of firewall === undefined || hasCredentials ? open : []) {
-    const names = new Set(role.members.filter(acceptsAnyone).flatMap(missingOptions));
-    lines.push(`missing in ${roleTitle(role)}: ${formatList([...names].map((name) => `\`${name}\``))}`);
-  }
-  return either([firewall, lines.join("\n")], ";\nor ");
+interface OpenInterface {
+  readonly role: Role;
+  readonly access: TaskAccess;
 }
 
-function acceptsAnyone(member: Member): boolean {
-  return member.node.firewall === undefined && missingOptions(member).length > 0;
-}
-
-/** The options that would make the member authenticate requests. */
-function missingOptions(member: Member): readonly string[] {
-  const nameOf = (key: string): string | undefined => optionOf(member, key)?.name;
-  if (member.role.kind === "framework") {
-    // A plugin of Marathon can authenticate requests too.
-    const isProtected = ["http_credentials", "plugin_conf"].some((key) => isNameSet(member, key) !== false);
-    return nameOf("http_credentials") === undefined || isProtected ? [] : ["http_credentials"];
-  }
-  const switches = ["authenticate", "authenticate_frameworks", "authenticate_http_frameworks"].flatMap(
-    (key) => nameOf(key) ?? [],
+function findOpenInterfaces(masters: Role, cluster: Cluster): readonly OpenInterface[] {
+  const roles = [masters, ...cluster.agents, ...cluster.frameworks];
+  const ensembles = new Set(roles.flatMap((role) => ensemblesOf(role, cluster)));
+  return [...roles, ...ensembles].flatMap((role) =>
+    interfacesOf(role)
+      .filter((access) =>
+        role.members.some((member) => applies(access, member) && !isFirewalled(member, access, cluster)),
+      )
+      .map((access) => ({ role, access })),
   );
-  return [...new Set(switches)].filter((name) => hasValue(member, name, "true") === false);
+}
+
+/** A custom framework that doesn't list its interfaces is taken to be like Marathon, if it has the same option. */
+function interfacesOf({ kind, target }: Role): readonly TaskAccess[] {
+  if (target.taskAccess.length > 0 || kind !== "framework" || !target.options.has("http_credentials"))
+    return target.taskAccess;
+  return [{ through: "its API", unless: { option: "http_credentials" }, missing: "`http_credentials`" }];
+}
+
+function isFirewalled({ role, node }: Member, { inZooKeeper }: TaskAccess, cluster: Cluster): boolean {
+  if (inZooKeeper !== true) return node.firewall !== undefined && !admitsEveryone(role, cluster);
+  // mesosc's firewall doesn't cover an ensemble that isn't in the cluster file.
+  const servers = ensemblesOf(role, cluster).flatMap(({ members }) => members);
+  return (
+    servers.length > 0 &&
+    servers.every((server) => server.node.firewall !== undefined && !admitsEveryone(server.role, cluster))
+  );
+}
+
+/** `client anyone at 0.0.0.0/0 { uses = [masters] }` opens the firewall again. */
+function admitsEveryone({ kind, name }: Role, { clients }: Cluster): boolean {
+  return clients.some(({ addresses, uses, zk }) => {
+    const isUsed = uses.some(({ role, access }) => access === "api" && role.kind === kind && role.name === name);
+    return (
+      (isUsed || (kind === "ensemble" && zk?.ensemble === name)) && addresses.some(({ text }) => text.endsWith("/0"))
+    );
+  });
+}
+
+function ensemblesOf(role: Role, cluster: Cluster): readonly Role[] {
+  return cluster.ensembles.filter((each) => each.members.length > 0 && usesEnsemble(role, each, cluster));
+}
+
+function ensembleTitles(role: Role, cluster: Cluster): readonly string[] {
+  const ensembles = ensemblesOf(role, cluster);
+  return ensembles.length === 0 ? ["ZooKeeper"] : ensembles.map(roleTitle);
+}
+
+/** Authentication takes many settings, so the help only names those that turn it on. */
+function helpFor(open: readonly OpenInterface[], cluster: Cluster): Help | undefined {
+  const lines = ["require authentication, as `mesosc explain tasks-unrestricted` describes"];
+  for (const [role, own] of groupBy(open, ({ role }) => role)) {
+    const settings = own.map(({ access }) => `${access.missing} for ${access.through}`);
+    lines.push(`missing in ${roleTitle(role)}: ${formatList(settings)}`);
+  }
+  return either([firewallAdvice(cluster), lines.join("\n")], ";\nor ");
 }

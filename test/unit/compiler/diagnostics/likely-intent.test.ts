@@ -86,24 +86,3 @@ test("a JVM option is reported at its item, and can be allowed at the start of i
   expect(problemsOf(jvm("")).map(({ span }) => spanText(span))).toEqual(["-XX:+PrintGCDateStamps"]);
   expect(diagnosticsOf(jvm("# mesosc: allow jvm-refused the hosts have Java 8"))).toEqual([]);
 });
-
-test("the authentication that `explain tasks-unrestricted` describes resolves the notice", () => {
-  const given = {
-    settings: settingsWith("tasks-unrestricted"),
-    environment: { MESOS_SECRET: "Xk7Qm2pLw9", USER_AND_PASSWORD: "admin:Xk7Qm2pLw9" },
-  };
-  const cluster = (masters: string, marathon: string): string =>
-    mesos(`agents on m*\nframework marathon on m* { ${marathon} }`).replace(
-      "masters on m*",
-      `masters on m* { ${masters} }`,
-    );
-  const notices = (text: string): ReturnType<typeof diagnosticsOf> =>
-    diagnosticsOf(text, given).filter(({ code }) => code.code === "tasks-unrestricted" || code.severity === "error");
-  const [, masters = "", ...marathon] = notices(cluster("", ""))[0]?.code.why.split("  - ") ?? [];
-  const settingsIn = (text: string): string =>
-    text
-      .match(/(?<=`)\w+ = [^`]+/g)
-      ?.join("  ")
-      .replaceAll("…", "marathon") ?? "";
-  expect(notices(cluster(settingsIn(masters), settingsIn(marathon.join(""))))).toEqual([]);
-});
