@@ -122,6 +122,12 @@ export const releaseCheck: readonly Part[] = [
     usesRealMesos: true,
   },
   {
+    name: "mesos-security",
+    contents: "the guides from a first to a secured cluster, on the real Mesos",
+    ...scenarios("mesos-security"),
+    usesRealMesos: true,
+  },
+  {
     name: "mesos-recovery",
     contents: "recovery on the real Mesos",
     ...scenarios("mesos-recovery"),

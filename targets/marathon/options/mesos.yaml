@@ -160,13 +160,19 @@ options:
         unless: { option: mesos_authentication_secret_file }
         why: "{role} has a principal, but {release} does not authenticate without a secret file"
         label: requires mesos_authentication_secret_file
-      - since: 1.3.0
+      # A principal alone only names the framework, so that it can authenticate later.
+      - &secret-without-authentication
+        since: 1.3.0
+        when: { option: mesos_authentication_secret_file }
         unless: { option: mesos_authentication }
         why: "{role} has a principal, but {release} does not authenticate without mesos_authentication"
         label: requires mesos_authentication
+      - <<: *secret-without-authentication
+        when: { option: mesos_authentication_secret }
     notes:
       - since: 1.3.0
         text: Marathon only authenticates if `mesos_authentication` is enabled too.
+      - text: Set it before Marathon first registers. Since Mesos 1.9, a framework can't add or change its principal.
 
   - name: mesos_authentication_secret
     summary: Secret for authenticating with the Mesos master

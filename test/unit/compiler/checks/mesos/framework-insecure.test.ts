@@ -24,8 +24,10 @@ framework marathon on m[1..2] {
   ssl_keystore_path = "/k"
   environment { MARATHON_SSL_KEYSTORE_PASSWORD = secret("env:NAME") }
 }`,
-    "a principal without a secret": `
-framework marathon on m[1..2] { mesos_authentication_principal = marathon }
+    "a principal alone only names the framework":
+      "framework marathon on m[1..2] { mesos_authentication_principal = marathon }",
+    "a principal and a secret without the flag": `
+framework marathon on m[1..2] { mesos_authentication_principal = marathon  mesos_authentication_secret = secret("env:NAME") }
                                                                  ^^^^^^^^ requires mesos_authentication`,
     "explicitly disabled authentication": `
 framework marathon on m[1..2] { mesos_authentication_principal = marathon  mesos_authentication = false }`,
