@@ -49,11 +49,11 @@ describeContract("the masters' replicated log", (contract) => {
     const first = await leaderOf(testbed, [startMaster(testbed, 1)]);
     const id = await admitAgent(testbed, first);
     const waiting = startMaster(testbed, 2, { quorum: 2 });
-    await untilRecovered(testbed, waiting, 0);
+    await untilRecovered(testbed, [waiting], 0);
     await pause(retrySeconds * 1000);
     expect(await recovered(waiting)).toBe(0);
     const second = startMaster(testbed, 3);
-    await untilRecovered(testbed, waiting);
+    await untilRecovered(testbed, [waiting]);
     await stopAll([waiting, second, first]);
     expect(await agentsIn(testbed, [startMaster(testbed, 2)])).toEqual([id]);
   });
@@ -66,13 +66,13 @@ describeContract("the masters' replicated log", (contract) => {
       const holder = startMaster(testbed, 1, { quorum: 2 });
       const empty = [2, 3].map((host) => startMaster(testbed, host, { quorum: 2 }));
       // A master with a log needs no quorum to report it.
-      await untilRecovered(testbed, holder);
-      for (const master of empty) await untilRecovered(testbed, master, 0);
+      await untilRecovered(testbed, [holder]);
+      await untilRecovered(testbed, empty, 0);
       await pause(retrySeconds * 1000);
       expect(await Promise.all(empty.map(recovered))).toEqual([0, 0]);
       expect(await holder.get<Metrics>("/metrics/snapshot")).not.toHaveProperty(["registrar/state_store_ms"]);
       empty.push(startMaster(testbed, 4, { quorum: 2 }));
-      for (const master of empty) await untilRecovered(testbed, master);
+      await untilRecovered(testbed, empty);
     },
   );
 
@@ -116,7 +116,7 @@ function startMaster(testbed: Testbed, host: number, flags: Flags = {}): Server 
 
 async function startThree(testbed: Testbed, flags: Flags = {}): Promise<{ masters: Server[]; leader: Server }> {
   const masters = [1, 2, 3].map((host) => startMaster(testbed, host, { quorum: 2, ...flags }));
-  for (const master of masters) await untilRecovered(testbed, master);
+  await untilRecovered(testbed, masters);
   return { masters, leader: await leaderOf(testbed, masters) };
 }
 
@@ -129,7 +129,7 @@ async function withStaleStandby(
   await stale.stop();
   const id = await admitAgent(testbed, leader);
   stale.start();
-  await untilRecovered(testbed, stale);
+  await untilRecovered(testbed, [stale]);
   return { masters, leader, other, stale, id };
 }
 
@@ -154,11 +154,13 @@ async function recovered(master: Server): Promise<number | undefined> {
   return (await master.get<Metrics>("/metrics/snapshot"))?.["registrar/log/recovered"];
 }
 
-async function untilRecovered(testbed: Testbed, master: Server, value = 1): Promise<void> {
-  await testbed.until(`recovered = ${String(value)} on ${master.name}`, async () => {
-    // A master can abort if a quorum of its peers is recovering too. The init system would restart it.
-    if (master.ended() !== undefined && master.output().includes("highestNackProposal >= proposal")) master.start();
-    return (await recovered(master)) === value;
+async function untilRecovered(testbed: Testbed, masters: readonly Server[], value = 1): Promise<void> {
+  await testbed.until(`recovered = ${String(value)} on ${masters.map(({ name }) => name).join(", ")}`, async () => {
+    // A master can abort if a quorum of its peers is recovering too. The init system would restart it. Each poll checks all
+    // masters, because one can't recover while the others are down.
+    for (const master of masters)
+      if (master.ended() !== undefined && master.output().includes("highestNackProposal >= proposal")) master.start();
+    return (await Promise.all(masters.map(recovered))).every((each) => each === value);
   });
 }
 
