@@ -588,7 +588,7 @@ rollout:
       - { port: https_port }
     request: /ping
     works: pong
-    log_noise: '\] INFO |^\* continueOnError|successfully imported|jersey.internal.Errors|contains empty path annotation'
+    log_noise: '\] INFO |^\* continueOnError|successfully imported|jersey.internal.(Errors|inject.Providers)|contains empty path annotation'
     forwarding: ^HTTP/1.[01] (401|50[0-4])
 
 status:

@@ -71,22 +71,31 @@ messages_in() {
 # The first errors in the messages on standard input, each after $1 lines of context, or else the last messages. The first error
 # is usually the cause of the others. Since version 0.6, glog's date includes the year.
 errors_in() {
-  local messages first severe='(^|[[ ])(ERROR|FATAL)[] ]|^E[0-9]{4,8} '
+  local messages first severe='(^|[[ ])(ERROR|FATAL)[] ]|^E[0-9]+ [0-9]'
   # ZooKeeper calls a length beyond jute.maxbuffer unreasonable. A negative or ten-digit one suggests damaged data instead.
   local limits='OutOfMemoryError|No space left|Read-only file system|Too many open files|Unreasonable length = [0-9]{1,9}$'
   messages=$(messages_in)
   # A running daemon logs many harmless failures. Mesos marks the error that ends it.
   grep -aE -m 2 -e '^F[0-9]{4,8} |EXIT with status|mesosc: not starting' -e "$limits" -e 'Certificate(Expired|NotYetValid)Exception' <<<"$messages" && return
   # Only the output of start scripts and of the JVM has no level, so its words have to decide.
-  first=$(awk -v levels="$log_levels" -v context="$1" '
+  # A message is shown once, even if it recurs with other numbers or class names: "WARN A provider a.b.C will be ignored". Only its
+  # start is compared, because `messages_in` cuts long lines. If no message has the level of an error, the last one is shown too,
+  # because Marathon logs the reason for some exits as a warning.
+  first=$(awk -v levels="$log_levels" -v severe="$severe" -v context="$1" '
     match($0, levels) { is_info = substr($0, RSTART, RLENGTH) ~ /^I[0-9]|TRACE|DEBUG|INFO/ }
     RSTART ? !is_info : tolower($0) ~ /error|exception|fatal|fail|unrecognized|invalid|refus|denied|cannot|can.t|not found|no such file/ {
-      if (context && previous != "") print previous
-      print; previous = ""
-      if (++count == 8) exit
+      kind = $0
+      gsub(RSTART ? "[^ ]*([0-9]|[.][^ ])[^ ]*" : "[0-9]+", "#", kind)
+      if ($0 ~ severe) has_error = 1
+      if (!seen[substr(kind, 1, 120)]++) {
+        if (++count > 8) last = $0
+        else print (context && previous != "" ? previous "\n" : "") $0
+      }
+      previous = ""
       next
     }
-    { previous = $0 }' <<<"$messages")
+    { previous = $0 }
+    END { if (last != "" && !has_error) print last }' <<<"$messages")
   # $1 is 0 or 1. Without errors, this shows the last message, or the last eight if context is wanted.
   [ -n "$first" ] || first=$(tail -n $((1 + 7 * $1)) <<<"$messages")
   printf '%s\n' "$first"

@@ -75,6 +75,22 @@ printf 'Using config: zoo.cfg\\r\\nERROR %s\\r\\n' first second third >/var/log/
     expect(await printedBy(`${log} | service=a bash /node.sh errors_in 0`)).toBe(fatal);
   });
 
+  // Marathon 1.9.109 has logged these lines.
+  const refusal = "[2027-01-04 14:43:08,665] WARN  Error: Changing framework's principal is not allowed.";
+  const provider = (name: string): string =>
+    `[2027-01-04 14:42:58,399] WARN  A provider ${name} registered in SERVER runtime does not implement any provider interfaces applicable in the SERVER runtime. Due to constraint configuration problems the provider ${name} will be ignored.  (org.glassfish.jersey.internal.inject.Providers:MarathonHttpService STARTING)`;
+  const resources = ["Plugins", "Groups", "Queue", "Apps", "Leader", "Pods", "Deployments", "Tasks", "Info"];
+
+  test.each<[string, (name: string, index: number) => string, number]>([
+    ["warnings that differ in a class name", (name) => provider(`mesosphere.marathon.api.v2.${name}Resource`), 2],
+    ["errors that differ in a number", (_, index) => `ERROR Attempt ${String(index)} has failed`, 2],
+    ["different warnings", (name) => `WARN ${name} is deprecated`, 9],
+  ])("finds the reason for an exit after many %s", async (_, line, count) => {
+    const log = [...resources.map(line), refusal].join("\n");
+    const lines = (await printedBy(`service=a bash /node.sh errors_in 1 <<'END'\n${log}\nEND`)).split("\n");
+    expect([lines.length, lines.at(-1)]).toEqual([count, refusal]);
+  });
+
   test("reports the last lines of a run, however many errors precede them", async () => {
     const log = `printf '%s\\n' 'ERROR '{1..40} 'Lost leadership' "$(date) a ended with status 1" >/var/log/a.log`;
     const output = await printedBy(`${log}; bash /node.sh diagnose a healthy | grep last-line | tail -n 1`);

@@ -155,8 +155,8 @@ for file in first second; do touch data/$file; began=DATE bash /programs/a.sh em
 
   test("finds an error after many warnings", async () => {
     const steps = `pack a port
-printf '%s\\n' 'WARN failed '{1..20} 'ERROR exiting' 'its cause' 'INFO' | bash /programs/a.sh errors_in 0 | tail -n 3`;
-    expect(await printedBy(steps)).toBe("WARN failed 8\nERROR exiting\nits cause");
+printf '%s\\n' 'WARN failed '{a..t} 'ERROR exiting' 'its cause' 'INFO' | bash /programs/a.sh errors_in 0 | tail -n 3`;
+    expect(await printedBy(steps)).toBe("WARN failed h\nERROR exiting\nits cause");
   });
 
   test.each([124, 127])(
