@@ -379,7 +379,7 @@ rollout:
       - { timeout: [failover_timeout] }
   interruptedBy:
     - { role: ensemble, effect: it exits when its ZooKeeper connection drops }
-    - { role: masters, effect: its leader exits when another master is elected }
+    - { role: masters, onlyByLeader: true, effect: its leader exits when another master is elected }
     - role: agents
       when: { option: checkpoint, is: "false" }
       effect: its tasks on these agents are killed, because `checkpoint` is false

@@ -154,6 +154,12 @@ mesosScenario("a reboot announces its effects, and spares the leading master", {
   };
   for (const args of ["restart zookeeper", "restart --reboot", `stop ${await leadingMaster()}`])
     expect(await review(args)).toMatch(/this interrupts .*marathon/);
+  const first = await leadingMaster();
+  const standby = masters.find(({ name }) => name !== first)?.name;
+  expect(await review(`stop mesos-master ${first}`)).toContain("for mesos-master, this interrupts marathon");
+  const ofStandby = await review(`stop mesos-master ${standby}`);
+  expect(ofStandby).toContain(`mesos-master: stop ${standby}`);
+  expect(ofStandby).not.toContain("interrupt");
   expect(await review("restart agents --reboot")).toMatch(/would kill these running jobs: job on z[45]/);
 
   const tasks = runningTasks(agents);

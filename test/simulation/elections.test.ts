@@ -1,4 +1,5 @@
 // The order of a rolling reboot, compared with all other orders, for every placement of three roles and their leaders.
+// Also the services that a review lists as interrupted by an election.
 import { expect, test } from "vitest";
 import { lacks } from "../helpers/needs.ts";
 import { executorResult } from "./executor.ts";
@@ -38,4 +39,34 @@ result = {
 
 test.skipIf(lacks("python3"))("no order of three hosts has fewer elections, and the leading master waits", async () => {
   expect(await executorResult(script)).toEqual({ clusters: 432, worse: [], first: ["b"] });
+});
+
+const interruptions = `
+from mesosc_rollout.facts.report import Report
+from mesosc_rollout.inputs.plan import Step
+from mesosc_rollout.maintenance.maintenance_survey import _Survey
+
+def announced(leader, needs_count=2, by_standby=""):
+    group = Fake(members="abc", quorum=2, interrupts="marathon", interrupts_by_downtime="marathon", interrupts_by_standby=by_standby)
+    report = lambda host, _: Report("leading" if host == leader else "working")
+    survey = Fake(run=Fake(plan=Fake(group=lambda _: group)), cluster=Fake(report=report))
+    return _Survey._interruption(survey, Step("halt", service="m", group="m", hosts=("a",), needs_count=needs_count))
+
+result = {
+    "leader": announced("a"),
+    "standby": announced("b"),
+    "unknown": announced(None),
+    "standby without a quorum": announced("b", needs_count=0),
+    "follower with its own clients": announced("b", by_standby="marathon"),
+}`;
+
+test.skipIf(lacks("python3"))("a stop announces the effects of an election only if it may cause one", async () => {
+  const certain = "for m, this interrupts marathon";
+  expect(await executorResult(interruptions)).toEqual({
+    leader: certain,
+    standby: "",
+    unknown: "for m, this may interrupt marathon",
+    "standby without a quorum": certain,
+    "follower with its own clients": certain,
+  });
 });

@@ -135,6 +135,8 @@ interface PlannedGroup extends TaskProtection, BackupFacts {
   /** The services that a rolling restart interrupts, and those that a downtime does; "" if there are none. */
   readonly interrupts: string;
   readonly interruptsByDowntime: string;
+  /** The services in `interrupts` that are affected even if the leader keeps running. */
+  readonly interruptsByStandby: string;
   /** Whether a canary restarts first, and then batches of 10 %. */
   readonly isBatched: boolean;
   /** Whether the registrar has to list the members after their restart. */
@@ -253,6 +255,9 @@ function plannedGroup(group: ServiceGroup, all: readonly ServiceGroup[], plan: P
     voters,
     interrupts: describeDependents(group.dependents.filter(({ onlyByDowntime }) => !onlyByDowntime)),
     interruptsByDowntime: describeDependents(group.dependents),
+    interruptsByStandby: describeDependents(
+      group.dependents.filter((each) => !each.onlyByDowntime && !each.onlyByLeader),
+    ),
     isBatched: restart === "batches",
     // Only Mesos agents are `drained`, and they are also the services whose members register with the masters.
     registers: drained,

@@ -85,6 +85,8 @@ export interface InterruptionFacts extends Conditional {
   readonly effect: SingleLine;
   /** A rolling restart of that role is harmless. */
   readonly onlyByDowntime?: true;
+  /** Stopping a member of that role is harmless unless it is the leader, or the role loses its quorum. */
+  readonly onlyByLeader?: true;
   readonly sources?: Sources;
 }
 

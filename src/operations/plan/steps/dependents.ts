@@ -16,8 +16,8 @@ export function dependentsOf(role: Role, cluster: Cluster): readonly Dependent[]
     for (const facts of other.target.rollout.interruptedBy ?? []) {
       const member = facts.role === role.kind ? other.members.find((each) => applies(facts, each)) : undefined;
       if (member === undefined) continue;
-      const { effect, onlyByDowntime = false } = facts;
-      dependents.push({ role: other.name, service: serviceName(member), effect, onlyByDowntime });
+      const { effect, onlyByDowntime = false, onlyByLeader = false } = facts;
+      dependents.push({ role: other.name, service: serviceName(member), effect, onlyByDowntime, onlyByLeader });
     }
   }
   return dependents;
@@ -41,7 +41,11 @@ export function withRunningDependents(
   const running = cluster.roles.filter(({ name, members }) => (added.get(name)?.length ?? 0) < members.length);
   return steps.map((step) => {
     const role = roleOfStep(step, cluster);
-    return role === undefined ? step : withDependents(step, dependentsOf(role, { ...cluster, roles: running }));
+    if (role === undefined) return step;
+    const sparesMembers = role.members.some(({ node }) => !step.nodes.includes(node.name));
+    // A `copy` stops the only existing member, which isn't one of its `nodes`.
+    const maySpareLeader = sparesMembers && step.wait === "each" && step.action !== "copy";
+    return withDependents({ ...step, maySpareLeader }, dependentsOf(role, { ...cluster, roles: running }));
   });
 }
 

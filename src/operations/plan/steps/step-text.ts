@@ -37,8 +37,10 @@ function handoverClause({ handovers }: Step, style: NameStyle): string {
   return handovers === undefined ? "" : `; handover: ${handoverText(handovers, style.nodes)}`;
 }
 
-function interruptionText({ interrupts = [] }: Step, style: NameStyle): string {
-  return interrupts.length === 0 ? "" : `; this interrupts ${describeDependents(interrupts, style)}`;
+function interruptionText({ interrupts = [], maySpareLeader = false }: Step, style: NameStyle): string {
+  if (interrupts.length === 0) return "";
+  const verb = maySpareLeader && interrupts.some(({ onlyByLeader }) => onlyByLeader) ? "may interrupt" : "interrupts";
+  return `; this ${verb} ${describeDependents(interrupts, style)}`;
 }
 
 /**

@@ -83,6 +83,8 @@ export interface Step {
   readonly clientChanges?: readonly ClientChange[];
   /** The other services that this step interrupts. The step is complete only when they are healthy again. */
   readonly interrupts?: readonly Dependent[];
+  /** Whether the step leaves some members of its role running, one of which may be the leader. */
+  readonly maySpareLeader?: boolean;
   /** The predecessors that this step stops and disables, each at its node's turn. */
   readonly handovers?: readonly Handover[];
   /** For `backup`. Undefined if the deployed state is unknown. */
@@ -132,6 +134,7 @@ export interface Dependent {
   /** See `InterruptionFacts`. */
   readonly effect: string;
   readonly onlyByDowntime: boolean;
+  readonly onlyByLeader: boolean;
 }
 
 /** A manual action outside the cluster file, such as reconfiguring clients. */

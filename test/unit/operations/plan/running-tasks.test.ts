@@ -57,6 +57,11 @@ describe("a step names the services that it interrupts", () => {
     expect(groupIn(forPlaybook({}, {}), "zookeeper")?.inAdvance["0 0"]?.[0]?.text).toContain(reason);
   });
 
+  test("as a possibility, if only the leader's restart does so and the step spares some masters", () => {
+    const steps = stepsBetween(cluster(), cluster({ masters: "on m3 { offer_timeout = 1min }" }));
+    expect(steps).toContain("; this may interrupt marathon (");
+  });
+
   test("by role, if two have the same service", () => {
     const batch = "\nnode b1 at 10.9.0.1\nframework marathon as batch on b1 { framework_name = batch }\n";
     const steps = stepsBetween(cluster() + batch, cluster({ masters: "offer_timeout = 1min" }) + batch);

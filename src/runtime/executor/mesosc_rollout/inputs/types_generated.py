@@ -90,6 +90,7 @@ class PlannedGroup:
     voters: tuple[str, ...] = ()
     interrupts: str = ""
     interrupts_by_downtime: str = ""
+    interrupts_by_standby: str = ""
     is_batched: bool = False
     registers: bool = False
     until: str = ""

@@ -281,10 +281,17 @@ class _Survey:
     def _interruption(self, step: Step) -> str:
         """The services that the step interrupts, as `mesosc apply` announces them for the same action."""
         group = self.run.plan.group(step.group)
-        services = group.interrupts if step.needs_count >= group.quorum else group.interrupts_by_downtime
+        leaders = {host for host in group.members if self.cluster.report(host, step.service).is_leader}
+        verb, services = "interrupts", group.interrupts
+        if step.needs_count < group.quorum:
+            services = group.interrupts_by_downtime
+        elif leaders and leaders.isdisjoint(step.hosts):
+            services = group.interrupts_by_standby
+        elif not leaders and services != group.interrupts_by_standby:
+            verb = "may interrupt"
         is_disruptive = (step.kind.restarts_in_place or step.kind.halts) and not step.drains
         may_serve = any(self.cluster.report(host, step.service).status not in NOT_RUNNING for host in step.hosts)
-        return f"for {step.service}, this interrupts {services}" if services and is_disruptive and may_serve else ""
+        return f"for {step.service}, this {verb} {services}" if services and is_disruptive and may_serve else ""
 
     def _order(self, steps: Sequence[Step]) -> str:
         if len(_hosts_of(steps)) < 2:
