@@ -218,7 +218,8 @@ inLogs: [com.airbnb, org.apache.mesos]
 
 packagings:
   mesosphere:
-    - files:
+    - unpublished: true
+      files:
         - { path: /etc/mesos/zk, setting: master, alsoRead: [zk_hosts], shared: true, readBy: "{user}" }
         - path: /etc/default/chronos
           template: defaults.hbs

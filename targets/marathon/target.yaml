@@ -650,6 +650,7 @@ inLogs: [mesosphere., org.apache.mesos]
 packagings:
   mesosphere:
     - until: 1.4.13
+      unpublished: true
       files:
         - path: /etc/default/marathon
           template: defaults.hbs
@@ -732,6 +733,7 @@ packagings:
         serviceCaveats: []
         contentPath: /etc/{service}/{option}
     - since: 1.5.0
+      unpublished: true
       files: [*environment-file]
       overrides:
         - { paths: [/usr/share/marathon/conf/application.ini] }

@@ -576,6 +576,7 @@ inLogs: [slave.cpp, containerizer, mesos-agent, mesos-slave]
 packagings:
   mesosphere:
     - until: 1.11.0
+      unpublished: true # https://github.com/d2iq-archive/mesos-deb-packaging/issues/123
       files:
         - *zk-url-file
         - *mesos-defaults-file
@@ -627,6 +628,7 @@ packagings:
   apache:
     - since: 1.5.0
       until: 1.11.0
+      unpublished: true # https://github.com/apache/mesos/pull/421
       files:
         - *zk-url-file
         - *mesos-defaults-file

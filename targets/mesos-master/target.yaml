@@ -634,6 +634,7 @@ inLogs: [master.cpp, registrar.cpp, registry.cpp, mesos-master]
 packagings:
   mesosphere:
     - until: 1.11.0
+      unpublished: true # https://github.com/d2iq-archive/mesos-deb-packaging/issues/123
       files: *wrapper-files
       installed: { executable: /usr/sbin/mesos-master }
       service: *wrapper-service
@@ -646,6 +647,7 @@ packagings:
   apache:
     - since: 1.5.0
       until: 1.11.0
+      unpublished: true # https://github.com/apache/mesos/pull/421
       files: *wrapper-files
       installed: { executable: /usr/sbin/mesos-master }
       service: *wrapper-service

@@ -24,14 +24,18 @@ export function recommendedVersion(
 /** True unless the data lists the version as unavailable. */
 function hasPackage(member: Member, version: Version): boolean {
   const { program, packagings } = member.role.target;
-  const { packages, unpackaged = [] } = member.node.platform;
   const layoutIn = (name: string) => packagings[name]?.find((layout) => inVersionRange(layout, version));
   // If the member's packaging doesn't provide the version, try the other packagings.
   const packaging = [member.packaging, ...Object.keys(packagings)].find((name) => layoutIn(name) !== undefined);
   if (packaging === undefined) return false;
-  const own = packages?.[program];
+  const own = member.node.platform.packages?.[program];
   if (own !== undefined && layoutIn(packaging)?.ofPlatform === true) return own === version;
-  return !unpackaged
-    .filter((gap) => gap.program === program && gap.packaging === packaging)
+  return !isUnpackaged(member, packaging, version);
+}
+
+/** Whether the member's platform lists the version as one that the packaging has skipped. */
+export function isUnpackaged({ node, role }: Member, packaging: string, version: Version): boolean {
+  return (node.platform.unpackaged ?? [])
+    .filter((gap) => gap.program === role.target.program && gap.packaging === packaging)
     .some((gap) => inVersionRange(gap, version) && (gap.releases?.includes(version) ?? true));
 }

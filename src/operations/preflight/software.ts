@@ -13,6 +13,7 @@ import { applies } from "../../compiler/model/conditions.ts";
 import { defaultSearchPath, generatedEnvironmentOf } from "../../compiler/model/java/java-environment.ts";
 import { launchOf } from "../../compiler/model/launch.ts";
 import { effectiveText } from "../../compiler/model/member-settings.ts";
+import { isUnpackaged } from "../../compiler/model/recommended-version.ts";
 import { daemonTitle } from "../../compiler/model/role-title.ts";
 import { jvmArguments } from "../../compiler/model/service-settings.ts";
 import { settingSpan } from "../../compiler/model/spans.ts";
@@ -121,6 +122,8 @@ function howToInstall(context: ServiceContext): string {
   if (layout.isImage === true) return "install the container runtime";
   if (layout.launch !== undefined) return `install ${daemon}, or correct the path`;
   if (prefix !== undefined) return `unpack ${daemon} in ${prefix}, or set \`prefix\``;
+  if (layout.unpublished === true || isUnpackaged(member, member.packaging, member.version))
+    return `install your own build of ${daemon}, which has no published package for ${member.node.platform.title} (see docs/mesos/deploy.md), or set \`packaging\``;
   return `install the ${member.packaging} package of ${daemon}, or set \`packaging\``;
 }
 

@@ -297,6 +297,8 @@ export interface LayoutFacts extends VersionRange, InstanceLayout {
   readonly families?: Distinct<Platform["family"]>;
   /** The operating system provides the package, so its version is the one in the platform's `packages`. */
   readonly ofPlatform?: boolean;
+  /** The package is no longer published, so preflight advises a build from the sources. */
+  readonly unpublished?: true;
   /** The packages that `install = true` installs, if the operating system's repositories have them. */
   readonly packages?: readonly string[];
   /** Where `install = true` downloads a tarball: `MIRROR/DIRECTORY/NAME.tar.gz`, with the name of the default `prefix`. */

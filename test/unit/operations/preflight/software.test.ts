@@ -28,6 +28,20 @@ test("a rollout requires tar and flock, and with TLS also openssl", () => {
   expect(tools(`${tarball}  tls = true`)).toEqual(["openssl", "tar", "flock"]);
 });
 
+test.each([
+  ["debian12", "1.11.0-0.9.0", ["ZooKeeper", "Mesos"], ["Marathon", "Chronos"]],
+  ["ubuntu20.04", "1.11.0-0.9.0", ["ZooKeeper"], ["Mesos", "Marathon", "Chronos"]],
+  ["debian12", "1.11.0", ["ZooKeeper"], ["Mesos", "Marathon", "Chronos"]],
+])("on %s with Mesos %s, only published packages are advised", (os, version, packaged, built) => {
+  const roles = "masters on z*\nagents on z*\nframework marathon on z*\nframework chronos on z* { http_port = 4400 }";
+  const found = JSON.stringify(failures(source("", roles, `os = ${os}  versions { mesos = ${version} }`)));
+  const named = (pattern: RegExp): readonly unknown[] => [
+    ...new Set([...found.matchAll(pattern)].map(([, name]) => name)),
+  ];
+  expect(named(/install the \w+ package of (\w+)/g)).toEqual(packaged);
+  expect(named(/install your own build of (\w+)/g)).toEqual(built);
+});
+
 test("nothing is installed without the setting", () => {
   expect(installs(source(tarball, "", "os = debian12"))).toEqual([]);
 });
