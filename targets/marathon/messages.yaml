@@ -1090,19 +1090,19 @@ messages:
 
   - text: No space left on device
     cause: a disk that the service writes to is full
-    help: Free some space, or inodes (`df -h`, `df -i`), and start the service. Don't delete its data
+    help: Free some space, or inodes (`df -h`, `df -i`), and start the service if it is down. Don't delete its data
 
   - text: "java.io.IOException: No space left on device"
     cause: a disk that the service writes to is full
-    help: Free some space, or inodes (`df -h`, `df -i`), and start the service. Don't delete its data
+    help: Free some space, or inodes (`df -h`, `df -i`), and start the service if it is down. Don't delete its data
 
   - text: "java.io.FileNotFoundException: … (No space left on device)"
     cause: a disk that the service writes to is full
-    help: Free some space, or inodes (`df -h`, `df -i`), and start the service. Don't delete its data
+    help: Free some space, or inodes (`df -h`, `df -i`), and start the service if it is down. Don't delete its data
 
   - text: "java.nio.file.FileSystemException: …: No space left on device"
     cause: a disk that the service writes to is full
-    help: Free some space, or inodes (`df -h`, `df -i`), and start the service. Don't delete its data
+    help: Free some space, or inodes (`df -h`, `df -i`), and start the service if it is down. Don't delete its data
 
   - text: Read-only file system
     cause: a file system that the service writes to is read-only, usually because the kernel has found disk errors
@@ -1164,7 +1164,7 @@ messages:
 
   - text: "java.io.IOException: Disk quota exceeded"
     cause: the service's user has reached its quota on a file system
-    help: Free some space or raise the quota, and start the service
+    help: Free some space or raise the quota, and start the service if it is down
 
   - text: "java.security.cert.CertificateExpiredException: NotAfter: …"
     cause: a certificate has expired, according to this host's clock

@@ -743,7 +743,11 @@ messages:
 
   - text: "Socket … zk retcode=…, errno=…: server refused to accept the client"
     cause: the agent can't connect to this ZooKeeper server, usually because the server isn't running
-    help: Start the server, and open its client port to the agents
+    requires:
+      that: zookeeper-down
+      otherwise: this ZooKeeper server is running, but was still starting, or a firewall rejects the agent
+      help: This is normal after a reboot. If the error continues, check that the agent can reach the server's client port
+    help: Start the ZooKeeper servers that are down, and open their client port to the agents
 
   - text: "Socket … zk retcode=…, errno=…: connection to … timed out (exceeded timeout by …ms)"
     cause: this ZooKeeper server doesn't respond in time
@@ -2728,7 +2732,7 @@ messages:
 
   - text: No space left on device
     cause: a disk that the service writes to is full
-    help: Free some space, or inodes (`df -h`, `df -i`), and start the service. Don't delete its data
+    help: Free some space, or inodes (`df -h`, `df -i`), and start the service if it is down. Don't delete its data
 
   - text: Read-only file system
     cause: a file system that the service writes to is read-only, usually because the kernel has found disk errors

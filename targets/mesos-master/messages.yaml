@@ -630,9 +630,13 @@ messages:
 
   - text: "Socket … zk retcode=…, errno=…: server refused to accept the client"
     cause: the master can't connect to this ZooKeeper server, usually because the server isn't running
+    requires:
+      that: zookeeper-down
+      otherwise: this ZooKeeper server is running, but was still starting, or a firewall rejects the master
+      help: This is normal after a reboot. If the error continues, check that the master can reach the server's client port
     help: >-
-      Start the server, and open its client port to the masters. Meanwhile, the master tries the other servers in its
-      ZooKeeper URL
+      Start the ZooKeeper servers that are down, and open their client port to the masters. Meanwhile, the master tries
+      the other servers in its ZooKeeper URL
 
   - text: "Failed to create ZooKeeper, zookeeper_init: No such file or directory [2]"
     cause: >-
@@ -847,16 +851,16 @@ messages:
     cause: no ZooKeeper server responded to the master within its session timeout
     codes: [zk-timing]
     help: >-
-      Start a majority of the ZooKeeper servers, and check that the master can reach their client port. The master
-      retries automatically, but a leading master exits
+      Check that the ensemble has a leader, and that the master can reach its client port. The master retries
+      automatically, but a leading master exits
 
   - text: Timed out waiting to connect to ZooKeeper. Forcing ZooKeeper session (sessionId=…) expiration
     since: 0.27.1
     cause: no ZooKeeper server responded to the master within its session timeout
     codes: [zk-timing]
     help: >-
-      Start a majority of the ZooKeeper servers, and check that the master can reach their client port. The master
-      retries automatically, but a leading master exits
+      Check that the ensemble has a leader, and that the master can reach its client port. The master retries
+      automatically, but a leading master exits
 
   - text: "Failed to recover the log: …"
     since: 0.27.0
@@ -1472,7 +1476,7 @@ messages:
 
   - text: No space left on device
     cause: a disk that the service writes to is full
-    help: Free some space, or inodes (`df -h`, `df -i`), and start the service. Don't delete its data
+    help: Free some space, or inodes (`df -h`, `df -i`), and start the service if it is down. Don't delete its data
 
   - text: Read-only file system
     cause: a file system that the service writes to is read-only, usually because the kernel has found disk errors

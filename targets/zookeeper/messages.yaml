@@ -967,7 +967,7 @@ messages:
   - text: "Notification time out: …"
     cause: the server is trying to elect a leader, but a majority of the servers isn't responding
     codes: [address-loopback, members-differ]
-    help: Start the other servers, and open the election port (3888) between them
+    help: Start the servers that are down, and open the election port (3888) between all servers
 
   - text: Unable to load database on disk
     inconclusive: true
@@ -1011,7 +1011,7 @@ messages:
 
   - text: acceptedEpoch.tmp (Permission denied)
     cause: the data directory contains files owned by another user, often because the server was once started as root
-    help: "Restore the owner, for example with `chown -R zookeeper: /var/lib/zookeeper`, and start the service"
+    help: "Restore the owner, for example with `chown -R zookeeper: /var/lib/zookeeper`, and start the service if it is down"
 
   - text: Invalid config, exiting abnormally
     cause: "`zoo.cfg` is invalid, or the `myid` file in `dataDir` is missing or doesn't contain a number"
@@ -1500,11 +1500,11 @@ messages:
 
   - text: No space left on device
     cause: a disk that ZooKeeper writes to is full
-    help: Free some space and start the server. Set `autopurge.purgeInterval` to delete old snapshots
+    help: Free some space and start the server if it is down. Set `autopurge.purgeInterval` to delete old snapshots
 
   - text: "FileNotFoundException: …/version-2/… (Permission denied)"
     cause: the data directory contains files owned by another user, often because the server was once started as root
-    help: "Restore the owner, for example with `chown -R zookeeper: /var/lib/zookeeper`, and start the service"
+    help: "Restore the owner, for example with `chown -R zookeeper: /var/lib/zookeeper`, and start the service if it is down"
 
   - text: The current epoch, … is less than the accepted epoch, …
     until: 3.5.1
@@ -2674,15 +2674,15 @@ messages:
 
   - text: "java.io.IOException: No space left on device"
     cause: a disk that ZooKeeper writes to is full
-    help: Free some space and start the server. Set `autopurge.purgeInterval` to delete old snapshots
+    help: Free some space and start the server if it is down. Set `autopurge.purgeInterval` to delete old snapshots
 
   - text: "java.io.FileNotFoundException: … (No space left on device)"
     cause: a disk that ZooKeeper writes to is full
-    help: Free some space and start the server. Set `autopurge.purgeInterval` to delete old snapshots
+    help: Free some space and start the server if it is down. Set `autopurge.purgeInterval` to delete old snapshots
 
   - text: "java.nio.file.FileSystemException: …: No space left on device"
     cause: a disk that ZooKeeper writes to is full
-    help: Free some space and start the server. Set `autopurge.purgeInterval` to delete old snapshots
+    help: Free some space and start the server if it is down. Set `autopurge.purgeInterval` to delete old snapshots
 
   - text: Read-only file system
     cause: a file system that the service writes to is read-only, usually because the kernel has found disk errors
@@ -2744,7 +2744,7 @@ messages:
 
   - text: "java.io.IOException: Disk quota exceeded"
     cause: the service's user has reached its quota on a file system
-    help: Free some space or raise the quota, and start the service
+    help: Free some space or raise the quota, and start the service if it is down
 
   - text: "java.security.cert.CertificateExpiredException: NotAfter: …"
     cause: a certificate has expired, according to this host's clock

@@ -49,6 +49,35 @@ masters on z[1..3] { service { restart_delay = 2s } }
   expect(await status()).toContain("healthy again");
 });
 
+it.skipIf(mesosRoot === undefined || lacks(...rollouts))(
+  "the real Mesos: a master has started before ZooKeeper",
+  async ({ onTestFinished, task }) => {
+    onTestFinished(closeLabs);
+    const { checkout, hosts } = await openEnvironment(1, createLog(task.name), {
+      install: (folder, names) => {
+        for (const each of names) installRealMesos(mesosRoot ?? "", join(folder, each));
+        return Promise.resolve();
+      },
+    });
+    const source = `cluster c { os = debian12  versions { mesos = ${contractVersions.mesos} } }
+node z1 at ${addresses.z1}
+ensemble main on z1 { jvm { heap = 64MB } }
+masters on z1
+`;
+    assertSucceeded(await checkout.rollOut(source, "--set tries=200"));
+    // As at boot, the master connects before the JVM listens.
+    await shell(hosts.z1, "systemctl stop mesos-master zookeeper");
+    await shell(hosts.z1, "systemctl start zookeeper mesos-master");
+    let output = "";
+    await within(60, async () => {
+      ({ output } = await checkout.run(`mesosc status --ssh ${ssh}`));
+      return output.includes("this ZooKeeper server is running");
+    });
+    expect(output).toContain("this ZooKeeper server is running");
+    expect(output).not.toMatch(/remedy +Start/);
+  },
+);
+
 const withMarathon = (agents = ""): string => `cluster c {
   os = debian12
   versions { mesos = ${contractVersions.mesos}  marathon = ${contractVersions.marathon} }

@@ -7,8 +7,9 @@ import type { VersionRange } from "./version.ts";
  * - `majority-new`: a majority of the voters has joined after the member that logs the message.
  * - `no-leader`: the other members have no healthy leader either.
  * - `cut-off`: the member waits to join the other members, which are all healthy.
+ * - `zookeeper-down`: a server of the ensemble that the daemon uses isn't running.
  */
-export type Precondition = "majority-new" | "no-leader" | "cut-off";
+export type Precondition = "majority-new" | "no-leader" | "cut-off" | "zookeeper-down";
 
 /** What must be true for a cause, and what the message means if it is false. */
 export interface CauseRequirement {

@@ -1,7 +1,8 @@
 // Adds the hosts' own evidence to a status: how each service has ended, and what earlier runs have left unfinished.
 import { serviceUnregistered } from "./codes.ts";
+import type { Cluster } from "../../compiler/model/cluster.ts";
 import { groupBy } from "../../support/group-by.ts";
-import { observePreconditions } from "./causes/preconditions.ts";
+import { isZooKeeperDown, observePreconditions } from "./causes/preconditions.ts";
 import { diagnoseService } from "./diagnosis.ts";
 import type { Announcements } from "./exits.ts";
 import type { HostReport, HostReports } from "./host-report.ts";
@@ -41,8 +42,22 @@ export function explainStatus(
       .map((each) => each.status?.service),
   );
   // The trouble that a healthy service logs can be the consequence of a peer's failure, so the failures come first.
-  const withFailures = withDiagnoses(services, unregistered, (each) => isHealthy(each) !== true, reports, announced);
-  const explained = withDiagnoses(withFailures, unregistered, (each) => isHealthy(each) === true, reports, announced);
+  const withFailures = withDiagnoses(
+    cluster,
+    services,
+    unregistered,
+    (each) => isHealthy(each) !== true,
+    reports,
+    announced,
+  );
+  const explained = withDiagnoses(
+    cluster,
+    withFailures,
+    unregistered,
+    (each) => isHealthy(each) === true,
+    reports,
+    announced,
+  );
   const membership = new Map([...reports].map(([node, report]) => [node, report.after("fact")]));
   const history = hasHistory ? entries.map(({ run }) => run) : undefined;
   const unfinished = unfinishedIn(reports, entries, now);
@@ -50,6 +65,7 @@ export function explainStatus(
 }
 
 function withDiagnoses(
+  cluster: Cluster,
   services: readonly ServiceStatus[],
   unregistered: ReadonlySet<LiveService | undefined>,
   isSelected: (status: ServiceStatus) => boolean,
@@ -57,6 +73,7 @@ function withDiagnoses(
   announced: Announcements,
 ): readonly ServiceStatus[] {
   const byRole = groupBy(services, ({ service }) => service.member.role);
+  const zooKeeperDown = new Map(cluster.roles.map((role) => [role, isZooKeeperDown(role, cluster, services)]));
   return services.map((each) => {
     const { node, member } = each.service;
     const report = reports.get(node.name);
@@ -64,7 +81,10 @@ function withDiagnoses(
     // Agents are independent of each other, so the state of one explains nothing about another.
     const peers = member.role.kind === "agents" ? [] : listPeers(each, byRole.get(member.role) ?? []);
     // One log message can have several causes. Facts such as "no member is the leader" decide between them.
-    const observed = observePreconditions(each, peers, reports);
+    const observed = {
+      ...observePreconditions(each, peers, reports),
+      "zookeeper-down": zooKeeperDown.get(member.role),
+    };
     const surroundings = { peers, observed, isUnregistered: unregistered.has(each.service) };
     return { ...each, diagnosis: diagnoseService(each, surroundings, report, announced) };
   });

@@ -1,7 +1,10 @@
 // Observes the facts that the causes in the catalog of messages require. Each one is true, false or unknown.
+import { usesEnsemble } from "../../../compiler/model/clients/zk-uses.ts";
+import type { Cluster, Role } from "../../../compiler/model/cluster.ts";
 import { majority } from "../../../compiler/model/voters.ts";
 import type { Observations } from "../../logs/known-messages.ts";
 import type { HostReport } from "../host-report.ts";
+import { isRecognized } from "../probe-result.ts";
 import { isHealthy, type ServiceStatus } from "../status.ts";
 
 /** `peers` are the other members that were checked. `reports` are by the name of the node. */
@@ -15,6 +18,19 @@ export function observePreconditions(
     "no-leader": hasNoLeader(status, peers),
     "cut-off": isCutOff(status, peers),
   };
+}
+
+/**
+ * Whether a ZooKeeper server that the role uses is down. After a reboot, a master logs refused connections until ZooKeeper listens,
+ * so the log alone doesn't show that. Unknown for an external ensemble, and if some servers weren't checked, as with `--node`.
+ */
+export function isZooKeeperDown(role: Role, cluster: Cluster, services: readonly ServiceStatus[]): boolean | undefined {
+  const ensembles = cluster.roles.filter((each) => each.kind === "ensemble" && usesEnsemble(role, each, cluster));
+  const probes = ensembles
+    .flatMap(({ members }) => members)
+    .map((member) => services.find(({ service }) => service.member === member)?.probe);
+  if (probes.some((probe) => probe?.state === "down")) return true;
+  return probes.length > 0 && probes.every((probe) => probe !== undefined && isRecognized(probe)) ? false : undefined;
 }
 
 /** A voter is new if its host's first run of mesosc is later than that of this member's host. */

@@ -84,6 +84,20 @@ test.each<[string, Host, string]>([
   expect((await statusOf(host)).text).toContain(`cause   ${cause}`);
 });
 
+test.each<[ProbeResult["state"], string, boolean]>([
+  ["working", "this ZooKeeper server is running", false],
+  ["unknown", "one of these", false],
+  ["down", "the master can't connect", true],
+])("a master that has started before ZooKeeper, which is now %s", async (state, cause, advisesStart) => {
+  const time = new Date(1000 * (now - 50)).toISOString().slice(0, 19).replace("T", " ");
+  const refused = `${time},317:3(0x7f1a521186c0):ZOO_ERROR@check_events@2985: Socket 10.0.0.1:2181 zk retcode=-4, errno=111(Connection refused): server refused to accept the client`;
+  const lines = ["uptime 55", `written ${now}`, `recent ${refused}`].map((line) => `report mesos-master ${line}`);
+  const roles = "node z[1..2] at 10.0.0.[1..2]\nensemble main on z1\nmasters on z2 { version = 1.11.0 }";
+  const { status } = await statusWith(() => ({}), [[state], ["working", ...lines]], roles);
+  const logged = status.services[1]?.diagnosis?.logged;
+  expect([logged?.cause, logged?.remedy?.startsWith("Start")]).toEqual([expect.stringContaining(cause), advisesStart]);
+});
+
 test("a deployed service isn't new, even if its host has logged no end, and no file starts it", async () => {
   const down: Host = ["down", fact("error java.lang.OutOfMemoryError: Java heap space")];
   const textOf = async (host: Host) => (await statusWith(() => ({ next: undefined }), [host])).text;
