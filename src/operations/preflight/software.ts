@@ -123,7 +123,7 @@ function howToInstall(context: ServiceContext): string {
   if (layout.launch !== undefined) return `install ${daemon}, or correct the path`;
   if (prefix !== undefined) return `unpack ${daemon} in ${prefix}, or set \`prefix\``;
   if (layout.unpublished === true || isUnpackaged(member, member.packaging, member.version))
-    return `install your own build of ${daemon}, which has no published package for ${member.node.platform.title} (see docs/mesos/deploy.md), or set \`packaging\``;
+    return `install your own build of ${daemon}, which has no maintained package for ${member.node.platform.title} (see docs/mesos/deploy.md), or set \`packaging\``;
   return `install the ${member.packaging} package of ${daemon}, or set \`packaging\``;
 }
 

@@ -297,7 +297,7 @@ export interface LayoutFacts extends VersionRange, InstanceLayout {
   readonly families?: Distinct<Platform["family"]>;
   /** The operating system provides the package, so its version is the one in the platform's `packages`. */
   readonly ofPlatform?: boolean;
-  /** The package is no longer published, so preflight advises a build from the sources. */
+  /** The package is unmaintained, and may be unavailable, so preflight advises a build from the sources. */
   readonly unpublished?: true;
   /** The packages that `install = true` installs, if the operating system's repositories have them. */
   readonly packages?: readonly string[];
