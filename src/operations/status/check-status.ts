@@ -34,6 +34,7 @@ import { inspectHosts } from "./inspect-hosts.ts";
 import { probeCluster } from "./probe-cluster.ts";
 import { probeHosts } from "./probe-hosts.ts";
 import { probeWrites, withWrites } from "./probe-writes.ts";
+import { testConnections, withConnections } from "./reachability.ts";
 import type { CollectedHosts } from "./read-hosts.ts";
 import type { TlsIdentity } from "./service.ts";
 import type { ClusterStatus } from "./status.ts";
@@ -92,7 +93,9 @@ async function observe(request: StatusRequest, source: StatusSource): Promise<Cl
   const explain = async (): Promise<ClusterStatus> =>
     explainStatus(probed, await source.fetchReports(probed, new Set(collected.hosts.keys())), request.now());
   // 5. Try a write. Sample the counters before and after step 4, which fills the pause between the samples.
-  return withWritesAndCounters(probed, { milliseconds, relays, meanwhile: explain });
+  const sampled = withWritesAndCounters(probed, { milliseconds, relays, meanwhile: explain });
+  // 6. Test the connections between the healthy masters, at the same time as steps 4 and 5.
+  return withConnections(...(await Promise.all([sampled, testConnections(probed, relays)])));
 }
 
 /** How long the samples wait for the writes. A slower write continues while they are taken. */

@@ -286,6 +286,21 @@ export interface DifferenceData {
   readonly when?: "until-restart" | "after-restart" | undefined;
 }
 
+export const masterUnreachable = declare<{ readonly service: string; readonly node: string; readonly why: string }>({
+  code: "master-unreachable",
+  severity: "error",
+  title: "master cut off from other masters",
+  why: `This master passes the health check on its own host, but connections between it and another healthy master fail. Two masters only replicate their log if each can connect to the other, so this master doesn't count toward the quorum. If it is the leader and reaches no quorum, it exits at its next write to the registry.
+
+\`mesosc status --ssh\` opens a connection from each master's host to the address that each other master advertises. Check the routes and the firewalls between these hosts, for example with \`nft list ruleset\`, and the master's \`advertise_ip\` and \`advertise_port\`.
+
+You can still restart or stop this master. Another master can only be restarted if a quorum remains without both, and stopping it otherwise requires your consent to downtime.`,
+  bad: "masters on m[1..3]",
+  good: "masters on m[1..3]  # mesosc: allow master-unreachable the switch of m3 is being replaced",
+  message: ({ service, node, why }) => `${service} on ${node} doesn't count toward the quorum: ${why}`,
+  label: ({ why }) => `${why}; see \`mesosc explain master-unreachable\``,
+});
+
 export const serviceDiffers = declare<DifferenceData>({
   code: "service-differs",
   severity: "warning",

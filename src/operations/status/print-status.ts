@@ -36,7 +36,7 @@ import {
   type ServiceStatus,
 } from "./status.ts";
 import { causalRank, printProblems } from "./print-problems.ts";
-import { printUnknownWrites, printVerdict } from "./print-verdict.ts";
+import { printUnknownWrites, printUntestedConnections, printVerdict } from "./print-verdict.ts";
 import { conditionOfRole, summaryNotes, summarySentence } from "./summarize.ts";
 import { defaultWidth, wrapRow, wrapTable } from "../../support/wrap.ts";
 
@@ -63,6 +63,7 @@ export function printStatus(status: ClusterStatus, palette: Palette, layout: Lay
       : explanations(status, palette, width)),
     ...(status.unfinished ?? []).map(({ message }) => wrap(visible(message))),
     printUnknownWrites(status, width),
+    printUntestedConnections(status, width),
     printUnknownCounters(status, width),
     ...printExcesses(status, "past", palette, width),
     ...diagnosisParagraphs(status.services, "past", palette, width),

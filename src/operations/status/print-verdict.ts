@@ -9,6 +9,7 @@ import type { RunningMembers } from "./running-members.ts";
 import { isHealthy, openProblems, type ClusterStatus, type ServiceStatus } from "./status.ts";
 import { summaryClauses } from "./summarize.ts";
 import {
+  cannotVote,
   explainUnknownWrites,
   hasQuorum,
   hasStalledWrite,
@@ -118,6 +119,14 @@ export function printUnknownWrites(status: ClusterStatus, width: number): string
   return lines.join("\n");
 }
 
+/** Empty if all connections between the healthy masters were tested, or weren't to be tested. */
+export function printUntestedConnections({ services }: ClusterStatus, width: number): string {
+  const sources = services.filter(({ untestedPeers = [] }) => untestedPeers.length > 0);
+  if (sources.length === 0) return "";
+  const text = `Not checked: whether ${namesOf(sources)} can connect to all other masters. They still count toward the quorum.`;
+  return wrapRow("", visible(text), width).join("\n");
+}
+
 function stateClause(verdict: RoleVerdict): string {
   const { role, serving, fault, services, running } = verdict;
   if (fault !== undefined) return faultClause(verdict);
@@ -141,6 +150,8 @@ function faultClause({ role, fault, services }: RoleVerdict): string {
     return `${subjectOf(role)} accepts no writes${scope}`;
   }
   if (fault === "unregistered") return `${subjectOf(role)} isn't registered with the masters`;
+  if (fault === "leader without quorum" && services.some(({ isCutOff }) => isCutOff))
+    return `${subject} a leader, but too few healthy members that can connect to each other for a quorum`;
   if (fault === "leader without quorum")
     return `${subject} a leader, but too few healthy members in the cluster file for a quorum`;
   const leaders = services.filter(({ probe }) => probe.leads);
@@ -158,9 +169,9 @@ function toleranceClause(
   return `and ${verb} ${atLeast < atMost ? "at least " : ""}${pluralize(atLeast, failure)}`;
 }
 
-/** The voters that have failed. A server whose transaction log is stalled looks healthy, but can't acknowledge a write. */
+/** The voters that have failed, even if they pass their health checks. */
 function failedIn({ services, running }: RoleVerdict): readonly ServiceStatus[] {
-  return services.filter((each) => (isHealthy(each) === false || each.isLogStalled) && hasVote(each, running));
+  return services.filter((each) => (isHealthy(each) === false || cannotVote(each)) && hasVote(each, running));
 }
 
 function hasVote({ service }: ServiceStatus, { configurations }: RunningMembers): boolean {
@@ -186,6 +197,7 @@ function memberClauses(verdict: RoleVerdict, { from }: ClusterStatus): readonly 
   const isCauseKnown = fault !== undefined && down.length + standalone.length > 0;
   const notReady = isCauseKnown ? [] : failed.filter((each) => !down.includes(each) && !standalone.includes(each));
   const unknown = from === "files" ? [] : services.filter((each) => isHealthy(each) === undefined);
+  const cutOff = services.filter(({ isCutOff }) => isCutOff);
   const unselected = role.members.length - verdict.services.length;
   // `unlisted` counts the running members that the cluster file lacks. ZooKeeper lists its servers, but the number of masters is
   // only estimated from their quorum, so it isn't printed.
@@ -194,6 +206,7 @@ function memberClauses(verdict: RoleVerdict, { from }: ClusterStatus): readonly 
     ...clause(standalone, "runs standalone", "run standalone"),
     ...clause(down, "is down", "are down"),
     ...clause(notReady, "isn't ready", "aren't ready"),
+    ...clause(cutOff, "is cut off from other masters", "are cut off from other masters"),
     ...clause(services.filter(keepsCrashing), "keeps crashing", "keep crashing"),
     ...clause(services.filter(logsErrors), "logs errors", "log errors"),
     ...clause(unknown, "is unknown", "are unknown"),

@@ -98,6 +98,8 @@ interface ServiceJson {
   readonly certificates?: readonly CertificateJson[];
   /** The checks of a ZooKeeper server's counters that were skipped, and how to enable each. Present only if there are any. */
   readonly unknownCounters?: readonly UnknownCounter[];
+  /** With `--ssh`: the nodes of the masters to which this master's connection couldn't be tested. Present only if there are any. */
+  readonly untestedPeers?: readonly string[];
   readonly problems: readonly ProblemJson[];
 }
 
@@ -172,7 +174,7 @@ function verdictJson(status: ClusterStatus): VerdictJson {
 }
 
 function serviceJson(status: ServiceStatus, { agents, problems, from }: ClusterStatus): ServiceJson {
-  const { service, probe, notKnown, certificates = [] } = status;
+  const { service, probe, notKnown, certificates = [], untestedPeers = [] } = status;
   const { node, desired, member, endpoint } = service;
   const { connections, transaction } = probe.facts;
   const backups = knownBackups(status);
@@ -197,6 +199,7 @@ function serviceJson(status: ServiceStatus, { agents, problems, from }: ClusterS
     ...(backups && { backup: scheduleJson(backups) }),
     ...(certificates.length > 0 && { certificates: certificates.map(certificateJson) }),
     ...(unknownCounters.length > 0 && { unknownCounters }),
+    ...(untestedPeers.length > 0 && { untestedPeers }),
     registered: agents === undefined || member.role.kind !== "agents" ? null : agents.has(status),
     draining: agents?.get(status)?.isDraining ?? false,
     problems: problems.filter((problem) => problem.status === status).map(problemJson),

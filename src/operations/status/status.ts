@@ -38,6 +38,10 @@ export interface ServiceStatus {
   readonly counters?: Samples;
   /** Whether its counters show that it no longer writes its transaction log, so that its vote doesn't count. */
   readonly isLogStalled?: boolean;
+  /** With `--ssh`: whether a master doesn't count toward the quorum, because connections to or from its peers fail. */
+  readonly isCutOff?: boolean;
+  /** With `--ssh`: the nodes of the healthy masters to which this master's connection couldn't be tested. */
+  readonly untestedPeers?: readonly string[];
   /** Only with `--ssh`. */
   readonly diagnosis?: Diagnosis;
   /** Undefined unless it is a server of an ensemble, and may be healthy. */

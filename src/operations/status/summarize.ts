@@ -65,6 +65,7 @@ const conditions = [
   "stopped",
   "standalone",
   "unhealthy",
+  "cut off",
   "with stalled writes",
   "overloaded",
   "diverged",
@@ -81,6 +82,7 @@ type Condition = (typeof conditions)[number];
 const conditionsByCode: Readonly<Record<string, Condition>> = {
   "writes-stalled": "with stalled writes",
   "log-stalled": "unhealthy",
+  "master-unreachable": "cut off",
   "gc-constant": "overloaded",
   "request-backlog": "overloaded",
   "data-diverged": "diverged",
@@ -187,6 +189,7 @@ const summaryConditions: readonly Condition[] = [
   "stopped",
   "standalone",
   "unhealthy",
+  "cut off",
   "with stalled writes",
   "overloaded",
   "with corrupt data",

@@ -43,7 +43,7 @@ export interface RoleVerdict extends Availability {
 export interface Verdict extends Availability {
   /**
    * The first that applies. `down`: a role isn't serving. `unknown`: it is unknown whether an ensemble or the masters serve.
-   * `degraded`: a leader lacks a quorum, a service is unhealthy or overloaded, or writes through it time out. `warning`: there is
+   * `degraded`: a leader lacks a quorum, a service is unhealthy, overloaded or cut off, or writes through it time out. `warning`: there is
    * any other finding.
    */
   readonly level: "down" | "unknown" | "degraded" | "warning" | "ok";
@@ -92,12 +92,17 @@ function levelOf(roles: readonly RoleVerdict[], status: ClusterStatus): Verdict[
   // A counter has reached a threshold that is an error, such as a backlog of requests or constant garbage collection.
   const hasCounterError = openProblems(status).some((each) => readExcess(each) && !isAdvisory(each));
   if (hasCounterError) return "degraded";
-  if (services.some(hasStalledWrite)) return "degraded";
+  if (services.some((each) => hasStalledWrite(each) || each.isCutOff)) return "degraded";
   const hasWarning =
     openProblems(status).length > 0 ||
     unfinished.length > 0 ||
     services.some((each) => keepsCrashing(each) || logsErrors(each));
   return hasWarning ? "warning" : "ok";
+}
+
+/** Whether a member passes its health check, but can't acknowledge a write. */
+export function cannotVote({ isLogStalled, isCutOff }: ServiceStatus): boolean {
+  return isLogStalled === true || isCutOff === true;
 }
 
 export function hasStalledWrite({ write }: ServiceStatus): boolean {
@@ -128,7 +133,7 @@ export function logsErrors(status: ServiceStatus): boolean {
 
 function roleVerdict(role: Role, services: readonly ServiceStatus[], status: ClusterStatus): RoleVerdict {
   const running = findRunningMembers(role, services);
-  const health = new Map(services.map((each) => [each.service.member, !each.isLogStalled && isHealthy(each)]));
+  const health = new Map(services.map((each) => [each.service.member, !cannotVote(each) && isHealthy(each)]));
   // A seat is one member of a running configuration. Its health is unknown if the cluster file lacks that member.
   const isSeatHealthy = ({ member }: Seat): boolean | undefined => member && health.get(member);
   // One number for each configuration, because the servers can disagree during a membership change. The number is negative if
