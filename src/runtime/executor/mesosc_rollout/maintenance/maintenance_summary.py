@@ -61,7 +61,25 @@ def describe(run: Run) -> Account:
         outcome, advice = "has finished in", [stays_down] if command == "stop" else []
     title = f"The {command} {outcome} {elapsed_seconds(run)} s."
     done, todo = _progress_lines(run)
-    return Account([title, *failure_lines(run), *done, *todo, *_drained_lines(run), *advice], repeated=done)
+    lines = [title, *failure_lines(run), *done, *todo, *_drained_lines(run), *advice]
+    return Account(lines, _after_failed_stop(run) if command == "stop" and run.has_failed else "", repeated=done)
+
+
+def _after_failed_stop(run: Run) -> str:
+    """The advice to start what this run has stopped, in the order of its dependencies. Empty if it has stopped nothing."""
+    commands = []
+    for group in run.plan.groups:
+        steps = {index: step for index, step in enumerate(run.rollout.steps) if step.group == group.name}
+        hosts = [host for index, step in steps.items() for host in step.hosts if _has_stopped(run, index, host)]
+        if hosts:
+            commands.append(start_command(group.service, hosts))
+    return f"to undo the stop, run {', then '.join(commands)}." if commands else ""
+
+
+def _has_stopped(run: Run, index: int, host: str) -> bool:
+    """A command that has failed or lost its connection may have taken the service out of service all the same."""
+    report = (run.final_health.get(host) or {}).get(run.step(index).service)
+    return run.done(index).get(host) is not None or bool(report and report.stop)
 
 
 def _ends_restart(run: Run) -> bool:
