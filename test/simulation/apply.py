@@ -32,6 +32,7 @@ READING = (
     "clashes",
     "compare_secrets",
     "drift",
+    "test_connections",
     "unanswered",
     "errors_since_change",
 )

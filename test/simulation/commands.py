@@ -553,6 +553,8 @@ class Shell:
         self.report_fact(service, "corrupt" if service.logs_corruption else "")
         self.report_data(service, files)
         self.report_fact(service, f"identity {service.identity}" if service.identity else "")
+        if service.name == self.world.masters.name and service.deployed and not service.attempt:
+            self.report_fact(service, f"advertised {self.host.address}:5050")
         if self._is_set("rejoin") and is_checked:
             self.report_blockers(service)
         self.report_host(service)
@@ -647,6 +649,12 @@ class Shell:
         if silent:
             yield PROBE_SECONDS
         self.lines += [f"unanswered {each}" for each in silent]
+
+    def do_test_connections(self, *addresses: str) -> None:
+        for address in addresses:
+            host = self.world.hosts.get(address.rpartition(":")[0])
+            is_open = host is not None and not host.blocks_masters and host.service(self.world.masters.name).is_up
+            self.lines.append(f"connects {address} {'yes' if is_open else 'no'}")
 
     def do_errors_since_change(self) -> None:
         """The model has no logs, except for the reason that a leader exits."""

@@ -2,14 +2,17 @@
 
 from __future__ import annotations
 
+import json
 import unittest
 from dataclasses import fields
+from pathlib import Path
 from unittest.mock import Mock, patch
 
 from mesosc_rollout.base.store import MemoryStore
 from mesosc_rollout.cluster.cluster import Member
 from mesosc_rollout.cluster.data_order import first_data_id
 from mesosc_rollout.cluster.membership import Membership
+from mesosc_rollout.cluster.reachability import FailedConnection, cut_off
 from mesosc_rollout.decisions import gate
 from mesosc_rollout.decisions.backups import BackupSurvey
 from mesosc_rollout.decisions.gate import Turn, current_data_remains, membership_change_reaches_all
@@ -65,6 +68,37 @@ class RestartOfMaster(unittest.TestCase):
 
     def test_loses_no_vote_if_it_is_down(self) -> None:
         self.assertIsNone(membership_change_reaches_all(restart_beside_a_stopped_leaver("stopped")))
+
+
+def failed(*pairs: str) -> list[FailedConnection]:
+    return [FailedConnection(*pair.split(), "192.0.2.1:5050") for pair in pairs]
+
+
+def refusal_for_master(host: str, *pairs: str, count: int = 3, action: str = "restart") -> str | None:
+    reports = {f"m{number}": CURRENT for number in range(1, count + 1)}
+    group = Group("masters", voters=tuple(reports), is_registrar=True)
+    step = Step(action, wait="each", needs_of=group.voters, needs_count=group.quorum)
+    known = {"hosts": (host,), "reports": reports, "failed_connections": failed(*pairs), "present": Membership()}
+    return gate.quorum_remains(turn_with(step=step, group=group, **known))
+
+
+class UnreachableMaster(unittest.TestCase):
+    def test_is_the_one_that_status_reports(self) -> None:
+        for case in json.loads((Path(__file__).parents[1] / "helpers/reachability.json").read_text()):
+            self.assertEqual(cut_off(["m1", "m2", "m3"], failed(*case["failures"])), case["cutOff"], case["name"])
+
+    def test_has_no_vote(self) -> None:
+        self.assertIn("m2 can't connect to m3", refusal_for_master("m1", "m2 m3"))
+        self.assertIn("m3 can't connect to m2", refusal_for_master("m1", "m3 m2"))
+
+    def test_can_be_restarted_itself(self) -> None:
+        self.assertIsNone(refusal_for_master("m3", "m1 m3", "m2 m3"))
+
+    def test_can_be_spared_by_five_masters(self) -> None:
+        self.assertIsNone(refusal_for_master("m1", "m2 m3", "m4 m3", "m5 m3", count=5))
+
+    def test_blocks_no_rollback(self) -> None:
+        self.assertIsNone(refusal_for_master("m1", "m2 m3", action="rollback"))
 
 
 def refusal_after_loss_of_s1(caught_up: list[str]) -> str | None:

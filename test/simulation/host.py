@@ -298,6 +298,8 @@ class Host:
     restart_delay: float = 20
     clock_offset: float = 0
     boot: int = 1
+    blocks_masters: bool = False
+    """Only the connection tests fail. The model's masters still replicate their log."""
     ignores_reboots: bool = False
     requested_reboots: int = 0
     commands_run: int = 0

@@ -109,6 +109,14 @@ const cases: Readonly<Record<string, readonly Row[]>> = {
       { needs: ["down=z2", "downtime"] },
     ],
   ],
+  "a master that its peers can't reach doesn't count toward the quorum": [
+    deployed(mesos()),
+    [{ maintain: "restart mesos-master z2", hosts: { z3: { blocks_masters: true } } }, 2, "z1 can't connect to z3"],
+    [{ maintain: "restart mesos-master" }, 2, /can't connect to z3.*Restarted mesos-master on z3\./s],
+    [{ maintain: "stop mesos-master z3" }, 0, "Stopped", { consents: [] }],
+    [{ maintain: "start mesos-master z3" }, 0, "Started"],
+    [{ maintain: "stop mesos-master z2" }, 0, "z3 doesn't count toward the quorum", { consents: ["downtime"] }],
+  ],
   "a single server has downtime": [deployed(ensemble(1)), [reboot, 0, "Rebooted z1", { consents: ["downtime"] }]],
   "a service outside the cluster file is unknown": [
     deployed(mesos()),

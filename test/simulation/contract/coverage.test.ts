@@ -10,6 +10,7 @@ const gapsByReason = {
     "failure of preflight",
     "failure of probe",
     "failure of roster",
+    "failure of test_connections",
     "failure of unanswered",
     "failure of errors_since_change",
   ],

@@ -12,7 +12,7 @@ from .maintenance import actions, maintenance_summary, maintenance_survey
 from .mesos import displaced, jobs, registration, skipped
 from .restore import restore_summary, restore_survey, restore_tasks, undo
 from .rollout import host_records, rollout_summary, rollout_survey
-from .run import moved_cluster, preflight
+from .run import master_connections, moved_cluster, preflight
 from .run.run import Run
 from .run.task import Result, Task
 from .stages import gather, release, summary, survey
@@ -36,6 +36,7 @@ BEFORE_STEPS: dict[str, Function] = {
     "gather": gather.gather,
     "gather_late": partial(gather.gather, has_seen_others=True),
     "read_successor": moved_cluster.read_successor,
+    "survey_connections": master_connections.test_for_survey,
     "find_registered": skipped.find_registered,
     "list_tasks": jobs.list_tasks,
     "preflight": preflight.check,
@@ -48,6 +49,7 @@ BEFORE_STEPS: dict[str, Function] = {
 IN_STEPS: dict[str, Function] = {
     "record_intent": prepare.record_intent,
     "probe": batch.probe,
+    "test_connections": batch.test_connections,
     "read_clock": registration.read_clock,
     "await_registered": registration.await_registered,
     "await_apps": relocation.await_apps,

@@ -12,8 +12,8 @@
 # Facts are the variables that describe a service, such as $port. `as_deployed` runs a command with those that the last rollout
 # has stored, instead of the new ones. The `#:` lines declare the variables that are shared with the other scripts.
 #: environment archives patience proves rejoin retained
-#: reads address data empty identity_pages log_corruption peer_host peer_tls peers port position probe_seconds records request service
-#: reads sole_page switched_off verified_tls
+#: reads address data empty identity_pages log_corruption members_leader peer_host peer_tls peers port position probe_seconds
+#: reads records request service sole_page switched_off verified_tls
 #: sets answer service work
 probe() {
   local service=$1
@@ -41,6 +41,7 @@ report() {
   # be the leader, so it isn't known to be down either.
   if is_healthy "$now" && as_deployed is_log_stalled; then now=unknown && report_fact log-stalled; fi
   report_process "$now" &
+  as_deployed report_advertised &
   if is_healthy "$now"; then as_deployed report_contents; else as_deployed report_corruption; fi
   wait
   report_host
@@ -103,6 +104,16 @@ report_intruder() {
   is_port_taken && ! is_running && is_port_taken || return 0
   for other in ${switched_off-}; do ! service=$other is_running || return 0; done
   report_fact intruder "$(describe_port_holder)"
+}
+
+# Reports where the other masters connect to a master; only masters have $members_leader. The stored facts don't show that for an
+# imported master, or for one that may be running with the files of an interrupted change.
+report_advertised() {
+  local host number
+  if [ -z "${members_leader-}" ] || is_imported || [ -e "$records/$service.change/former.tar" ]; then return; fi
+  host=$(recorded_value advertise_ip "$(recorded_value LIBPROCESS_ADVERTISE_IP "$address")")
+  number=$(recorded_value advertise_port "$(recorded_value LIBPROCESS_ADVERTISE_PORT "$port")")
+  report_fact advertised "$host:$number"
 }
 
 # For the commands that have just started an agent. It asks the agent for its ID, whereas `report` reads the ID from the disk.

@@ -37,9 +37,10 @@ from itertools import combinations
 from ..base.advice import flag, offer, placeholder, start_command
 from ..base.errors import RolloutError
 from ..base.wording import listed
-from ..cluster import lost_majority
+from ..cluster import lost_majority, reachability
 from ..cluster.data_order import DataOrder
 from ..cluster.membership import Membership, can_elect, has_enough_votes
+from ..cluster.reachability import FailedConnection
 from ..facts.report import NOT_RUNNING, Report
 from ..inputs.plan import Group, Step
 from ..inputs.records import Record
@@ -87,6 +88,8 @@ class Turn:
     """The probes of this step, in their order."""
     reports: Mapping[str, Report]
     """The latest probe of each host in this turn."""
+    failed_connections: Sequence[FailedConnection]
+    """The connections between healthy masters that are known to fail."""
     previous: Mapping[str, Report | None]
     """The hosts that took the step earlier and must still be healthy, with their report at that time."""
     unfinished: Sequence[str]
@@ -531,7 +534,28 @@ def quorum_remains(turn: Turn) -> str | None:
             f"{problem} With no healthy member, a rolling restart can't help. "
             f"To restart all members at once, add {offer('full_restart', step.service)}"
         )
-    return _needed_vote(turn) or _premature_election(turn) or _too_few_followers(turn)
+    return _unreachable_masters(turn) or _needed_vote(turn) or _premature_election(turn) or _too_few_followers(turn)
+
+
+def _unreachable_masters(turn: Turn) -> str | None:
+    """Refuses to disrupt a master if enough others are healthy, but too few of them can connect to each other.
+
+    A rollback is exempt, because the settings that it removes may be the cause.
+    """
+    step = turn.step
+    if not turn.group.is_registrar or step.kind.undoes:
+        return None
+    for host in [host for host in turn.hosts if turn.report(host).is_serving is not False]:
+        others = turn.healthy(step.needs_of, without=host)
+        cut_off = reachability.cut_off(others, turn.failed_connections)
+        if cut_off and len(others) - len(cut_off) < step.needs_count:
+            cause = reachability.describe(reachability.among(others, turn.failed_connections))
+            return (
+                f"Before {step.service} changes on {host}, {step.needs_count} of the other masters must be able to "
+                f"connect to each other, but {cause}. Check the routes and the firewalls between these hosts, and [[again]]. "
+                f"If the cluster file corrects the address of several masters, [[rollout]] with {flag('full_restart', step.service)}"
+            )
+    return None
 
 
 def _needed_vote(turn: Turn) -> str | None:

@@ -48,6 +48,8 @@ class Report:
     """The ID of the server's last transaction, read after the probe has committed a transaction of its own."""
     identity: str = ""
     """The ID under which a Mesos agent has registered."""
+    advertised: str = ""
+    """The `ADDRESS:PORT` at which the other masters connect to a Mesos master; empty if that is unknown."""
     is_empty: bool = False
     """Whether the service is serving, and has no data that clients wrote."""
     data: str = "unknown"
@@ -184,6 +186,7 @@ def parse_report(service: str, lines: Sequence[str], time: float) -> Report | No
         pid=fact("pid"),
         position=int(fact("position"), 0) if fact("position") else None,
         identity=fact("identity"),
+        advertised=fact("advertised"),
         is_empty="empty" in own,
         data=data or "unknown",
         data_detail=detail,

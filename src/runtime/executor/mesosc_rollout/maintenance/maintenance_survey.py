@@ -22,12 +22,13 @@ from datetime import datetime, timezone
 from ..base.advice import offer, start_command
 from ..base.errors import RolloutError
 from ..base.wording import listed
+from ..cluster import reachability
 from ..facts.report import NOT_RUNNING
 from ..inputs.deployment import MAINTENANCE
 from ..inputs.kinds import Action
 from ..inputs.plan import Group, Step
 from ..inputs.types_generated import Consent
-from ..run import restart_progress, review, stopped
+from ..run import master_connections, restart_progress, review, stopped
 from ..run.preflight import Preflight
 from ..run.run import Run
 from ..run.task import Result
@@ -123,6 +124,8 @@ class _Survey:
                 "[[Rollout]] first, which updates them without a restart."
             )
         remaining = self.serving[group.name] = self.serving[group.name].difference(hosts)
+        if group.is_registrar:
+            remaining.difference_update(reachability.cut_off(remaining, master_connections.failures(self.run)))
         text, step, reasons = f"{group.service}: stop {listed(hosts)}", self._step("halt", group, hosts), []
         if self._has_quorum(group):
             step = replace(step, needs_of=tuple(host for host in step.needs_of if host not in hosts))

@@ -22,7 +22,7 @@ from itertools import repeat
 from ..base.wording import listed
 from ..facts.report import Report
 from ..inputs.plan import Step
-from ..run import restart_progress, review, schedule
+from ..run import master_connections, restart_progress, review, schedule
 from ..run.run import Run
 from ..run.task import Call
 from ..stages.runner import Runner
@@ -89,6 +89,9 @@ def rank(run: Run, steps: Sequence[Step], host: str) -> tuple[int, int, int, boo
     """
     reports = [(step, run.cluster.report(host, step.service)) for step in steps if host in step.host_set]
     health = min({False: 0, None: 1, True: 2}[each.is_serving] for _, each in reports)
+    # A master that its peers can't reach has no vote to lose, so it goes before the healthy ones.
+    if any(host in master_connections.cut_off(run, step.service) for step, _ in reports):
+        health = min(health, 1)
     led = [step for step, each in reports if each.is_leader and len(step.hosts) > 1]
     # A step has only the hosts that are still to do. If those are this host and one other, the role no longer constrains the
     # order after this turn, so such a leader goes before other leaders.

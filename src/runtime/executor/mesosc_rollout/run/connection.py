@@ -12,7 +12,7 @@ from ..inputs.scripts import ANY_SERVICE, Read, around_common_code
 
 UNHEALTHY = 3
 """The exit status of a command whose service has started, but isn't healthy."""
-REPEATABLE = ("preflight", "probe", "roster", "fetch_page", "intend", "release")
+REPEATABLE = ("preflight", "probe", "test_connections", "roster", "fetch_page", "intend", "release")
 """The commands that do no harm if they run twice or late.
 
 They either only read, or do nothing once the run has released its lock.

@@ -134,6 +134,17 @@ class Host:
             return []
         return words_after("unanswered", reply.lines)
 
+    def test_connections(self, addresses: Sequence[str]) -> dict[str, str]:
+        """Whether this host can connect to each `ADDRESS:PORT`: "yes", "no" or "unknown". An address can lack a result."""
+        if not addresses:
+            return {}
+        try:
+            reply = self.call("", "test_connections", *addresses)
+        except UnreachableError:
+            return {}
+        results = (line.partition(" ") for line in words_after("connects", reply.lines))
+        return {address: outcome for address, _, outcome in results}
+
     def note_errors(self, service: str) -> None:
         """Stores the first errors that a service has logged since this run restarted it, for the summary."""
         with suppress(UnreachableError):

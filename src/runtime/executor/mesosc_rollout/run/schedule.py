@@ -13,7 +13,7 @@ from collections.abc import Iterator
 
 from ..base.wording import listed
 from ..inputs.plan import Group
-from . import clients, removals
+from . import clients, master_connections, removals
 from .preflight import Preflight
 from .run import ROLLBACK, Run
 
@@ -40,6 +40,7 @@ def in_order(run: Run, index: int) -> list[str]:
     """Hosts that stop together or are known to be down go first, then resyncs, and the leader goes last."""
     step, verdicts = run.step(index), Preflight(run, run.rollout)
     together = removals.stopping_together(run, step)
+    cut_off = master_connections.cut_off(run, step.service)
 
     def rank(host: str) -> int:
         if host in together:
@@ -51,6 +52,9 @@ def in_order(run: Run, index: int) -> list[str]:
             return RESYNCS
         if not is_ready:
             return NOT_READY
+        # The step may repair an unreachable master, and the gate may refuse the other masters until then.
+        if host in cut_off:
+            return UNKNOWN
         if report.is_serving:
             return LEADS if report.is_leader else HEALTHY
         # A leader may still run after `mesosc stop`.

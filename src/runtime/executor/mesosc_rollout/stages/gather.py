@@ -16,7 +16,7 @@ from ..facts.facts import Facts
 from ..facts.lock import Lock
 from ..inputs.state_file import State
 from ..mesos import jobs, skipped
-from ..run import moved_cluster, preflight
+from ..run import master_connections, moved_cluster, preflight
 from ..run.run import Run
 from ..run.task import Call, Result, Task
 
@@ -71,8 +71,9 @@ def gather_calls(run: Run) -> list[Call]:
     stale = [host for host, each in facts.items() if each.lock and _is_stale(run, each.lock, facts)]
     departed, successors = _other_hosts(run)
     late = [Call("gather_late", host) for host in [*left_out, *stale, *departed]]
+    late += [Call("read_successor", host) for host in successors]
     # The last two may query a master: whether unreachable agents are still registered, and which tasks a drain would kill.
-    return [*late, *(Call("read_successor", host) for host in successors), *skipped.calls(run), *jobs.calls(run)]
+    return [*late, *master_connections.survey_calls(run), *skipped.calls(run), *jobs.calls(run)]
 
 
 def _other_hosts(run: Run) -> tuple[Sequence[str], Sequence[str]]:

@@ -18,7 +18,7 @@ from ..decisions.after_restore import mark_late_members, require_finished_restor
 from ..decisions.bundles import BundleChange
 from ..inputs.plan import Step
 from ..mesos import jobs
-from ..run import history, moved_cluster, state_sync
+from ..run import history, master_connections, moved_cluster, state_sync
 from ..run.run import Rollout, Run, RunTable
 from ..run.task import Result, Task
 from .gather import find_ownership
@@ -41,12 +41,18 @@ def survey(determine_steps: Callable[[Run], Result], task: Task) -> Result:
 
 
 def rollout_of(run: Run, steps: Sequence[Step], warnings: Sequence[str], bundles: Sequence[BundleChange]) -> Rollout:
-    """The survey's result. It adds the common warnings: about the tasks that a drain kills, and about an outdated checkout."""
+    """The survey's result. It adds the common warnings: about unreachable masters, killed tasks and an outdated checkout."""
     return Rollout(
         steps=tuple(steps),
         # Only nodes count, because Ansible also lists the departed hosts that the play has added, regardless of --limit.
         selected=tuple(host for host in run.scope.hosts if host in run.plan.nodes),
-        warnings=(*warnings, *jobs.warnings(run, steps), *history.standing(run).warnings, *moved_cluster.warnings(run)),
+        warnings=(
+            *warnings,
+            *master_connections.warnings(run),
+            *jobs.warnings(run, steps),
+            *history.standing(run).warnings,
+            *moved_cluster.warnings(run),
+        ),
         bundles=tuple(bundles),
     )
 

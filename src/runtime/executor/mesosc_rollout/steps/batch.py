@@ -29,7 +29,7 @@ from ..facts.report import Report
 from ..inputs.plan import Step
 from ..inputs.records import Record
 from ..mesos import app_health, reelection, registration
-from ..run import schedule, software
+from ..run import master_connections, schedule, software
 from ..run.host import Host
 from ..run.run import ROLLBACK, Probe, Run
 from ..run.task import Call, Task
@@ -92,16 +92,22 @@ class Batch:
         replaces = any(software.replacements(self.run, self.step, host) for host in self.hosts)
         # Installing can take long, so it precedes the gate's final probes. Batched hosts (agents) install in parallel, in `act`.
         if (installs or replaces) and not self.group.is_batched:
-            calls += [*self._probes(with_batch=True), *(Call("install", host) for host in self.hosts)]
+            calls += [*self._gate_calls(with_batch=True), *(Call("install", host) for host in self.hosts)]
         if resynced := [host for host in self.hosts if host in self.step.resync]:
-            calls += [*self._probes(with_batch=True), *(Call("stop_for_resync", host) for host in resynced)]
+            calls += [*self._gate_calls(with_batch=True), *(Call("stop_for_resync", host) for host in resynced)]
         calls += self.gate_calls()
         if self.step.source:
             calls.append(Call("hand_over", self.step.source))
         return [*calls, Call("announce", self.turn)]
 
     def gate_calls(self) -> list[Call]:
-        return self._probes(with_batch=self.is_probed_together)
+        return self._gate_calls(with_batch=self.is_probed_together)
+
+    def _gate_calls(self, *, with_batch: bool) -> list[Call]:
+        """The probes, and then the connection tests between the masters that have to keep a quorum without the batch."""
+        needs_quorum = self.group.is_registrar and self.step.needs_count > 1
+        masters = [host for host in self.others() if needs_quorum and host in self.step.needs_of]
+        return [*self._probes(with_batch=with_batch), *(Call("test_connections", host) for host in masters)]
 
     def identity_variables(self, host: str) -> dict[str, str]:
         """The variables for the commands that need the ID of a drained agent."""
@@ -164,6 +170,7 @@ class Batch:
             hosts=(*self.hosts, *filter(None, [step.source])) if self.is_probed_together else (host,),
             probes=[(probe.host, probe.report) for probe in probes],
             reports=reports,
+            failed_connections=master_connections.failures(run, self.index),
             previous=self.previous,
             unfinished=[each for each in order[: order.index(self.turn)] if each not in done],
             joining=self.joining,
@@ -325,6 +332,13 @@ class Batch:
 def copy_calls(run: Run) -> list[Call]:
     """Copies the list of the tasks that have to return after a drain to each master's host, where a later run finds it."""
     return [Call("copy_displaced", host) for host in run.plan.masters.members if host in run.cluster.reached]
+
+
+def test_connections(task: Task) -> None:
+    batch = Batch(task.run, task.step)
+    reports = {each.host: each.report for each in task.run.probes(task.step).get() or () if each.turn == batch.turn}
+    peers = [host for host in batch.step.needs_of if host in reports and host not in (*batch.hosts, *batch.joining)]
+    master_connections.test_for_gate(task, {host: reports[host] for host in peers})
 
 
 def probe(task: Task) -> None:

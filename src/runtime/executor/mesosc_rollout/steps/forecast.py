@@ -7,7 +7,7 @@ from dataclasses import replace
 from ..cluster import lost_majority
 from ..decisions import gate
 from ..facts.report import HEALTHY, NOT_RUNNING, Report
-from ..run import review, schedule
+from ..run import master_connections, review, schedule
 from ..run.run import Rollout, Run
 from .batch import Batch
 
@@ -52,7 +52,7 @@ def first_refusal(run: Run, index: int, selected: tuple[str, ...]) -> str | None
         if report is None or not (report.status in LASTING or is_lost):
             return None
         reports[host] = report
-    turn = replace(batch.facts(first[0]), reports=reports)
+    turn = replace(batch.facts(first[0]), reports=reports, failed_connections=master_connections.failures(run))
     return gate.refusal_by([rule for rule in gate.RULES if rule in gate.FORESEEABLE], turn)
 
 

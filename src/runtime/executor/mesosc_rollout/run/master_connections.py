@@ -1,0 +1,95 @@
+"""Tests whether the Mesos masters can connect to each other, which their health checks don't show.
+
+The tests follow the health checks, and only involve healthy masters. A master that is down or still starting is therefore never
+mistaken for an unreachable one. They run once for the survey, and again before each turn of a step of the masters.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import NamedTuple
+
+from ..base.store import Table
+from ..base.wording import listed
+from ..cluster import reachability
+from ..cluster.reachability import FailedConnection
+from ..facts.report import Report
+from .run import Run
+from .task import Call, Task
+
+
+class Results(NamedTuple):
+    """The tests from one host."""
+
+    failures: list[FailedConnection]
+    unknown: list[str]
+    """The peers whose test couldn't run."""
+
+
+def _results(run: Run, index: int | None) -> Table[Results]:
+    """The latest results of a step, or without `index` those of the survey, by host."""
+    return Table(run.store, "connections" if index is None else f"connections{index}")
+
+
+def failures(run: Run, index: int | None = None) -> list[FailedConnection]:
+    return [failure for each in _results(run, index).all().values() for failure in each.failures]
+
+
+def cut_off(run: Run, service: str) -> list[str]:
+    """The hosts on which the service didn't count toward the quorum in the survey."""
+    masters = run.plan.masters
+    return reachability.cut_off(masters.voters, failures(run)) if service == masters.service else []
+
+
+def survey_calls(run: Run) -> list[Call]:
+    """Includes the hosts outside the play, whose facts are only gathered by the preceding calls."""
+    masters = run.plan.masters
+    if run.scope.is_restore or len(masters.voters) < 2:
+        return []
+    return [Call("survey_connections", host) for host in masters.voters]
+
+
+def test_for_survey(task: Task) -> None:
+    run, masters = task.run, task.run.plan.masters
+    reports = {host: run.cluster.facts_of(host).reports.get(masters.service) for host in masters.voters}
+    _results(run, None).put(_test(task, {host: each for host, each in reports.items() if each}), task.host.name)
+
+
+def test_for_gate(task: Task, reports: Mapping[str, Report]) -> None:
+    """`reports` are the fresh probes of the masters that keep running."""
+    results = _test(task, reports)
+    _results(task.run, task.step).put(results, task.host.name)
+    if results.unknown and task.host.name not in _untested(task.run):
+        task.run.warnings.put(_not_checked([task.host.name]), f"connections {task.host.name}")
+
+
+def _test(task: Task, reports: Mapping[str, Report]) -> Results:
+    run, own = task.run, task.host.name
+    healthy = {host: each.advertised for host, each in reports.items() if each.is_serving}
+    if own not in healthy or run.plan.masters.service in run.options.names("unchecked"):
+        return Results([], [])
+    peers = {host: address for host, address in healthy.items() if host != own}
+    outcomes = task.host.test_connections([address for address in peers.values() if address])
+    return Results(
+        [FailedConnection(own, host, address) for host, address in peers.items() if outcomes.get(address) == "no"],
+        [host for host, address in peers.items() if outcomes.get(address) not in ("yes", "no")],
+    )
+
+
+def warnings(run: Run) -> list[str]:
+    """What the survey has found, or couldn't check."""
+    service, lines = run.plan.masters.service, []
+    if hosts := cut_off(run, service):
+        cause = reachability.describe(failures(run))
+        lines.append(f"{service} on {listed(hosts)} doesn't count toward the quorum: {cause}.")
+    if hosts := _untested(run):
+        lines.append(_not_checked(hosts))
+    return lines
+
+
+def _untested(run: Run) -> list[str]:
+    return [host for host, each in _results(run, None).all().items() if each.unknown]
+
+
+def _not_checked(hosts: list[str]) -> str:
+    return f"Not checked: whether {listed(hosts)} can connect to all other masters. They still count toward the quorum."
