@@ -53,8 +53,8 @@ export async function testConnections(
 
 /** By the settings that the master runs with, which may differ from the cluster file. */
 function advertisedAddress({ record: { options, environment }, service: { endpoint } }: ServiceStatus): string {
-  const host = options.advertise_ip ?? environment.LIBPROCESS_ADVERTISE_IP;
-  const port = options.advertise_port ?? environment.LIBPROCESS_ADVERTISE_PORT;
+  const host = options["advertise_ip"] ?? environment["LIBPROCESS_ADVERTISE_IP"];
+  const port = options["advertise_port"] ?? environment["LIBPROCESS_ADVERTISE_PORT"];
   return `${typeof host === "string" ? host : endpoint?.host}:${typeof port === "string" ? port : endpoint?.port}`;
 }
 
