@@ -12,7 +12,8 @@ from ..faults import OF_ONE_HOST
 from ..maintenance_commands import MaintenanceShell
 
 RUNTIME = Path(__file__).parents[3] / "src/runtime"
-EXECUTOR, SCRIPTS = RUNTIME / "executor", RUNTIME / "host/rollout"
+EXECUTOR = RUNTIME / "executor"
+SCRIPTS = [*RUNTIME.glob("host/rollout/*.sh"), RUNTIME / "host/lib/reachability.sh"]
 NODES = {"z1": "10.83.0.1", "z2": "10.83.0.2", "z3": "10.83.0.3"}
 
 
@@ -85,7 +86,7 @@ def gaps() -> list[str]:
 
 def _sent_commands() -> set[str]:
     """The strings that name a shell function, in the executor's modules that send commands. Keys of dictionaries don't count."""
-    scripts = "\n".join(file.read_text("utf-8") for file in SCRIPTS.rglob("*.sh"))
+    scripts = "\n".join(file.read_text("utf-8") for file in SCRIPTS)
     sources = [file.read_text("utf-8") for file in EXECUTOR.rglob("*.py")]
     nodes = [node for each in sources if re.search(r"\bCommand\(|\.call\(", each) for node in ast.walk(ast.parse(each))]
     keys = {key for node in nodes if isinstance(node, ast.Dict) for key in node.keys}
