@@ -111,8 +111,8 @@ export const releaseCheck: readonly Part[] = [
   },
   {
     name: "mesos-operations",
-    contents: "diagnosis, maintenance and import on the real Mesos",
-    ...scenarios("mesos-{diagnosis,import,maintenance}"),
+    contents: "diagnosis, maintenance, import and unreachable masters on the real Mesos",
+    ...scenarios("mesos-{diagnosis,import,maintenance,reachability}"),
     usesRealMesos: true,
   },
   {
