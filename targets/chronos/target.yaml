@@ -172,7 +172,7 @@ rollout:
   outside:
     - after: [zk_auth]
       when: { option: zk_auth }
-      text: afterward, protect the existing znodes with `setAcl`, because `zk_auth` protects only new ones
+      text: afterward, protect its path in ZooKeeper with `setAcl`, which `zk_auth` alone doesn't do
     - after: [removed]
       text: remove the nodes that it no longer runs on from load balancers
     - after: [http_port, https_port]

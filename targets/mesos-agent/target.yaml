@@ -389,7 +389,7 @@ authenticates:
 # apache/mesos@1.11.0: src/slave/slave.cpp (initialize, subscribe), and src/slave/http.cpp (launchContainer)
 taskAccess:
   - through: the operator API
-    since: 1.0.0
+    since: 1.1.0
     unless: { option: authenticate_http_readwrite, is: "true" }
     missing: "`authenticate_http_readwrite`"
   # A false executor replaces the connection of the real one, and can report its tasks as finished.
@@ -397,6 +397,13 @@ taskAccess:
     since: 1.3.0
     unless: { option: authenticate_http_executors, is: "true" }
     missing: "`authenticate_http_executors`"
+  # MESOS-8413
+  - through: the ZooKeeper password in `/flags`
+    since: 1.0.0
+    until: 1.4.3
+    when: { option: master, like: "@" }
+    unless: { option: authenticate_http_readonly, is: "true" }
+    missing: "`authenticate_http_readonly`"
 
 rollout:
   afterRestore: tasks survive the restart if their framework uses checkpointing

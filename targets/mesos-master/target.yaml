@@ -360,6 +360,13 @@ taskAccess:
     when: { option: zk, unlike: "@|^file:" }
     missing: credentials in `zk`
     inZooKeeper: true
+  # MESOS-8413
+  - through: the ZooKeeper password in `/flags`
+    since: 1.0.0
+    until: 1.4.3
+    when: { option: zk, like: "@" }
+    unless: { option: authenticate_http_readonly, is: "true" }
+    missing: "`authenticate_http_readonly`"
 
 rollout:
   restart: leader-last

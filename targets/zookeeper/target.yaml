@@ -573,11 +573,19 @@ authenticates:
 # Each of these bypasses the ACLs of the znodes that Mesos and its frameworks keep here.
 taskAccess:
   # The leader trusts the identities in the requests that another server forwards (LearnerHandler.java).
-  - through: the ports between servers
+  - &peer-access
+    through: the ports between servers
     since: 3.4.10
     when: { members: 2 }
-    unless: [{ option: quorum.auth.serverRequireSasl, is: "true" }, { option: sslQuorum, is: "true" }]
+    unless: [&peer-logins { option: quorum.auth.serverRequireSasl, is: "true" }, { option: sslQuorum, is: "true" }]
     missing: "`peer_users`"
+  # With either of these settings, TLS doesn't require a certificate.
+  - <<: *peer-access
+    when: [{ members: 2, option: sslQuorum, is: "true" }, { option: portUnification, is: "true" }]
+    unless: *peer-logins
+  - <<: *peer-access
+    when: [{ members: 2, option: sslQuorum, is: "true" }, { option: ssl.quorum.clientAuth, is: [none, want] }]
+    unless: [*peer-logins, { option: portUnification, is: "true" }]
   - through: znodes with ACLs
     when: { option: skipACL, is: "yes" }
     missing: "`skipACL = no`"

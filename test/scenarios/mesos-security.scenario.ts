@@ -6,7 +6,7 @@ import { leadingMaster } from "../e2e/boot/mesos.ts";
 import type { Node } from "../e2e/boot/node.ts";
 import { installPackages } from "../e2e/boot/packages.ts";
 import { follow } from "../helpers/manual.ts";
-import { contractVersions, packagesOf } from "../integration/simulators/real-daemons.ts";
+import { contractVersions, java8Home, packagesOf } from "../integration/simulators/real-daemons.ts";
 import { network } from "./harness/cluster-files.ts";
 import { shell, waitFor } from "./harness/hosts.ts";
 import { labVariable, manualScenario, type Reader } from "./harness/reader.ts";
@@ -87,12 +87,14 @@ async function anonymousRequests({
 }
 
 /** Whether a session without credentials can create a znode below each path. */
-async function anonymousWrites({ hosts: { z1 } }: Reader): Promise<readonly boolean[]> {
-  const paths = ["/mesos", "/mesos/log_replicas", "/marathon", "/marathon/state"];
+async function anonymousWrites({ hosts: { z1 } }: Reader, ...more: readonly string[]): Promise<readonly boolean[]> {
+  const paths = ["/mesos", "/mesos/log_replicas", "/marathon", "/marathon/state", ...more];
   const commands = paths.map((path) => `create ${path}/probe\\ndelete ${path}/probe\\n`).join("");
   const output = await shell(z1, `printf '${commands}' | /usr/share/zookeeper/bin/zkCli.sh 2>&1 || true`);
-  expect(output).toMatch(/Created|Insufficient permission/);
-  return paths.map((path) => output.includes(`Created ${path}/probe`));
+  return paths.map((path) => {
+    expect(output).toMatch(new RegExp(`(Created|Insufficient permission :) ${path}/probe`));
+    return output.includes(`Created ${path}/probe`);
+  });
 }
 
 function setSecrets({ variables }: Reader): void {
@@ -129,6 +131,39 @@ manualScenario("the guides lead from a first cluster to a secured one", hosts, a
   expect(await tasksOf(reader)).toEqual(tasks);
   await run("mesosc stop a2 --sudo --yes");
   await waitFor("the replacement", async () => (await tasksOf(reader)).length === 2);
+});
+
+manualScenario("a new cluster with Chronos is secured from its first rollout", hosts, async (reader) => {
+  const { edit, run, servers, terminal } = reader;
+  for (const host of servers) await shell(host, "id marathon || useradd --system marathon");
+  // The package's start script can't read a ZooKeeper URL with credentials. It has the jar appended, so it also serves as a tarball.
+  await shell(reader.hosts.z3, "mkdir -p /opt/chronos && ln -s /usr/bin/chronos /opt/chronos/chronos.jar");
+  setSecrets(reader);
+  edit(`${inLab(secured).replace("credentials = [\n", "$&{ principal: chronos, secret: $marathon_secret },\n")}
+framework chronos on m3 {
+  version = ${contractVersions.chronos}  packaging = tarball  prefix = "/opt/chronos"
+  jvm { heap = 128MB  home = "${java8Home}" }
+  mesos_authentication_principal   = chronos
+  mesos_authentication_secret_file = $marathon_secret
+  http_credentials = secret("env:MARATHON_LOGIN")
+  zk_auth          = "mesos:\${zk_secret}"
+}`);
+  expect(await run("mesosc check")).not.toContain("tasks-unrestricted");
+  await run("mesosc apply --sudo\nmesosc status");
+
+  const job = JSON.stringify({ name: "job", command: "true", schedule: "R//PT24H" });
+  const createJob = `curl -s -o /dev/null -w '%{http_code}' --json '${job}' ${network}.3:4400/v1/scheduler/iso8601`;
+  expect(await run(createJob)).toBe("401");
+  expect(await run(`${createJob} --user "$MARATHON_LOGIN"`)).toBe("204");
+  expect(Object.entries(await anonymousRequests(reader)).filter(([, code]) => code !== "401")).toEqual([]);
+  // Chronos creates this znode without an ACL, even with `zk_auth`.
+  expect(await anonymousWrites(reader, "/chronos/state")).toEqual([false, false, false, false, true]);
+  await follow("docs/mesos/security.md#secure-a-running-cluster: printf", terminal, {
+    values: { ...values, "/marathon": "/chronos" },
+  });
+  expect(await anonymousWrites(reader, "/chronos/state")).not.toContain(true);
+  await run("mesosc restart chronos --sudo --yes --allow downtime");
+  expect(await run(`curl -fsS --user "$MARATHON_LOGIN" ${network}.3:4400/v1/scheduler/jobs`)).toContain('"job"');
 });
 
 manualScenario("a Marathon without a principal hands its apps to one that has one", hosts, async (reader) => {

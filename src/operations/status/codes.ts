@@ -294,7 +294,7 @@ export const masterUnreachable = declare<{ readonly service: string; readonly no
 
 \`mesosc status --ssh\` opens a connection from each master's host to the address that each other master advertises. Check the routes and the firewalls between these hosts, for example with \`nft list ruleset\`, and the master's \`advertise_ip\` and \`advertise_port\`.
 
-You can still restart or stop this master. Another master can only be restarted if a quorum remains without both, and stopping it otherwise requires your consent to downtime.`,
+You can still restart or stop this master. Another master can only be restarted if a quorum remains without both. Otherwise, stopping that master requires your consent to downtime.`,
   bad: "masters on m[1..3]",
   good: "masters on m[1..3]  # mesosc: allow master-unreachable the switch of m3 is being replaced",
   message: ({ service, node, why }) => `${service} on ${node} doesn't count toward the quorum: ${why}`,

@@ -25,9 +25,9 @@ Restrict the ports with \`firewall = nftables\`, or require authentication every
   - On the masters, set \`credentials = [{ principal: …, secret: secret("env:MESOS_SECRET") }]\`, \`authenticate_frameworks = true\`, \`authenticate_agents = true\`, \`authenticate_http_readwrite = true\`, \`authenticate_http_frameworks = true\` and \`http_framework_authenticators = basic\`.
   - On the agents, set \`credential = { principal: …, secret: secret("env:MESOS_SECRET") }\`, \`http_credentials = [{ principal: …, secret: secret("env:MESOS_SECRET") }]\`, \`authenticate_http_readwrite = true\`, \`authenticate_http_executors = true\` and \`jwt_secret_key = secret("env:EXECUTOR_KEY")\`.
   - For Marathon, set \`mesos_authentication = true\`, \`mesos_authentication_principal = …\`, \`mesos_authentication_secret_file = secret("env:MESOS_SECRET")\` and \`http_credentials = secret("env:USER_AND_PASSWORD")\`.
-  - Put a user and a password into the ZooKeeper URLs of the masters and of Marathon, as in zk://USER:PASSWORD@HOST:2181/mesos, and give the ensemble \`peer_users\`. Credentials protect only new znodes, so give existing ones an ACL.
+  - Put a user and a password into the ZooKeeper URLs of the masters and of Marathon, as in zk://USER:PASSWORD@HOST:2181/mesos, and give the ensemble \`peer_users\`. Credentials protect only new znodes, so give existing ones an ACL, and always those of Chronos.
 
-The help names the options for your versions and frameworks. Only a firewall stops forged messages between Mesos' own processes, which have no authentication. docs/mesos/security.md has a complete example.
+The help names the options for your versions and frameworks. \`authenticate_http_executors\` requires a Mesos build with --enable-ssl. Only a firewall stops forged messages between Mesos' own processes, which have no authentication. docs/mesos/security.md has a complete example.
 
 If the network already restricts the ports, allow this diagnostic. It never fails \`--strict\`.`,
   bad: `
@@ -51,12 +51,13 @@ client operators at 10.9.0.0/24 { uses = [main, masters, agents, tasks] }`,
     ]);
     // A notice is printed without its help. Once the user has begun to secure the cluster, the message itself lists the rest.
     const hasBegun = masters.members.some((member) => isNameSet(member, "credentials") === true);
-    const missing = hasBegun ? `; missing: ${formatList([...new Set(open.map(({ access }) => access.missing))])}` : "";
+    const missing = hasBegun ? `; missing: ${listMissing(open).join(", ")}` : "";
+    const hasFirewall = open.every(({ role }) => role.members.every(({ node }) => node.firewall !== undefined));
     yield {
       span: open[0].role.span,
       message: `anyone who can connect to ${formatList([...reached])} can run or kill tasks${missing}`,
-      label: existingFilesAt(masters) ? "no authentication" : "no authentication or firewall",
-      help: helpFor(open, cluster),
+      label: existingFilesAt(masters) || hasFirewall ? "no authentication" : "no authentication or firewall",
+      help: helpFor(open, hasFirewall ? firewallGaps : firewallAdvice(cluster)),
     };
   },
 });
@@ -114,12 +115,23 @@ function ensembleTitles(role: Role, cluster: Cluster): readonly string[] {
   return ensembles.length === 0 ? ["ZooKeeper"] : ensembles.map(roleTitle);
 }
 
+/** Each setting once, with its roles if several lack it: "`authenticate_http_readwrite` (masters and agents)". */
+function listMissing(open: readonly OpenInterface[]): readonly string[] {
+  return [...groupBy(open, ({ access }) => access.missing)].map(([setting, same]) => {
+    const roles = [...new Set(same.map(({ role }) => role.name))];
+    return roles.length > 1 ? `${setting} (${formatList(roles)})` : setting;
+  });
+}
+
+const firewallGaps =
+  "close the gap in the firewall: it admits everyone if a client is at 0.0.0.0/0, and doesn't cover an external ensemble";
+
 /** Authentication takes many settings, so the help only names those that turn it on. */
-function helpFor(open: readonly OpenInterface[], cluster: Cluster): Help | undefined {
+function helpFor(open: readonly OpenInterface[], firewall: Help | undefined): Help | undefined {
   const lines = ["require authentication, as `mesosc explain tasks-unrestricted` describes"];
   for (const [role, own] of groupBy(open, ({ role }) => role)) {
     const settings = own.map(({ access }) => `${access.missing} for ${access.through}`);
     lines.push(`missing in ${roleTitle(role)}: ${formatList(settings)}`);
   }
-  return either([firewallAdvice(cluster), lines.join("\n")], ";\nor ");
+  return either([firewall, lines.join("\n")], ";\nor ");
 }

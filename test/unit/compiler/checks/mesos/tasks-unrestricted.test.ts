@@ -17,18 +17,16 @@ const environment = {
   USER_AND_PASSWORD: "a:Xk7Qm2pLw9",
 };
 
-function noticesOf(source: string, variables: Readonly<Record<string, string>> = environment) {
-  const all = diagnosticsOf(source, { settings: settingsWith("tasks-unrestricted"), environment: variables });
-  expect(
-    all
-      .filter(({ code }) => code.severity === "error" && code.code !== "secret-missing")
-      .map((each) => describeDiagnostic(each).message),
-  ).toEqual([]);
+function noticesOf(source: string, withoutSecrets = false) {
+  const all = diagnosticsOf(source, { settings: settingsWith("tasks-unrestricted"), environment, withoutSecrets });
+  expect(all.filter(({ code }) => code.severity === "error").map((each) => describeDiagnostic(each).message)).toEqual(
+    [],
+  );
   return all.filter(({ code }) => code.code === "tasks-unrestricted");
 }
 
-const messagesOf = (source: string, variables?: Readonly<Record<string, string>>): readonly string[] =>
-  noticesOf(source, variables).map((each) => describeDiagnostic(each).message);
+const messagesOf = (source: string, withoutSecrets?: boolean): readonly string[] =>
+  noticesOf(source, withoutSecrets).map((each) => describeDiagnostic(each).message);
 
 const plain = (cluster = "", rest = ""): string => `cluster c { os = debian12  ${cluster} }
 node m[1..3] at 192.0.2.[1..3]
@@ -40,7 +38,7 @@ ${rest}`;
 
 test("the guide's example closes every interface, also without its secrets", () => {
   expect(messagesOf(secured)).toEqual([]);
-  expect(messagesOf(secured, {})).toEqual([]);
+  expect(messagesOf(secured, true)).toEqual([]);
 });
 
 test.each([
@@ -64,7 +62,25 @@ test("an ensemble that skips ACLs opens the znodes again, and TLS closes its por
   expect(messagesOf(secured.replace("peer_users", "skipACL = yes  peer_users"))).toEqual([
     expect.stringContaining("`skipACL = no`"),
   ]);
-  expect(messagesOf(secured.replace(/peer_users .*/, "tls = true  clientPort = 2181"))).toEqual([]);
+  expect(messagesOf(secured.replace(/peer_users .*/, "tls = true  clientPort = 2181"), true)).toEqual([]);
+});
+
+test.each(["portUnification = true", "ssl.quorum.clientAuth = none"])(
+  "TLS with %s doesn't close the ports between servers",
+  (setting) => {
+    const source = secured.replace(/peer_users .*/, `tls = true  clientPort = 2181  ${setting}`);
+    expect(messagesOf(source, true)).toEqual([expect.stringMatching(/missing: `peer_users`$/)]);
+  },
+);
+
+test("before Mesos 1.5, the page with the flags has to be closed too", () => {
+  const source = secured
+    .replace("1.11.0-0.9.0", "1.4.3")
+    .replace("1.9.109", "1.5.15")
+    .replace("jwt_secret_key", "executor_secret_key");
+  expect(messagesOf(source)).toEqual([
+    expect.stringMatching(/missing: `authenticate_http_readonly` \(masters and agents\)$/),
+  ]);
 });
 
 test("the settings that the explanation lists close every interface", () => {
@@ -88,6 +104,8 @@ test("the firewall closes every interface, unless a client opens it to everyone"
   expect(messagesOf(plain("firewall = nftables", client("0.0.0.0/0")))).toEqual([
     "anyone who can connect to masters can run or kill tasks",
   ]);
+  const [notice] = noticesOf(plain("firewall = nftables", client("0.0.0.0/0")));
+  expect(notice && describeDiagnostic(notice).help).toMatch(/^close the gap in the firewall/);
 });
 
 test("the firewall doesn't cover an ensemble outside the cluster file", () => {
