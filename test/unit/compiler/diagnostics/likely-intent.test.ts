@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { describe } from "../../../../src/compiler/diagnostics/describe.ts";
 import { applyFix } from "../../../../src/compiler/diagnostics/fixes.ts";
 import { spanText } from "../../../../src/compiler/text/source.ts";
-import { diagnosticsOf, settingsWith, type Files } from "../../../helpers/analyze.ts";
+import { diagnosticsOf, type Files } from "../../../helpers/analyze.ts";
 
 const nodes = "node m[1..3] at 10.0.0.[1..3]\n";
 const ensemble = (settings: string, rest = "", os = "debian12"): string =>
