@@ -17,7 +17,8 @@ const secret = 'mesos_authentication_secret_file = secret("env:MESOS_SECRET")';
 test.each([
   ["requirement-unmet", "", [on, principal, secret]],
   ["option-required", on, [principal, secret]],
-  ["framework-insecure", principal, [on, secret]],
+  ["requirement-unmet", principal, [on, secret]],
+  ["framework-insecure", `${principal}  ${secret}`, [on]],
   ["credentials-mismatch", `${on}  ${principal}`, [secret]],
 ])("%s after `%s`", (code, block, missing) => {
   const settings = missing.join("  ");
