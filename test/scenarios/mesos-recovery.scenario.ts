@@ -136,7 +136,8 @@ describe.skipIf(mesosRoot === undefined || lacks(...rollouts, "curl", "nft"))("t
 
   scenario("the masters are rolled back while the elected one can't read the registry", async (_, before) => {
     const peers = masters().map(({ address }) => address);
-    const rule = `iif != lo ip saddr { ${peers.join(", ")} } tcp dport 5050 reject with tcp reset`;
+    // Only packets with data are rejected. If connections failed too, the gate would refuse the first restart.
+    const rule = `iif != lo ip saddr { ${peers.join(", ")} } tcp dport 5050 tcp flags psh reject with tcp reset`;
     for (const host of masters())
       await shell(host, `nft 'table inet fault { chain input { type filter hook input priority 0; ${rule}; }; }'`);
     const result = await rollOut({ masters: `${deployed.masters}  registry_fetch_timeout = 5min` }, "--set tries=20");

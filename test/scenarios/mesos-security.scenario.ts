@@ -6,10 +6,11 @@ import { leadingMaster } from "../e2e/boot/mesos.ts";
 import type { Node } from "../e2e/boot/node.ts";
 import { installPackages } from "../e2e/boot/packages.ts";
 import { follow } from "../helpers/manual.ts";
-import { contractVersions, java8Home, packagesOf } from "../integration/simulators/real-daemons.ts";
+import { contractVersions, java8Home } from "../integration/simulators/real-daemons.ts";
 import { network } from "./harness/cluster-files.ts";
 import { shell, waitFor } from "./harness/hosts.ts";
 import { labVariable, manualScenario, type Reader } from "./harness/reader.ts";
+import { launcher } from "./mesos/cluster-files.ts";
 
 const hosts = {
   hosts: 5,
@@ -29,8 +30,6 @@ function inLab(source: string): string {
       new RegExp(`^(${head.source})(?: \\{( ?)| *$)`, "gm"),
       (all, start: string) => `${start} { ${settings} ${all.includes("{") ? "" : "}"}`,
     );
-  // The hosts have only cgroup v2, which Apache's Linux launcher doesn't support.
-  const launcher = packagesOf(contractVersions.mesos) === "aventer" ? "" : "launcher = posix";
   let text = source
     .replace("1.11.0-0.9.0", contractVersions.mesos)
     .replace(/node m\[.*/, `node m[1..3] at ${network}.[1..3]`)

@@ -12,7 +12,14 @@ import { shortenValidity } from "./harness/expiry.ts";
 import { shell, waitFor } from "./harness/hosts.ts";
 import { assertCompleted, assertHarmless, assertKeptTasks } from "./mesos/assertions.ts";
 import { measure, openBlankCluster, rollOutFile, tasksOf } from "./mesos/cluster.ts";
-import { clusterFile, masterAddresses, readmeCluster, readmeVersions } from "./mesos/cluster-files.ts";
+import {
+  clusterFile,
+  daemonVersions,
+  launcher,
+  masterAddresses,
+  readmeCluster,
+  readmeVersions,
+} from "./mesos/cluster-files.ts";
 import { mesosScenario } from "./mesos/scenario.ts";
 import { startApps, startJob } from "./mesos/tasks.ts";
 import { assertEncrypted, assertLaunchesTasks, change, issue, marathonUrl, tls, withTls } from "./mesos/tls.ts";
@@ -52,11 +59,14 @@ describe.skipIf(daemonsRoot === undefined)("real daemons", () => {
 
   mesosScenario(
     "the README's cluster starts with TLS and a firewall, and renews its certificates",
-    { open: (log) => openBlankCluster(log, ["marathon"], readmeVersions) },
+    { open: (log) => openBlankCluster(log, ["marathon"]) },
     async (cluster) => {
       const file =
         `${readmeCluster()}client operators at ${controllerAddress} { uses = [main, masters, agents, marathon] }\n`
           .replace("debian12", "debian12  firewall = nftables")
+          // The simulators have no TLS, so this takes whichever real Mesos is installed.
+          .replace(readmeVersions.mesos, daemonVersions.mesos)
+          .replace(/^agents .*/m, `$& { ${launcher} }`)
           .replaceAll(/^(?:ensemble|masters|agents|framework) [^{\n]*$/gm, "$& { }")
           .replaceAll(/^(?:ensemble|masters|agents|framework) [^{]*\{/gm, `$& ${tls} `);
       await issue(cluster, "", file);

@@ -29,7 +29,7 @@ export interface Settings {
 const versions = `versions { mesos = ${daemonVersions.mesos}  marathon = ${daemonVersions.marathon}  chronos = ${daemonVersions.chronos} }`;
 
 // The hosts have only cgroup v2, which Apache's Linux launcher doesn't support.
-const launcher = packagesOf(daemonVersions.mesos) === "aventer" ? "" : "launcher = posix";
+export const launcher = packagesOf(daemonVersions.mesos) === "aventer" ? "" : "launcher = posix";
 
 // Chronos needs Java 8. Unlike a setting of mesosc, this variable works with every build under test.
 const java8 = `JAVA_HOME = "${java8Home}"`;
