@@ -9,6 +9,10 @@ from itertools import combinations, product
 from mesosc_rollout.facts.report import Report
 from mesosc_rollout.inputs.plan import Step
 from mesosc_rollout.maintenance.turns import rank
+from mesosc_rollout.run import master_connections
+
+# All masters can connect to each other.
+master_connections.cut_off = lambda *_: []
 
 def chosen(left, roles):
     steps = [Step("cycle", service=name, group=name, hosts=tuple(h for h in hosts if h in left)) for name, hosts, _ in roles]
