@@ -69,7 +69,9 @@ const userTable = /(?:^|_|peer)(?:u[ser]{3,5}|sers)$/i;
  */
 function findOnInvalidLine({ source, start }: Span, takesPassword: KeyTest): readonly Span[] {
   const { line: number } = position(source, start);
-  const [line, offset] = [lineAt(source, number), lineStart(source, number)];
+  const first = lineStart(source, number);
+  const offset = Math.max(first, start - maxDistance);
+  const line = lineAt(source, number).slice(offset - first, start - first + maxDistance);
   const found: Span[] = [];
   let isAfterKey = false;
   for (const { 1: word, 2: separator, index } of line.matchAll(wordOrReference)) {
@@ -81,6 +83,9 @@ function findOnInvalidLine({ source, start }: Span, takesPassword: KeyTest): rea
   }
   return found;
 }
+
+/** In characters. A diagnostic quotes only a small part of a long line, and a word of megabytes would overflow the pattern's stack. */
+const maxDistance = 10_000;
 
 const wordOrReference =
   /(?:env|file):[\w./-]+|\b(?:file|json)\("[^"]{0,500}"|(?<=[\s"=:])\$\{?[\w.-]+|@[\w.:,/-]+|([\w./-]+)( {0,99}[={]|: |(?<=\{ [\w.-]{1,64}) (?="))?/g;

@@ -15,7 +15,9 @@ export function globFiles(pattern: string, folder: string): string[] {
     const real = realpathSync.native(path);
     // Two links to their own directory would give `**` 2^40 paths.
     if (pattern.includes("**") && parentsOf(path).some((parent) => realPaths.get(parent) === real)) return [];
-    // Links can do the same without a cycle, if each of 40 directories has two links to the next one.
+    // A link to one of these would make it search the whole disk.
+    if (pattern.includes("**") && /^\/(?:$|(?:proc|sys)(?:\/|$))/.test(real)) return [];
+    // Links can multiply the paths without a cycle, if each of 40 directories has two links to the next one.
     if (visited.has(real) && !realPaths.has(path) && ++revisits > maxRevisits) return [];
     visited.add(real);
     realPaths.set(path, real);

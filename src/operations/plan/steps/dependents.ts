@@ -42,7 +42,8 @@ export function withRunningDependents(
   return steps.map((step) => {
     const role = roleOfStep(step, cluster);
     if (role === undefined) return step;
-    const sparesMembers = role.members.some(({ node }) => !step.nodes.includes(node.name));
+    const nodes = new Set(step.nodes);
+    const sparesMembers = role.members.some(({ node }) => !nodes.has(node.name));
     // A `copy` stops the only existing member, which isn't one of its `nodes`.
     const maySpareLeader = sparesMembers && step.wait === "each" && step.action !== "copy";
     return withDependents({ ...step, maySpareLeader }, dependentsOf(role, { ...cluster, roles: running }));
