@@ -72,9 +72,7 @@ function findOpenInterfaces(masters: Role, cluster: Cluster): readonly OpenInter
   const ensembles = new Set(roles.flatMap((role) => ensemblesOf(role, cluster)));
   return [...roles, ...ensembles].flatMap((role) =>
     interfacesOf(role)
-      .filter((access) =>
-        role.members.some((member) => applies(access, member) && !isFirewalled(member, access, cluster)),
-      )
+      .filter((access) => reachableMembers(role, access, cluster).some((member) => applies(access, member)))
       .map((access) => ({ role, access })),
   );
 }
@@ -86,14 +84,14 @@ function interfacesOf({ kind, target }: Role): readonly TaskAccess[] {
   return [{ through: "its API", unless: { option: "http_credentials" }, missing: "`http_credentials`" }];
 }
 
-function isFirewalled({ role, node }: Member, { inZooKeeper }: TaskAccess, cluster: Cluster): boolean {
-  if (inZooKeeper !== true) return node.firewall !== undefined && !admitsEveryone(role, cluster);
+/** The members whose interface no firewall protects. */
+function reachableMembers(role: Role, { inZooKeeper }: TaskAccess, cluster: Cluster): readonly Member[] {
+  const withoutFirewall = (each: Role): readonly Member[] =>
+    admitsEveryone(each, cluster) ? each.members : each.members.filter(({ node }) => node.firewall === undefined);
+  if (inZooKeeper !== true) return withoutFirewall(role);
   // mesosc's firewall doesn't cover an ensemble that isn't in the cluster file.
-  const servers = ensemblesOf(role, cluster).flatMap(({ members }) => members);
-  return (
-    servers.length > 0 &&
-    servers.every((server) => server.node.firewall !== undefined && !admitsEveryone(server.role, cluster))
-  );
+  const ensembles = ensemblesOf(role, cluster);
+  return ensembles.length === 0 || ensembles.flatMap(withoutFirewall).length > 0 ? role.members : [];
 }
 
 /** `client anyone at 0.0.0.0/0 { uses = [masters] }` opens the firewall again. */
