@@ -1,7 +1,7 @@
 // Decides which diagnostics are reported, by applying `allow` comments and the severities in mesosc.json.
 import { applyAllows } from "./checks/apply-allows.ts";
 import { checks } from "./checks/checks.ts";
-import { comparisonSkipped, portShared } from "./checks/codes.ts";
+import { comparisonSkipped, portShared, stateShared } from "./checks/codes.ts";
 import { relocate } from "./checks/inherited/relocate.ts";
 import { knownCodes } from "./codes.generated.ts";
 import type { Code, Diagnostic } from "./diagnostics/code.ts";
@@ -86,6 +86,7 @@ function skippedCodes({ previous, host }: Options): ReadonlySet<string> {
     ...liveCodes,
     comparisonSkipped.code,
     portShared.code,
+    stateShared.code,
   ]);
 }
 

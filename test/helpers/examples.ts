@@ -29,8 +29,9 @@ export const examples: readonly CodeExample[] = [...codes.values()].flatMap((cod
       ...(before === undefined ? {} : { previous: before }),
       settings: settingsWith(code.code),
     };
-    // `port-shared` requires the analyses of several files, and `comparison-skipped` an output directory.
-    const checked = !elsewhere.includes(code.layer) && !["port-shared", "comparison-skipped"].includes(code.code);
+    // `port-shared` and `state-shared` require the analyses of several files, and `comparison-skipped` an output directory.
+    const checked =
+      !elsewhere.includes(code.layer) && !["port-shared", "state-shared", "comparison-skipped"].includes(code.code);
     return { code, kind: kind as "bad" | "good", marked, texts, given, checked };
   });
 });

@@ -116,6 +116,31 @@ ensemble main on zk* { users { app = secret("file:prod/app") } }`,
   ...fromWords,
 });
 
+export const stateShared = declare({
+  code: "state-shared",
+  severity: "warning",
+  title: "ZooKeeper path used by two clusters",
+  why: `Masters that use the same path in the same ZooKeeper ensemble take part in one election, so the agents of both clusters register with one leader, which may belong to either cluster. Two Marathons or two Chronos instances with the same path also share their apps or jobs. The usual cause is a copied file that uses the same external ensemble.
+
+\`mesosc check\` compares all cluster files that it checks in one run. It treats files that have a host in common as alternatives for one cluster, and clusters with different SSH jump hosts as separate networks. Change the path of a cluster that isn't running yet, because a framework with a new path starts without its state.`,
+  bad: {
+    "cluster.mesos": `
+cluster staging { os = debian12  versions { mesos = 1.11.0 } }
+node m[1..3] at 10.1.0.[1..3]
+ensemble main { servers = ["10.9.0.1:2181", "10.9.0.2:2181", "10.9.0.3:2181"] }
+masters on m* { zk = main/mesos }
+                     ^^^^^^^^^^ also used by cluster apps`,
+    "apps.mesos": `
+cluster apps { os = debian12  versions { mesos = 1.11.0 } }
+node m[1..3] at 10.0.0.[1..3]
+ensemble main { servers = ["10.9.0.1:2181", "10.9.0.2:2181", "10.9.0.3:2181"] }
+masters on m*`,
+  },
+  good: ["main/mesos", "main/mesos-staging"],
+  complete: true,
+  ...fromWords,
+});
+
 export const valueInherited = declare({
   code: "value-inherited",
   severity: "warning",

@@ -66,9 +66,17 @@ function eventsOf(change: PlannedChange, member: Member | undefined, groups: Rea
   if (change.kind !== "removed") {
     const relevant = change.changes.filter(({ name }) => name !== jaasOption || !keepsClientCredentials(change));
     const promoted = member?.observer === false && wasObserver(change) ? ["promoted"] : [];
-    return [...relevant.flatMap((each) => namesOf(each, change.target)), ...promoted];
+    const ended = replacesEndedRole(change, groups) ? ["ended"] : [];
+    return [...relevant.flatMap((each) => namesOf(each, change.target)), ...promoted, ...ended];
   }
   return groups.has(groupOf(change.service)) ? ["removed"] : ["removed", "ended"];
+}
+
+/** Whether the service passes from a framework that is removed to one that has its own state, as a second Marathon does. */
+function replacesEndedRole(change: PlannedChange, groups: ReadonlySet<string>): boolean {
+  const { kind, previous, target, movedUrls = [] } = change;
+  const keepsOwnState = kind === "changed" && movedUrls.some((option) => target.statePaths.includes(option));
+  return keepsOwnState && previous?.role !== undefined && !groups.has(groupOf(previous));
 }
 
 /** Whether the new JAAS file is known to accept every client that the old one accepted. */

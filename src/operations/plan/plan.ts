@@ -97,7 +97,7 @@ export function planChange(
   const files = digestsOf && fileComparer(cluster, digestsOf, digestFiles);
   const record = recordOf(cluster);
   const { services, notCompared } = compare(previous, record, analysis.targets, files?.compareFiles);
-  const all = classifyChanges(withDeployedFiles(services, cluster, analysis.host), cluster, diagnostics);
+  const all = classifyChanges(withDeployedFiles(services, cluster, analysis.host), cluster, previous, diagnostics);
   // The same nodes as in `previous`, but a renamed one has its new name.
   const deployed = withNewNames(previous.nodes, record.nodes);
   const hostName = indexHostNames([...previous.nodes, ...deployed, ...record.nodes]);

@@ -1,6 +1,6 @@
 // Reads the value that a running service reports for one option. Daemons reformat, sort, round and mask their settings, and
 // none of that may count as drift.
-import { normalHost } from "../../compiler/checks/inherited/compare-with-base.ts";
+import { normalHost } from "../../compiler/model/network/normal-host.ts";
 import type { Option } from "../../compiler/catalog/option.ts";
 import { entryForVersion } from "../../compiler/catalog/version.ts";
 import { readText } from "../../compiler/catalog/types.ts";

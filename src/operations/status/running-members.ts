@@ -3,7 +3,7 @@
 // If the cluster file declares z[1..5], but z4 and z5 are down, and the healthy servers list only z[1..3], the configurations
 // have three seats, and z4 and z5 are `nonMembers`. If it declares three, but the servers list five, `unlisted` is 2.
 // A witness is a service whose own settings (its `record`) are trusted to show the members.
-import { normalHost } from "../../compiler/checks/inherited/compare-with-base.ts";
+import { normalHost } from "../../compiler/model/network/normal-host.ts";
 import type { Ensemble, EnsembleServer, Masters, Member, Role } from "../../compiler/model/cluster.ts";
 import { derivationOf } from "../../compiler/model/clients/zk-uses.ts";
 import { majority } from "../../compiler/model/voters.ts";

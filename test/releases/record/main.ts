@@ -138,12 +138,12 @@ interface Reported {
   readonly range: { readonly start: { readonly line: number } };
 }
 
-/** The errors and warnings of each text. `port-shared` only arises from checking them together. */
+/** The errors and warnings of each text. `port-shared` and `state-shared` only arise from checking them together. */
 function findingsIn(texts: readonly string[]): readonly (readonly Reported[])[] {
   const folder = folderWith(Object.fromEntries(texts.map((text, index) => [`${index}.mesos`, text])));
   const { stdout } = attempt(folder, `check --format json ${fs.readdirSync(folder).join(" ")}`);
   const failing = (JSON.parse(stdout) as { readonly diagnostics: readonly Reported[] }).diagnostics.filter(
-    ({ code, severity }) => severity !== "information" && code !== "port-shared",
+    ({ code, severity }) => severity !== "information" && !["port-shared", "state-shared"].includes(code),
   );
   return texts.map((_, index) => failing.filter(({ file }) => file === `${index}.mesos`));
 }

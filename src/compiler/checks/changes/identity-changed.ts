@@ -17,7 +17,7 @@ import { meets } from "../../model/conditions.ts";
 import { isAddition, isEquivalent } from "./additions.ts";
 import { type Finding, declareChangeCheck } from "../check.ts";
 import { groupBy, type Group } from "../../../support/group-by.ts";
-import { previousService, previousValue, movedState } from "./previous.ts";
+import { previousService, previousValue, movedDirectories } from "./previous.ts";
 import { isWritten, settingSpan, spanKey } from "../../model/spans.ts";
 
 /** A new value of an option that is part of a service's identity. */
@@ -86,7 +86,7 @@ agents on a[1..2] {
 function listRefusedChanges(member: Member, previous: ClusterRecord): readonly Change[] {
   const oldService = previousService(member, previous);
   // A service that is new, or whose state directory moved, starts with a new identity.
-  if (oldService === undefined || movedState(member, oldService) !== undefined) return [];
+  if (oldService === undefined || movedDirectories(member, oldService).length > 0) return [];
   const refused = member.role.target.identity
     .flatMap((identity) => findChange(member, identity, oldService) ?? [])
     .filter((change) => !isAccepted(change));

@@ -4,7 +4,7 @@ import type { Cluster, Ensemble, Member, Node } from "../../model/cluster.ts";
 import { portsOf } from "../../model/network/ports.ts";
 import { normalizePath } from "../../model/state-directories.ts";
 import type { ClusterRecord, NodeRecord, RecordValue, ServiceRecord } from "../../record/record.ts";
-import { impliedValue, isServerList, isUnknownText, optionValue, printRecordValue } from "../../record/value.ts";
+import { impliedValue, isUnknownText, optionValue, printRecordValue } from "../../record/value.ts";
 
 /** Indexes nodes by name and also by address, because a host keeps its address when its node is renamed. */
 const lookup = memoize(({ nodes }: ClusterRecord) => ({
@@ -52,17 +52,12 @@ export interface StateLocation {
 
 interface StateMove {
   readonly option: string;
-  /** The old location. */
+  /** The old directory. */
   readonly from: string;
 }
 
-/** The first option whose state location changed. Undefined if no state moved. */
-export function movedState(member: Member, before: ServiceRecord): StateMove | undefined {
-  return movedStates(member, before)[0];
-}
-
-/** A location that is unknown before or after the change doesn't count as moved. */
-export function movedStates(member: Member, before: ServiceRecord): readonly StateMove[] {
+/** A directory that is unknown before or after the change doesn't count as moved. */
+export function movedDirectories(member: Member, before: ServiceRecord): readonly StateMove[] {
   const moves: StateMove[] = [];
   for (const { option, from, to } of compareState(member, before)) {
     if (from === undefined || from === to || isUnknownText(from) || isUnknownText(to)) continue;
@@ -71,8 +66,8 @@ export function movedStates(member: Member, before: ServiceRecord): readonly Sta
   return moves;
 }
 
-/** The state locations of the member in which the service, which runs the same daemon, kept any of its state. */
-export function takenStates(member: Member, service: ServiceRecord): readonly StateLocation[] {
+/** The directories of the member in which the service, which runs the same daemon, kept any of its state. */
+export function takenDirectories(member: Member, service: ServiceRecord): readonly StateLocation[] {
   const values = compareState(member, service);
   const used = values.flatMap(({ from }) => (from === undefined || isUnknownText(from) ? [] : locationOf(from)));
   return values.flatMap(({ option, to }) => {
@@ -81,10 +76,10 @@ export function takenStates(member: Member, service: ServiceRecord): readonly St
   });
 }
 
-/** The old and the new value of each valid option that locates state. */
+/** The old and the new value of each valid option for a state directory. */
 function compareState(member: Member, before: ServiceRecord) {
-  const { stateDirectories, statePaths, rollout } = member.role.target;
-  return [...stateDirectories, ...statePaths].flatMap((option) => {
+  const { stateDirectories, rollout } = member.role.target;
+  return stateDirectories.flatMap((option) => {
     // Some state, such as ZooKeeper's transaction log, has its own directory only if the option is set.
     const instead = rollout.data?.[option]?.unset ?? option;
     if (member.invalidOptions.has(option) || member.invalidOptions.has(instead)) return [];
@@ -93,10 +88,8 @@ function compareState(member: Member, before: ServiceRecord) {
   });
 }
 
-/** A directory, or a path in ZooKeeper. */
 function locationOf(value: RecordValue): string {
-  const path = isServerList(value) ? (value.path ?? "/") : value;
-  return normalizePath(printRecordValue(path));
+  return normalizePath(printRecordValue(value));
 }
 
 /** The previous IDs of the ensemble's servers, even if the ensemble or its nodes were renamed. */

@@ -8,7 +8,8 @@ import { settingSpan } from "../../model/spans.ts";
 import { optionValue, printRecordValue } from "../../record/value.ts";
 import { isEquivalent } from "./additions.ts";
 import { declareChangeCheck, type Finding } from "../check.ts";
-import { previousService, previousValue, movedState } from "./previous.ts";
+import { continuedService } from "./framework-state.ts";
+import { previousValue } from "./previous.ts";
 
 export interface RefusedRegistration extends Finding {
   /** The name of the framework. */
@@ -51,14 +52,15 @@ framework marathon on m[1..2] {
   },
   good: ['_principal = "apps"', '_principal = "marathon"'],
   context: { environment: { MARATHON: "s3cr3t" } },
-  *compare({ frameworks, masters }, previous): Iterable<RefusedRegistration> {
+  *compare(cluster, previous): Iterable<RefusedRegistration> {
+    const { frameworks, masters } = cluster;
     for (const framework of frameworks) {
       const { principal, keptBy } = framework.target.contracts.registration ?? {};
       if (principal === undefined || keptBy === undefined) continue;
       if (masters?.members.some(({ version }) => inVersionRange(keptBy, version)) !== true) continue;
       const changes = framework.members.flatMap((member) => {
-        const deployed = previousService(member, previous);
-        if (deployed === undefined || movedState(member, deployed) !== undefined) return [];
+        const deployed = continuedService(member, cluster, previous);
+        if (deployed === undefined) return [];
         const before = previousValue(deployed, member, principal);
         const isSame = member.invalidOptions.has(principal) || isEquivalent(before, optionValue(member, principal));
         return isSame ? [] : [{ member, before }];

@@ -6,13 +6,15 @@
 //     main, port 2181                   kafka, port 2182                               main, which was removed
 //     no name (a snapshot), port 2181   kafka, port 2182, and main, port 2181          main, because it has the port
 //
-// The servers of an ensemble share their data, so an ensemble is renamed only as a whole. Other roles share nothing on their
-// nodes, so they can be renamed one node at a time: an agent that moves from `agents` to `agents gpu` is still the same agent.
+// The servers of an ensemble share their data, so an ensemble is renamed only as a whole. So is a framework with state in
+// ZooKeeper; see renamed-frameworks.ts. The members of other roles share nothing, so they can be renamed one node at a time: an
+// agent that moves from `agents` to `agents gpu` is still the same agent.
 import { memoize } from "../../../support/memoize.ts";
 import { membersOn, type Cluster, type Member, type Node } from "../../model/cluster.ts";
 import type { ClusterRecord, NodeRecord, ServiceRecord } from "../../record/record.ts";
 import { isAddress } from "../../record/value.ts";
-import { hasOtherPort, previousNode, takenStates } from "./previous.ts";
+import { hasOtherPort, previousNode, takenDirectories } from "./previous.ts";
+import { findRenamedFrameworks } from "./renamed-frameworks.ts";
 
 /** A service whose role is no longer on its node, and the member that is most likely to continue it. */
 interface Succession {
@@ -34,12 +36,28 @@ function renameRoles(cluster: Cluster, previous: ClusterRecord): ClusterRecord {
   const namedServers = successions.filter(isNamedServer);
   const ensembleNames = findRenamedEnsembles(namedServers, cluster, previous);
   const otherNames = new Map<NodeRecord, Map<ServiceRecord, string>>();
-  for (const { node, service, successor } of successions.filter((each) => !isNamedServer(each)))
+  for (const { node, service, successor } of successions) {
+    if (isNamedServer({ node, service, successor }) || successor.role.target.statePaths.length > 0) continue;
     otherNames.set(node, (otherNames.get(node) ?? new Map<ServiceRecord, string>()).set(service, successor.role.name));
+  }
+  const renamed = withNames(
+    previous,
+    (node, service) => otherNames.get(node)?.get(service) ?? ensembleNames.get(keyOf(service)) ?? recordedRole(service),
+  );
 
+  // Frameworks come last, because they are recognized by their ensemble, which may have a new name.
+  const frameworkNames = findRenamedFrameworks(cluster, renamed);
+  if (frameworkNames.size === 0) return renamed;
+  return withNames(renamed, (_, service) => frameworkNames.get(service) ?? service.role);
+}
+
+function withNames(
+  previous: ClusterRecord,
+  nameOf: (node: NodeRecord, service: ServiceRecord) => string | undefined,
+): ClusterRecord {
   const nodes = previous.nodes.map((node) => {
     const services = node.services.map((service) => {
-      const name = otherNames.get(node)?.get(service) ?? ensembleNames.get(keyOf(service)) ?? recordedRole(service);
+      const name = nameOf(node, service);
       return name === service.role ? service : { ...service, role: name };
     });
     return { ...node, services };
@@ -102,7 +120,7 @@ function keepsPort(member: Member, service: ServiceRecord): boolean {
 }
 
 function keepsServiceOrState(member: Member, service: ServiceRecord): boolean {
-  return member.role.instance === service.instance || takenStates(member, service).length > 0;
+  return member.role.instance === service.instance || takenDirectories(member, service).length > 0;
 }
 
 /** The new name of each renamed ensemble, by `keyOf`. */

@@ -9,7 +9,8 @@ import { settingSpan } from "../../model/spans.ts";
 import type { RecordValue } from "../../record/record.ts";
 import { isSecret, isUnknownText, optionValue, printRecordValue } from "../../record/value.ts";
 import { declareChangeCheck } from "../check.ts";
-import { movedState, previousService, previousValue } from "./previous.ts";
+import { continuedService } from "./framework-state.ts";
+import { previousValue } from "./previous.ts";
 
 export default declareChangeCheck({
   code: "role-changed",
@@ -28,7 +29,8 @@ framework chronos on m[1..2] { mesos_role = batch }
                                             ^^^^^ was jobs`,
   },
   good: ["= batch", "= jobs"],
-  *compare({ frameworks, masters }, previous) {
+  *compare(cluster, previous) {
+    const { frameworks, masters } = cluster;
     const master = masters?.members.find((each) => hasTrait(each, "keeps-framework-roles"));
     if (master === undefined) return;
     for (const framework of frameworks) {
@@ -36,8 +38,8 @@ framework chronos on m[1..2] { mesos_role = batch }
       if (role === undefined) continue;
       const { option } = role;
       const changes = framework.members.flatMap((member) => {
-        const deployed = previousService(member, previous);
-        if (deployed === undefined || movedState(member, deployed) !== undefined) return [];
+        const deployed = continuedService(member, cluster, previous);
+        if (deployed === undefined) return [];
         if (!inVersionRange(role, member.version) || member.invalidOptions.has(option)) return [];
         const [before, after] = [previousValue(deployed, member, option), optionValue(member, option)].map(roleName);
         return before === undefined || after === undefined || before === after ? [] : [{ member, before }];

@@ -1,16 +1,17 @@
 // service-reassigned: a service or a data directory that belonged to a different role in the previous compile.
 import { groupBy } from "../../../support/group-by.ts";
-import { advise, assignments, type Advice, type Help } from "../../diagnostics/advice.ts";
+import { advise, assignment, assignments, type Advice, type Help } from "../../diagnostics/advice.ts";
 import type { Fix } from "../../diagnostics/code.ts";
 import { formatList } from "../../diagnostics/wording.ts";
-import { settingOf, type Role } from "../../model/cluster.ts";
+import { settingOf, type Ensemble, type Member, type Role } from "../../model/cluster.ts";
 import { roleTitle } from "../../model/role-title.ts";
-import { settingSpan } from "../../model/spans.ts";
+import { isWritten, settingSpan } from "../../model/spans.ts";
 import type { ClusterRecord } from "../../record/record.ts";
+import { optionValue } from "../../record/value.ts";
 import { removeItem } from "../../syntax/edits.ts";
 import { spanText } from "../../text/source.ts";
 import { declareChangeCheck, mergeNodes, type Finding } from "../check.ts";
-import { movedStates, previousService } from "./previous.ts";
+import { movedDirectories, previousNode, previousService } from "./previous.ts";
 import { findTakeovers, type Takeover } from "./takeovers.ts";
 
 export interface Reassignment extends Finding {
@@ -64,8 +65,35 @@ masters on m[1..3] { zk = main/mesos }`,
         };
       }
     }
+    for (const ensemble of cluster.ensembles) yield* findPossibleReturn(ensemble, previous);
   },
 });
+
+/**
+ * After both ensembles were removed, the earlier state lists their nodes, but no server. An ensemble that is then declared
+ * with a second instance's client port, but with the package's directory, may be the second one that returns.
+ */
+function* findPossibleReturn(role: Ensemble, previous: ClusterRecord): Iterable<Reassignment> {
+  const isReturning = (member: Member): boolean =>
+    previousNode(member.node, previous) !== undefined &&
+    !isWritten(settingOf(member, "dataDir")) &&
+    isWritten(settingOf(member, "clientPort")) &&
+    optionValue(member, "clientPort") !== "2181";
+  const [first] = role.members;
+  if (first === undefined || role.instance !== undefined || !role.members.every(isReturning)) return;
+  if (previous.nodes.some(({ services }) => services.some(({ program }) => program === role.target.name))) return;
+  const directory = settingOf(first, "dataDir")?.text ?? "";
+  yield {
+    span: role.span,
+    role,
+    nodes: [],
+    isMovedByPlaybook: true,
+    severity: "information",
+    message: `${titleOf(role)} would take over any data that an earlier ensemble left in ${directory}, because it has no \`dataDir\``,
+    label: "no `dataDir`",
+    help: advise`if it ran beside that ensemble, set ${assignment(role, "dataDir", JSON.stringify(`${directory}-${role.name}`))} to keep its own data`,
+  };
+}
 
 /** Whether the hosts only move from one ensemble to another, whose own servers outnumber them and keep its data. */
 function joinsEmpty({ member, own, owner, takesService }: Takeover, hosts: number, previous: ClusterRecord): boolean {
@@ -135,8 +163,11 @@ function suggestRemedy(takeover: Takeover, nodes: readonly string[], previous: C
 
   // The first instance has left the node, so the second one becomes the first.
   if (own !== undefined) {
-    const withState = ownState === undefined ? "" : ` with ${ownState.text ?? ""}`;
-    const retire = `or accept downtime: remove both roles in one rollout, and declare ${title} again in the next${withState}`;
+    // Once both roles are removed, no earlier state has the directory. So the steps are shown only after it has been set.
+    const retire =
+      ownState === undefined
+        ? `or accept downtime: remove ${ownerTitle} and comment out ${title} in one rollout, and uncomment it unchanged in the next`
+        : `to retire ${ownerTitle}, first set ${ownState.text ?? ""} in ${title}; this error then has the next step`;
     return `to keep the data with its role, keep ${ownerTitle} on these nodes\n${retire}`;
   }
 
@@ -148,9 +179,8 @@ function suggestRemedy(takeover: Takeover, nodes: readonly string[], previous: C
 /** The settings with which the member would keep its own state. Undefined if it keeps it anyway, or has none. */
 function restoreState({ member, own }: Takeover): Advice | undefined {
   if (own === undefined) return undefined;
-  const isDirectory = (option: string): boolean => member.role.target.stateDirectories.includes(option);
   // An unset `dataLogDir` follows `dataDir`.
-  const directories = movedStates(member, own).filter(({ option }) => isDirectory(option) && option in own.options);
+  const directories = movedDirectories(member, own).filter(({ option }) => option in own.options);
   if (directories.length === 0) return undefined;
   return assignments(
     member.role,

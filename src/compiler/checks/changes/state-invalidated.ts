@@ -9,10 +9,11 @@ import { optionsWith } from "../../model/option-relations.ts";
 import { roleTitle } from "../../model/role-title.ts";
 import { serviceUser } from "../../model/service-settings.ts";
 import { settingSpan } from "../../model/spans.ts";
-import type { ClusterRecord, RecordValue, ServiceRecord } from "../../record/record.ts";
+import type { RecordValue, ServiceRecord } from "../../record/record.ts";
 import { defaultOf, isSecret, optionValue, printRecordValue } from "../../record/value.ts";
 import { declareChangeCheck, mergeNodes, type Finding } from "../check.ts";
-import { previousService, previousValue, movedState } from "./previous.ts";
+import { continuedService } from "./framework-state.ts";
+import { previousValue } from "./previous.ts";
 
 export interface InvalidatedState {
   /** Completes "restart, after which …". */
@@ -48,10 +49,12 @@ framework marathon on m[1..2] { mesos_role = web }
                                              ^^^ was apps`,
   },
   good: ["= web", "= apps"],
-  *compare({ roles }, previous): Iterable<Conflict> {
-    for (const role of roles) {
+  *compare(cluster, previous): Iterable<Conflict> {
+    for (const role of cluster.roles) {
       for (const option of optionsWith(role.target, "invalidates")) {
-        const changes = role.members.flatMap((member) => changeOf(member, option, previous) ?? []);
+        const changes = role.members.flatMap(
+          (member) => changeOf(member, option, continuedService(member, cluster, previous)) ?? [],
+        );
         for (const fact of option.invalidates ?? []) yield* conflictsIn(role, option, fact, changes);
       }
     }
@@ -84,13 +87,12 @@ function* conflictsIn(
 }
 
 /** Undefined if the value is unchanged or unknown, or if the service starts without its previous state. */
-function changeOf(member: Member, option: OptionFacts, previous: ClusterRecord): ValueChange | undefined {
-  const deployed = previousService(member, previous);
+function changeOf(member: Member, option: OptionFacts, deployed: ServiceRecord | undefined): ValueChange | undefined {
   if (deployed === undefined || member.invalidOptions.has(option.name)) return undefined;
   const values = valuesOf(member, deployed, option);
   if (values === undefined || values.some(isSecret)) return undefined;
   const [before, after] = values.map((value) => (value === undefined ? undefined : printRecordValue(value)));
-  return before === after || movedState(member, deployed) !== undefined ? undefined : { member, before, after };
+  return before === after ? undefined : { member, before, after };
 }
 
 /** Before and after the change, including defaults. Undefined if one of them is unknown. */

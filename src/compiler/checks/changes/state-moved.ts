@@ -2,17 +2,22 @@
 //
 // If several roles run the same daemon on a node, the first gets the package's service. Each other one is an additional instance,
 // whose service and directories are named after `role.instance`.
-import { advise, assignment } from "../../diagnostics/advice.ts";
+import { advise, assignment, type Help } from "../../diagnostics/advice.ts";
 import { formatList } from "../../diagnostics/wording.ts";
 import { joinNames } from "../../link/names/collapse-ranges.ts";
-import { type Role, settingOf } from "../../model/cluster.ts";
+import { type Cluster, type Role, settingOf } from "../../model/cluster.ts";
 import { roleWithVerb, roleTitle } from "../../model/role-title.ts";
+import type { ClusterRecord } from "../../record/record.ts";
 import { declareChangeCheck, mergeNodes, type Finding } from "../check.ts";
-import { previousService, movedState } from "./previous.ts";
+import { previousEnsembleName } from "./ensemble-moves.ts";
+import { movedZkState, predecessorOf, type ZkMove } from "./framework-state.ts";
+import { movedDirectories, previousService } from "./previous.ts";
 import { findTakeovers } from "./takeovers.ts";
 import { settingSpan, spanKey } from "../../model/spans.ts";
 
 export interface Loss extends Finding {
+  /** The name of the daemon. */
+  readonly program: string;
   /** The option that sets the new location. */
   readonly option: string;
   readonly isMovedByPlaybook: boolean;
@@ -22,9 +27,11 @@ export default declareChangeCheck({
   code: "state-moved",
   severity: "warning",
   title: "changed state location",
-  why: `A service with an empty state directory starts as a new service and reports no error. An agent registers with a new ID, and its previous tasks are lost. Masters lose their registry, and a ZooKeeper server loses its data. Marathon and Chronos, which store their state at a ZooKeeper path, lose all their apps and jobs.
+  why: `A service with an empty state directory starts as a new service and reports no error. An agent registers with a new ID, and its previous tasks are lost. Masters lose their registry, and a ZooKeeper server loses its data. Marathon and Chronos, which store their state at a path in a ZooKeeper ensemble, lose all their apps and jobs if the path or the ensemble changes, whichever nodes they run on. Unless a framework sets \`zk\`, it uses the ensemble of the masters.
 
 mesosc therefore compares these directories and paths with the deployed state or the previous compile. To move the state, work on one node at a time: stop the service, move the directory while preserving ownership, and start the service with the new files. \`mesosc apply\` does this for masters and ZooKeeper servers, so this warning doesn't block it for those roles. An agent's directory is in use by its running tasks, so drain the agent instead and start it as a new agent.
+
+An ensemble remains the same if it keeps its name, or if its old and new servers have an address and port in common. mesosc doesn't record the name of an external ensemble. If all addresses of such an ensemble change, keep one of the old ones for one rollout, or allow this warning.
 
 Before Mesos 1.0, an agent without \`work_dir\` uses /tmp/mesos. When you start managing such an agent with mesosc, set \`work_dir = "/tmp/mesos"\` until you have drained it.`,
   bad: {
@@ -41,12 +48,13 @@ ensemble main on m[1..3] { dataDir = "/data/zookeeper" }
     const exchanges = findTakeovers(cluster, previous).filter(({ takesService }) => takesService);
     const exchanging = new Set(exchanges.flatMap(({ member, own, owner }) => [own && member.role, owner?.role]));
     for (const role of cluster.roles.filter((each) => !exchanging.has(each))) {
+      yield* findZkLosses(role, cluster, previous);
       const moves = role.members.flatMap((member) => {
         const before = previousService(member, previous);
-        const moved = before && movedState(member, before);
+        const [moved] = before === undefined ? [] : movedDirectories(member, before);
         if (moved === undefined) return [];
         // A rollout moves state only within one service. Renaming the role of an additional instance creates a new service.
-        const movable = isMovable(role, moved.option) && before?.instance === role.instance;
+        const movable = role.target.rollout.drained !== true && before?.instance === role.instance;
         return [{ member, span: settingSpan(settingOf(member, moved.option), role), movable, ...moved }];
       });
       const merged = mergeNodes(moves, (move) => `${spanKey(move.span)} ${move.option} ${move.from} ${move.movable}`);
@@ -66,6 +74,7 @@ ensemble main on m[1..3] { dataDir = "/data/zookeeper" }
         yield {
           span,
           nodes,
+          program: role.target.name,
           option,
           isMovedByPlaybook: movable,
           label: `was ${from}`,
@@ -76,8 +85,46 @@ ensemble main on m[1..3] { dataDir = "/data/zookeeper" }
   },
 });
 
-function isMovable({ target }: Role, option: string): boolean {
-  return target.stateDirectories.includes(option) && target.rollout.drained !== true;
+function* findZkLosses(role: Role, cluster: Cluster, previous: ClusterRecord): Iterable<Loss> {
+  const moves = role.members.flatMap((member) => {
+    const before = predecessorOf(member, previous);
+    const move = before && movedZkState(member, before, cluster, previous);
+    return move === undefined ? [] : { member, span: settingSpan(settingOf(member, move.option), role), ...move };
+  });
+  const keyOf = ({ span, from, fromServers }: (typeof moves)[number]): string =>
+    `${spanKey(span)} ${from} ${fromServers?.servers.join() ?? ""}`;
+  for (const { span, nodes, ...move } of mergeNodes(moves, keyOf)) {
+    const { place, label, remedy } = describeZkMove(role, move, cluster, previous);
+    yield {
+      span,
+      nodes,
+      program: role.target.name,
+      option: move.option,
+      isMovedByPlaybook: false,
+      message: `${roleWithVerb(role, "start")} without state on ${formatList(nodes)}: the state is still in ${place}`,
+      label,
+      help: advise`move the state while the service is stopped, or ${remedy}`,
+    };
+  }
+}
+
+function describeZkMove(
+  role: Role,
+  { option, from, fromServers }: ZkMove,
+  cluster: Cluster,
+  previous: ClusterRecord,
+): { readonly place: string; readonly label: string; readonly remedy: Help } {
+  if (fromServers === undefined)
+    return { place: from, label: `was ${from}`, remedy: `use the path ${from} in \`${option}\` again` };
+
+  const name = previousEnsembleName(fromServers, cluster, previous);
+  if (name === undefined) {
+    const servers = formatList(fromServers.servers);
+    const remedy = "use those servers again; if they are the same ensemble at other addresses, allow this warning";
+    return { place: `${from} at ${servers}`, label: "was in another ensemble", remedy };
+  }
+  const remedy = advise`set ${assignment(role, "zk", name + from)} in ${roleTitle(role)}`;
+  return { place: `${from} of ensemble ${name}`, label: `was ${name}${from}`, remedy };
 }
 
 /**
@@ -107,9 +154,6 @@ function lostWording(role: Role, nodes: string, option: string, from: string, bl
       : "move the state while the service is stopped";
   return {
     message: `${roleWithVerb(role, "start")} without state on ${nodes}: the state is still in ${from}`,
-    help:
-      from.startsWith("/") && role.target.stateDirectories.includes(option)
-        ? advise`${advice}, or set ${assignment(role, option, JSON.stringify(from))} again${block}`
-        : `${advice}, or use the path ${from} in \`${option}\` again`,
+    help: advise`${advice}, or set ${assignment(role, option, JSON.stringify(from))} again${block}`,
   };
 }

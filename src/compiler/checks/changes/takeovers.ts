@@ -4,14 +4,20 @@
 // named after them. So if `ensemble kafka` is inserted before `ensemble main`, each member of `kafka` has a takeover with
 // `takesService`, whose `taken` is main's previous service, and whose `owner` is main's member.
 //
-// `takenStates(member, service)` lists the member's directories and ZooKeeper paths in which that previous service had its state.
+// `takenDirectories(member, service)` lists the member's directories in which that previous service had its state.
 // For another role's service, the member takes them over. For its own, it keeps them.
 import { memoize } from "../../../support/memoize.ts";
 import { membersOf, membersOn, type Cluster, type Member, type Role } from "../../model/cluster.ts";
 import { stateDirectoriesOf } from "../../model/state-directories.ts";
-import type { ClusterRecord, RecordValue, ServiceRecord } from "../../record/record.ts";
-import { isServerList, optionValue } from "../../record/value.ts";
-import { movedStates, previousService, previousServices, takenStates, type StateLocation } from "./previous.ts";
+import type { ClusterRecord, ServiceRecord } from "../../record/record.ts";
+import { foundZkState, movedZkState, predecessorOf } from "./framework-state.ts";
+import {
+  movedDirectories,
+  previousService,
+  previousServices,
+  takenDirectories,
+  type StateLocation,
+} from "./previous.ts";
 
 export interface Takeover {
   /** The member that would get the service, the state, or both. */
@@ -52,10 +58,11 @@ function fromSameDaemon(member: Member, neighbors: readonly Member[], previous: 
     if (taken === own) continue;
     const owner = neighbors.find((each) => previousService(each, previous) === taken);
     const takesService = taken.instance === member.role.instance;
-    // A location that the owner keeps isn't taken from it. Either both roles now use it, which is a clash and not a takeover, or
-    // they have the same path in different ensembles, which is harmless.
-    const kept = owner === undefined ? [] : takenStates(owner, taken).map(({ location }) => location);
-    const state = takenStates(member, taken).find(({ location }) => !kept.includes(location));
+    // A framework that has left the node has left nothing behind, so a newcomer can have its service.
+    if (owner === undefined && own === undefined && member.role.target.stateDirectories.length === 0) continue;
+    // A directory that the owner keeps isn't taken from it. Both roles now use it, which is a clash and not a takeover.
+    const kept = owner === undefined ? [] : takenDirectories(owner, taken).map(({ location }) => location);
+    const state = takenDirectories(member, taken).find(({ location }) => !kept.includes(location));
     if (takesService || state !== undefined) takeovers.push({ member, own, taken, owner, takesService, state });
   }
   return takeovers;
@@ -70,8 +77,8 @@ function fromOtherDaemons(member: Member, neighbors: readonly Member[], previous
   for (const owner of neighbors.filter(({ role }) => role.target !== member.role.target)) {
     const [own, taken] = [previousService(member, previous), previousService(owner, previous)];
     if (taken === undefined) continue;
-    const vacated = movedStates(owner, taken).map(({ from }) => from);
-    const kept = own === undefined ? [] : takenStates(member, own).map(({ location }) => location);
+    const vacated = movedDirectories(owner, taken).map(({ from }) => from);
+    const kept = own === undefined ? [] : takenDirectories(member, own).map(({ location }) => location);
     const directory = stateDirectoriesOf(member).find(({ base }) => vacated.includes(base) && !kept.includes(base));
     if (directory === undefined) continue;
     const state = { option: directory.option, location: directory.base };
@@ -80,44 +87,26 @@ function fromOtherDaemons(member: Member, neighbors: readonly Member[], previous
   return takeovers;
 }
 
-/** A framework's state is a path in ZooKeeper, so a framework on any node can take it when its owner moves to another path. */
-function fromOtherNodes(
-  { frameworks }: Cluster,
-  previous: ClusterRecord,
-  reported: ReadonlySet<Role>,
-): readonly Takeover[] {
-  // All members of a framework have the same path, or `zk-mismatch` reports them.
-  const members = frameworks.flatMap(
-    (role) => role.members.find((each) => previousService(each, previous)) ?? role.members[0] ?? [],
+/** A framework's state is in ZooKeeper, so a framework on any node can take it when its owner moves elsewhere. */
+function fromOtherNodes(cluster: Cluster, previous: ClusterRecord, reported: ReadonlySet<Role>): readonly Takeover[] {
+  // All members of a framework have the same URL, or `zk-mismatch` reports them.
+  const members = cluster.frameworks.flatMap(
+    (role) => role.members.find((each) => predecessorOf(each, previous)) ?? role.members[0] ?? [],
   );
   const takeovers: Takeover[] = [];
   for (const owner of members) {
-    const taken = previousService(owner, previous);
-    if (taken === undefined || movedStates(owner, taken).length === 0) continue;
+    const taken = predecessorOf(owner, previous);
+    // If the owner stays, both roles would use the path, which is a clash and not a takeover.
+    if (taken === undefined || movedZkState(owner, taken, cluster, previous) === undefined) continue;
     for (const member of members.filter(({ role }) => role.target === owner.role.target && !reported.has(role))) {
-      const own = previousService(member, previous);
+      const own = predecessorOf(member, previous);
       // A member that stays at its own previous path takes nothing over, even if the owner had the same path.
-      const hasMoved = own === undefined || movedStates(member, own).length > 0;
-      const state = takenStates(member, taken).find(({ option }) => member.role.target.statePaths.includes(option));
-      if (member !== owner && hasMoved && state !== undefined && mayShareEnsemble(member, owner, taken))
-        takeovers.push({ member, own, taken, owner, takesService: false, state });
+      const hasMoved = own === undefined || movedZkState(member, own, cluster, previous) !== undefined;
+      const found = foundZkState(member, taken, cluster, previous);
+      if (member === owner || !hasMoved || found === undefined) continue;
+      const state = { option: found.option, location: found.from };
+      takeovers.push({ member, own, taken, owner, takesService: false, state });
     }
   }
   return takeovers;
-}
-
-/** Whether the member uses a ZooKeeper server of the owner. The owner's new servers count too, because addresses can change. */
-function mayShareEnsemble(member: Member, owner: Member, taken: ServiceRecord): boolean {
-  const serversIn = (valueOf: (option: string) => RecordValue | undefined): readonly string[] =>
-    [...member.role.target.options.values()].flatMap(({ name, type }) => {
-      const value = type === "zk" || type === "zk-hosts" ? valueOf(name) : undefined;
-      return isServerList(value) ? value.servers : [];
-    });
-  // An unused option has a default such as localhost:2181.
-  const serversOf = (each: Member): readonly string[] =>
-    serversIn((option) => (each.settings.has(option) ? optionValue(each, option) : undefined));
-  const [own, current] = [serversOf(member), serversOf(owner)];
-  const former = serversIn((option) => taken.options[option]);
-  const isKnown = own.length > 0 && former.length > 0;
-  return !isKnown || own.some((server) => former.includes(server) || current.includes(server));
 }

@@ -5,7 +5,7 @@ import { versionAdvice } from "../member-advice.ts";
 import { recommendedVersion } from "../../model/recommended-version.ts";
 import type { DaemonTarget } from "../../targets/target.ts";
 import { declareChangeCheck } from "../check.ts";
-import { previousService } from "./previous.ts";
+import { predecessorOf } from "./framework-state.ts";
 
 export default declareChangeCheck({
   code: "upgrade-unsafe",
@@ -29,7 +29,7 @@ framework marathon on m[1..2]
   *compare(cluster, previous) {
     for (const { target, members, span } of cluster.roles) {
       for (const member of members) {
-        const from = previousService(member, previous)?.release;
+        const from = predecessorOf(member, previous)?.release;
         const { release: to } = member;
         if (from === undefined || from === to) continue;
         const needsIntermediate = compareVersions(from, to) < 0 && !readsState(target, to, from);

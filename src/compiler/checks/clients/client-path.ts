@@ -4,11 +4,10 @@ import { advise, assignment } from "../../diagnostics/advice.ts";
 import type { Cluster } from "../../model/cluster.ts";
 import { roleTitle } from "../../model/role-title.ts";
 import { settingSpan, spanKey } from "../../model/spans.ts";
-import { resolveAliases, sameHost } from "../../model/clients/zk-uses.ts";
+import { serverAddress, zkStatesOf } from "../../model/clients/zk-state.ts";
 import type { Span } from "../../text/source.ts";
 import { declareCheck, type Finding } from "../check.ts";
 import { ownerOf, sessionsOf, type Session } from "./client-sessions.ts";
-import { claimsOf } from "./zk-path-shared.ts";
 
 export default declareCheck({
   code: "client-path",
@@ -50,16 +49,17 @@ interface Subtree {
 
 /** Roles come first. */
 function subtreesIn(cluster: Cluster, sessions: readonly Session[]): readonly Subtree[] {
-  const [same, resolve] = [sameHost(cluster), resolveAliases(cluster)];
   const ofRoles = cluster.roles
-    .flatMap((role) => claimsOf(role, same, resolve))
-    .flatMap(({ role, setting, path, servers }) =>
-      servers.map((server) => ({ server, path, owner: roleTitle(role), span: settingSpan(setting, role) })),
+    .flatMap((role) => zkStatesOf(role, cluster))
+    .flatMap(({ role, setting, path, ensemble }) =>
+      [...ensemble].map((server) => ({ server, path, owner: roleTitle(role), span: settingSpan(setting, role) })),
     );
   const ofClients = sessions.flatMap((session) => {
     const { client, zk, ensemble } = session;
     const paths = zk.path === "" ? (client.product?.znodes ?? []) : [zk.path];
-    const servers = ensemble.servers.map(({ clientHost, clientPort }) => `${same(clientHost)}:${clientPort}`);
+    const servers = ensemble.servers.map(({ clientHost, clientPort }) =>
+      serverAddress(cluster, clientHost, clientPort),
+    );
     return servers.flatMap((server) =>
       paths.map((path) => ({ server, path, owner: `client ${client.name}`, span: zk.span, session })),
     );

@@ -1,19 +1,10 @@
 // zk-path-shared: two daemons that store their state under the same ZooKeeper path.
-import type { Role, Setting } from "../../model/cluster.ts";
 import { roleTitle } from "../../model/role-title.ts";
 import { declareCheck } from "../check.ts";
 import { removeSetting } from "../fixes.ts";
 import { isWritten, settingSpan } from "../../model/spans.ts";
-import { type SameHost, resolveAliases, sameHost, usualStatePath, zkUses } from "../../model/clients/zk-uses.ts";
-
-/** A ZooKeeper path where a role keeps its state. */
-interface Claim {
-  readonly role: Role;
-  /** The setting that determines the path. */
-  readonly setting: Setting;
-  readonly path: string;
-  readonly servers: readonly string[];
-}
+import { zkStatesOf, type ZkState } from "../../model/clients/zk-state.ts";
+import { usualStatePath } from "../../model/clients/zk-uses.ts";
 
 export default declareCheck({
   code: "zk-path-shared",
@@ -26,12 +17,10 @@ framework marathon on m[1..2] { zk = main/mesos }
                                      ^^^^^^^^^^ already used by masters`,
   good: ["main/mesos", "main/marathon"],
   *run(cluster) {
-    const same = sameHost(cluster);
-    const resolve = resolveAliases(cluster);
-    const holders = new Map<string, Claim>();
+    const holders = new Map<string, ZkState>();
     for (const role of cluster.roles) {
-      for (const claim of claimsOf(role, same, resolve)) {
-        const keys = claim.servers.map((server) => `${server}${claim.path}`);
+      for (const claim of zkStatesOf(role, cluster)) {
+        const keys = [...claim.ensemble].map((server) => `${server}${claim.path}`);
         const other = keys
           .map((key) => holders.get(key))
           .find((holder) => holder !== undefined && holder.role !== role);
@@ -55,16 +44,3 @@ framework marathon on m[1..2] { zk = main/mesos }
     }
   },
 });
-
-/** The paths where a role keeps its state, with the servers of each. */
-export function claimsOf(role: Role, same: SameHost, resolve: ReturnType<typeof resolveAliases>): Claim[] {
-  const uses = zkUses(role).filter(({ purpose }) => purpose === "state");
-  return uses.flatMap((use): Claim[] => {
-    if (use.path === undefined || use.path === "") return [];
-    // If the path is a separate option, the servers come from another one.
-    const servers =
-      use.servers ?? uses.find(({ path, servers }) => path === undefined && servers !== undefined)?.servers;
-    const keys = resolve(servers ?? []).map(({ host, port }) => `${same(host)}:${port}`);
-    return [{ role, setting: use.setting, path: use.path, servers: keys }];
-  });
-}

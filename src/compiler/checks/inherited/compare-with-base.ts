@@ -9,8 +9,16 @@ import { inClusterFile } from "../../text/source.ts";
 import type { Linked } from "../../link/link.ts";
 import { joinNames } from "../../link/names/collapse-ranges.ts";
 import type { Client } from "../../model/clients/client.ts";
+import {
+  ensembleAt,
+  routableAddresses,
+  serverAddress,
+  zkStatesOf,
+  type ZkState,
+} from "../../model/clients/zk-state.ts";
 import type { Cluster, EnsembleServer, Node, Role, Setting } from "../../model/cluster.ts";
 import { isLoopback } from "../../model/network/loopback.ts";
+import { normalHost } from "../../model/network/normal-host.ts";
 import { roleTitle } from "../../model/role-title.ts";
 import { isWritten, settingSpan, spanKey, writtenKey } from "../../model/spans.ts";
 import { clusterOverlap, secretShared, valueInherited } from "../codes.ts";
@@ -51,12 +59,6 @@ function hostOf({ address, name }: Node): string {
   return normalHost(address?.text ?? name);
 }
 
-/** One spelling for each DNS name and IPv6 address. */
-export function normalHost(host: string): string {
-  const url = `http://[${host}]`;
-  return host.includes(":") && URL.canParse(url) ? new URL(url).hostname : host.toLowerCase().replace(/\.$/, "");
-}
-
 /** Excludes nodes without a role, such as a monitoring host that serves both clusters. */
 function managedNodes({ roles }: Cluster): Node[] {
   return [...new Set(roles.flatMap(({ members }) => members.map(({ node }) => node)))];
@@ -78,21 +80,25 @@ function settingsOf({ members }: Role): Setting[] {
   return [...new Set(members.flatMap(({ settings }) => [...settings.values()]))];
 }
 
-/** `host:port/path` for each server of a ZooKeeper URL. */
-function pathsOf({ value }: Setting): string[] {
-  if (value.kind !== "zk" || value.path === "") return [];
-  return value.servers
-    .filter(({ host }) => !isLoopback(host))
-    .map(({ host, port }) => `${normalHost(host)}:${port}${value.path}`);
+/** The paths that a cluster's roles use, each as `host:port/path` for every address of its ensemble. */
+function pathsOf(cluster: Cluster): readonly { role: Role; setting: Setting; path: string }[] {
+  const urlsOf = (role: Role): readonly ZkState[] =>
+    settingsOf(role).flatMap((setting) => {
+      const { value } = setting;
+      if (value.kind !== "zk" || value.path === "" || value.servers.length === 0) return [];
+      const addresses = value.servers.map(({ host, port }) => serverAddress(cluster, host, port));
+      return { role, setting, path: value.path, ensemble: ensembleAt(cluster, addresses) };
+    });
+  return cluster.roles
+    .flatMap((role) => [...urlsOf(role), ...zkStatesOf(role, cluster)])
+    .flatMap((use) => routableAddresses(use.ensemble).map((address) => ({ ...use, path: address + use.path })));
 }
 
 function sharedPaths(cluster: Cluster, base: Cluster): Diagnostic[] {
-  const taken = new Set(base.roles.flatMap(settingsOf).flatMap(pathsOf));
-  const shared = cluster.roles.flatMap((role) =>
-    settingsOf(role).flatMap((setting) => {
-      const path = pathsOf(setting).find((each) => taken.has(each));
-      return path === undefined ? [] : [{ role, setting, path }];
-    }),
+  const taken = new Set(pathsOf(base).map(({ path }) => path));
+  const shared = firstOfEach(
+    pathsOf(cluster).filter(({ path }) => taken.has(path)),
+    ({ setting }) => setting,
   );
   // Agents and frameworks derive their URL from that of the masters.
   return firstOfEach(shared, ({ path }) => path).map(({ role, setting, path }) => {

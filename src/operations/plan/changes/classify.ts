@@ -3,8 +3,13 @@
 //   changed     a restart is enough, as for `maxClientCnxns`
 //   stateless   the service would no longer find its state, as with a new `dataDir`, so the rollout copies it
 //   refused     the service can't restart with the change, like an agent with other attributes, so it is drained and replaced
+import { keepsEnsemble } from "../../../compiler/checks/changes/ensemble-moves.ts";
+import { withCurrentRoles } from "../../../compiler/checks/changes/renamed-roles.ts";
 import type { Diagnostic } from "../../../compiler/diagnostics/code.ts";
 import { membersOf, type Cluster } from "../../../compiler/model/cluster.ts";
+import type { ClusterRecord } from "../../../compiler/record/record.ts";
+import { isServerList } from "../../../compiler/record/value.ts";
+import type { Change } from "../../../readers/records/compare-settings.ts";
 import type { ServiceChange } from "../../../readers/records/compare.ts";
 import { transitionRulesFor } from "../strategy/transition-rules.ts";
 import { byStartOrder, serviceName } from "../groups.ts";
@@ -15,6 +20,7 @@ import { refusesRestart, losesRegistration, invalidatedState, losesState } from 
 export function classifyChanges(
   changes: readonly ServiceChange[],
   cluster: Cluster,
+  previous: ClusterRecord,
   diagnostics: readonly Diagnostic[],
 ): readonly PlannedChange[] {
   const roles = rolesByService(cluster);
@@ -31,6 +37,7 @@ export function classifyChanges(
       // Stored state that the change makes useless, each with its effect and the manual action that it requires.
       invalidated: invalidatedState(diagnostics, node, service.role),
       member: memberOf(change, cluster),
+      movedUrls: change.changes.filter((each) => movesUrl(each, node, cluster, previous)).map(({ name }) => name),
     };
   });
 }
@@ -46,9 +53,16 @@ function kindOf(
   // The target says that tasks don't survive this change, so the service has to be replaced too.
   if (transitionRulesFor(change, all).some(({ drains }) => drains)) return "refused";
   const options = change.changes.filter(({ kind }) => kind === "option").map(({ name }) => name);
-  if (!losesState(diagnostics, node, options)) return "changed";
+  if (!losesState(diagnostics, node, service.program, options)) return "changed";
   // The running tasks of an agent use its directory, so it can't be moved.
   return target.rollout.drained === true ? "refused" : "stateless";
+}
+
+/** Whether a ZooKeeper URL gets another path or another ensemble. */
+function movesUrl({ before, after }: Change, host: string, cluster: Cluster, previous: ClusterRecord): boolean {
+  if (!isServerList(before) || !isServerList(after)) return false;
+  if (before.path !== after.path) return true;
+  return !keepsEnsemble({ ...before, host }, { ...after, host }, cluster, withCurrentRoles(cluster, previous));
 }
 
 function rolesByService({ roles }: Cluster): ReadonlyMap<string, string> {

@@ -34,9 +34,14 @@ export function invalidatedState(
 }
 
 /** Whether the diagnostics report that changing these options makes the service start without its state. */
-export function losesState(diagnostics: readonly Diagnostic[], node: string, options: readonly string[]): boolean {
+export function losesState(
+  diagnostics: readonly Diagnostic[],
+  node: string,
+  program: string,
+  options: readonly string[],
+): boolean {
   const losses = findingsOn(node, stateMoved, diagnostics) as readonly Loss[];
-  return losses.some((loss) => options.includes(loss.option));
+  return losses.some((loss) => loss.program === program && options.includes(loss.option));
 }
 
 /** Whether the diagnostic is about data that the playbook moves. Other deployment methods require manual action. */

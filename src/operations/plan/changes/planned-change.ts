@@ -32,6 +32,8 @@ export interface PlannedChange extends Omit<ServiceChange, "kind"> {
   /** Whether the service is a framework that the masters won't let register again. */
   readonly losesRegistration?: boolean;
   readonly invalidated?: readonly InvalidatedState[];
+  /** The options whose ZooKeeper URL gets another path or another ensemble. */
+  readonly movedUrls?: readonly string[];
   /** Whether its restart can take longer than the masters tolerate. */
   readonly risksTasks?: boolean;
   /** The service in the cluster file. Undefined if it is added or removed. */

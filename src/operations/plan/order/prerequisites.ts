@@ -20,7 +20,6 @@ import { beforeChange, type GroupState, type Sample } from "./mixed-cluster.ts";
 import type { Blocker } from "../strategy/blockers.ts";
 import type { PlannedChange } from "../changes/planned-change.ts";
 import { settingsIn } from "../strategy/phase.ts";
-import { changesPath } from "../strategy/strategy.ts";
 
 /** Why two groups must not be in these states at the same time. `first` precedes `second` in start order. */
 export function unmetPrerequisites(first: GroupState, second: GroupState): readonly Diagnostic[] {
@@ -83,12 +82,12 @@ function getsNewVersion(sample: Sample): boolean {
  */
 function addressOrder(first: GroupState, second: GroupState): Blocker | undefined {
   const isEnsemble = first.group.changes[0].target.role === "ensemble";
-  const movesPath = ({ samples }: GroupState): boolean =>
-    samples.some(({ change }) => change.changes.some(changesPath));
+  const movesUrl = ({ samples }: GroupState): boolean =>
+    samples.some(({ change: { movedUrls = [] } }) => movedUrls.length > 0);
   const usesNewServers = ({ change }: Sample): boolean =>
     change.kind === "added" || change.changes.some(({ after }) => isServerList(after));
-  // The URL has servers that the ensemble lacks so far, or a path such as /mesos2 that the masters don't use yet.
-  const isTooEarly = isEnsemble ? second.samples.some(usesNewServers) : movesPath(first) && movesPath(second);
+  // The URL has servers that the ensemble lacks so far, or an ensemble or a path that the masters don't use yet.
+  const isTooEarly = isEnsemble ? second.samples.some(usesNewServers) : movesUrl(first) && movesUrl(second);
   if (!isTooEarly) return undefined;
   return {
     problem: `${titleOf(second)} would use a new ZooKeeper URL before the change of ${titleOf(first)}`,

@@ -16,7 +16,7 @@
 import type { Change } from "../../../readers/records/compare-settings.ts";
 import { peerPortsOf } from "../../../compiler/record/server-address.ts";
 import { serverKey } from "../../../compiler/record/server-line.ts";
-import { isAddress, isServerList } from "../../../compiler/record/value.ts";
+import { isAddress } from "../../../compiler/record/value.ts";
 import type { ServerAddress } from "../../../compiler/record/record.ts";
 import type { Group } from "../../../support/group-by.ts";
 import { transitionRulesFor, waitsForOthers } from "./transition-rules.ts";
@@ -111,17 +111,13 @@ function stagesOf(rotation: Rotation, phases: readonly Phase[]): readonly Rotati
   return [...names, final?.name ?? "drop-old-ca"];
 }
 
-/** Whether the address, port, path or ID by which its peers find a service changes. */
-function hasMoved({ changes, service, target }: PlannedChange): boolean {
+/** Whether the address, port, ensemble, path or ID by which its peers find a service changes. */
+function hasMoved({ changes, service, target, movedUrls = [] }: PlannedChange): boolean {
   return changes.some((change) => {
     if (change.kind === "id") return true;
-    if (change.name === target.rollout.meetAt) return changesPath(change);
+    if (change.name === target.rollout.meetAt) return movedUrls.includes(change.name);
     return change.name === serverKey(service.id) && changesAddress(change);
   });
-}
-
-export function changesPath({ before, after }: Change): boolean {
-  return isServerList(before) && isServerList(after) && before.path !== after.path;
 }
 
 function changesAddress({ before, after }: Change): boolean {

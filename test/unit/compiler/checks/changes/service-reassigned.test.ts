@@ -189,10 +189,21 @@ test("a role that is first on its own nodes isn't moved behind the other, which 
   );
 });
 
-test("the help for a removal has the directories of the remaining role", () => {
-  expect(help(code, cluster(kafka), { previous: cluster(main, kafka) })).toMatch(
-    /keep ensemble main .*\nor accept downtime: .* declare ensemble kafka again in the next with `dataDir = "\/var\/lib\/zookeeper-kafka"`$/,
+test("the steps that retire the first ensemble are shown only once the second has its `dataDir`", () => {
+  const given = { previous: cluster(main, kafka) };
+  expect(help(code, cluster(kafka), given)).toMatch(
+    /keep ensemble main .*\nto retire ensemble main, first set `dataDir = "\/var\/lib\/zookeeper-kafka"` in ensemble kafka;/,
   );
+  const pinned = kafka.replace("{", '{ dataDir = "/var/lib/zookeeper-kafka" ');
+  expect(help(code, cluster(pinned), given)).toMatch(/comment out ensemble kafka .* uncomment it unchanged/);
+  expect(messages(code, cluster(pinned), { previous: cluster() })).toEqual([]);
+});
+
+test("a second ensemble that returns without its `dataDir` gets a notice", () => {
+  expect(messages(code, cluster(kafka), { previous: cluster() })).toEqual([
+    expect.stringContaining("any data that an earlier ensemble left in /var/lib/zookeeper"),
+  ]);
+  expect(messages(code, cluster(main), { previous: cluster() })).toEqual([]);
 });
 
 test.each<readonly [...Edit, directory: string]>([

@@ -1,4 +1,4 @@
-// `mesosc check` compares the addresses and ports of all the cluster files that it checks.
+// `mesosc check` compares the addresses, ports and ZooKeeper paths of all the cluster files that it checks.
 import { expect, test } from "vitest";
 import type { DiagnosticsJson } from "../../../../../src/compiler/diagnostics/formats/json.ts";
 import { mesosc } from "../../../../helpers/cli.ts";
@@ -53,6 +53,36 @@ test("the order of the arguments doesn't matter, and a comment isn't unused if i
   expect(await found(files, "b.mesos")).toEqual([]);
 });
 
-test.each(examples.filter(({ code }) => code.code === "port-shared"))("the $kind example", async ({ kind, texts }) => {
-  expect(await found(texts)).toEqual(kind === "bad" ? ["cluster.mesos port-shared"] : []);
+test.each(examples.filter(({ code }) => ["port-shared", "state-shared"].includes(code.code)))(
+  "the $kind example of $code.code",
+  async ({ code, kind, texts }) => {
+    expect(await found(texts)).toEqual(kind === "bad" ? [`cluster.mesos ${code.code}`] : []);
+  },
+);
+
+const mesos = (name: string, at: string, roles = "masters on m*", servers = "10.9.0.1:2181"): string =>
+  `cluster ${name} { os = debian12  versions { mesos = 1.11.0-0.9.0 } }
+node m[1..3] at ${at}.[1..3]
+ensemble main { servers = ["${servers}"] }
+${roles}\n`;
+const chronos = 'framework chronos on m[1..2] { zk = main/jobs  jvm { home = "/opt/java" } }';
+const ownMasters = "masters on m* { zk = main/other }";
+
+test.each<readonly [string, string, readonly string[]]>([
+  ["a copy on other hosts", mesos("b", "10.1.0"), ["b.mesos state-shared"]],
+  ["a copy with the same name", mesos("a", "10.1.0"), ["b.mesos state-shared"]],
+  ["only a framework's path", mesos("b", "10.1.0", `${ownMasters}\n${chronos}`), ["b.mesos state-shared"]],
+  ["the first cluster's alias", mesos("b", "10.1.0", undefined, "ZK.example.com:2181"), ["b.mesos state-shared"]],
+  ["another path", mesos("b", "10.1.0", ownMasters), []],
+  ["another ensemble", mesos("b", "10.1.0", undefined, "10.9.0.1:2182"), []],
+  ["an alternative for the same hosts", mesos("a", "10.0.0"), []],
+  ["an allow comment", mesos("b", "10.1.0", "masters on m*  # mesosc: allow state-shared the successor"), []],
+])("ZooKeeper paths: %s", async (_, other, expected) => {
+  const alias = 'ensemble lb { servers = ["zk.example.com:2181"]  alias_of = main }';
+  const files = {
+    "a.mesos": mesos("a", "10.0.0", `${alias}\nmasters on m* { zk = main/mesos }\n${chronos}`),
+    "b.mesos": other,
+  };
+  const all = await found(files, "b.mesos", "a.mesos");
+  expect(all.filter((each) => /shared|allow|overlap/.test(each))).toEqual(expected);
 });
