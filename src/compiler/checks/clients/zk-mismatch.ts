@@ -11,6 +11,7 @@ import type { ZkUse } from "../../model/clients/zk-uses.ts";
 import { existingFilesAt } from "../../diagnostics/spell.ts";
 import { formatList } from "../../diagnostics/wording.ts";
 import { comparePaths, findUrlMismatches, formatServer, type Difference, type UrlMismatch } from "./compare-urls.ts";
+import { findForeignServers } from "./foreign-servers.ts";
 import { findRepeatedServers } from "./repeated-servers.ts";
 
 export default declareCheck({
@@ -23,7 +24,9 @@ export default declareCheck({
 
 Instances of Marathon or Chronos also find each other only through their ensemble and path. With different URLs, they elect two leaders.
 
-If the cluster has no masters, the URLs of the agents and frameworks are compared with each other. A role with an entirely different URL may belong to another Mesos cluster, so that is only a warning.`,
+If the cluster has no masters, the URLs of the agents and frameworks are compared with each other. A role with an entirely different URL may belong to another Mesos cluster, so that is only a warning.
+
+An alias (\`alias_of\`) must not list a server of a different ensemble. That is an error if it separates services that have to find each other, and otherwise a warning.`,
   bad: `
 agents on a* { master = zk://10.0.0.1:2181,10.0.0.2:2181,10.0.0.3:2181/meso }
                                                                       ^^^^^ should be /mesos`,
@@ -42,6 +45,7 @@ agents on a* { master = zk://10.0.0.1:2181,10.0.0.2:2181,10.0.0.3:2181/meso }
       };
     }
     yield* findRepeatedServers(cluster);
+    yield* findForeignServers(cluster);
   },
 });
 

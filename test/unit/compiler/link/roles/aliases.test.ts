@@ -51,3 +51,40 @@ test("an alias needs addresses", () => {
     "ensemble-external: ensemble consul is an alias without addresses",
   ]);
 });
+
+const kafka = "node z[1..3] at 10.0.2.[1..3]\nensemble kafka on z*\n";
+const viaAlias = "agents on s1 { master = lb/mesos }\n";
+const mismatches = (servers: string, rest: string): string[] =>
+  diagnosticsOf(
+    `${start}ensemble lb { servers = [${servers}]  alias_of = main }\n${rest}`.replace(
+      "masters on m[1..3]",
+      "masters on m[1..3] { zk = main/mesos }",
+    ),
+  )
+    .map(inWords)
+    .filter(({ code }) => code === "zk-mismatch")
+    .map(
+      ({ severity, message }) => `${severity}: ${message.replace("ensemble lb is an alias of main, but lists ", "")}`,
+    );
+
+test.each([
+  ['"10.0.2.1:2181", "10.0.2.2:2181"', kafka + viaAlias, "error: 10.0.2.1:2181 and 10.0.2.2:2181 of ensemble kafka"],
+  ['"m1:2181", "m2:2181", "z3:2181"', kafka + viaAlias, "error: z3:2181 of ensemble kafka"],
+  ['"z1:2181"', `${kafka}agents on s1\n`, "warning: z1:2181 of ensemble kafka"],
+  ['"x:2181"', `ensemble other { servers = ["x:2181"] }\n${viaAlias}`, "warning: x:2181 of ensemble other"],
+  [
+    '"x:2181"',
+    `${kafka}ensemble k { servers = ["x:2181"]  alias_of = kafka }\n${viaAlias}`,
+    "warning: x:2181 of ensemble kafka",
+  ],
+])("an alias with %s lists a different ensemble (%#)", (servers, rest, expected) => {
+  expect(mismatches(servers, rest)[0]).toBe(expected);
+});
+
+test.each([
+  ['"z1:12181"', kafka],
+  ['"m1:2181", "m2:2181", "m3:2181"', 'ensemble twin { servers = ["10.0.0.1:2181"] }\n'],
+  ['"localhost:2181"', `${kafka}ensemble k { servers = ["localhost:2181"]  alias_of = kafka }\n`],
+])("an alias with %s is accepted beside another ensemble", (servers, rest) => {
+  expect(mismatches(servers, rest + viaAlias)).toEqual([]);
+});
