@@ -230,10 +230,10 @@ function listObservers(ensemble: Ensemble, observers: readonly Member[]): Step |
   return setting && { shown: "remove `observers`", edit: removeItem(setting) };
 }
 
-/** A new server is numbered by its position, unless `ids` gives that number to another server. */
+/** A new server is numbered by its position, unless that number may be in use, or a gap that a retired server has left. */
 function numberNewServers(ensemble: Ensemble, names: readonly string[]): readonly (Step | undefined)[] {
   const ids = ensemble.members.map(({ id = 0 }) => id);
-  if (!ids.some((id) => id > ids.length && id <= ids.length + names.length)) return [];
+  if (!ids.some((id) => id > ids.length)) return [];
   const map = blockSetting(ensemble, "ids")?.value;
   const last = map?.kind === "map" ? map.entries.at(-1) : undefined;
   const entries = names.map((name, index) => `${name}: ${Math.max(...ids) + 1 + index}`).join(", ");

@@ -55,17 +55,19 @@ masters on m*`,
 });
 
 /**
- * A value for `ids` in which each member has its previous ID. A new member keeps its current ID, unless that is taken. It then
- * gets one above the highest, because a gap may be a retired server's. After z1 = 1 and z2 = 3, it is `{ z1: 1, z2: 3, z3: 4 }`.
+ * A value for `ids` in which each member has its previous ID. A new member gets an ID above the highest, because a gap may be
+ * a retired server's, unless `ids` already gives it an unused one. After z1 = 1 and z2 = 3, it is `{ z1: 1, z2: 3, z3: 4 }`.
+ * Without previous IDs, every member keeps its current one.
  */
 export function keptIds(ensemble: Ensemble, previous: ReadonlyMap<string, number>): string {
   // A session ID contains only the low byte of the server's ID, so that byte must be unique. After 254, the search restarts at 1.
   const taken = new Set(Array.from(previous.values(), (id) => id % 256));
   let free = (Math.max(0, ...taken) % 254) + 1;
-  const entries = ensemble.servers.flatMap(({ id, member }) => {
+  const highest = Math.max(-1, ...previous.values());
+  const entries = ensemble.servers.flatMap(({ id, idKey, member }) => {
     if (member === undefined) return [];
     let kept = previous.get(member.node.name);
-    if (kept === undefined && id !== undefined && !taken.has(id % 256)) kept = id;
+    if (id !== undefined && !taken.has(id % 256) && (id > highest || idKey !== undefined)) kept ??= id;
     while (kept === undefined && taken.has(free)) free++;
     kept ??= free;
     taken.add(kept % 256);

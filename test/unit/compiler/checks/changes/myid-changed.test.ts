@@ -44,6 +44,8 @@ test.each([
 test.each([
   ["zk1, zk5, zk3", { zk1: 2, zk2: 1, zk3: 3 }, "{ zk1: 2, zk5: 4, zk3: 3 }"],
   ["zk5, zk4, zk1", { zk1: 1 }, "{ zk5: 2, zk4: 3, zk1: 1 }"],
+  ["zk1, zk5, zk3", { zk1: 1, zk3: 4 }, "{ zk1: 1, zk5: 5, zk3: 4 }"],
+  ["zk1, zk5, zk3 { ids = { zk5: 2 } }", { zk1: 1, zk3: 4 }, "{ zk1: 1, zk5: 2, zk3: 4 }"],
 ])("new members of %s get unused IDs", (nodes, ids, kept) => {
   expect(help(code, cluster(`main on ${nodes}`), given(ids))).toBe(`to keep the IDs, set \`ids = ${kept}\``);
 });
