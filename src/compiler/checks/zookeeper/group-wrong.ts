@@ -3,12 +3,13 @@ import { type Ensemble, type Member, type Setting, settingsOf } from "../../mode
 import { existingFilesAt } from "../../diagnostics/spell.ts";
 import { hasTrait } from "../../model/abilities.ts";
 import { isIneffective, keysSetIn } from "../../model/option-relations.ts";
-import { passedText } from "../../model/secret-settings.ts";
-import { Secret } from "../../../support/secret.ts";
+import { roleTitle } from "../../model/role-title.ts";
+import { ifKnown } from "../../../support/secret.ts";
 import { declareEnsembleCheck, type Finding } from "../check.ts";
 import { selectorSpan, settingSpan } from "../../model/spans.ts";
 import { distinctMembers } from "../../model/member-settings.ts";
 import { isGroupOption, nameOf, votersOf } from "../../model/voters.ts";
+import { readGroupOption } from "./quorum-rules.ts";
 
 export default declareEnsembleCheck({
   code: "group-wrong",
@@ -17,7 +18,7 @@ export default declareEnsembleCheck({
   title: "server not in exactly one group",
   why: `If an ensemble has groups (\`group.1 = "1:2:3"\`), each voter must be in exactly one group, and groups can contain only the IDs of voters. Otherwise ZooKeeper does not start.
 
-This usually happens when an ensemble grows: mesosc adds the new server to the server list, but you have to assign it to a group.`,
+This usually happens when an ensemble grows: mesosc adds the new server to the server list, but you have to assign it to a group. If a group is a secret, this is only a warning, which doesn't show the IDs.`,
   bad: `
 ensemble main on m[1..3] { group.1 = "1:2" }
                  ^^^^^^^ m3 has ID 3`,
@@ -28,14 +29,30 @@ ensemble main on m[1..3] { group.1 = "1:2" }
       "oraclePath",
     ])) {
       const groups = findGroups(member);
-      const hasSecretGroup = groups.some((group) => passedText(group) instanceof Secret);
-      if (groups.length === 0 || hasSecretGroup) continue;
+      if (groups.length === 0) continue;
       if (countsGroupMembers(ensemble, member) && ensemble.servers.length < 2) continue;
-      yield* checkEachVoterHasOneGroup(ensemble, groups);
-      yield* checkGroupsHaveOnlyVoters(ensemble, groups, member);
+      const findings =
+        ifKnown(() => [
+          ...checkEachVoterHasOneGroup(ensemble, groups),
+          ...checkGroupsHaveOnlyVoters(ensemble, groups, member),
+        ]) ?? [];
+      const secretGroup = groups.find(({ secret }) => secret !== undefined);
+      if (secretGroup === undefined) yield* findings;
+      else if (findings.length > 0) yield describeWithoutIds(ensemble, secretGroup);
     }
   },
 });
+
+/** The usual findings would show which IDs the secret contains. */
+function describeWithoutIds(ensemble: Ensemble, secretGroup: Setting): Finding {
+  return {
+    span: settingSpan(secretGroup, ensemble),
+    severity: "warning",
+    message: `the groups of ${roleTitle(ensemble)} don't match its voters`,
+    label: "the IDs are a secret, and aren't shown",
+    help: "put the ID of each voter in exactly one group, and remove all other IDs",
+  };
+}
 
 function findGroups(member: Member): readonly Setting[] {
   return settingsOf(member).filter(
@@ -95,7 +112,7 @@ function* checkGroupsHaveOnlyVoters(ensemble: Ensemble, groups: readonly Setting
 }
 
 function parseIds(group: Setting): readonly string[] {
-  return group.text.split(":");
+  return readGroupOption(group).split(":");
 }
 
 function isFromExistingFiles(ensemble: Ensemble): boolean {

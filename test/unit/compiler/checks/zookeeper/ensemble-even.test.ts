@@ -1,5 +1,6 @@
 // The number of voters with groups, weights, an oracle and external ensembles.
 import { expect, test } from "vitest";
+import { describe as inWords } from "../../../../../src/compiler/diagnostics/describe.ts";
 import { diagnosticsOf } from "../../../../helpers/analyze.ts";
 import { problemsIn, zooCfg } from "../../../../helpers/plain-files.ts";
 
@@ -52,4 +53,30 @@ test("a zoo.cfg has the same rules", async () => {
   expect(await problemsIn({ "zoo.cfg": `${two}group.1=1:2\n` })).toEqual(["error ensemble-even zoo.cfg:8"]);
   expect(await problemsIn(withOracle)).toEqual([]);
   expect(await problemsIn(withOracle, [".", "--as", "zookeeper=3.7.2"])).toContain("error ensemble-even zoo.cfg:8");
+});
+
+test.each([
+  [4, "", "1:2:3:4", ["ensemble-even"]],
+  [3, "", "1:2:3", []],
+  [4, "weight.4 = 0", "1:2:3:4", []],
+  [3, "weight.1 = 2", "1:2:3", ["ensemble-groups"]],
+  [4, 'group.2 = "2"  group.3 = "3"', "1:4", ["ensemble-groups"]],
+  [3, "", "1:2:77", ["group-wrong"]],
+])("%i servers with %j and the secret group %s get the warnings %j", (count, settings, G, codes) => {
+  const source = `cluster c\nnode z[1..${count}] at 10.0.0.[1..${count}]
+ensemble main on z* { group.1 = secret("env:G")  ${settings} }\n`;
+  const problems = diagnosticsOf(source, { environment: { G } }).map(inWords);
+  expect(problems.map(({ severity, code }) => `${severity} ${code}`)).toEqual(codes.map((code) => `warning ${code}`));
+  expect(problems.map(({ message, label, help }) => [message, label, help]).join()).not.toMatch(/\d:\d|77/);
+  const unknown = diagnosticsOf(source, { withoutSecrets: true }).map(({ code }) => code.code);
+  expect(unknown.filter((code) => /^(?:ensemble|group)-/.test(code))).toEqual([]);
+});
+
+test("the suggested voter doesn't get an ID from a gap, which may be a retired server's", () => {
+  const source = "cluster c\nnode z[1..3] at 10.0.0.[1..3]\nensemble main on z[1..2] { ids = { z2: 7 } }\n";
+  expect(
+    diagnosticsOf(source)
+      .map((each) => inWords(each).help)
+      .join(),
+  ).toContain("z3: 8");
 });
