@@ -645,8 +645,9 @@ rollout:
       text: "update the port in clients outside the cluster file: otherwise they can't connect"
     - after: [sessionRequireClientSASLAuth]
       when: [*sasl-required]
+      atPause: true
       text: >-
-        when the rollout pauses, configure all clients with credentials; `mesosc client-config` prints their settings
+        configure all clients with credentials; `mesosc client-config` prints their settings
     - after: [sessionRequireClientSASLAuth]
       when:
         - { option: sessionRequireClientSASLAuth, is: "false" }
@@ -654,7 +655,8 @@ rollout:
     - after: [enforce.auth.enabled]
       when:
         - { option: enforce.auth.enabled, is: "true" }
-      text: when the rollout pauses, configure all clients to authenticate with one of `enforce.auth.schemes`
+      atPause: true
+      text: configure all clients to authenticate with one of `enforce.auth.schemes`
     - after: [ssl.clientAuth]
       when:
         - { option: ssl.clientAuth, is: need }

@@ -17,6 +17,7 @@ import type { Change } from "../../readers/records/compare-settings.ts";
 import type { ServiceRecord } from "../../compiler/record/record.ts";
 import { printSettingName } from "../../readers/records/setting-name.ts";
 import { defaultOf, isAddress, printRecordValue } from "../../compiler/record/value.ts";
+import type { ExternalChangeFacts } from "../../compiler/targets/facts/rollout-facts.ts";
 import type { DaemonTarget } from "../../compiler/targets/target.ts";
 import { firstOfEach } from "../../support/group-by.ts";
 import { groupOf, groupOfMember } from "./groups.ts";
@@ -30,21 +31,26 @@ import {
 } from "./changes/planned-change.ts";
 import { wasObserver } from "./changes/observers.ts";
 import { requiredJava, requiredDependencies } from "./changes/required-software.ts";
-import type { ManualAction } from "./steps/step.ts";
+import { describePause, type Step, type TimedAction } from "./steps/step.ts";
 import { replacesStore } from "./certificates/store-changes.ts";
 
 /** `cluster` is the cluster after the change. */
-export function manualActions(changes: readonly PlannedChange[], cluster: CheckedCluster): readonly ManualAction[] {
+export function manualActions(
+  changes: readonly PlannedChange[],
+  cluster: CheckedCluster,
+  steps: readonly Step[],
+): readonly TimedAction[] {
   const members = membersOf(cluster.roles);
   const groups = new Set(members.map(groupOfMember));
-  const found = [
+  const found: TimedAction[] = [
     ...requiredJava(changes, (change) => memberOf(change, cluster)),
     ...requiredDependencies(changes, (change) => memberOf(change, cluster), members),
   ];
   for (const change of changes) {
     const member = memberOf(change, cluster);
+    for (const facts of ofDaemon(change, member, eventsOf(change, member, groups)))
+      found.push(withTiming(facts, change.service, steps));
     const texts = [
-      ...ofDaemon(change, member, eventsOf(change, member, groups)),
       // If `tls = true` replaces a keystore or a truststore, certificates/rotation.ts has the actions instead.
       ...change.changes.flatMap((each) => (replacesStore(change, each) ? [] : ofOption(each, change.target, member))),
       // The state that the change makes unusable, which the checks have found.
@@ -55,6 +61,20 @@ export function manualActions(changes: readonly PlannedChange[], cluster: Checke
     for (const text of texts) found.push({ service: change.service.name, text });
   }
   return firstOfEach(found, ({ service, text }) => `${service} ${text}`);
+}
+
+function withTiming(
+  { text, atPause }: ExternalChangeFacts,
+  record: ServiceRecord,
+  steps: readonly Step[],
+): TimedAction {
+  const service = record.name;
+  if (atPause !== true) return { service, text };
+  const group = groupOf(record);
+  const pause = describePause(group, steps);
+  if (pause !== undefined) return { service, text: `${pause}, ${text}` };
+  const first = steps.findIndex((step) => step.group === group);
+  return { service, text, ...(first >= 0 && { before: first + 1 }) };
 }
 
 /**
@@ -91,13 +111,18 @@ function keepsClientCredentials({ previous, service, target }: PlannedChange): b
 }
 
 /** The actions from `rollout.outside` of the daemon's target. */
-function* ofDaemon(change: PlannedChange, member: Member | undefined, events: readonly string[]): Iterable<string> {
+function* ofDaemon(
+  change: PlannedChange,
+  member: Member | undefined,
+  events: readonly string[],
+): Iterable<ExternalChangeFacts> {
   const happens = (event: string): boolean => events.includes(event);
-  for (const { after, lowered, unless = [], since, until, when, text } of change.target.rollout.outside ?? []) {
+  for (const facts of change.target.rollout.outside ?? []) {
+    const { after, lowered, unless = [], since, until, when } = facts;
     if (!after.some(lowered === true ? (name) => isLowered(name, change) : happens) || unless.some(happens)) continue;
     if (since !== undefined && !reaches(since, change)) continue;
     if (until !== undefined && !inVersionRange({ until }, change.service.release ?? until)) continue;
-    if (when === undefined || (member !== undefined && applies({ when }, member))) yield text;
+    if (when === undefined || (member !== undefined && applies({ when }, member))) yield facts;
   }
 }
 

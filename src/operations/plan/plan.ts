@@ -163,8 +163,8 @@ export function planChange(
     outside: [
       ...bootEntryActions(changes),
       ...unsupervisedActions(steps),
-      ...manualActions(changes, cluster),
-      ...certificates.outside,
+      ...manualActions(changes, cluster, clients.steps),
+      ...certificates.outside(clients.steps),
       ...clients.outside,
     ],
     decisions: [...diagnostics.filter(isAboutChange), ...unsafe].filter(isBlocking),

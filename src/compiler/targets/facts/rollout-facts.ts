@@ -217,6 +217,8 @@ export interface ExternalChangeFacts {
   readonly until?: Version;
   /** A condition on the service after the change. */
   readonly when?: Conditional["when"];
+  /** The change is due when the rollout pauses for clients. In a plan without that pause, it precedes the service's first step. */
+  readonly atPause?: true;
   readonly sources?: Sources;
   /** The instruction: `clients of the API need the new port`. */
   readonly text: SingleLine;

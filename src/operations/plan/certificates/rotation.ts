@@ -29,7 +29,7 @@ import { groupOf } from "../groups.ts";
 import { hasVoters } from "../strategy/membership.ts";
 import { previousSetting, type InterimSetting, type RotationPhase } from "../strategy/phase.ts";
 import type { PlannedChange } from "../changes/planned-change.ts";
-import type { ManualAction } from "../steps/step.ts";
+import { describePause, type ManualAction, type Step } from "../steps/step.ts";
 import { chainOf, truststoreOf, type PemFile } from "./pem-file.ts";
 import { hasExpired, storeChanges, trustDomain, type StoreChange } from "./store-changes.ts";
 
@@ -44,7 +44,8 @@ export interface CertificatePlan {
   /** Keyed by group. */
   readonly rotations: ReadonlyMap<string, Rotation>;
   readonly expired: readonly PlannedChange[];
-  readonly outside: readonly ManualAction[];
+  /** The timing of the manual actions depends on the final steps. */
+  readonly outside: (steps: readonly Step[]) => readonly ManualAction[];
 }
 
 export interface RotationContext {
@@ -67,7 +68,7 @@ type RotatingStore = StoreChange & DomainPlan;
 
 export function planCertificates(changes: readonly PlannedChange[], context: RotationContext): CertificatePlan {
   const stores = changes.flatMap(storeChanges);
-  if (stores.length === 0) return { rotations: new Map(), expired: [], outside: [] };
+  if (stores.length === 0) return { rotations: new Map(), expired: [], outside: () => [] };
   const expired = new Set(stores.filter((each) => each.changesCertificate && hasExpired(each, context.pem)));
   const trusted = deployedTrust(context);
   const domains = groupBy(stores, ({ change, facts }) => trustDomain(change.service, change.target, facts));
@@ -77,11 +78,14 @@ export function planCertificates(changes: readonly PlannedChange[], context: Rot
     return plan === undefined ? [] : own.map((each) => ({ ...each, ...plan }));
   });
   const groups = [...groupBy(rotating, ({ change }) => groupOf(change.service))];
-  const outside = [...[...expired].flatMap(expiryAction), ...rotating.flatMap((each) => actions(each, context))];
+  const outside = (steps: readonly Step[]): readonly ManualAction[] => [
+    ...[...expired].flatMap(expiryAction),
+    ...rotating.flatMap((each) => actions(each, context, steps)),
+  ];
   return {
     rotations: new Map(groups.map(([group, own]) => [group, rotationOf(own, context.cluster)])),
     expired: [...expired].map(({ change }) => change),
-    outside: firstOfEach(outside, ({ service, text }) => `${service} ${text}`),
+    outside: (steps) => firstOfEach(outside(steps), ({ service, text }) => `${service} ${text}`),
   };
 }
 
@@ -206,11 +210,15 @@ function expiryAction({ change: { service, target } }: StoreChange): readonly Ma
   return [{ service: service.name, text }];
 }
 
-function actions({ change, facts, addsTrust, problem }: RotatingStore, context: RotationContext): ManualAction[] {
+function actions(
+  { change, facts, addsTrust, problem }: RotatingStore,
+  context: RotationContext,
+  steps: readonly Step[],
+): ManualAction[] {
   if (facts.outside === undefined) return [];
   // The rollout pauses after the phase that adds the new CA. If all services already trust it, that pause is over.
-  let when = addsTrust ? "when the rollout pauses" : "before you continue";
-  if (problem !== undefined) when = "during the rollout";
+  const pause = addsTrust ? describePause(groupOf(change.service), steps) : "before you continue";
+  const when = (problem === undefined ? pause : undefined) ?? "during the rollout";
   const text = `${when}, ${facts.outside.replaceAll("{directory}", () => context.cluster.certificates.directory)}`;
   return [{ service: change.service.name, text }];
 }

@@ -148,3 +148,10 @@ export interface TimedAction extends ManualAction {
   /** The step that the action has to precede, from 1. */
   readonly before?: number;
 }
+
+/** The timing of a manual action in a pause for clients. Undefined unless the rollout pauses before the group's last step. */
+export function describePause(group: string, steps: readonly Step[]): string | undefined {
+  const last = steps.findLastIndex((step) => step.group === group);
+  const pauses = steps.some(({ awaitsClients }, index) => awaitsClients !== undefined && index < last);
+  return pauses ? "when the rollout pauses" : undefined;
+}

@@ -56,6 +56,12 @@ test("the playbook stops once for the clients, and the last step names the setti
   );
 });
 
+test("without a pause, the clients get their credentials before the step that requires them", () => {
+  const plan = text(ensemble(`${users}  sessionRequireClientSASLAuth = false`), ensemble(users));
+  expect(plan).not.toContain("pauses");
+  expect(plan).toMatch(/before step 1\W+configure all clients with credentials/);
+});
+
 test("a step that copies state mentions the copy", () => {
   expect(text(ensemble(""), ensemble('dataDir = "/data"'))).toContain(
     "; the rollout copies the state of each stopped service to its new `dataDir`\n",
