@@ -34,6 +34,8 @@ export interface NodeComparison {
   readonly files: FileComparison | undefined;
   /** The node's files that Git must ignore, changed or not. */
   readonly ignored?: readonly string[];
+  /** The node's files that depend on the digest key, changed or not. */
+  readonly keyed?: readonly string[];
 }
 
 export interface FileComparison {
@@ -66,7 +68,8 @@ export async function* compareNodes(
     const { entry, outputs } = output;
     // An unchanged manifest entry has the same paths, which were already validated.
     const invalidPath = entry === oldEntry ? undefined : validatePaths(tree);
-    yield invalidPath ?? { node, entry, files: compareFiles(old, node, output), ignored: secretPaths(outputs) };
+    const keyed = outputs.filter(({ isKeyed }) => isKeyed === true).map(({ path }) => path);
+    yield invalidPath ?? { node, entry, files: compareFiles(old, node, output), ignored: secretPaths(outputs), keyed };
   }
 
   // 2. The nodes that were removed from the cluster file.

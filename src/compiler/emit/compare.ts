@@ -1,7 +1,7 @@
 // Shows what a compile would change, for `compile --check`. Writes nothing and shows no secrets.
 import { lstatSync, readdirSync, readFileSync, readlinkSync } from "node:fs";
 import { compareNodes, validateCluster, type FileComparison, type NodeComparison } from "./compare-node.ts";
-import { createKey, digestWith, readKey } from "./digest.ts";
+import { createKey, digestWith, readKey, sha256, withoutKeyedDigests } from "./digest.ts";
 import {
   commonRecord,
   createManifestWriter,
@@ -31,7 +31,7 @@ export interface ChangedFile {
 }
 
 export interface CompareOptions extends Pick<WriteOptions, "version" | "nodes" | "keyFile"> {
-  /** Receives numbers of secret files that can't be compared, because both they and the digest key are missing. */
+  /** Receives numbers of files with secrets or their digests that can't be compared, because the digest key is missing. */
   readonly onSkip?: (count: number) => void;
   /** Called with the version that wrote the directory, if files differ only in mesosc's own code. They don't count as changes. */
   readonly onOtherCode?: (version: string) => void;
@@ -49,6 +49,8 @@ interface Baseline {
   readonly old: OldTree;
   /** Whether the digest key was found, in the output directory or in secrets/. Comparing digests of secrets requires it. */
   readonly hasKey: boolean;
+  /** Without the key, a plan can't detect a changed secret, so the files at these paths can't be compared. */
+  readonly uncertainPaths: RegExp | undefined;
   /**
    * A fresh clone lacks the files that Git ignores, although the manifest has their digests. It is recognized by the missing
    * copy of the key in the output directory. `hasKey` is still true if secrets/ has the key.
@@ -101,15 +103,16 @@ function createBaseline(
   const isClone = !old.names.has(KEY);
   const writtenBy = readVersion(old.manifest?.header ?? "") ?? version;
   const isOtherVersion = writtenBy !== version;
+  const uncertainPaths = hasKey ? undefined : output.uncertainPaths;
 
   const oldCommon = old.manifest?.common ?? "";
   const newCommon = commonRecord(output.common ?? [], old.digest);
   const hasOtherPlaybook = isOtherVersion && oldCommon !== "" && newCommon !== "";
   // The common files belong to no node, so they aren't compared if nodes are selected.
-  const keepsCommon = nodes !== undefined || hasOtherPlaybook;
+  const keepsCommon = nodes !== undefined || hasOtherPlaybook || uncertainPaths !== undefined;
   // The header keeps the old version, because a different version alone is not a change.
   const expectedHeader = headerText(writtenBy, output.trees.cluster, keepsCommon ? oldCommon : newCommon);
-  return { old, hasKey, isClone, writtenBy, isOtherVersion, hasOtherPlaybook, expectedHeader };
+  return { old, hasKey, uncertainPaths, isClone, writtenBy, isOtherVersion, hasOtherPlaybook, expectedHeader };
 }
 
 /** The version of mesosc in a manifest's header. The header isn't complete JSON, because it ends before the first node. */
@@ -130,9 +133,9 @@ async function* compareWith(baseline: Baseline, output: ClusterOutput, options: 
       yield comparison;
       continue;
     }
-    const { node, entry, files } = comparison;
+    const { entry, files } = comparison;
     // Removed nodes and the common files have no entry in the new manifest.
-    if (entry !== undefined) manifest.addNode(chooseEntry(baseline, node, entry));
+    if (entry !== undefined) manifest.addNode(chooseEntry(baseline, comparison, entry));
     // The files of a node that `--node` excludes aren't compared.
     if (files === undefined) continue;
 
@@ -149,9 +152,9 @@ async function* compareWith(baseline: Baseline, output: ClusterOutput, options: 
 }
 
 /** The manifest writer compares text, so it gets the old entry if the differences from the new one don't count. */
-function chooseEntry(baseline: Baseline, node: string, newEntry: string): string {
-  const oldEntry = baseline.old.manifest?.entries.get(node) ?? "";
-  return areEquivalent(baseline, node, oldEntry, newEntry) ? oldEntry : newEntry;
+function chooseEntry(baseline: Baseline, comparison: NodeComparison, newEntry: string): string {
+  const oldEntry = baseline.old.manifest?.entries.get(comparison.node) ?? "";
+  return areEquivalent(baseline, comparison, oldEntry, newEntry) ? oldEntry : newEntry;
 }
 
 function* describeNodeChanges(
@@ -162,8 +165,12 @@ function* describeNodeChanges(
   const { old } = baseline;
   const { node, files, ignored } = comparison;
   const written = writtenFiles(old.manifest, node);
-  const changed = selectChanges(baseline, files, ignored, written, options);
-  if (changed.length === 0 && files.removed.length === 0) return;
+  const isCompared = ({ path }: { readonly path: string }): boolean =>
+    !dependsOnMissingKey(baseline, comparison, path) || !isAsWritten(old, path, written);
+  const changed = selectChanges(baseline, files.changed.filter(isCompared), ignored, written, options);
+  const removed = files.removed.filter(isCompared);
+  options.onSkip?.([...files.changed, ...files.removed].filter((file) => !isCompared(file)).length);
+  if (changed.length === 0 && removed.length === 0) return;
   if (differsOnlyInOwnCode(baseline, comparison, changed, written)) {
     options.onOtherCode?.(baseline.writtenBy);
     return;
@@ -173,32 +180,40 @@ function* describeNodeChanges(
     const isSecret = file.secret || written?.get(file.path)?.secret === true;
     yield describeChange(old, file.path, toSide(file), isSecret);
   }
-  for (const { path, secret } of files.removed) yield describeChange(old, path, undefined, secret);
+  for (const { path, secret } of removed) yield describeChange(old, path, undefined, secret);
+}
+
+/** The node's entry in the manifest has the same records as its keyed files, so it still shows all changes but those of secrets. */
+function dependsOnMissingKey(
+  { hasKey, uncertainPaths }: Baseline,
+  { keyed = [] }: NodeComparison,
+  path: string,
+): boolean {
+  return !hasKey && (keyed.includes(path) || uncertainPaths?.test(path) === true);
 }
 
 /** Whether two manifest entries of a node are equal, apart from the digests that can't be compared. */
-function areEquivalent(
-  { isOtherVersion, hasKey }: Baseline,
-  node: string,
-  oldEntry: string,
-  newEntry: string,
-): boolean {
+function areEquivalent(baseline: Baseline, comparison: NodeComparison, oldEntry: string, newEntry: string): boolean {
+  const { node } = comparison;
+  const isSkipped = (path: string): boolean => dependsOnMissingKey(baseline, comparison, node + path);
   const normalize = (entry: string): string => {
-    const comparable = isOtherVersion ? withoutOwnCode(node, entry) : entry;
-    return hasKey ? comparable : withoutKeyedDigests(comparable);
+    const comparable = baseline.isOtherVersion ? withoutOwnCode(node, entry) : entry;
+    return baseline.hasKey ? comparable : withoutKeyedDigests(withoutFiles(comparable, isSkipped));
   };
   return normalize(oldEntry) === normalize(newEntry);
 }
 
-/** Edits the text instead of parsing it, because entries are compared as text: a different spelling is a change too. */
-function withoutKeyedDigests(entry: string): string {
-  return entry.replaceAll(/"(hmac|secret)":"[\da-f:]+"/g, "$1");
+/** Removes the records of some of a playbook's files from a node's entry. */
+function withoutFiles(entry: string, isSkipped: (path: string) => boolean): string {
+  return entry.replaceAll(/,\{"path":"([^"]+)",[^{}]*\}/g, (record: string, path: string) =>
+    isSkipped(path) ? "" : record,
+  );
 }
 
 /** The changed files of a node, without those that differ only because Git doesn't store everything. */
 function selectChanges(
   { old, isClone, hasKey }: Baseline,
-  { changed }: FileComparison,
+  changed: readonly Output[],
   ignoredByGit: NodeComparison["ignored"],
   written: WrittenFiles,
   { onSkip }: CompareOptions,
@@ -209,6 +224,13 @@ function selectChanges(
   // With the key, the digests in the manifest entry still show a change to a file that wasn't cloned.
   if (!hasKey) onSkip?.(changed.length - remaining.length);
   return isClone ? remaining.flatMap((file) => ignorePrivateMode(old, file)) : remaining;
+}
+
+/** Whether a file has the content that the manifest lists, or is in neither the manifest nor the directory. */
+function isAsWritten(old: OldTree, path: string, written: WrittenFiles): boolean {
+  const existing = readSide(old.root, path);
+  if (existing === undefined) return written?.has(path) === false;
+  return existing.kind === "file" && sha256(existing.text ?? "") === written?.get(path)?.digest;
 }
 
 /** Git doesn't store that a file is private. Unless the file has secrets, only a change of its text counts in a clone. */
@@ -222,17 +244,18 @@ function ignorePrivateMode(old: OldTree, file: Output): readonly Output[] {
 /** If the configuration is the same and nobody has touched the files, only mesosc's version can explain their differences. */
 function differsOnlyInOwnCode(
   baseline: Baseline,
-  { node, entry = "", files }: SelectedNode,
+  comparison: SelectedNode,
   changed: readonly Output[],
   written: WrittenFiles,
 ): boolean {
   const { old, isOtherVersion, hasOtherPlaybook } = baseline;
+  const { node, entry = "", files } = comparison;
   if (!isOtherVersion || files.problems.length > 0) return false;
   const areFilesIntact = (): boolean => changed.every((file) => isIntact(old, file, written));
   // The common files have no entry to compare. All of them count as mesosc's own code.
   if (node === NO_NODE) return hasOtherPlaybook && areFilesIntact();
   const oldEntry = old.manifest?.entries.get(node) ?? "";
-  return areEquivalent(baseline, node, oldEntry, entry) && areFilesIntact();
+  return areEquivalent(baseline, comparison, oldEntry, entry) && areFilesIntact();
 }
 
 /** Whether a file was neither deleted nor given a different mode after mesosc wrote it. An edit is reported as a problem. */

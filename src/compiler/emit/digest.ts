@@ -18,6 +18,11 @@ export const secretDigests = memoize((digest: Digest): DigestOf => {
   return (text) => `${(key ??= digest("", true).slice(0, 8))}:${digest(text, true).slice(0, 32)}`;
 });
 
+/** Edits the JSON text of a manifest entry or a record instead of parsing it, because a different spelling is a change too. */
+export function withoutKeyedDigests(text: string): string {
+  return text.replaceAll(/"(hmac|secret)":"[\da-f:]+"/g, "$1");
+}
+
 export function sha256(content: string | Uint8Array): string {
   // The one-shot function is three times as fast for small files, but requires Node 20.12.
   if (typeof crypto.hash === "function") return crypto.hash("sha256", content, "hex");

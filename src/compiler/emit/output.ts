@@ -23,6 +23,8 @@ export interface Output extends Content {
   readonly mode: number;
   /** Files with the same key have the same content and mode, and may be written as hard links to one file. */
   readonly linkKey?: string | undefined;
+  /** Whether the file has digests of secrets, so that its content depends on the digest key. */
+  readonly isKeyed?: boolean;
 }
 
 export function contentOf({ content }: Pick<TreeFile, "content">): Content & { readonly content: string } {
@@ -45,6 +47,8 @@ export interface ClusterOutput {
   readonly trees: ClusterTrees;
   /** Files that belong to no node, such as a playbook. */
   readonly common?: readonly Output[];
+  /** The paths of the files that follow from a plan, if that plan may depend on the digest key. */
+  readonly uncertainPaths?: RegExp | undefined;
   readonly format: (tree: NodeTree, digest: Digest) => NodeOutput | Promise<NodeOutput>;
 }
 

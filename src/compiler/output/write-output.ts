@@ -68,7 +68,7 @@ export async function compareOutput(
   if (problems > 0) return 2;
   if (skipped > 0)
     shell.messages.write(
-      `Not compared, because the digest key is missing: ${pluralize(skipped, "file")} with secrets that Git ignores.\n`,
+      `Not compared, because the digest key is missing: ${pluralize(skipped, "file")} with secrets or their digests.\n`,
     );
   if (writtenBy !== undefined)
     shell.messages.write(

@@ -7,7 +7,7 @@ import type { ClusterTrees, NodeTree, TreeFile } from "../../compiler/generate/t
 import { bundleId, type FileDigests } from "../../compiler/record/record.ts";
 import { Secret, type Text } from "../../support/secret.ts";
 import { deltaEncoder } from "./delta.ts";
-import { secretDigests, sha256 } from "../../compiler/emit/digest.ts";
+import { withoutKeyedDigests, secretDigests, sha256 } from "../../compiler/emit/digest.ts";
 import { nodeEntry } from "../../compiler/emit/manifest.ts";
 import { contentOf, parentOf, type ClusterOutput, type Output } from "../../compiler/emit/output.ts";
 import {
@@ -158,7 +158,8 @@ async function phaseOutputs(
 }
 
 function linesFile(path: string, lines: readonly string[]): Output {
-  return { kind: "file", path, mode: 0o644, content: lines.map((line) => `${line}\n`).join(""), secret: false };
+  const content = lines.map((line) => `${line}\n`).join("");
+  return { kind: "file", path, mode: 0o644, content, secret: false, isKeyed: withoutKeyedDigests(content) !== content };
 }
 
 /**

@@ -11,9 +11,10 @@ import type { OutputDirectory } from "../../compiler/output/output-directory.ts"
 import { plainOutput } from "../../compiler/output/write-output.ts";
 import type { ClusterRecord } from "../../compiler/record/record.ts";
 import { UsageError } from "../../compiler/shell.ts";
+import { SecretDigest } from "../../support/secret.ts";
 import { ansibleOutput, type AnsibleParts } from "../deploy/ansible.ts";
 import { executorProject, type PreviousState } from "../deploy/executor-project.ts";
-import { planChange } from "../plan/plan.ts";
+import { planChange, type Plan } from "../plan/plan.ts";
 import type { Policy } from "../preflight/allows.ts";
 import { ansibleFiles } from "../runtime-files.ts";
 import { serviceLines } from "../state/lines.ts";
@@ -59,8 +60,18 @@ export function outputIn(
   policy: Policy,
 ): ClusterOutput {
   if (format !== "ansible") return plainOutput(format, trees);
-  return playbookOutput(trees, executorProject(cluster, ansibleFiles(), previous, policy));
+  const output = playbookOutput(trees, executorProject(cluster, ansibleFiles(), previous, policy));
+  return previous !== undefined && usesDigests(previous.plan) ? { ...output, uncertainPaths: plannedPaths } : output;
 }
+
+/** Whether the digest key may affect the plan: it compares secrets, and finds the deployed keys when the CA changes. */
+function usesDigests({ notCompared, changes }: Plan): boolean {
+  const deployed = changes.flatMap(({ previous }) => Object.values(previous?.options ?? {}));
+  return notCompared.length > 0 || deployed.some((value) => value instanceof SecretDigest);
+}
+
+/** The files that depend on the plan's steps. Which phases a node has depends on them too. */
+const plannedPaths = /^(?:plan\.json$|rollout\.yml$|[^/]+\/\.services\/round\d+\/)/;
 
 export function playbookOutput(trees: ClusterTrees, project: AnsibleParts): ClusterOutput {
   const names = new Set(project.playbook.map(({ path }) => topOf(path)));

@@ -136,6 +136,34 @@ ensemble main on z* { users { app = secret("env:PW") } }`;
     expect((await check("hunter3")).exitCode).toBe(1);
   });
 
+  test("--check compares what it can in a clone of a playbook with secrets", async () => {
+    // With more than ten similar nodes, the records are stored as differences.
+    const many = source.replaceAll("1..3", "1..13");
+    const folder = temporaryFolder({ "c.mesos": many });
+    await mesosc(["compile", "--format", "ansible"], { folder, environment });
+    const copy = clone(folder);
+    const check = () => mesosc(["compile", "--check"], { folder: copy, environment });
+    expect(await check()).toMatchObject({ exitCode: 0, messages: expect.stringContaining("Not compared") });
+    writeFileSync(join(copy, "c.mesos"), many.replace("users", "tickTime = 3s  users"));
+    expect((await check()).exitCode).toBe(1);
+    writeFileSync(join(copy, "c.mesos"), many);
+    writeFileSync(join(copy, "out/z1/.services/records"), "edited\n");
+    expect(await check()).toMatchObject({ exitCode: 1, results: expect.stringContaining("-edited") });
+  });
+
+  test("--check passes in a clone of a playbook whose plan replaces a secret", async () => {
+    const folder = temporaryFolder({ "c.mesos": source });
+    await mesosc(["compile", "--format", "ansible"], { folder, environment });
+    const records = ["z1", "z2", "z3"].map((node) => readFileSync(join(folder, `out/${node}/.services/records`)));
+    writeFileSync(join(folder, "out.deployed"), records.join(""));
+    const replaced = { PW: "hunter3" };
+    expect((await mesosc(["compile"], { folder, environment: replaced })).exitCode).toBe(0);
+    expect(await mesosc(["compile", "--check"], { folder: clone(folder), environment: replaced })).toMatchObject({
+      exitCode: 0,
+      messages: expect.stringContaining("Not compared"),
+    });
+  });
+
   test("--check passes in a clone of a playbook without secrets, until the cluster file changes", async () => {
     const folder = temporaryFolder({ "c.mesos": cluster("tickTime = 2s") });
     await mesosc(["compile", "--format", "ansible"], { folder });
