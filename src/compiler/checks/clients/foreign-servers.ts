@@ -4,6 +4,7 @@ import { groupBy } from "../../../support/group-by.ts";
 import type { HostPort } from "../../catalog/value.ts";
 import { existingFilesAt } from "../../diagnostics/spell.ts";
 import { formatList } from "../../diagnostics/wording.ts";
+import { originalName } from "../../model/clients/zk-state.ts";
 import { sameHost, zkUses } from "../../model/clients/zk-uses.ts";
 import type { Cluster, Ensemble, EnsembleServer } from "../../model/cluster.ts";
 import { isLoopback } from "../../model/network/loopback.ts";
@@ -54,10 +55,6 @@ export function* findForeignServers(cluster: Cluster): Iterable<Finding> {
       };
     }
   }
-}
-
-function originalName({ aliasOf, name }: Ensemble): string {
-  return aliasOf ?? name;
 }
 
 function addressOf({ host, clientPort: port }: EnsembleServer): HostPort {

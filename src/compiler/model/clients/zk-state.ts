@@ -64,7 +64,8 @@ export function serverAddress(cluster: Cluster, host: string, port: number | str
 
 const sameHostOf = memoize(sameHost);
 
-function originalName({ name, aliasOf }: Ensemble): string {
+/** An alias stands for its original. */
+export function originalName({ name, aliasOf }: Ensemble): string {
   return aliasOf ?? name;
 }
 

@@ -19,7 +19,12 @@ import {
   zkServersIn,
 } from "./host-names.ts";
 import type { ImportedNode } from "./imported-node.ts";
-import { membersOfKind, type ExternalEnsemble, type ImportedMember } from "../roles/imported-role.ts";
+import {
+  membersOfKind,
+  type ExternalEnsemble,
+  type ImportedMember,
+  type ImportedRole,
+} from "../roles/imported-role.ts";
 import type { ImportedCluster } from "../roles/infer-roles.ts";
 import type { Question } from "../report/question.ts";
 import { serversIn } from "../roles/server-ids.ts";
@@ -136,7 +141,9 @@ function aliasesIn(cluster: ImportedCluster, replaced: NamedCluster["replacedHos
       (host) => addressOf(host) === host || (bound.has(host) && isAddress(addressOf(host))),
     );
     if (isDerived || hosts.some((host) => replaced.has(host))) continue;
-    const ensemble = roles.find((role) => hosts.every((host) => role.servers.has(hostName(host))));
+    const onHosts = roles.filter((role) => hosts.every((host) => role.servers.has(hostName(host))));
+    // Two ensembles on the same hosts differ in their port.
+    const ensemble = onHosts.find((role) => listensAt(role, servers)) ?? onHosts[0];
     if (ensemble === undefined) continue;
     const base = `${ensemble.name}-by-${hosts.every(isAddress) ? "address" : "name"}`;
     let name = base;
@@ -145,6 +152,11 @@ function aliasesIn(cluster: ImportedCluster, replaced: NamedCluster["replacedHos
     aliases.push({ name, servers, aliasOf: ensemble.name });
   }
   return aliases;
+}
+
+function listensAt({ members }: ImportedRole, servers: readonly string[]): boolean {
+  const ports = members.flatMap(({ daemon }) => daemon.options.get("clientPort")?.text ?? []);
+  return ports.some((port) => servers.some((server) => server.endsWith(`:${port}`)));
 }
 
 function replacedInServerLists(cluster: ImportedCluster): readonly Mention[] {
