@@ -1,7 +1,10 @@
 // The edits that an operator makes to a deployed cluster.
-import { addRole, chooseHosts, generateDirectory, harmless, pinIds, places, selectorStyles } from "./generate.ts";
+import { addExternal, addRole, chooseHosts, electionKey, generateDirectory, generateReference } from "./generate.ts";
+import { harmless, mainEnsemble, pinIds, places, selectorStyles } from "./generate.ts";
+import { addHost, harmlessEdits, moveToNewHosts, removeHosts, renameEnsemble, selectHosts } from "./harmless-edits.ts";
 import { makeMistake } from "./mistakes.ts";
-import { activeRoles, hostsOf, includesHost, poolOf, type Cluster, type Host, type Role } from "./model.ts";
+import { activeRoles, ensemblesOf, hostsOf, includesHost, isFramework, statefulFrameworks } from "./model.ts";
+import type { Cluster, Ensemble, Host, Role } from "./model.ts";
 import type { Random } from "./random.ts";
 
 /** Changes the cluster in place. `role` is a random one of its roles. */
@@ -9,7 +12,11 @@ type Edit = (cluster: Cluster, role: Role, random: Random) => void;
 
 const edits: Readonly<Record<string, Edit>> = {
   "add a role"(cluster, _role, random) {
-    addRole(cluster, random, random.pick(["ensemble", "agents", "marathon", "chronos"] as const));
+    addRole(
+      cluster,
+      random,
+      random.pick(["ensemble", "ensemble", "agents", "agents", ...cluster.stack.frameworks] as const),
+    );
     moveLastRole(cluster, random);
   },
   "add a role on the nodes of another"(cluster, { kind, hosts }, random) {
@@ -31,13 +38,12 @@ const edits: Readonly<Record<string, Edit>> = {
   },
   "rename a role"(cluster, role, random) {
     if (role.kind === "masters") return;
-    const { name } = role;
+    const name = `${random.pick(["c", "x"])}${role.tag}`;
     const isAlone = cluster.roles.every(
       (other) => other === role || other.kind !== role.kind || other.name !== undefined,
     );
-    const losesName = role.kind !== "ensemble" && isAlone && random.chance(30);
-    role.name = losesName ? undefined : `${random.pick(["c", "x"])}${role.tag}`;
-    if (role.kind === "ensemble") replaceEverywhere(cluster, `${name}/`, `${role.name}/`);
+    if (role.kind === "ensemble") renameEnsemble(cluster, role, name);
+    else role.name = isAlone && random.chance(30) ? undefined : name;
   },
   "rename nodes"(cluster, _role, random) {
     const pool = random.pick(cluster.pools);
@@ -58,9 +64,7 @@ const edits: Readonly<Record<string, Edit>> = {
   },
   "replace a member"(cluster, role, random) {
     const leaving = random.pick(role.hosts);
-    const pool = poolOf(cluster, leaving);
-    const joining = { subnet: pool.subnet, number: Math.max(...pool.numbers) + 1 };
-    pool.numbers.push(joining.number);
+    const joining = addHost(cluster, leaving);
     const position = random.pick([role.hosts.indexOf(leaving), role.hosts.length]);
     removeHosts(role, [leaving]);
     role.hosts.splice(position, 0, joining);
@@ -70,12 +74,7 @@ const edits: Readonly<Record<string, Edit>> = {
     if (role.hosts.length > 3) removeHosts(role, random.shuffle(role.hosts).slice(0, 2));
   },
   "select other nodes"(cluster, role, random) {
-    const hosts = chooseHosts(cluster, random, role.kind);
-    removeHosts(
-      role,
-      role.hosts.filter((host) => !includesHost(hosts, host)),
-    );
-    role.hosts = hosts;
+    selectHosts(role, chooseHosts(cluster, random, role.kind));
   },
   "rewrite a selector"(_cluster, role, random) {
     role.selectorStyle = random.pick(selectorStyles);
@@ -90,7 +89,7 @@ const edits: Readonly<Record<string, Edit>> = {
     else if (role.kind === "ensemble") pinIds(role, random.pick([1, 1, 2]));
   },
   "set or remove a data directory"(_cluster, role, random) {
-    if (role.kind === "marathon" || role.kind === "chronos") return;
+    if (isFramework(role.kind)) return;
     const key = role.kind === "ensemble" ? random.pick(["dataDir", "dataDir", "dataLogDir"]) : "work_dir";
     const directory = { [key]: generateDirectory(role, random) };
     if (key in role.settings) Reflect.deleteProperty(role.settings, key);
@@ -114,18 +113,61 @@ const edits: Readonly<Record<string, Edit>> = {
   "change a harmless setting"(_cluster, role) {
     Object.assign(role.settings, harmless[role.kind]);
   },
+  "move the election to another ensemble": (cluster, _role, random) => moveElection(cluster, random),
+  "change a client port"(_cluster, { kind, settings }) {
+    if (kind === "ensemble") settings["clientPort"] = "2281";
+  },
+  "make a harmless edit"(cluster, _role, random) {
+    const { kinds, make } = random.pick(Object.values(harmlessEdits));
+    const roles = activeRoles(cluster, ...kinds);
+    if (roles.length > 0) make(cluster, random.pick(roles), random);
+  },
   "make a mistake": (cluster, _role, random) => makeMistake(cluster, random),
+};
+
+/** Edits that may separate a framework from its state. `role` is Marathon or Chronos. */
+const frameworkEdits: Readonly<Record<string, Edit>> = {
+  "move the masters to another ensemble": (cluster, _role, random) => moveElection(cluster, random),
+  "move a framework to another ensemble"(cluster, role, random) {
+    const path = /\/[\w/]+(?="?$)/.exec(role.settings["zk"] ?? "")?.[0] ?? `/${role.name ?? role.kind}`;
+    role.settings["zk"] = generateReference(cluster, random, path, chooseOtherEnsemble(cluster, random));
+  },
+  "change or remove a framework's path"(cluster, role, random) {
+    if (random.chance(30)) Reflect.deleteProperty(role.settings, "zk");
+    else role.settings["zk"] = generateReference(cluster, random, `/${role.tag}b`);
+  },
+  "move a framework to other hosts, perhaps with a new name or path"(cluster, role, random) {
+    moveToNewHosts(cluster, role);
+    if (random.chance(50)) role.name = `moved${role.tag}`;
+    if (random.chance(50)) role.settings["zk"] = generateReference(cluster, random, `/${role.tag}b`);
+  },
+  "give a framework the hosts of another, perhaps with its path"(cluster, role, random) {
+    const retired = activeRoles(cluster, role.kind).find((other) => other !== role);
+    if (retired === undefined) return;
+    cluster.roles = cluster.roles.filter((other) => other !== retired);
+    selectHosts(role, retired.hosts);
+    if (random.chance(50))
+      role.settings["zk"] = retired.settings["zk"] ?? `${mainEnsemble(cluster).name}/${retired.name ?? retired.kind}`;
+  },
 };
 
 /** A copy of the cluster after one or two edits, and their names. */
 export function editCluster(original: Cluster, random: Random): { cluster: Cluster; names: readonly string[] } {
   const cluster = structuredClone(original);
   const chosen = random.shuffle(Object.entries(edits)).slice(0, random.pick([1, 1, 2]));
+  const names: string[] = [];
+  const frameworks = activeRoles(cluster, ...statefulFrameworks);
+  if (frameworks.length > 0 && random.chance(45)) {
+    const [name, edit] = random.pick(Object.entries(frameworkEdits));
+    edit(cluster, random.pick(frameworks), random);
+    names.push(name);
+    chosen.pop();
+  }
   for (const [, edit] of chosen) {
     const roles = activeRoles(cluster);
     if (roles.length > 0) edit(cluster, random.pick(roles), random);
   }
-  return { cluster, names: chosen.map(([name]) => name) };
+  return { cluster, names: [...names, ...chosen.map(([name]) => name)] };
 }
 
 function moveLastRole({ roles }: Cluster, random: Random): void {
@@ -140,15 +182,15 @@ function rolesOnAll({ roles }: Cluster, hosts: readonly Host[]): readonly Role[]
   );
 }
 
-function removeHosts(role: Role, hosts: readonly Host[]): void {
-  role.hosts = role.hosts.filter((host) => !includesHost(hosts, host));
-  role.ids = role.ids.filter(({ host }) => !includesHost(hosts, host));
-  role.overrides = role.overrides.filter(({ host }) => !includesHost(hosts, host));
+/** Declares an external ensemble if Mesos uses the only one. */
+function chooseOtherEnsemble(cluster: Cluster, random: Random): Ensemble {
+  const others = ensemblesOf(cluster).filter(({ tag }) => tag !== cluster.election.ensemble);
+  return others.length > 0 ? random.pick(others) : addExternal(cluster, "fresh");
 }
 
-function replaceEverywhere(cluster: Cluster, from: string, to: string): void {
-  cluster.clients = cluster.clients.map((client) => client.replace(from, to));
-  for (const { settings } of cluster.roles.flatMap((role) => [role, ...role.overrides])) {
-    for (const [key, value] of Object.entries(settings)) settings[key] = value.replace(from, to);
-  }
+/** Also updates the roles that have the masters' URL. A framework without its own `zk` follows the masters. */
+function moveElection(cluster: Cluster, random: Random): void {
+  cluster.election.ensemble = chooseOtherEnsemble(cluster, random).tag;
+  for (const { kind, settings } of cluster.roles)
+    if (electionKey(kind) in settings) settings[electionKey(kind)] = generateReference(cluster, random);
 }

@@ -1,4 +1,5 @@
 // Makes two clusters that differ only in which of two equivalent nodes has an override.
+import { electionKey } from "./generate.ts";
 import { generateWrongUrl } from "./mistakes.ts";
 import { activeRoles, includesHost, type Cluster, type Host, type Kind, type Role, type Settings } from "./model.ts";
 import type { Random } from "./random.ts";
@@ -11,6 +12,7 @@ const frameworkValues = {
   zk_timeout: ["1s", "5m"],
   user: ["root", "nobody"],
 };
+const httpFrameworkValues = { FRAMEWORK_PORT: ["80", "5050"], FRAMEWORK_ROLE: ["db"], user: ["root", "nobody"] };
 const values: Readonly<Record<Kind, Readonly<Record<string, readonly string[]>>>> = {
   ensemble: {
     tickTime: ["100ms", "20s"],
@@ -68,6 +70,9 @@ const values: Readonly<Record<Kind, Readonly<Record<string, readonly string[]>>>
     checkpoint: ["false"],
   },
   chronos: { ...frameworkValues, mesos_role: ["db"], zk_path: ['"/mesos"', '"/other"'] },
+  "mesos-dns": { port: ["53", "5050"], httpPort: ["80", "5050"], user: ["root", "nobody"] },
+  "mesos-compose": httpFrameworkValues,
+  m3s: httpFrameworkValues,
 };
 
 /** Undefined if the chosen role has no two equivalent nodes. */
@@ -93,8 +98,8 @@ export function overrideTwoWays(original: Cluster, random: Random): readonly [Cl
 }
 
 function chooseSetting(cluster: Cluster, { kind }: Role, random: Random): Settings {
-  if (kind !== "ensemble" && random.chance(15))
-    return { [kind === "masters" ? "zk" : "master"]: generateWrongUrl(cluster, random, "/mesos") };
+  if (!["ensemble", "mesos-compose", "m3s"].includes(kind) && random.chance(15))
+    return { [electionKey(kind)]: generateWrongUrl(cluster, random, "/mesos") };
   const [key, choices] = random.pick(Object.entries(values[kind]));
   return { [key]: random.pick(choices) };
 }

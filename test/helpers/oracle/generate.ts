@@ -1,14 +1,27 @@
 // Generates plausible clusters. mistakes.ts then spoils some of them.
-import { activeRoles, addressOf, hostsOf } from "./model.ts";
-import type { Cluster, Host, Kind, Place, Pool, Role, Settings } from "./model.ts";
+import { activeRoles, ensemblesOf, hostsOf } from "./model.ts";
+import type { Cluster, Ensemble, Host, Kind, Place, Pool, Role, Settings } from "./model.ts";
 import type { Random } from "./random.ts";
 import { generateStack, generateSystem } from "./stacks.ts";
 
 export const places: readonly Place[] = ["main", "main", "main", "main", "included", "glob", "glob", "amended"];
 export const selectorStyles: readonly Role["selectorStyle"][] = ["list", "pattern", "wildcard", "group"];
 
-export function generateCluster(random: Random): Cluster {
+/** For the second cluster of a pair. */
+export interface Site {
+  readonly number: number;
+  /** The masters' path. */
+  readonly path: string;
+  /** If set, Mesos uses an external ensemble with these servers. */
+  readonly servers?: readonly string[] | undefined;
+}
+
+export function generateCluster(random: Random, site: Site = { number: 0, path: "/mesos" }): Cluster {
   const cluster: Cluster = {
+    name: "generated",
+    filePrefix: "",
+    site: site.number,
+    election: { ensemble: "ensemble0", path: site.path },
     stack: generateStack(random),
     pools: [],
     roles: [],
@@ -20,19 +33,19 @@ export function generateCluster(random: Random): Cluster {
   addPool(cluster, random, "m", random.pick([3, 3, 5]));
   addPool(cluster, random, "a", random.pick([2, 3, 4]));
 
-  const isExternal = random.chance(15);
-  if (isExternal) cluster.externals.push({ name: "hq", servers: ["10.9.0.1:2181", "10.9.0.2:2181", "10.9.0.3:2181"] });
-  else addRole(cluster, random, "ensemble");
-  if (random.chance(15)) {
-    const aliasOf = cluster.roles[0]?.tag ?? "hq";
-    cluster.externals.push({ name: "consul", servers: ["zookeeper.service.consul:2181"], aliasOf });
+  const isExternal = site.servers !== undefined || random.chance(15);
+  const first = isExternal ? addExternal(cluster, "hq", site.servers) : addRole(cluster, random, "ensemble");
+  cluster.election.ensemble = first.tag;
+  if (random.chance(15)) addAlias(cluster, first.tag);
+  if (random.chance(55)) {
+    const second = random.chance(70) ? addRole(cluster, random, "ensemble") : addExternal(cluster, "annex");
+    if (site.servers === undefined && random.chance(20)) cluster.election.ensemble = second.tag;
   }
-  if (random.chance(40)) addRole(cluster, random, "ensemble");
-  if (random.chance(65)) addRole(cluster, random, "masters");
+  if (site.number > 0 || random.chance(65)) addRole(cluster, random, "masters");
   if (isExternal || random.chance(80)) {
     addRole(cluster, random, "agents");
-    for (const kind of ["agents", "marathon", "marathon", "chronos"] as const)
-      if (random.chance(25)) addRole(cluster, random, kind);
+    for (const kind of ["agents", "marathon", ...cluster.stack.frameworks] as const)
+      if (random.chance(kind === "chronos" ? 35 : 25)) addRole(cluster, random, kind);
   }
   if (random.chance(20)) cluster.clients.push(`client billing at 10.32.0.0/24 { zk = ${mainName(cluster)}/billing }`);
   if (random.chance(10)) {
@@ -45,15 +58,28 @@ export function generateCluster(random: Random): Cluster {
   return cluster;
 }
 
+export function addExternal(cluster: Cluster, tag: string, servers?: readonly string[]): Ensemble {
+  const subnet = `10.${90 + cluster.site}.${cluster.externals.length}`;
+  const external = { tag, name: tag, servers: servers ?? [1, 2, 3].map((number) => `${subnet}.${number}:2181`) };
+  cluster.externals.push(external);
+  return external;
+}
+
+/** Declares `consul`, a DNS name for the servers of the ensemble with the tag `aliasOf`. */
+export function addAlias({ externals, site }: Cluster, aliasOf: string): void {
+  externals.push({ tag: "consul", name: "consul", servers: [`zookeeper.service.dc${site}.consul:2181`], aliasOf });
+}
+
 function addPool(cluster: Cluster, random: Random, prefix: string, size: number): void {
   const first = random.pick([1, 1, 1, 1, 2, 11]);
   const styles = ["pattern", "pattern", "pattern", "list", "variable", "json"] as const;
+  // A name without an address may resolve differently at each site.
+  const rareStyles = ["dns", "dns", cluster.site === 0 ? "name" : "dns", "ipv6"] as const;
   const pool: Pool = {
     prefix,
     numbers: Array.from({ length: size }, (_, index) => first + index),
-    subnet: cluster.pools.length + 1,
-    addressStyle:
-      prefix === "z" && random.chance(15) ? random.pick(["dns", "dns", "name", "ipv6"] as const) : random.pick(styles),
+    subnet: cluster.site * 10 + cluster.pools.length + 1,
+    addressStyle: prefix === "z" && random.chance(15) ? random.pick(rareStyles) : random.pick(styles),
     settings: { disk: random.pick(["ssd", "hdd"]) },
   };
   if (random.chance(10)) Object.assign(pool.settings, generateSystem(random));
@@ -63,10 +89,12 @@ function addPool(cluster: Cluster, random: Random, prefix: string, size: number)
 
 /** Appends a role. Its ports differ from those of the earlier roles of its kind, so that they can share nodes. */
 export function addRole(cluster: Cluster, random: Random, kind: Kind): Role {
-  const index = cluster.roles.filter((role) => role.kind === kind).length;
+  const tagOf = (number: number): string => `${kind.replace("-", "")}${number}`;
+  let index = 0;
+  while (cluster.roles.some(({ tag }) => tag === tagOf(index))) index++;
   const hasUnnamed = cluster.roles.some((role) => role.kind === kind && role.name === undefined);
   const isNamed = kind === "ensemble" || hasUnnamed || (kind !== "masters" && random.chance(50));
-  const tag = `${kind}${index}`;
+  const tag = tagOf(index);
   const role: Role = {
     kind,
     tag,
@@ -88,7 +116,7 @@ export function addRole(cluster: Cluster, random: Random, kind: Kind): Role {
 
 export function chooseHosts({ pools }: Cluster, random: Random, kind: Kind): Host[] {
   const [servers = [], masters = [], agents = []] = pools.map(hostsOf);
-  const usual = { ensemble: servers, masters, agents, marathon: masters, chronos: masters }[kind];
+  const usual = kind === "ensemble" ? servers : kind === "agents" ? agents : masters;
   const candidates = random.chance(80) ? usual : random.pick([servers, masters, [...masters, ...servers]]);
   const sizes = kind === "ensemble" || kind === "masters" ? [3, 3, 5, 9] : [2, 3, 4];
   const size = random.pick([3, ...sizes.filter((each) => each <= candidates.length)]);
@@ -103,6 +131,9 @@ export const harmless: Readonly<Record<Kind, Settings>> = {
   agents: { attributes: '{ disk: "${node.disk}" }' },
   marathon: { service: "{ open_files: 32768 }" },
   chronos: { service: "{ open_files: 32768 }" },
+  "mesos-dns": { ttl: "30" },
+  "mesos-compose": { service: "{ open_files: 32768 }" },
+  m3s: { service: "{ open_files: 32768 }" },
 };
 
 type Configure = (role: Role, index: number, cluster: Cluster, random: Random) => void;
@@ -123,7 +154,7 @@ const configure: Readonly<Record<Kind, Configure>> = {
     if (random.chance(15)) addGroups(role, hosts.length === 9 ? 3 : 1);
   },
   masters(role, _index, cluster, random) {
-    role.settings["zk"] = generateReference(cluster, random, "/mesos");
+    role.settings["zk"] = generateReference(cluster, random);
     if (random.chance(20)) role.settings["work_dir"] = generateDirectory(role, random);
     if (random.chance(5)) role.settings["credentials"] = '[{ principal: "operator", secret: secret("env:PASSWORD") }]';
     if (random.chance(10)) role.settings["quorum"] = `${(role.hosts.length + 1) / 2}`;
@@ -138,16 +169,26 @@ const configure: Readonly<Record<Kind, Configure>> = {
   marathon(role, index, cluster, random) {
     findMasters(role, cluster, random);
     role.settings["http_port"] = `${8090 + index}`;
-    if (random.chance(40) || !hasMasters(cluster))
-      role.settings["zk"] = generateReference(cluster, random, `/${role.tag}`);
+    placeState(role, cluster, random);
   },
   chronos(role, index, cluster, random) {
     findMasters(role, cluster, random);
     role.settings["http_port"] = `${4400 + index}`;
     if (random.chance(20)) role.settings["chronos.user"] = "nobody";
-    if (!hasMasters(cluster)) role.settings["zk"] = `${mainName(cluster)}/${role.tag}`;
+    placeState(role, cluster, random);
   },
+  "mesos-dns"(role, index, cluster, random) {
+    findMasters(role, cluster, random);
+    Object.assign(role.settings, { port: `${8053 + index}`, httpPort: `${8123 + index}` });
+  },
+  "mesos-compose": (role, index) => configureHttpFramework(role, 10_000 + index),
+  m3s: (role, index) => configureHttpFramework(role, 10_100 + index),
 };
+
+/** These frameworks don't use ZooKeeper. */
+function configureHttpFramework({ settings }: Role, port: number): void {
+  Object.assign(settings, { MESOS_MASTER: '"leader.mesos:5050"', FRAMEWORK_PORT: `${port}` });
+}
 
 export function generateDirectory({ tag }: Role, random: Random): string {
   return random.pick([`"/data/${tag}"`, `"\${root}/${tag}"`, `"/data/\${node.name}/${tag}"`]);
@@ -169,29 +210,41 @@ function hasMasters(cluster: Cluster): boolean {
   return activeRoles(cluster, "masters").length > 0;
 }
 
-function findMasters(role: Role, cluster: Cluster, random: Random): void {
-  if (!hasMasters(cluster) || random.chance(25)) role.settings["master"] = generateReference(cluster, random, "/mesos");
+/** The setting with the URL of the masters' election. */
+export function electionKey(kind: Kind): string {
+  return kind === "masters" || kind === "mesos-dns" ? "zk" : "master";
 }
 
-/** The managed ensemble that Mesos uses. Undefined if Mesos uses the external ensemble `hq`. */
-function mainEnsemble({ roles, externals }: Cluster): Role | undefined {
-  return externals.some(({ name }) => name === "hq") ? undefined : roles.find(({ tag }) => tag === "ensemble0");
+function findMasters(role: Role, cluster: Cluster, random: Random): void {
+  if (!hasMasters(cluster) || random.chance(25))
+    role.settings[electionKey(role.kind)] = generateReference(cluster, random);
+}
+
+/** Without `zk`, a framework uses the masters' ensemble, at a path that depends on its name. */
+function placeState(role: Role, cluster: Cluster, random: Random): void {
+  if (hasMasters(cluster) && random.chance(50)) return;
+  const ensemble = random.chance(30) ? random.pick([mainEnsemble(cluster), ...ensemblesOf(cluster)]) : undefined;
+  role.settings["zk"] = generateReference(cluster, random, `/${role.tag}`, ensemble);
+}
+
+/** The ensemble that Mesos uses. If an edit removed it, references to the result are errors. */
+export function mainEnsemble(cluster: Cluster): Ensemble {
+  const tag = cluster.election.ensemble;
+  return ensemblesOf(cluster).find((each) => each.tag === tag) ?? { tag, name: tag, servers: [] };
 }
 
 function mainName(cluster: Cluster): string {
-  return mainEnsemble(cluster)?.name ?? "hq";
+  return mainEnsemble(cluster).name;
 }
 
-/** `["10.0.1.1:2181", …]` for the ensemble that Mesos uses. */
-export function mainServers(cluster: Cluster): readonly string[] {
-  const addresses = mainEnsemble(cluster)?.hosts.map((host) => addressOf(cluster, host));
-  const servers = addresses?.map((address) => (address.includes(":") ? `[${address}]:2181` : `${address}:2181`));
-  return servers ?? cluster.externals[0]?.servers ?? [];
-}
-
-/** A path in the ensemble that Mesos uses: by the ensemble's name, by its alias, or as a literal URL. */
-export function generateReference(cluster: Cluster, random: Random, path: string): string {
-  if (random.chance(20)) return `"zk://${random.shuffle(mainServers(cluster)).join(",")}${path}"`;
-  const hasAlias = cluster.externals.some(({ name }) => name === "consul");
-  return `${hasAlias && random.chance(50) ? "consul" : mainName(cluster)}${path}`;
+/** A path in an ensemble: by the ensemble's name, by its alias, or as a literal URL. The default is the masters' election. */
+export function generateReference(
+  cluster: Cluster,
+  random: Random,
+  path: string = cluster.election.path,
+  { tag, name, servers }: Ensemble = mainEnsemble(cluster),
+): string {
+  if (random.chance(20)) return `"zk://${random.shuffle(servers).join(",")}${path}"`;
+  const alias = cluster.externals.find(({ aliasOf }) => aliasOf === tag);
+  return `${alias !== undefined && random.chance(50) ? alias.name : name}${path}`;
 }

@@ -1,5 +1,5 @@
 // What must be true of the services that read.ts found. Each function lists the violations.
-import type { External } from "./model.ts";
+import type { Cluster, External } from "./model.ts";
 import type { Service } from "./read.ts";
 
 type Violations = Iterable<string>;
@@ -35,6 +35,11 @@ function entriesOf({ options }: Service, prefix: string): (readonly [string, str
 /** An IPv6 address has brackets in some places, and none in others. */
 function removeBrackets(address: string): string {
   return address.replace(/[[\]]/g, "");
+}
+
+function parseUrl(url: string): { listed: readonly string[]; path: string } {
+  const [, list = "", path = ""] = /^(?:zk:\/\/)?([^/]*)(.*)$/.exec(removeBrackets(url)) ?? [];
+  return { listed: list.split(","), path };
 }
 
 function isObserver(server: Service): boolean {
@@ -103,43 +108,52 @@ function* checkUrls(services: readonly Service[], externals: readonly External[]
   const resolveAlias = (address: string): readonly string[] => {
     const aliasOf = externals.find((external) => external.servers.includes(address))?.aliasOf;
     if (aliasOf === undefined) return [address];
-    const external = externals.find(({ name }) => name === aliasOf);
+    const external = externals.find(({ tag }) => tag === aliasOf);
     return external?.servers ?? servers.filter(({ tag }) => tag === aliasOf).map(addressOf);
   };
   /** The order of the servers doesn't matter, and observers are optional. */
   const normalize = (url: string): string => {
-    const [, list = "", path = ""] = /^(?:zk:\/\/)?([^/]*)(.*)$/.exec(removeBrackets(url)) ?? [];
-    const voters = list
-      .split(",")
-      .flatMap(resolveAlias)
-      .filter((address) => !observers.includes(address));
+    const { listed, path } = parseUrl(url);
+    const voters = listed.flatMap(resolveAlias).filter((address) => !observers.includes(address));
     return [...new Set(voters)].sort().join(",") + path;
   };
 
-  const mesos = services.filter(({ daemon }) => daemon !== "zookeeper");
-  const urls = new Set(
-    mesos.map((service) => normalize(option(service, service.daemon === "master" ? "zk" : "master"))),
-  );
+  const urls = new Set(services.flatMap((service) => mastersUrlOf(service) ?? []).map(normalize));
   if (urls.size > 1) yield `the URLs of the masters differ: ${[...urls].join(" and ")}`;
-  for (const members of groupByRole(services, "marathon")) {
-    const states = new Set(members.map((member) => normalize(option(member, "zk"))));
+  for (const members of [...groupByRole(services, "marathon"), ...groupByRole(services, "chronos")]) {
+    const states = new Set(members.flatMap((member) => ownUrlOf(member) ?? []).map(normalize));
     if (states.size > 1) yield `the URLs of a framework's state differ: ${[...states].join(" and ")}`;
   }
 }
 
-/** Where a service keeps its data, and its ID: `{ dataDir: "/var/lib/zookeeper", dataLogDir: "/txlog", myid: "2" }`. */
+/** Where a service finds the masters. Undefined if it doesn't use ZooKeeper for that. */
+function mastersUrlOf(service: Service): string | undefined {
+  const { daemon } = service;
+  if (daemon === "master" || daemon === "mesos-dns") return option(service, "zk");
+  return daemon === "agent" || daemon === "marathon" || daemon === "chronos" ? option(service, "master") : undefined;
+}
+
+/** Where a service holds its election, and where a framework also stores its state. */
+function ownUrlOf(service: Service): string | undefined {
+  const { daemon } = service;
+  if (daemon === "chronos") return option(service, "zk_hosts") + option(service, "zk_path");
+  return daemon === "master" || daemon === "marathon" ? option(service, "zk") : undefined;
+}
+
+/** Where a service keeps its data on its host, and its ID: `{ dataDir: "/var/lib/zookeeper", dataLogDir: "/txlog", myid: "2" }`. */
 function stateOf(service: Service): Readonly<Record<string, string>> {
   const { daemon, options } = service;
   if (daemon === "master" || daemon === "agent") return { work_dir: option(service, "work_dir") };
-  if (daemon === "chronos") return { zk_path: option(service, "zk_path") };
-  if (daemon === "marathon") return { zk: option(service, "zk").replace(/^zk:\/\/[^/]*/, "") };
+  if (daemon !== "zookeeper") return {};
   const dataDir = option(service, "dataDir");
   return { dataDir, dataLogDir: options.get("dataLogDir") ?? dataDir, myid: option(service, "myid") };
 }
 
+function hasRole(services: readonly Service[], { tag }: Pick<Service, "tag">): boolean {
+  return services.some((each) => each.tag === tag);
+}
+
 export function* checkEdit(before: readonly Service[], after: readonly Service[]): Violations {
-  const hasRole = (services: readonly Service[], { tag }: Service): boolean =>
-    services.some((each) => each.tag === tag);
   for (const old of before) {
     for (const current of after.filter(({ host, daemon }) => host === old.host && daemon === old.daemon)) {
       // If one role disappears and another appears, the cluster files are the same as for a rename.
@@ -153,4 +167,100 @@ export function* checkEdit(before: readonly Service[], after: readonly Service[]
       }
     }
   }
+}
+
+/** The services in the generated files. The model adds what those don't contain: external ensembles, and the names of roles. */
+export interface Deployment {
+  readonly cluster: Cluster;
+  readonly services: readonly Service[];
+}
+
+/** A path in ZooKeeper that the masters or a framework own. */
+interface Location extends Pick<Service, "tag" | "daemon"> {
+  readonly url: string;
+  readonly path: string;
+  /** Every `address:port` of the ensemble and of its aliases, even if the URL omits it. */
+  readonly addresses: readonly string[];
+  /** The tags of the ensemble and of its aliases. They only identify it within one cluster's history. */
+  readonly ensembles: readonly string[];
+}
+
+/** One for each role and distinct URL. */
+function locationsOf({ cluster, services }: Deployment): readonly Location[] {
+  const managed = services
+    .filter(({ daemon }) => daemon === "zookeeper")
+    .map((server) => ({ tag: server.tag, address: `${server.host}:${option(server, "clientPort")}` }));
+  const external = cluster.externals.flatMap(({ tag, aliasOf, servers }) =>
+    servers.map((server) => ({ tag: aliasOf ?? tag, address: removeBrackets(server) })),
+  );
+  const servers = [...managed, ...external];
+
+  const locations = new Map<string, Location>();
+  for (const service of services) {
+    const url = ownUrlOf(service);
+    if (url === undefined) continue;
+    const { listed, path } = parseUrl(url);
+    const ensembles = servers.filter(({ address }) => listed.includes(address)).map(({ tag }) => tag);
+    const addresses = [
+      ...listed,
+      ...servers.filter(({ tag }) => ensembles.includes(tag)).map(({ address }) => address),
+    ];
+    locations.set(`${service.tag} ${url}`, {
+      tag: service.tag,
+      daemon: service.daemon,
+      url,
+      path,
+      addresses,
+      ensembles,
+    });
+  }
+  return [...locations.values()];
+}
+
+function overlap(left: readonly string[], right: readonly string[]): boolean {
+  return left.some((item) => right.includes(item));
+}
+
+/** Every remaining framework has its ensemble and its path, whichever hosts run it, and no other framework has them. */
+export function* checkFrameworks(before: Deployment, after: Deployment): Violations {
+  // If a role takes the name of another, the cluster files are the same as if that other role had been edited.
+  const reusingNames = before.cluster.roles.flatMap((old) =>
+    after.cluster.roles
+      .filter(({ tag, kind, name }) => tag !== old.tag && kind === old.kind && name === old.name)
+      .flatMap(({ tag }) => [tag, old.tag]),
+  );
+  const frameworksIn = (deployment: Deployment): readonly Location[] =>
+    locationsOf(deployment).filter(({ daemon, tag }) => daemon !== "master" && !reusingNames.includes(tag));
+
+  const currentLocations = frameworksIn(after);
+  for (const old of frameworksIn(before)) {
+    for (const current of currentLocations.filter(({ daemon }) => daemon === old.daemon)) {
+      const hasEnsemble = overlap(old.ensembles, current.ensembles) || overlap(old.addresses, current.addresses);
+      const isSame = hasEnsemble && current.path === old.path;
+      if (current.tag === old.tag && !isSame)
+        yield `a framework lost its ${hasEnsemble ? "path" : "ensemble"}: ${old.tag} had ${old.url}, and has ${current.url}`;
+      const mayBeRenamed = !hasRole(after.services, old) && !hasRole(before.services, current);
+      if (current.tag !== old.tag && isSame && !mayBeRenamed)
+        yield `a framework took another's state: ${current.tag} has ${old.url} of ${old.tag}`;
+    }
+  }
+}
+
+/** For two clusters on different hosts. `nested` is set if a path of one lies inside a path of the other, as /a/b in /a. */
+export function findSharedElections(
+  first: Deployment,
+  second: Deployment,
+): { shared: readonly string[]; nested: boolean } {
+  const others = locationsOf(second);
+  const pairs = locationsOf(first).flatMap((own) =>
+    others.filter((other) => overlap(own.addresses, other.addresses)).map((other) => [own, other] as const),
+  );
+  return {
+    shared: pairs
+      .filter(([own, other]) => own.path === other.path)
+      .map(([own, other]) => `${own.tag} at ${own.url} and ${other.tag} at ${other.url}`),
+    nested: pairs.some(
+      ([own, other]) => own.path.startsWith(`${other.path}/`) || other.path.startsWith(`${own.path}/`),
+    ),
+  };
 }

@@ -1,5 +1,5 @@
 // Changes that endanger a quorum, an ID or a URL. Some results are harmless, and mesosc has to report the others.
-import { addGroups, generateReference, mainServers, pinIds } from "./generate.ts";
+import { addGroups, electionKey, generateReference, mainEnsemble, pinIds } from "./generate.ts";
 import { activeRoles, type Cluster, type Kind, type Role, type Settings } from "./model.ts";
 import type { Random } from "./random.ts";
 
@@ -62,14 +62,13 @@ const mistakes: Readonly<Record<string, Mistake>> = {
     make: (role, random) => setSomewhere(role, random, { quorum: random.pick(["1", "2", "3", "4", "unset"]) }),
   },
   "a different URL of the masters": {
-    kinds: ["masters", "agents", "agents", "agents", "marathon", "chronos"],
+    kinds: ["masters", "agents", "agents", "agents", "marathon", "chronos", "mesos-dns"],
     make(role, random, cluster) {
-      const key = role.kind === "masters" ? "zk" : "master";
-      setSomewhere(role, random, { [key]: generateWrongUrl(cluster, random, "/mesos") });
+      setSomewhere(role, random, { [electionKey(role.kind)]: generateWrongUrl(cluster, random, "/mesos") });
     },
   },
   "a different URL of a framework's state": {
-    kinds: ["marathon"],
+    kinds: ["marathon", "chronos"],
     make: (role, random, cluster) =>
       setSomewhere(role, random, { zk: generateWrongUrl(cluster, random, `/${role.tag}`) }),
   },
@@ -98,7 +97,7 @@ function setSomewhere(role: Role, random: Random, settings: Settings): void {
 }
 
 export function generateWrongUrl(cluster: Cluster, random: Random, path: string): string {
-  const [first = "", ...others] = mainServers(cluster);
+  const [first = "", ...others] = mainEnsemble(cluster).servers;
   const literal = (...servers: readonly string[]): string => `"zk://${servers.join(",")}${path}"`;
   return random.pick([
     generateReference(cluster, random, `${path}2`),
@@ -106,7 +105,10 @@ export function generateWrongUrl(cluster: Cluster, random: Random, path: string)
     ...[...activeRoles(cluster, "ensemble"), ...cluster.externals].map(({ name }) => `${name}${path}`),
     literal(...others),
     literal(...others, ...others.slice(-1)),
-    literal(first.replace(":2181", ":2182"), ...others),
+    literal(
+      first.replace(/\d+$/, (port) => `${Number(port) + 1}`),
+      ...others,
+    ),
     literal(first, ...others, "10.8.0.1:2181"),
     literal("10.8.0.1:2181", "10.8.0.2:2181", "10.8.0.3:2181"),
   ]);

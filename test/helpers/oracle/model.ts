@@ -18,7 +18,16 @@ export interface Host {
   readonly number: number;
 }
 
-export type Kind = "ensemble" | "masters" | "agents" | "marathon" | "chronos";
+export const frameworks = ["marathon", "chronos", "mesos-dns", "mesos-compose", "m3s"] as const;
+export type Framework = (typeof frameworks)[number];
+export type Kind = "ensemble" | "masters" | "agents" | Framework;
+
+/** The frameworks that store their state, and elect their leader, in ZooKeeper. */
+export const statefulFrameworks: readonly Kind[] = ["marathon", "chronos"];
+
+export function isFramework(kind: Kind): kind is Framework {
+  return frameworks.some((framework) => framework === kind);
+}
 
 /** Where a role is declared. An amended or dropped role is in a base file, which the main file amends. */
 export type Place = "main" | "included" | "glob" | "amended" | "dropped";
@@ -39,9 +48,11 @@ export interface Role {
 
 /** An ensemble that is declared with `servers`. */
 export interface External {
-  readonly name: string;
-  readonly servers: readonly string[];
-  /** The tag of a managed ensemble, or the name of an external one. */
+  /** Stays the same when the ensemble is renamed. */
+  readonly tag: string;
+  name: string;
+  servers: readonly string[];
+  /** The tag of another ensemble. */
   readonly aliasOf?: string;
 }
 
@@ -49,9 +60,17 @@ export interface External {
 export interface Stack {
   readonly cluster: Settings;
   readonly roles: Readonly<Record<Kind, Settings>>;
+  readonly frameworks: readonly Framework[];
 }
 
 export interface Cluster {
+  name: string;
+  /** Starts the name of each cluster file, so that two clusters can be checked together. */
+  filePrefix: string;
+  /** Clusters at different sites have no address in common. */
+  readonly site: number;
+  /** Where the masters hold their election: the tag of an ensemble, and a path. */
+  readonly election: { ensemble: string; readonly path: string };
   readonly stack: Stack;
   pools: Pool[];
   roles: Role[];
@@ -87,4 +106,18 @@ export function includesHost(hosts: readonly Host[], { subnet, number }: Host): 
 /** The roles that aren't dropped. */
 export function activeRoles({ roles }: Cluster, ...kinds: readonly Kind[]): Role[] {
   return roles.filter(({ kind, place }) => place !== "dropped" && (kinds.length === 0 || kinds.includes(kind)));
+}
+
+/** A managed or an external ensemble. */
+export type Ensemble = Readonly<Pick<External, "tag" | "name" | "servers">>;
+
+/** Excludes aliases. The servers of a managed ensemble are its voters: `["10.0.1.1:2181", …]`. */
+export function ensemblesOf(cluster: Cluster): readonly Ensemble[] {
+  const managed = activeRoles(cluster, "ensemble").map(({ tag, name = tag, hosts, settings }) => {
+    const addresses = hosts
+      .map((host) => addressOf(cluster, host))
+      .map((each) => (each.includes(":") ? `[${each}]` : each));
+    return { tag, name, servers: addresses.map((address) => `${address}:${settings["clientPort"] ?? 2181}`) };
+  });
+  return [...managed, ...cluster.externals.filter(({ aliasOf }) => aliasOf === undefined)];
 }

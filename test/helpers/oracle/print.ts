@@ -1,5 +1,5 @@
 // Writes a generated cluster as cluster files, with the construct that the model selects for each part.
-import { addressOf, hostsOf, includesHost, nameOf, poolOf } from "./model.ts";
+import { addressOf, hostsOf, includesHost, isFramework, nameOf, poolOf } from "./model.ts";
 import type { Cluster, External, Host, Place, Pool, Role, Settings } from "./model.ts";
 
 export interface Printed {
@@ -11,6 +11,7 @@ export interface Printed {
 }
 
 export function printCluster(cluster: Cluster): Printed {
+  const [mainFile, baseFile] = [`${cluster.filePrefix}cluster.mesos`, `${cluster.filePrefix}base.mesos`];
   const included = printIncludedFiles(cluster);
   const declarations = printDeclarations(cluster, included);
   const pools = cluster.pools.map((pool) => printPool(cluster, pool));
@@ -20,20 +21,20 @@ export function printCluster(cluster: Cluster): Printed {
 
   const amendments = rolesIn(cluster, "amended", "dropped").map((role) => printAmendment(cluster, role));
   if (amendments.length === 0)
-    return { files: { "cluster.mesos": printFile("generated", pools), ...included }, ...context };
+    return { files: { [mainFile]: printFile(cluster.name, pools), ...included }, ...context };
 
   // A base has other hosts. Without `at`, their names are their addresses.
   const basePools = cluster.pools.map(({ prefix, numbers }) => `node ${prefix}${printNumbers(numbers)}`);
   const base = printFile("base", [...basePools, "node spare[1..2]"]);
   const main = [
-    'include "base.mesos"',
-    "amend cluster generated",
+    `include "${baseFile}"`,
+    `amend cluster ${cluster.name}`,
     'amend let root = "/srv/generated"',
     "drop node spare*",
     ...pools.map((pool) => `amend ${pool}`),
     ...amendments,
   ];
-  return { files: { "cluster.mesos": main.join("\n"), "base.mesos": base, ...included }, ...context };
+  return { files: { [mainFile]: main.join("\n"), [baseFile]: base, ...included }, ...context };
 }
 
 function rolesIn({ roles }: Cluster, ...places: readonly Place[]): readonly Role[] {
@@ -44,9 +45,9 @@ function rolesIn({ roles }: Cluster, ...places: readonly Place[]): readonly Role
 function printIncludedFiles(cluster: Cluster): Record<string, string> {
   const files: Record<string, string> = {};
   const together = rolesIn(cluster, "included").map((role) => printRole(cluster, role));
-  if (together.length > 0) files["roles.mesos"] = together.join("\n");
+  if (together.length > 0) files[`${cluster.filePrefix}roles.mesos`] = together.join("\n");
   for (const role of rolesIn(cluster, "glob"))
-    files[`roles/${role.name ?? role.kind}.mesos`] = printRole(cluster, role);
+    files[`${cluster.filePrefix}roles/${role.name ?? role.kind}.mesos`] = printRole(cluster, role);
   return files;
 }
 
@@ -98,9 +99,10 @@ function printAddresses(cluster: Cluster): string {
   return JSON.stringify(Object.fromEntries(cluster.pools.map((pool) => [`net${pool.subnet}`, mapOf(pool)])));
 }
 
-function printExternal({ roles }: Cluster, { name, servers, aliasOf }: External): string {
+function printExternal({ roles, externals }: Cluster, { name, servers, aliasOf }: External): string {
   const settings: Settings = { servers: JSON.stringify(servers) };
-  if (aliasOf !== undefined) settings["alias_of"] = roles.find(({ tag }) => tag === aliasOf)?.name ?? aliasOf;
+  if (aliasOf !== undefined)
+    settings["alias_of"] = [...roles, ...externals].find(({ tag }) => tag === aliasOf)?.name ?? aliasOf;
   return `ensemble ${name} ${printBlock(settings)}`;
 }
 
@@ -121,7 +123,7 @@ function printSelector(cluster: Cluster, hosts: readonly Host[], style: Role["se
 
 /** `ensemble main`, `agents` or `framework marathon as batch` */
 function printHead({ kind, name }: Role): string {
-  if (kind === "marathon" || kind === "chronos") return `framework ${kind}${name === undefined ? "" : ` as ${name}`}`;
+  if (isFramework(kind)) return `framework ${kind}${name === undefined ? "" : ` as ${name}`}`;
   return name === undefined ? kind : `${kind} ${name}`;
 }
 

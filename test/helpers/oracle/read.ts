@@ -6,7 +6,7 @@ export type HostFiles = ReadonlyMap<string, { readonly kind: "file" | "link"; re
 export interface Service {
   /** The host's address. */
   readonly host: string;
-  readonly daemon: "zookeeper" | "master" | "agent" | "marathon" | "chronos";
+  readonly daemon: "zookeeper" | "master" | "agent" | "marathon" | "chronos" | "mesos-dns" | "mesos-compose" | "m3s";
   /** The value of `ROLE_TAG` in its environment. */
   readonly tag: string;
   /** The keys of zoo.cfg and `myid`, or the flags of another daemon. */
@@ -19,6 +19,9 @@ const daemons: readonly (readonly [RegExp, Service["daemon"]])[] = [
   [/^mesos-(slave|agent)/, "agent"],
   [/^marathon/, "marathon"],
   [/^chronos/, "chronos"],
+  [/^mesos-dns/, "mesos-dns"],
+  [/^mesos-compose/, "mesos-compose"],
+  [/^m3s/, "m3s"],
 ];
 
 /** A systemd unit, an Upstart job or a SysV script. The first group that matches is the service's name. */
@@ -38,7 +41,7 @@ export function readServices(host: string, files: HostFiles): readonly Service[]
     // Without a tag, the file only disables a package's own service. The test compares the tags with the declared roles.
     const tag = /ROLE_TAG=['"]?(\w+)/.exec(startup)?.[1];
     if (tag === undefined || services.some((service) => service.tag === tag)) continue;
-    const options = daemon === "zookeeper" ? readZooKeeper(files, startup) : readFlags(files, startup, daemon);
+    const options = readOptions(files, startup, daemon);
     services.push({ host, daemon, tag, options });
   }
   return services;
@@ -62,11 +65,25 @@ function readStartup(files: HostFiles, definition: string): string {
       // The guard's scripts only inspect the state.
       if (named.endsWith("guard.sh")) continue;
       paths.add(named);
+      // The container mounts the directory of compose.yaml, and reads conf/zoo.cfg.
+      if (named.endsWith("/compose.yaml")) {
+        const config = named.replace(/compose\.yaml$/, "conf/zoo.cfg");
+        startup += `${config}\n`;
+        paths.add(config.replace(/zoo\.cfg$/, "zookeeper-env.sh"));
+      }
       // zkServer.sh loads its environment from the directory of zoo.cfg.
       for (const sibling of ["environment", "zookeeper-env.sh"]) paths.add(named.replace(/zoo\.cfg$/, sibling));
     }
   }
   return startup;
+}
+
+function readOptions(files: HostFiles, startup: string, daemon: Service["daemon"]): Map<string, string> {
+  if (daemon === "zookeeper") return readZooKeeper(files, startup);
+  // Only the URL in config.json matters.
+  if (daemon === "mesos-dns")
+    return new Map([...startup.matchAll(/"(zk)": "(.*)"/g)].map(([, key = "", url = ""]) => [key, url]));
+  return readFlags(files, startup, daemon);
 }
 
 function readZooKeeper(files: HostFiles, startup: string): Map<string, string> {
@@ -90,6 +107,7 @@ function readFlags(files: HostFiles, startup: string, daemon: Service["daemon"])
   if (isPackaged) {
     const url = readFile(files, "/etc/mesos/zk")?.trim();
     if (url !== undefined) options.set(daemon === "master" ? "zk" : "master", url);
+    if (url !== undefined && daemon === "chronos") options.set("zk_hosts", url.split("/")[2] ?? "");
     const directory = wrapped === undefined ? `/etc/${daemon}/conf/` : `/etc/mesos-${wrapped}/`;
     for (const [path, { content }] of files)
       if (path.startsWith(directory)) options.set(path.slice(directory.length), content.trim());

@@ -1,6 +1,12 @@
-// Runs mesosc on one generated cluster and on an edit of it, and passes the generated files to the reader.
-import type { Analysis } from "../../../src/compiler/analysis.ts";
+// Runs mesosc on one generated cluster, on edits of it and on a second cluster, and passes the generated files to the reader.
+import { isDeepStrictEqual } from "node:util";
+import { analyze, type Analysis } from "../../../src/compiler/analysis.ts";
+import type { History } from "../../../src/compiler/checks/history.ts";
+import { compareClusters } from "../../../src/compiler/checks/inherited/compare-clusters.ts";
+import type { Diagnostic } from "../../../src/compiler/diagnostics/code.ts";
+import { messageOf } from "../../../src/compiler/diagnostics/describe.ts";
 import { generate } from "../../../src/compiler/generate/generate.ts";
+import type { CheckedCluster } from "../../../src/compiler/model/cluster.ts";
 import { recordOf } from "../../../src/compiler/record/record-of.ts";
 import { noSettings, type Settings } from "../../../src/compiler/settings/settings.ts";
 import { reveal } from "../../../src/support/secret.ts";
@@ -8,65 +14,190 @@ import { analysisOf, offByDefault } from "../analyze.ts";
 import { editCluster } from "./edits.ts";
 import { overrideTwoWays } from "./equivalent.ts";
 import { generateCluster } from "./generate.ts";
-import { checkEdit, checkServices } from "./invariants.ts";
+import { harmlessEdits, prepareFor } from "./harmless-edits.ts";
+import { checkEdit, checkFrameworks, checkServices, findSharedElections, type Deployment } from "./invariants.ts";
 import { makeMistake } from "./mistakes.ts";
-import { activeRoles, addressOf, hostsOf, nameOf, type Cluster } from "./model.ts";
+import { activeRoles, addressOf, hostsOf, nameOf, statefulFrameworks, type Cluster } from "./model.ts";
+import { generateAlternative, generateNeighbor } from "./pairs.ts";
 import { printCluster } from "./print.ts";
 import { Random } from "./random.ts";
-import { readServices, type Service } from "./read.ts";
+import { readServices } from "./read.ts";
 
-/** Spare nodes, and literal values that a base passes on, are reported. Without these codes, more clusters reach the assertions. */
+/**
+ * Spare nodes, literal values that a base passes on, and M3s without Docker are reported. Without these codes, more clusters reach
+ * the assertions.
+ */
 const settings: Settings = {
   ...noSettings,
   severities: new Map(
-    [...offByDefault, "unused-declaration", "value-inherited", "cluster-overlap"].map((code) => [code, "off"]),
+    [...offByDefault, "unused-declaration", "value-inherited", "cluster-overlap", "requirement-unmet"].map((code) => [
+      code,
+      "off",
+    ]),
   ),
 };
 
+export type Step =
+  | "override"
+  | "cluster"
+  | "edit"
+  | "remaining framework"
+  | "harmless edit"
+  | "undone edit"
+  | "shared election"
+  | "separate elections"
+  | "alternative file";
+
+/** Each failure has a description, the seed and the cluster files. */
 export interface Trial {
-  /** The steps that reached their assertions. An edit is tried only on an accepted cluster. */
-  readonly checked: ("cluster" | "edit" | "override")[];
-  /** Each entry has a description, the seed and the cluster files. */
+  readonly seed: string;
+  /** The steps that reached their assertions. Edits and second clusters are tried only with an accepted cluster. */
+  readonly checked: Step[];
+  /** The daemons with their packagings, and the init system, of an accepted cluster. Also the harmless edit, if it was checked. */
+  readonly covered: string[];
+  /** mesosc accepted something dangerous. */
   readonly violations: string[];
+  /** mesosc rejected something harmless. */
+  readonly falseAlarms: string[];
   readonly asymmetries: string[];
 }
 
+/** A cluster that mesosc compiled without an error or a warning. */
+interface Accepted extends Deployment {
+  readonly analysis: Analysis;
+}
+
+const targetNames: Readonly<Record<string, string>> = {
+  ensemble: "zookeeper",
+  masters: "mesos-master",
+  agents: "mesos-agent",
+};
+
 export function runTrial(seed: string): Trial {
   const random = new Random(seed);
-  const trial: Trial = { checked: [], violations: [], asymmetries: [] };
-  const describe = (problem: string, ...clusters: readonly Cluster[]): string =>
-    [`${problem} (seed ${seed})`, ...clusters.map(quote)].join("\n\n");
+  const trial: Trial = { seed, checked: [], covered: [], violations: [], falseAlarms: [], asymmetries: [] };
 
   const cluster = generateCluster(random);
+  const [harmlessName, harmlessEdit] = random.pick(Object.entries(harmlessEdits));
+  const harmlessTag = prepareFor(harmlessEdit, cluster, random);
   if (random.chance(30)) makeMistake(cluster, random);
 
   // 1. Put an override on one node, and then on an equivalent one.
   const pair = random.chance(50) ? overrideTwoWays(cluster, random) : undefined;
   if (pair !== undefined) {
-    const [from, to] = pair.map((each) => listCodes(analyzeCluster(each)));
-    if (from !== to) trial.asymmetries.push(describe(`moving an override changed [${from}] to [${to}]`, ...pair));
+    const [from, to] = pair.map((each) => listCodes(analyzeCluster(each).diagnostics));
+    if (from !== to)
+      trial.asymmetries.push(describe(trial, `moving an override changed [${from}] to [${to}]`, ...pair));
     trial.checked.push("override");
   }
 
   // 2. Compile the cluster.
-  const analysis = analyzeCluster(cluster);
-  const services = readIfAccepted(cluster, analysis);
-  if (services === undefined) return trial;
-  const [violation] = checkServices(services, cluster.externals);
-  if (violation !== undefined) trial.violations.push(describe(violation, cluster));
+  const original = readIfAccepted(cluster, analyzeCluster(cluster));
+  if (original === undefined) return trial;
+  const [violation] = checkServices(original.services, cluster.externals);
+  if (violation !== undefined) trial.violations.push(describe(trial, violation, cluster));
   trial.checked.push("cluster");
+  trial.covered.push(`${cluster.stack.cluster["init"]}`);
+  for (const role of activeRoles(cluster))
+    trial.covered.push(`${targetNames[role.kind] ?? role.kind} ${role.settings["packaging"] ?? "by default"}`);
 
-  // 3. Edit it, and compile it again with the earlier state.
-  const { cluster: edited, names } = editCluster(cluster, random);
-  const after = readIfAccepted(edited, analyzeCluster(edited, analysis));
-  if (after === undefined) return trial;
-  const [later] = [...checkEdit(services, after), ...checkServices(after, edited.externals)];
-  if (later !== undefined && later !== violation)
-    trial.violations.push(describe(`${later}, after the edit "${names.join(", ")}"`, cluster, edited));
-  trial.checked.push("edit");
+  // 3. Make any edit, and compile again with the earlier state.
+  tryEdit(trial, original, random);
+
+  // 4. Make a harmless edit.
+  const edited = structuredClone(cluster);
+  for (const role of edited.roles.filter(({ tag }) => tag === harmlessTag)) harmlessEdit.make(edited, role, random);
+  if (!isDeepStrictEqual(edited, cluster)) tryHarmlessEdit(trial, original, edited, harmlessName);
+
+  // 5. Check it together with a second cluster. A name without an address may resolve differently for each cluster.
+  if (cluster.pools.some(({ addressStyle }) => addressStyle === "name")) return trial;
+  if (random.chance(50)) tryNeighbor(trial, original, generateNeighbor(cluster, random));
+  else if (random.chance(25)) tryAlternative(trial, original, generateAlternative(cluster, random));
   return trial;
 }
 
+function tryEdit(trial: Trial, original: Accepted, random: Random): void {
+  const { cluster, names } = editCluster(original.cluster, random);
+  const edit = `the edit "${names.join(", ")}"`;
+  const analysis = analyzeCluster(cluster, original.analysis);
+  const report = (command: string, [violation]: Iterable<string>): void => {
+    if (violation !== undefined)
+      trial.violations.push(
+        describe(trial, `${violation}, in \`${command}\` after ${edit}`, original.cluster, cluster),
+      );
+  };
+  const tags = activeRoles(original.cluster, ...statefulFrameworks).map(({ tag }) => tag);
+  const hasFramework = activeRoles(cluster).some(({ tag }) => tags.includes(tag));
+
+  const after = readIfAccepted(cluster, analysis);
+  if (after !== undefined) {
+    const violations = [
+      ...checkEdit(original.services, after.services),
+      ...checkFrameworks(original, after),
+      ...checkServices(after.services, cluster.externals),
+    ];
+    report("compile", violations);
+    trial.checked.push("edit");
+    if (hasFramework) trial.checked.push("remaining framework");
+    if (violations.length === 0) tryUndo(trial, original, cluster, analysis, edit);
+  } else if (hasFramework && analysis.checked !== undefined) {
+    // `check` accepts more changes than `compile`, but never the loss of a framework's state.
+    const checked = readIfAccepted(cluster, check(analysis, original.analysis));
+    if (checked !== undefined) report("check", checkFrameworks(original, checked));
+  }
+}
+
+function tryHarmlessEdit(trial: Trial, original: Accepted, edited: Cluster, name: string): void {
+  const analysis = analyzeCluster(edited);
+  if (failuresIn(analysis.diagnostics).length > 0) return;
+  const edit = `the harmless edit "${name}"`;
+  const failures = failuresIn(check(analysis, original.analysis).diagnostics);
+  if (failures.length > 0)
+    trial.falseAlarms.push(describe(trial, `${summarize(failures)}, after ${edit}`, original.cluster, edited));
+  trial.checked.push("harmless edit");
+  trial.covered.push(name);
+  tryUndo(trial, original, edited, analysis, edit);
+}
+
+/** Checks the original cluster while the output directory has the edited one. */
+function tryUndo(trial: Trial, original: Accepted, edited: Cluster, compiled: Analysis, edit: string): void {
+  const failures = failuresIn(check(original.analysis, compiled).diagnostics);
+  if (failures.length > 0)
+    trial.falseAlarms.push(describe(trial, `${summarize(failures)}, after undoing ${edit}`, edited, original.cluster));
+  trial.checked.push("undone edit");
+}
+
+function tryNeighbor(trial: Trial, original: Accepted, cluster: Cluster): void {
+  const neighbor = readIfAccepted(cluster, analyzeCluster(cluster));
+  if (neighbor === undefined) return;
+  const failures = failuresIn(compareClusters([original.analysis, neighbor.analysis]));
+  const { shared, nested } = findSharedElections(original, neighbor);
+  if (shared.length > 0) {
+    if (failures.length === 0)
+      trial.violations.push(describe(trial, `two clusters share an election: ${shared[0]}`, original.cluster, cluster));
+    trial.checked.push("shared election");
+  } else if (!nested) {
+    if (failures.length > 0)
+      trial.falseAlarms.push(
+        describe(trial, `${summarize(failures)}, for separate elections`, original.cluster, cluster),
+      );
+    trial.checked.push("separate elections");
+  }
+}
+
+function tryAlternative(trial: Trial, original: Accepted, cluster: Cluster): void {
+  const analysis = analyzeCluster(cluster);
+  if (analysis.checked === undefined) return;
+  // Clusters with different names must not use the same ports of a host.
+  const failures = failuresIn(compareClusters([original.analysis, analysis])).filter(
+    ({ code }) => code.code !== "port-shared" || cluster.name === original.cluster.name,
+  );
+  if (failures.length > 0)
+    trial.falseAlarms.push(describe(trial, `${summarize(failures)}, for the same hosts`, original.cluster, cluster));
+  trial.checked.push("alternative file");
+}
+
+/** Analyzes as `compile` does. */
 function analyzeCluster(cluster: Cluster, previous?: Analysis): Analysis {
   const { files, jsonFiles, definitions } = printCluster(cluster);
   return analysisOf(files, {
@@ -78,13 +209,38 @@ function analyzeCluster(cluster: Cluster, previous?: Analysis): Analysis {
   });
 }
 
-function listCodes({ diagnostics }: Analysis): string {
+/** Analyzes the same files as `check` does after a compile of `earlier`. It omits `-D`, which would turn off the comparison. */
+function check({ input }: Analysis, earlier: Analysis): Analysis {
+  const host = { ...input.host, definitions: new Map() };
+  return analyze({ ...input, host, previous: undefined, history: earlier.checked && historyOf(earlier.checked) });
+}
+
+/** The default output directory after a compile. */
+function historyOf(cluster: CheckedCluster): History {
+  return { owner: cluster.name, record: recordOf(cluster) };
+}
+
+/** The diagnostics that fail `--strict`. */
+function failuresIn(diagnostics: readonly Diagnostic[]): readonly Diagnostic[] {
+  return diagnostics.filter(({ code }) => code.severity === "error" || code.severity === "warning");
+}
+
+function listCodes(diagnostics: readonly Diagnostic[]): string {
   return [...new Set(diagnostics.map(({ code }) => code.code))].sort().join(", ");
 }
 
+function summarize(failures: readonly Diagnostic[]): string {
+  return `\`check --strict\` fails with [${listCodes(failures)}]: ${failures.map(messageOf).join("; ")}`;
+}
+
+function describe({ seed }: Trial, problem: string, ...clusters: readonly Cluster[]): string {
+  return [`${problem} (seed ${seed})`, ...clusters.map(quote)].join("\n\n");
+}
+
 /** Undefined if mesosc reports an error or a warning. */
-function readIfAccepted(cluster: Cluster, { checked, diagnostics }: Analysis): readonly Service[] | undefined {
-  if (checked === undefined || diagnostics.some(({ code }) => code.severity === "warning")) return undefined;
+function readIfAccepted(cluster: Cluster, analysis: Analysis): Accepted | undefined {
+  const { checked, diagnostics } = analysis;
+  if (checked === undefined || failuresIn(diagnostics).length > 0) return undefined;
   const addresses = new Map(
     cluster.pools.flatMap(hostsOf).map((host) => [nameOf(cluster, host), addressOf(cluster, host)]),
   );
@@ -100,7 +256,7 @@ function readIfAccepted(cluster: Cluster, { checked, diagnostics }: Analysis): r
   );
   if (found.sort().join() !== [...new Set(declared)].sort().join())
     throw new Error(`the generated files have only ${found.join(", ")}\n\n${quote(cluster)}`);
-  return services;
+  return { cluster, services, analysis };
 }
 
 function quote(cluster: Cluster): string {

@@ -1,11 +1,13 @@
-// Whenever mesosc accepts a generated cluster or edit, the generated files must have odd quorums, unique and stable IDs and data
-// directories, and one URL. A failure names a seed: `runTrial(seed)` repeats it.
+// Whenever mesosc accepts a generated cluster or edit, the generated files must have odd quorums, unique and stable IDs and state
+// locations, and one URL. Conversely, mesosc must accept harmless edits. A failure names a seed: `runTrial(seed)` repeats it.
 import { readFileSync } from "node:fs";
 import { beforeAll, describe, expect, it } from "vitest";
+import { linkedBuiltinTargets } from "../../../src/compiler/workspace/workspace.ts";
 import { runs } from "../../helpers/fuzz.ts";
+import { harmlessEdits } from "../../helpers/oracle/harmless-edits.ts";
 import { runTrial, type Trial } from "../../helpers/oracle/trial.ts";
 
-const { numRuns, seed } = runs(2000);
+const { numRuns, seed } = runs(Number(process.env["ORACLE_CLUSTERS"] ?? 2000));
 
 describe("generated clusters and edits", () => {
   let trials: readonly Trial[] = [];
@@ -17,6 +19,21 @@ describe("generated clusters and edits", () => {
     expect(trials.flatMap(({ violations }) => violations)).toEqual([]);
   });
 
+  it("pass `check --strict` after a harmless or undone edit, and beside a cluster with separate elections", () => {
+    expect(trials.flatMap(({ falseAlarms }) => falseAlarms)).toEqual([]);
+  });
+
+  it("include every daemon, packaging, init system and harmless edit in an accepted cluster", () => {
+    const { daemons, inits } = linkedBuiltinTargets();
+    const packagings = [...daemons].flatMap(([name, target]) =>
+      Object.keys(target.packagings).map((each) => `${name} ${each}`),
+    );
+    const covered = new Set(trials.flatMap((trial) => trial.covered));
+    expect(
+      [...packagings, ...inits.keys(), ...Object.keys(harmlessEdits)].filter((each) => !covered.has(each)),
+    ).toEqual([]);
+  });
+
   it("get the same codes if an override moves to an equivalent node", () => {
     expect(trials.flatMap(({ asymmetries }) => asymmetries)).toEqual([]);
   });
@@ -25,6 +42,12 @@ describe("generated clusters and edits", () => {
     ["cluster", 0.55],
     ["edit", 0.35],
     ["override", 0.3],
+    ["remaining framework", 0.12],
+    ["harmless edit", 0.4],
+    ["undone edit", 0.45],
+    ["shared election", 0.03],
+    ["separate elections", 0.06],
+    ["alternative file", 0.03],
   ] as const)("reach the assertions about the %s in a share of at least %d", (step, floor) => {
     expect(trials.filter(({ checked }) => checked.includes(step)).length / numRuns).toBeGreaterThanOrEqual(floor);
   });
