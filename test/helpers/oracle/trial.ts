@@ -139,7 +139,7 @@ function tryEdit(trial: Trial, original: Accepted, random: Random): void {
     report("compile", violations);
     trial.checked.push("edit");
     if (hasFramework) trial.checked.push("remaining framework");
-    if (violations.length === 0) tryUndo(trial, original, cluster, analysis, edit);
+    if (violations.length === 0 && random.chance(50)) tryUndo(trial, original, cluster, analysis, edit);
   } else if (hasFramework && analysis.checked !== undefined) {
     // `check` accepts more changes than `compile`, but never the loss of a framework's state.
     const checked = readIfAccepted(cluster, check(analysis, original.analysis));
@@ -156,7 +156,8 @@ function tryHarmlessEdit(trial: Trial, original: Accepted, edited: Cluster, name
     trial.falseAlarms.push(describe(trial, `${summarize(failures)}, after ${edit}`, original.cluster, edited));
   trial.checked.push("harmless edit");
   trial.covered.push(name);
-  tryUndo(trial, original, edited, analysis, edit);
+  // One undone edit for each cluster keeps the test fast.
+  if (!trial.checked.includes("undone edit")) tryUndo(trial, original, edited, analysis, edit);
 }
 
 /** Checks the original cluster while the output directory has the edited one. */

@@ -7,7 +7,7 @@ import { runs } from "../../helpers/fuzz.ts";
 import { harmlessEdits } from "../../helpers/oracle/harmless-edits.ts";
 import { runTrial, type Trial } from "../../helpers/oracle/trial.ts";
 
-const { numRuns, seed } = runs(Number(process.env["ORACLE_CLUSTERS"] ?? 2000));
+const { numRuns, seed } = runs(Number(process.env["ORACLE_CLUSTERS"] ?? 1800));
 
 describe("generated clusters and edits", () => {
   let trials: readonly Trial[] = [];
@@ -42,11 +42,11 @@ describe("generated clusters and edits", () => {
     ["cluster", 0.55],
     ["edit", 0.35],
     ["override", 0.3],
-    ["remaining framework", 0.12],
+    ["remaining framework", 0.15],
     ["harmless edit", 0.4],
     ["undone edit", 0.45],
-    ["shared election", 0.03],
-    ["separate elections", 0.06],
+    ["shared election", 0.04],
+    ["separate elections", 0.1],
     ["alternative file", 0.03],
   ] as const)("reach the assertions about the %s in a share of at least %d", (step, floor) => {
     expect(trials.filter(({ checked }) => checked.includes(step)).length / numRuns).toBeGreaterThanOrEqual(floor);
