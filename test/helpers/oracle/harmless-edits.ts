@@ -132,7 +132,8 @@ export const harmlessEdits: Readonly<Record<string, HarmlessEdit>> = {
     },
     make(cluster, retired) {
       const successor = activeRoles(cluster, "marathon").find((other) => other !== retired);
-      if (successor === undefined) return;
+      // On a shared host, the successor would get the other's service, which no rollout can do.
+      if (successor === undefined || sharesHosts(cluster, retired)) return;
       cluster.roles = cluster.roles.filter((other) => other !== retired);
       successor.hosts.push(...retired.hosts.filter((host) => !includesHost(successor.hosts, host)));
     },
