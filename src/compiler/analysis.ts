@@ -1,7 +1,7 @@
 // Parses, links and checks a cluster file. All input is passed in, so nothing here reads the disk.
 import { checks } from "./checks/checks.ts";
 import { dropRolesWithErrors } from "./checks/drop-roles-with-errors.ts";
-import { ownHistory, reportUnreadable, type History } from "./checks/history.ts";
+import { chooseEarlierState, withEarlierState, type History } from "./checks/history.ts";
 import { compareWithBase } from "./checks/inherited/compare-with-base.ts";
 import type { Diagnostic } from "./diagnostics/code.ts";
 import { withMaskedPasswords } from "./diagnostics/mask-passwords.ts";
@@ -32,7 +32,7 @@ export interface AnalysisInput {
   readonly targetDiagnostics: readonly Diagnostic[];
   /** The deployed state, if it is known. */
   readonly previous: ClusterRecord | undefined;
-  /** The default output directory. It takes the place of `previous` if it belongs to this cluster. */
+  /** An output directory or a snapshot. It takes the place of `previous` if it belongs to this cluster. */
   readonly history?: History | undefined;
   /** The mesosc.json that applies to the cluster file. */
   readonly settings?: Settings;
@@ -81,8 +81,8 @@ function analyzeUnmasked(input: AnalysisInput): Analysis {
   const { files, includes } = parsed;
   const linked = link({ files, includes, mainSource: main.source }, targets, host);
   // Only now, because the cluster's name decides whether the history is its own.
-  const history = ownHistory(input.history, linked.cluster);
-  const previous = input.previous ?? history?.record;
+  const history = chooseEarlierState(input, linked.cluster);
+  const previous = history?.record;
   const { cluster, bases, raw } = check(parsed, linked, { ...input, previous, history });
   const { diagnostics, allowed } = report(raw, files, linked, { ...input, previous, settings });
   // Only now, because `allow` comments and mesosc.json decide which diagnostics are errors.
@@ -152,7 +152,7 @@ function runChecks(
   { previous, history, host }: AnalysisInput,
 ): readonly Diagnostic[] {
   const found = selected.flatMap((each) => each.run(cluster, previous, host.pem));
-  return [...found.map(withJsonLocation), ...reportUnreadable(history, cluster)];
+  return withEarlierState(found.map(withJsonLocation), history, cluster);
 }
 
 /** The diagnostics of parsing and linking. */

@@ -34,6 +34,10 @@ export interface Finding extends Words {
    * so the finding stays a notice even if mesosc.json raises the severity of its code.
    */
   readonly isExplicit?: boolean;
+  /** Set for a change whose data a rollout moves safely by itself. It blocks no rollout, and is a notice in `check`. */
+  readonly isMovedByPlaybook?: boolean;
+  /** Set for a change that requires a manual step, but can't lose data or tasks. It is a notice in `check`. */
+  readonly losesNothing?: boolean;
   readonly fix?: Fix | undefined;
   readonly otherFix?: Fix | undefined;
 }
@@ -53,8 +57,6 @@ interface Rule extends Omit<Code, "message" | "label" | "help"> {
 }
 
 export interface Check extends Rule, Omit<Code<Finding>, "existingFiles"> {
-  /** Only runs if there is a previous compile. */
-  readonly comparesCompiles?: true;
   /** Only runs if there is no previous compile. */
   readonly isForFirstCompile?: true;
   /** Only runs where certificates can be read. */
@@ -94,10 +96,9 @@ export function declareChangeCheck({
   ...rule
 }: Omit<Rule, "existingFiles"> & { readonly compare: Find<[Cluster, ClusterRecord]> }): Check {
   // Existing files have no earlier state to compare with.
-  const check = makeCheck({ ...rule, existingFiles: false }, (cluster, previous) =>
+  return makeCheck({ ...rule, existingFiles: false, comparesCompiles: true }, (cluster, previous) =>
     previous === undefined ? [] : compare(cluster, withCurrentRoles(cluster, previous)),
   );
-  return { ...check, comparesCompiles: true };
 }
 
 /** Declares a check that looks for signs of an unsafe change if there is no earlier state to compare with. */

@@ -74,6 +74,8 @@ export interface Code<Data = never> {
   readonly rank?: Rank;
   /** Set if mesosc.json can turn the diagnostic off, but can't raise its severity. See `isExplicit` in check.ts. */
   readonly isNeverRaised?: true;
+  /** Set for a check that only runs if there is an earlier state. Text output shows its findings even if they are allowed. */
+  readonly comparesCompiles?: true;
   /** Set if the message is about a whole file, and names it. Text output shows none of the file's lines. */
   readonly isAboutFile?: true;
   /** A short noun phrase for lists of codes, without a period. */
@@ -164,6 +166,8 @@ export interface Diagnostic {
   readonly redact: readonly Span[];
   /** The reason in the `allow` comment that suppresses the diagnostic. Reports only count it, or list it as suppressed. */
   readonly allowed?: string;
+  /** For a change: the earlier state, and on a second line how to refresh it. It depends on the checkout, so no plan stores it. */
+  readonly note?: string | undefined;
 }
 
 /** The only way to create a diagnostic, so that its data always matches its code. */

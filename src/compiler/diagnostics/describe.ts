@@ -9,7 +9,7 @@ import { maskPasswords } from "../../support/plain-passwords.ts";
 export type Description = ReturnType<typeof describe>;
 
 /** A diagnostic as text, for all output formats and the editor. */
-export function describe({ code, data, span }: Diagnostic) {
+export function describe({ code, data, span, note }: Diagnostic) {
   // `diagnose` has checked that the data has the right type for the code.
   const given = data as never;
   const label = code.label?.(given, span);
@@ -23,7 +23,13 @@ export function describe({ code, data, span }: Diagnostic) {
     label: label === undefined ? undefined : abbreviate(withoutPasswords(label)),
     /** What to do. Can have several lines if it contains text to paste. */
     help: help === undefined ? undefined : helpWithoutPasswords(help, span),
+    note,
   };
+}
+
+/** The help, followed by the note, for output that has no place for a note. */
+export function helpWithNote({ help, note }: Description): string | undefined {
+  return help === undefined || note === undefined ? (help ?? note) : `${help}\n${note}`;
 }
 
 /** The help with the changes that it recommends. Unlike in `describe`, its text is not masked. */
@@ -50,10 +56,10 @@ function helpWithoutPasswords(help: string, { source }: Span): string {
 /** A source without a cue has no password to mask, and the patterns take longer to compile than a small file takes to check. */
 const cuesIn = memoize(({ name, text }: Source) => ({ hasAny: cue.test(name) || cue.test(text) }));
 
-/** The message, label and help on separate lines, for output that has no carets to show the label. */
-export function fullText({ message, label, help }: Description): string {
-  const lines = [message, ...(label === undefined ? [] : [label]), ...(help === undefined ? [] : [`help: ${help}`])];
-  return lines.join("\n");
+/** The message, label, help and note on separate lines, for output that has no carets to show the label. */
+export function fullText({ message, label, help, note }: Description): string {
+  const lines = [message, label, help && `help: ${help}`, note && `note: ${note}`];
+  return lines.filter((line) => line !== undefined).join("\n");
 }
 
 const maxLength = 240;

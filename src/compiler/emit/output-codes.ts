@@ -103,9 +103,15 @@ export const notOurs: OutputCode<{ directory: string; some: readonly string[]; c
 export const otherCluster: OutputCode<{ directory: string; found: string; cluster: string }> = {
   code: "output-other-cluster",
   title: "output directory of another cluster",
-  why: `The manifest, mesosc.json, contains the name of the cluster that was compiled to the directory. Compiling another cluster to the same directory would delete all files of the first one. This is usually a mistyped -o, or a copied command.`,
-  message: ({ directory, found, cluster }) => `${directory} contains cluster ${found}, not ${cluster}`,
-  help: () => "choose a different directory with -o; if you renamed the cluster, use --force",
+  why: `The manifest, mesosc.json, contains the name of the cluster that was compiled to the directory. Compiling another cluster to the same directory would delete all files of the first one. This is usually a mistyped -o, or a copied command.
+
+A cluster with the same name and no host in common is also refused, if it conflicts with the directory's state, for example in its server IDs. With --force, mesosc treats both as one cluster, and reports the conflicts.`,
+  message: ({ directory, found, cluster }) =>
+    found === cluster
+      ? `${directory} belongs to a cluster that has none of the hosts of this cluster ${cluster}`
+      : `${directory} contains cluster ${found}, not ${cluster}`,
+  help: ({ found, cluster }) =>
+    `choose a different directory with -o; if you ${found === cluster ? "changed all addresses" : "renamed the cluster"}, use --force`,
 };
 
 export const pathConflict: OutputCode<{ node: string; path: string; inside: string }> = {

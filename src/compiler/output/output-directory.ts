@@ -5,6 +5,7 @@
 // unsafe changes.
 import { dirname, isAbsolute, join, relative, resolve } from "node:path";
 import type { Analysis } from "../analysis.ts";
+import { sharesHost, type History } from "../checks/history.ts";
 import { keepKey } from "../emit/digest.ts";
 import { isInside, physicalPath } from "../emit/system.ts";
 import { SOURCES } from "../emit/output.ts";
@@ -13,11 +14,11 @@ import type { Access } from "../emit/output-folder.ts";
 import { removeOwn } from "../emit/own-files.ts";
 import { OutputError, outputProblem } from "../emit/problem.ts";
 import { readState, requireCluster } from "../emit/state-file.ts";
-import type { CheckedCluster } from "../model/cluster.ts";
 import type { ClusterRecord } from "../record/record.ts";
 import { deployedRecord, type StateLine } from "../record/state-file.ts";
+import { comparesStates, isError } from "../reporting.ts";
 import { defaultOutputDirectory, defaultOutputOf, linkedBuiltinTargets } from "../workspace/workspace.ts";
-import { openOutput, readBaseline, type OpenedOutput, type RecoverNode } from "./read-output.ts";
+import { openOutput, readBaseline, toHistory, type OpenedOutput, type RecoverNode } from "./read-output.ts";
 import { UsageError, type Shell } from "../shell.ts";
 import { locationOf } from "./output-location.ts";
 
@@ -70,9 +71,27 @@ async function deployedOrCompiled(
   }
 }
 
-/** Throws if the state file belongs to a different cluster. The writer reports a manifest of a different cluster. */
-export function requireOwnState({ compiled, state }: OutputDirectory, { name }: CheckedCluster): void {
-  if ((compiled.manifest?.cluster ?? name) === name) requireCluster(state, compiled.shown, name);
+/** The baseline, for a command that writes the directory. */
+export function historyToReplace(output: OutputDirectory, force: boolean): History | undefined {
+  const { folder, compiled, state, baseline } = output;
+  return baseline && { ...toHistory({ ...compiled, shown: folder }, state, baseline), use: force ? "forced" : "named" };
+}
+
+/** Throws if the directory or its state file belongs to a different cluster. */
+export function rejectOtherOutput(output: OutputDirectory, analysis: Analysis): void {
+  rejectOutputOfBase(output, analysis);
+  const { compiled, state, baseline } = output;
+  const { cluster, diagnostics } = analysis;
+  const errors = diagnostics.filter(isError);
+  // A cluster file with errors of its own may lack its name or its nodes.
+  if (cluster === undefined || !errors.every(comparesStates)) return;
+  const found = compiled.manifest?.cluster ?? cluster.name;
+  const data = { directory: compiled.shown, found, cluster: cluster.name };
+  if (found !== cluster.name) throw new OutputError(outputProblem(otherCluster, data));
+  requireCluster(state, compiled.shown, cluster.name);
+  // The same name on other hosts can also mean that all hosts are replaced, so only a compile that fails anyway is refused.
+  if (errors.length > 0 && baseline !== undefined && !sharesHost(baseline, cluster))
+    throw new OutputError(outputProblem(otherCluster, data));
 }
 
 /**

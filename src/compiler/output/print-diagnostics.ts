@@ -20,7 +20,7 @@ export function printDiagnostics(
   { withVersions = false }: { readonly withVersions?: boolean } = {},
 ): void {
   const { palette } = messages;
-  // The diagnostics that `allow` comments suppress aren't printed, but the summary counts the errors among them.
+  // The diagnostics that `allow` comments suppress are printed only if they are changes. The summary counts the errors.
   const { inFull, versions } = rankByHarm([...diagnostics, ...more, ...allowed]);
   messages.write(printInOrder(inFull, palette));
   if (!withVersions || versions === undefined) return;

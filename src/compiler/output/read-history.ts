@@ -8,7 +8,7 @@ import { systemReason } from "../emit/system-reason.ts";
 import { errnoOf, pathOf } from "../emit/system.ts";
 import { linkedBuiltinTargets } from "../workspace/workspace.ts";
 import { locationOf } from "./output-location.ts";
-import { openOutput, readBaseline, type OpenedOutput, type RecoverNode } from "./read-output.ts";
+import { openOutput, readBaseline, toHistory, type OpenedOutput, type RecoverNode } from "./read-output.ts";
 
 /** `output` and the cluster `file` are relative to `folder`. Undefined if nothing was compiled or deployed. */
 export async function readHistory(
@@ -37,7 +37,7 @@ async function readOpened(compiled: OpenedOutput, recoverNode: RecoverNode): Pro
     return { owner: manifest?.cluster, problem: outputProblem(damaged, { path: `${shown}/${MANIFEST}`, what }) };
   }
   if (manifest !== undefined) requireCluster(state, shown, manifest.cluster);
-  return { owner: manifest?.cluster ?? record.cluster, record };
+  return toHistory(compiled, state, record);
 }
 
 /** Rethrows anything other than a problem with the directory. */

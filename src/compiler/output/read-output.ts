@@ -3,6 +3,7 @@
 // The manifest has one *line* of text for each node, which is parsed into an *entry*. An entry has the node's *facts* (its
 // address, operating system and versions), the *records* of its services and bundles, and the list of its files.
 import { trimTrailingSlashes } from "../../support/trailing-slashes.ts";
+import type { History, Origin } from "../checks/history.ts";
 import { listOf, MalformedRecord, mapOf, optionalString, readString } from "../record/fields.ts";
 import type { ClusterRecord, NodeRecord } from "../record/record.ts";
 import { deployedRecord, type StateLine } from "../record/state-file.ts";
@@ -13,7 +14,7 @@ import { digestWith, readKey, secretDigests } from "../emit/digest.ts";
 import { entryOf, manifestDamage, openManifest, type OpenManifest } from "../emit/manifest.ts";
 import { settingsDecoder, type SettingsDecoder } from "../emit/shared-settings.ts";
 import { damaged, interrupted, newer, unsafePath } from "../emit/output-codes.ts";
-import { MANIFEST } from "../emit/output.ts";
+import { MANIFEST, STATE_SUFFIX } from "../emit/output.ts";
 import { locate, type Access } from "../emit/output-folder.ts";
 import { OutputError, outputProblem, type OutputProblem } from "../emit/problem.ts";
 import { attempt, errnoOf } from "../emit/system.ts";
@@ -109,6 +110,22 @@ export async function readBaseline(
   const problem = findManifestProblem(output);
   if (problem !== undefined) throw new OutputError(problem);
   return deployedRecord(state) ?? (await readLastCompile(output, targets, recoverNode));
+}
+
+/** Names the state file of an output directory, or else its last compile. */
+export function originOf(output: string, isDeployed: boolean): Origin {
+  const directory = trimTrailingSlashes(output);
+  if (!isDeployed) return { kind: "last compile", path: directory };
+  return { kind: "state file", path: directory + STATE_SUFFIX, directory };
+}
+
+/** The result of `readBaseline`, as a candidate for the earlier state. */
+export function toHistory(output: OpenedOutput, state: readonly StateLine[], record: ClusterRecord): History {
+  return {
+    owner: output.manifest?.cluster ?? record.cluster,
+    record,
+    origin: originOf(output.shown, state.length > 0),
+  };
 }
 
 /** Why an existing manifest can't be used. */

@@ -50,7 +50,7 @@ export interface AnalysisRequest {
   readonly standardInput: () => string;
   /** The deployed state or the last compile, with which the checks of changes compare the cluster. */
   readonly previous?: ClusterRecord | undefined;
-  /** Reads the earlier state in the default output directory of a cluster file, which may belong to a different cluster. */
+  /** Reads the output directory or the snapshot of a cluster file, which may belong to a different cluster. */
   readonly historyOf?: ((file: string) => Promise<History | undefined>) | undefined;
   /** Whether a missing secret is an error. */
   readonly needsSecrets?: boolean | undefined;

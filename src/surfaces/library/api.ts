@@ -1,12 +1,14 @@
 // The public API for Node.js: `import { check, compile, format } from "mesosc"`.
 import { resolve } from "node:path";
 import { analyze, type AnalysisInput } from "../../compiler/analysis.ts";
-import { describe } from "../../compiler/diagnostics/describe.ts";
+import { describe, helpWithNote } from "../../compiler/diagnostics/describe.ts";
 import { comparesStates, isError } from "../../compiler/reporting.ts";
 import { interrupted } from "../../compiler/emit/output-codes.ts";
 import type { Access } from "../../compiler/emit/output-folder.ts";
 import { OutputError } from "../../compiler/emit/problem.ts";
-import { openOutput } from "../../compiler/output/read-output.ts";
+import { readState } from "../../compiler/emit/state-file.ts";
+import type { History } from "../../compiler/checks/history.ts";
+import { openOutput, toHistory } from "../../compiler/output/read-output.ts";
 import { tarOutput } from "../../compiler/emit/tar.ts";
 import { treeOutput } from "../../compiler/emit/tree.ts";
 import type { Counts } from "../../compiler/emit/write-outcome.ts";
@@ -89,8 +91,8 @@ export async function check(input: Input): Promise<CheckResult> {
 export async function compile(input: Input & { readonly output?: string }): Promise<CompileResult<GeneratedPlan>> {
   const complete = withDefaults(input);
   const { folder } = complete;
-  const earlier = input.output === undefined ? {} : await earlierState(resolve(folder, input.output), "read");
-  const request = { ...(await readInput(complete, realDisk, { needsSecrets: true })), ...earlier };
+  const history = input.output === undefined ? undefined : await readHistory(resolve(folder, input.output), "read");
+  const request = { ...(await readInput(complete, realDisk, { needsSecrets: true })), history };
   const { result, trees } = compileResult(analyze(request));
   return {
     ...result,
@@ -101,7 +103,7 @@ export async function compile(input: Input & { readonly output?: string }): Prom
           { code: "errors", message: "the cluster file has errors, so nothing was written", help: undefined },
         ]);
       }
-      await rejectUnsafeChanges(request, resolve(folder, directory));
+      await rejectUnsafeChanges(request, resolve(folder, directory), force);
       const output = format === "tar" ? tarOutput(trees) : treeOutput(trees);
       const options = { version, force, nodes: nodes && new Set(nodes) };
       const { result, problems } = await writeOutput(output, resolve(folder, directory), options);
@@ -134,33 +136,33 @@ export async function exportCluster(input: Input): Promise<ExportJson> {
 }
 
 /** The directory that is written may not be the `output` that the cluster was compared with. */
-async function rejectUnsafeChanges(request: AnalysisInput, directory: string): Promise<void> {
+async function rejectUnsafeChanges(request: AnalysisInput, directory: string, force: boolean): Promise<void> {
   // The writer reports a damaged directory, or replaces it.
-  const previous = (await earlierState(directory, "write").catch(() => undefined))?.previous;
-  if (previous === undefined) return;
-  const errors = analyze({ ...request, previous })
+  const history = await readHistory(directory, "write", force).catch(() => undefined);
+  if (history?.record === undefined) return;
+  const errors = analyze({ ...request, history })
     .diagnostics.filter(comparesStates)
     .filter(isError);
   if (errors.length === 0) return;
   throw new WriteError(
     errors.map((error) => {
-      const { message, help } = describe(error);
-      return { code: error.code.code, message, help };
+      const description = describe(error);
+      return { code: error.code.code, message: description.message, help: helpWithNote(description) };
     }),
   );
 }
 
 /** An interrupted compile is only a notice, because `write` repairs the directory, and then compares with it. */
-async function earlierState(
-  directory: string,
-  access: Access,
-): Promise<Partial<Pick<AnalysisInput, "previous" | "history">>> {
+async function readHistory(directory: string, access: Access, force = false): Promise<History | undefined> {
   const output = openOutput(directory, directory, undefined, access);
-  if (output.problem?.code === interrupted.code) return { history: { owner: undefined, problem: output.problem } };
+  if (output.problem?.code === interrupted.code) return { owner: undefined, problem: output.problem, use: "named" };
   const { readDeployedCluster } = await import("../../readers/hosts/stores/deployed-state.ts");
   try {
-    const previous = await readDeployedCluster(directory, linkedBuiltinTargets(), output);
-    return previous === undefined || "gone" in previous ? {} : { previous };
+    const state = readState(output, output.digestOf);
+    const record = await readDeployedCluster(directory, linkedBuiltinTargets(), output, state);
+    // The writer refuses the manifest of another cluster, but doesn't read the state file.
+    const use = force || output.manifest === undefined ? "forced" : "named";
+    return record === undefined || "gone" in record ? undefined : { ...toHistory(output, state, record), use };
   } catch (error) {
     throw error instanceof OutputError ? new WriteError([error.problem]) : error;
   }

@@ -167,14 +167,14 @@ export async function differenceFrom(saved: string, input: CompleteInput, disk: 
   const difference = snapshotDifference("snapshot", before, after);
   if (!isSnapshot(before)) return difference;
   const { checkAgainstSnapshot } = await import("../../readers/hosts/stores/snapshot-state.ts");
-  const { diagnostics, skipped } = await checkAgainstSnapshot({
+  const { diagnostics, allowed, skipped } = await checkAgainstSnapshot({
     saved: before,
     cluster,
     targets: request.targets,
-    analyzeWith: (previous) => analyze({ ...request, previous }),
+    analyzeWith: (history) => analyze({ ...request, history }),
   });
   const warnings = skipped.map((each) => `warning: ${each}\n`).join("");
-  return [printText(diagnostics, plain), warnings, difference].filter(Boolean).join("\n");
+  return [printText([...diagnostics, ...allowed], plain), warnings, difference].filter(Boolean).join("\n");
 }
 
 /** The result, and the trees if there are no errors. */

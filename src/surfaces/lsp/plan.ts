@@ -4,6 +4,7 @@ import { ownHistory } from "../../compiler/checks/history.ts";
 import { printText } from "../../compiler/diagnostics/formats/text.ts";
 import { printProblems, type OutputProblem } from "../../compiler/emit/problem.ts";
 import { plain } from "../../compiler/diagnostics/palette.ts";
+import { comparesStates } from "../../compiler/reporting.ts";
 import { planChange, type Plan } from "../../operations/plan/plan.ts";
 import { printPlan } from "../../operations/plan/output/print-plan.ts";
 import { historyIn } from "./outputs.ts";
@@ -29,6 +30,10 @@ export async function planOf(
   const history = await historyIn(outputs, clusterFile.output, clusterFile.main.identity);
   const { record, problem } = ownHistory(history, clusterFile.analysis.cluster) ?? {};
   if (record === undefined || outputs === undefined) return problem;
-  const analysis = history === clusterFile.history ? clusterFile.analysis : analyze({ ...clusterFile, history });
+  // Unlike the editor's diagnostics, a plan applies the definitions, and has the severities of `mesosc plan`.
+  const { analysis: shown } = clusterFile;
+  const isReusable =
+    history === clusterFile.history && shown.definitions.size === 0 && !shown.diagnostics.some(comparesStates);
+  const analysis = isReusable ? shown : analyze({ ...clusterFile, history: history && { ...history, use: "named" } });
   return analysis.checked && planChange(record, analysis.checked, analysis, outputs.digestFiles);
 }

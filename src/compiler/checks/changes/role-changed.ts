@@ -50,6 +50,7 @@ framework chronos on m[1..2] { mesos_role = batch }
       yield {
         span: settingSpan(settingOf(first.member, option), framework),
         nodes,
+        losesNothing: true,
         message: `${roleTitle(framework)} on ${formatList(nodes)} changes its role, but ${daemonTitle(master)} keeps the previous role until it restarts`,
         label: `was ${first.before}`,
         help: `after this rollout, restart the masters: \`mesosc apply --set restart=${layoutOf(master)?.service.name ?? master.role.target.name}\``,

@@ -77,6 +77,7 @@ function* conflictsIn(
       span: settingSpan(settingOf(first.member, option.name), role),
       nodes,
       role: role.name,
+      losesNothing: fact.losesNothing === true,
       effect: fact.effect,
       action,
       message: `${roleTitle(role)} on ${formatList(nodes)} ${change} \`${option.name}\`, after which ${fact.effect}: ${fact.why}`,

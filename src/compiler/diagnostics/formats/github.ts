@@ -46,9 +46,11 @@ function annotation(diagnostic: Diagnostic): string {
 }
 
 function logLine(diagnostic: Diagnostic): string {
-  const { code, severity, message, label } = describe(diagnostic);
+  const { code, severity, message, label, note } = describe(diagnostic);
   const { file, range } = fileRange(diagnostic.span);
-  const words = [message, label, listRepetitions(diagnostic)].filter((part) => part !== undefined).join("; ");
+  const words = [message, label, note?.replace("\n", "; "), listRepetitions(diagnostic)]
+    .filter((part) => part !== undefined)
+    .join("; ");
   return visible(`${severity}[${code}] ${file}:${range.start.line}:${range.start.column}: ${words}`);
 }
 

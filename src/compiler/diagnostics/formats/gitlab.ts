@@ -13,12 +13,14 @@ export function printGitlab(diagnostics: readonly Diagnostic[]): string {
   const active = diagnostics.filter(({ allowed }) => allowed === undefined);
   const fingerprint = createFingerprinter();
   const report = sortDiagnostics(active.flatMap(splitRepetitions)).map((diagnostic) => {
-    const { code, severity, message, label, help } = describe(diagnostic);
+    const { code, severity, message, label, help, note } = describe(diagnostic);
     const { source, start } = diagnostic.span;
     const path = source.uri.replace(/^(?:\.\/)+/, "");
     return {
       // GitLab shows the description as one paragraph.
-      description: [`${code}: ${message}`, label, help && `help: ${help}`].filter(Boolean).join("; "),
+      description: [`${code}: ${message}`, label, help && `help: ${help}`, note?.replace("\n", "; ")]
+        .filter(Boolean)
+        .join("; "),
       check_name: code,
       fingerprint: fingerprint([path, code, message]),
       severity: severities[severity],

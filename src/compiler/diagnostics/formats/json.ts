@@ -1,7 +1,7 @@
 // Prints diagnostics as JSON. Lines and columns start at 1, and columns count code points.
 import type { Diagnostic, Severity } from "../code.ts";
 import { countDiagnostics, type Counts } from "../count.ts";
-import { describe } from "../describe.ts";
+import { describe, helpWithNote } from "../describe.ts";
 import { fileRange, type FileRange } from "../file-range.ts";
 import type { FixedProblem, Skipped } from "../format.ts";
 import type { Palette } from "../palette.ts";
@@ -94,7 +94,8 @@ export function printJson(
 }
 
 function diagnosticJson(diagnostic: Diagnostic): DiagnosticJson {
-  const { code, severity, message, label, help } = describe(diagnostic);
+  const description = describe(diagnostic);
+  const { code, severity, message, label } = description;
   const { fix } = diagnostic;
   return {
     code,
@@ -103,7 +104,7 @@ function diagnosticJson(diagnostic: Diagnostic): DiagnosticJson {
     label: label ?? null,
     ...fileRange(diagnostic.span),
     related: diagnostic.related.map((related) => ({ ...fileRange(related.span), message: related.message })),
-    help: help ?? null,
+    help: helpWithNote(description) ?? null,
     fix:
       fix === undefined || fix.quotesPassword === true
         ? null

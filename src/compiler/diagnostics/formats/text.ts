@@ -14,7 +14,7 @@ import { sortDiagnostics } from "../sort.ts";
 import { findSourcePasswords } from "../source-passwords.ts";
 import { visible } from "../visible.ts";
 
-/** All unsuppressed diagnostics and a summary line (`2 errors, 1 warning`). Empty if there is nothing to report. */
+/** All unsuppressed diagnostics, the allowed changes, and a summary line (`2 errors, 1 warning`). Empty if there are none. */
 export function printText(diagnostics: readonly Diagnostic[], palette: Palette = plain): string {
   return printInOrder(sortDiagnostics(diagnostics), palette);
 }
@@ -23,12 +23,15 @@ export function printText(diagnostics: readonly Diagnostic[], palette: Palette =
 export function printInOrder(sorted: readonly Diagnostic[], palette: Palette): string {
   const counts = countDiagnostics(sorted);
   const shown = sorted.filter(({ allowed }) => allowed === undefined);
-  if (shown.length + counts.allowedErrors === 0) return "";
+  // A comment that was left over from one change would otherwise hide all later ones.
+  const allowedChanges = sorted.filter(({ allowed, code }) => allowed !== undefined && code.comparesCompiles === true);
+  if (shown.length + counts.allowedErrors === 0) return printLines(allowedChanges, palette);
   const secrets = collectSecrets(sorted);
   const problems = shown.filter(({ code }) => code.severity !== "information");
   const notices = shown.filter(({ code }) => code.severity === "information");
   const paragraphs = problems.map((problem) => printDiagnostic(problem, palette, secrets));
-  if (notices.length > 0) paragraphs.push(notices.map((notice) => printNotice(notice, palette)).join(""));
+  const lines = printLines([...notices, ...allowedChanges], palette);
+  if (lines !== "") paragraphs.push(lines);
   const hint = notices.length > 0 ? "; for details, run `mesosc explain CODE FILE`" : "";
   return [...paragraphs, `${palette.strong(summarize(counts))}${hint}\n`].join("\n");
 }
@@ -38,10 +41,20 @@ export function collectSecrets(diagnostics: readonly Diagnostic[]): readonly Spa
   return [...new Set(diagnostics.map(({ redact }) => redact))].flat();
 }
 
-function printNotice(notice: Diagnostic, palette: Palette): string {
-  const { code, severity, message } = describe(notice);
-  const place = palette.frame(`(${startOf(notice.span)})`);
-  return `${palette[severity](`${severity}[${code}]`)}: ${visible(message)} ${place}\n`;
+/** One line for each diagnostic. Those with the same note are adjacent, and the note follows them once. */
+function printLines(diagnostics: readonly Diagnostic[], palette: Palette): string {
+  const lines = [...groupBy(diagnostics, ({ note }) => note ?? "").values()].flatMap((group) => [
+    ...group.map((diagnostic) => printLine(diagnostic, palette)),
+    ...framedText("note", group[0].note, "  ", palette),
+  ]);
+  return lines.map((line) => `${line}\n`).join("");
+}
+
+function printLine(diagnostic: Diagnostic, palette: Palette): string {
+  const { code, severity, message } = describe(diagnostic);
+  const head =
+    diagnostic.allowed === undefined ? palette[severity](`${severity}[${code}]`) : palette.aside(`allowed[${code}]`);
+  return `${head}: ${visible(message)} ${palette.frame(`(${startOf(diagnostic.span)})`)}`;
 }
 
 /** One diagnostic in its frame; ends in a newline. */
@@ -50,7 +63,7 @@ export function printDiagnostic(
   palette: Palette = plain,
   secrets: readonly Span[] = diagnostic.redact,
 ): string {
-  const { code, severity, message, label, help } = describe(diagnostic);
+  const { code, severity, message, label, help, note } = describe(diagnostic);
   const related = diagnostic.related.filter(({ isRepetition }) => isRepetition !== true);
   const repetitions = listRepetitions(diagnostic);
   const pointers: Pointer[] = [
@@ -74,7 +87,8 @@ export function printDiagnostic(
       ),
     ]),
     ...(repetitions === undefined ? [] : [framed(gutter, "=", visible(repetitions))]),
-    ...(help === undefined ? [] : framedHelp(help, gutter, palette)),
+    ...framedText("help", help, gutter, palette),
+    ...framedText("note", note, gutter, palette),
   ];
   return `${lines.join("\n")}\n`;
 }
@@ -85,11 +99,11 @@ function startOf({ source, start }: Span): string {
   return `${visible(source.uri)}:${line}:${column}`;
 }
 
-/** The help, with all lines aligned. */
-function framedHelp(help: string, gutter: string, palette: Palette): string[] {
-  return help.split("\n").map((line, index) => {
+/** The help or the note, with all lines aligned. */
+function framedText(title: "help" | "note", text: string | undefined, gutter: string, palette: Palette): string[] {
+  return (text?.split("\n") ?? []).map((line, index) => {
     const head =
-      index === 0 ? `${palette.frame(`${gutter}=`)} ${palette.aside("help:")}` : " ".repeat(gutter.length + 7);
+      index === 0 ? `${palette.frame(`${gutter}=`)} ${palette.aside(`${title}:`)}` : " ".repeat(gutter.length + 7);
     return `${head} ${visible(line)}`.trimEnd();
   });
 }

@@ -1,7 +1,9 @@
 // Runs the checks that compare a cluster with its earlier state, with a snapshot as that state.
 import type { Analysis } from "../../../compiler/analysis.ts";
+import type { History } from "../../../compiler/checks/history.ts";
 import type { Diagnostic } from "../../../compiler/diagnostics/code.ts";
 import { formatList } from "../../../compiler/diagnostics/wording.ts";
+import { clusterOfSnapshot } from "../../../compiler/emit/snapshot.ts";
 import { readIntactEntries } from "../../../compiler/emit/snapshot-diff.ts";
 import { joinNames } from "../../../compiler/link/names/collapse-ranges.ts";
 import type { CheckedCluster } from "../../../compiler/model/cluster.ts";
@@ -16,12 +18,14 @@ import { recoverRecord } from "./snapshot-record.ts";
 export interface SnapshotRequest {
   /** The text of the earlier snapshot. */
   readonly saved: string;
+  /** Its file, for messages. */
+  readonly path?: string;
   readonly cluster: CheckedCluster;
   readonly targets: Targets;
   /** The nodes of a partial snapshot. */
   readonly selected?: ReadonlySet<string> | undefined;
   /** Analyzes the cluster file again. */
-  readonly analyzeWith: (previous: ClusterRecord) => Analysis | Promise<Analysis>;
+  readonly analyzeWith: (history: History) => Analysis | Promise<Analysis>;
 }
 
 export interface SnapshotFindings extends Pick<Analysis, "diagnostics" | "allowed"> {
@@ -31,7 +35,7 @@ export interface SnapshotFindings extends Pick<Analysis, "diagnostics" | "allowe
 
 /** Reports no `allow` comment as unused, because the deployed state can need one that the snapshot no longer does. */
 export async function checkAgainstSnapshot(request: SnapshotRequest): Promise<SnapshotFindings> {
-  const { saved, cluster, targets, selected } = request;
+  const { saved, path, cluster, targets, selected } = request;
   const entries = readIntactEntries(`${saved.trimEnd()}\n`);
   if (entries === undefined) {
     const skipped =
@@ -39,7 +43,13 @@ export async function checkAgainstSnapshot(request: SnapshotRequest): Promise<Sn
     return { diagnostics: [], allowed: [], skipped: [skipped] };
   }
   const previous = recoverRecord(entries, cluster, selected, targets);
-  const { diagnostics, allowed } = await request.analyzeWith(previous);
+  const { diagnostics, allowed } = await request.analyzeWith({
+    owner: clusterOfSnapshot(saved),
+    record: previous,
+    origin: { kind: "snapshot", path },
+    // A snapshot is also compared after a rename.
+    use: "forced",
+  });
   const aboutChanges = (all: readonly Diagnostic[]): readonly Diagnostic[] => all.filter(comparesStates);
   const compared = previous.nodes.filter(({ name }) => selected?.has(name) !== false);
   return {

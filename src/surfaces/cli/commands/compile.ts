@@ -8,12 +8,14 @@ import { withExamples, type Call, type CliCommand } from "../command.ts";
 import { compareOutput, plainOutput, writeOutput, type OutputRequest } from "../../../compiler/output/write-output.ts";
 import {
   forgetSources,
+  historyToReplace,
   keepKeyOfDeployable,
   openOutputDirectory,
-  rejectOutputOfBase,
-  requireOwnState,
+  rejectOtherOutput,
   type OutputDirectory,
 } from "../../../compiler/output/output-directory.ts";
+import { findOutdatedNodes } from "../../../compiler/output/outdated-nodes.ts";
+import { joinNames } from "../../../compiler/link/names/collapse-ranges.ts";
 import { recoverNode } from "../history-reader.ts";
 import { compileSnapshot, isSnapshotFile } from "../output/snapshot-file.ts";
 import { selectedNodes } from "../node-selection.ts";
@@ -63,17 +65,16 @@ async function run(shell: Shell, { operands: [file], flags }: Call): Promise<Exi
 
   // 2. Check the cluster file.
   const analysis = await analyzeFile(shell, file ?? onlyClusterFile(shell.folder), flags, {
-    previous: opened.baseline,
+    historyOf: () => Promise.resolve(historyToReplace(opened, force)),
     needsSecrets: true,
   });
-  // This precedes the diagnostics, which would report the differences from the base cluster as unsafe changes.
-  if (!force) rejectOutputOfBase(opened, analysis);
+  // This precedes the diagnostics, which would report the differences from another cluster as unsafe changes.
+  if (!force) rejectOtherOutput(opened, analysis);
   printDiagnostics(shell, analysis, [], { withVersions: true });
   if (analysis.checked === undefined) {
     shell.messages.write("nothing was written\n");
     return 1;
   }
-  if (!force) requireOwnState(opened, analysis.checked);
 
   // 3. Generate the files. `--check` only compares them with the directory.
   const trees = generate(analysis.checked);
@@ -95,6 +96,7 @@ async function run(shell: Shell, { operands: [file], flags }: Call): Promise<Exi
   playbook?.ensureStateFile();
   keepKeyOfDeployable(opened, analysis, format);
   warnIfNamedLikeSnapshot(shell, flags, opened);
+  warnAboutOutdatedNodes(shell, opened, output);
   playbook?.recordSources();
   if (hadPlaybook(opened) && format !== "ansible") finishPlaybookRemoval(shell, opened, output);
   return 0;
@@ -131,6 +133,19 @@ function warnIfNamedLikeSnapshot(shell: Shell, flags: Flags, { folder }: OutputD
   if (single(flags, "format") !== undefined || !folder.endsWith(".snap")) return;
   const help = "for a snapshot, delete it, and add --format snapshot";
   shell.messages.write(`warning: ${visible(folder)} is a directory with any secrets in plain text\n  ${help}\n`);
+}
+
+/** Deploying a directory with old and new files can, for example, give two servers the same ID. */
+function warnAboutOutdatedNodes({ messages }: Shell, { compiled }: OutputDirectory, output: OutputRequest): void {
+  if (output.nodes === undefined) return;
+  const { changed, removed } = findOutdatedNodes(compiled, output.cluster.trees, output.nodes);
+  const parts = [
+    ...(changed.length === 0 ? [] : [joinNames(changed)]),
+    ...(removed.length === 0 ? [] : [`${joinNames(removed)} (no longer in the cluster file)`]),
+  ];
+  if (parts.length === 0) return;
+  const problem = `${compiled.shown}/ still has out-of-date files for ${parts.join(" and for ")}`;
+  messages.write(`warning: ${visible(problem)}\n  before you deploy those nodes, compile without --node\n`);
 }
 
 /** Writing a different format has already deleted the playbook's files. */

@@ -7,6 +7,8 @@ import type { Command } from "commander";
 import type { Analysis } from "../../../compiler/analysis.ts";
 import type { CheckedCluster } from "../../../compiler/model/cluster.ts";
 import { serviceGroups } from "../../../operations/deploy/service-groups.ts";
+import { originOf } from "../../../compiler/output/read-output.ts";
+import type { History } from "../../../compiler/checks/history.ts";
 import { openOutputDirectory, rejectOutputOfBase } from "../../../compiler/output/output-directory.ts";
 import { recoverNode } from "../../../readers/compat/hosts/stores/recover-node.ts";
 import { requireOwnOutput } from "../../../operations/output/deployable-output.ts";
@@ -89,8 +91,12 @@ export async function runOperation(
     isDryRun,
     ask: isDryRun || flags["yes"] === true ? undefined : shell.ask,
     // A maintenance doesn't deploy pending edits, so the checks of a change don't apply.
-    analyze: async (previous) =>
-      previous && isRollout ? analyzeFile(shell, file, flags, { ...inputs, previous }) : analysis,
+    async analyze(record) {
+      if (record === undefined || !isRollout) return analysis;
+      const origin = originOf(output.folder, true);
+      const history: History = { owner: record.cluster, record, origin, use: "forced" };
+      return analyzeFile(shell, file, flags, { ...inputs, historyOf: () => Promise.resolve(history) });
+    },
     confirm: (plan, decided) => confirm(plan, action, allowedWith(decided), flags, shell),
     // After a refusal: the command line that has the required decisions, and the consents that are still missing.
     advise({ consents, decisions }, variables) {

@@ -3,7 +3,7 @@ import { statSync } from "node:fs";
 import { dirname, join, relative, resolve } from "node:path";
 import type { Analysis } from "../../../compiler/analysis.ts";
 import { formatList } from "../../../compiler/diagnostics/wording.ts";
-import type { ClusterRecord } from "../../../compiler/record/record.ts";
+import type { History } from "../../../compiler/checks/history.ts";
 import { hideInformationIfErrors, isError } from "../../../compiler/reporting.ts";
 import { visible } from "../../../compiler/diagnostics/visible.ts";
 import { clusterOfSnapshot, isSnapshot, printSnapshot } from "../../../compiler/emit/snapshot.ts";
@@ -36,8 +36,8 @@ export async function compileSnapshot(shell: Shell, file: string, flags: Flags):
   const existing = output === undefined ? undefined : readSnapshot(shell, output, flags["force"] === true && !isCheck);
 
   const disk = unchangingDisk();
-  const analyzeWith = (previous?: ClusterRecord): Promise<Analysis> =>
-    analyzeFile(shell, file, flags, { disk, previous, withholdsSecrets: true });
+  const analyzeWith = (history?: History): Promise<Analysis> =>
+    analyzeFile(shell, file, flags, { disk, historyOf: () => Promise.resolve(history), withholdsSecrets: true });
   const analysis = await analyzeWith();
   const { checked: cluster, targets } = analysis;
   if (cluster === undefined) {
@@ -70,7 +70,7 @@ export async function compileSnapshot(shell: Shell, file: string, flags: Flags):
   if (existing !== undefined && isSnapshot(existing)) {
     // The readers are loaded only for a snapshot that is out of date.
     const { checkAgainstSnapshot } = await import("../../../readers/hosts/stores/snapshot-state.ts");
-    findings = await checkAgainstSnapshot({ saved: existing, cluster, targets, selected, analyzeWith });
+    findings = await checkAgainstSnapshot({ saved: existing, path: output, cluster, targets, selected, analyzeWith });
   }
   printFindings(shell, analysis, findings);
   if (isCheck) {

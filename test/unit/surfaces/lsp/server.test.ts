@@ -592,6 +592,29 @@ test("an edit is compared with the output directory next to the cluster file, fr
   expect(await codes()).toEqual(["comparison-skipped"]);
 });
 
+test.each([
+  [{}, ["state-moved"]],
+  [{ limit: "70" }, []],
+])("with the definitions %j, a safe move gives %j, and the plan has its warning", async (definitions, codes) => {
+  const before = `cluster p { os = debian13 }
+let limit = 60
+node zk[1..3] at 10.0.0.[1..3]
+ensemble main on zk* { maxClientCnxns = $limit }
+`;
+  const editor = await startEditor({ "c.mesos": before }, { settings: { definitions } });
+  await mesosc(["compile", "c.mesos"], { folder: editor.folder });
+  await editor.open("c.mesos", before.replace("$limit", '$&  dataDir = "/data/zk"'));
+  const note = expect.stringContaining("note: compared with the last compile (out/)");
+  expect(await editor.diagnostics("c.mesos")).toMatchObject(
+    codes.map((code) => ({ code, severity: 3, message: note })),
+  );
+  const textDocument = { uri: editor.uri("c.mesos") };
+  const lenses = await editor.request<CodeLens[]>("textDocument/codeLens", { textDocument });
+  const lens = lenses.find(({ range }) => range.start.line === 0);
+  const { command } = await editor.request<CodeLens>("codeLens/resolve", lens);
+  expect(await editor.request("workspace/executeCommand", command)).toContain("warning[state-moved]");
+});
+
 test("an editor that can't open documents gets no explanations and code lenses", async () => {
   const { window: _, ...capabilities } = capableEditor;
   const editor = await startEditorInProcess({}, { capabilities });

@@ -22,7 +22,7 @@ export async function printOccurrences(
   const found = sortDiagnostics(all.filter(({ code, allowed }) => code.code === wanted && allowed === undefined));
   const place = visible(formatList(paths));
   if (found.length === 0 && comparesStates({ code: { code: wanted } }))
-    return "This diagnostic compares a cluster with its earlier state, which `explain` reads only from out/ and out.deployed. For a different state, use `mesosc plan`.\n";
+    return "This diagnostic compares a cluster with its earlier state, which `explain` reads only from out/ and out.deployed, and not with -D. For a different state, use `mesosc plan`.\n";
   if (found.length === 0) return `\`mesosc check\` doesn't report ${wanted} for ${place}.\n`;
   const secrets = collectSecrets(all);
   const frames = found.map((diagnostic) => printDiagnostic(diagnostic, palette, secrets));

@@ -2,12 +2,12 @@
 // from the hosts, or a git revision.
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
-import { openOutput, type OpenedOutput } from "../../../../compiler/output/read-output.ts";
+import type { Origin } from "../../../../compiler/checks/history.ts";
+import { openOutput, originOf, type OpenedOutput } from "../../../../compiler/output/read-output.ts";
 import { readDeployedCluster } from "../../../../readers/hosts/stores/deployed-state.ts";
 import { readState, requireCluster } from "../../../../compiler/emit/state-file.ts";
 import { withFileDigests } from "../../../../compiler/emit/service-files.ts";
 import type { StateLine } from "../../../../compiler/record/state-file.ts";
-import { STATE_SUFFIX } from "../../../../compiler/emit/output.ts";
 import { bundleRecord } from "../../../../compiler/generate/bundles.ts";
 import { bundlesOf } from "../../../../operations/plan/changes/bundle-changes.ts";
 import { visible } from "../../../../compiler/diagnostics/visible.ts";
@@ -42,8 +42,7 @@ export interface PlanCall {
 
 export interface Baseline {
   readonly record: ClusterRecord;
-  /** Completes the sentence "comparing with …". */
-  readonly description: string;
+  readonly origin: Origin;
   /** The state file, if the record comes from one. */
   readonly state?: { readonly output: OpenedOutput; readonly lines: readonly StateLine[] };
   /** The files outside the repository that a git revision already reads. */
@@ -82,7 +81,6 @@ const stateFileSuffix = /\.deployed$/;
 async function readOutputDirectory(directory: string, { shell, flags, file }: PlanCall): Promise<Baseline | undefined> {
   const { root, keyFile } = locationOf(shell, directory, file);
   const compiled = openOutput(root, directory, keyFile);
-  const name = compiled.shown;
   const lines = readState(compiled, compiled.digestOf);
   const previous = await readDeployedCluster(compiled.root, await loadTargets(flags, shell), compiled, lines);
   if (previous === undefined) {
@@ -95,11 +93,8 @@ async function readOutputDirectory(directory: string, { shell, flags, file }: Pl
       "restore them, or compare with a git revision (--since)",
     );
   }
-  if (lines.length > 0) {
-    const description = `the deployed state (${name}${STATE_SUFFIX}), as last recorded by mesosc`;
-    return { record: previous, description, state: { output: compiled, lines }, isRecorded: true };
-  }
-  return { record: previous, description: `the last compile (${name}/), which may not be deployed`, isRecorded: true };
+  const state = lines.length > 0 && { state: { output: compiled, lines } };
+  return { record: previous, origin: originOf(directory, lines.length > 0), ...state, isRecorded: true };
 }
 
 async function readHostFiles(shell: Shell, from: string, checked: CheckedCluster, targets: Targets): Promise<Baseline> {
@@ -118,13 +113,13 @@ async function readHostFiles(shell: Shell, from: string, checked: CheckedCluster
     const compared = outOfSync.has(node.name) ? node : (nodesOnDisk.get(node.name) ?? node);
     return { ...withFileDigests(compared, host?.files ?? new Map()), bundles: host?.bundles.records };
   });
-  return { record: { ...running, nodes }, description: `the files collected from the hosts (${from})` };
+  return { record: { ...running, nodes }, origin: { kind: "collected files", path: from } };
 }
 
 /** Reads the cluster file at a git revision. It only has to parse; other errors are ignored. */
 async function readRevision(revision: string, { shell, flags, file }: PlanCall): Promise<Baseline> {
   const original = resolve(shell.folder, file);
-  const baseline = await atRevision(original, revision, async (copy, formerName) => {
+  const baseline = await atRevision(original, revision, async (copy, formerName): Promise<Baseline> => {
     // The revision's certificates may have expired, and their keys may be gone.
     const [analysis] = await analyzeFiles(shell, [copy], flags, { original, disk: diskWithoutPem() });
     const hasSyntaxErrors = analysis?.diagnostics.some(({ code }) => code.code === syntaxError.code);
@@ -137,10 +132,10 @@ async function readRevision(revision: string, { shell, flags, file }: PlanCall):
     }
     const record = analysis.checked === undefined ? recordOf(analysis.cluster) : recordWithFiles(analysis.checked);
     const outside = outsideFiles(analysis, file, shell.folder);
-    return { record, outside, description: `${formerName ?? file} at git revision ${revision}` };
+    return { record, outside, origin: { kind: "revision", path: formerName ?? file, revision } };
   });
-  const description = `an empty cluster, because ${file} doesn't exist at git revision ${revision}`;
-  return baseline ?? { record: { cluster: undefined, nodes: [] }, description };
+  const origin: Origin = { kind: "empty revision", path: file, revision };
+  return baseline ?? { record: { cluster: undefined, nodes: [] }, origin };
 }
 
 /** The cluster's record, including digests of the files that this version of mesosc generates. */

@@ -27,6 +27,8 @@ import { loadTargets } from "../../load-targets.ts";
 import { terminalWidth, UsageError, type Shell, type ExitCode } from "../../../../compiler/shell.ts";
 import { formatFlag, repeatable, repeated, sharedFlag, single, withClusterFlags } from "../../flags.ts";
 import type { Analysis } from "../../../../compiler/analysis.ts";
+import { describeOrigin } from "../../../../compiler/checks/history.ts";
+import { comparesStates } from "../../../../compiler/reporting.ts";
 import { findBaseline, rejectOtherCluster, type Baseline, type PlanCall } from "./baseline.ts";
 import { fileDigestsOf } from "../../../../operations/output/node-trees.ts";
 
@@ -62,18 +64,21 @@ async function run(shell: Shell, given: Call): Promise<ExitCode> {
 
   // 2. Check the cluster file, and plan the change. The diagnostics are printed afterward, because the plan adds its own.
   const analysis = await analyzeFile(shell, file, flags, { previous });
-  const { checked } = analysis;
+  const { cluster, checked, diagnostics } = analysis;
+  const isCompared = checked !== undefined || diagnostics.some(comparesStates);
+  if (cluster !== undefined && isCompared) rejectOtherCluster(baseline, cluster.name, call);
+  const heading = `comparing with ${visible(describeOrigin(baseline.origin))}\n`;
   if (checked === undefined) {
     printDiagnostics(shell, analysis);
+    if (isCompared) shell.messages.write(heading);
     return 1;
   }
-  rejectOtherCluster(baseline, checked.name, call);
   const change = planChange(previous, checked, analysis, fileDigestsOf);
   printDiagnostics(shell, analysis, change.unsafe);
 
   // 3. Describe the baseline. `--installed` is saved only now that the state file is known to belong to this cluster.
   const { state } = baseline;
-  shell.messages.write(`comparing with ${visible(baseline.description)}\n`);
+  shell.messages.write(heading);
   const command = from === undefined ? "mesosc plan" : `mesosc plan --from ${from}`;
   shell.messages.write(printUnknownVersions(previous, analysis.targets, command));
   if (state !== undefined && installed.size > 0) {
@@ -117,7 +122,7 @@ function formatPlan(change: Plan, baseline: Baseline, analysis: Analysis, call: 
     const [newOutsideFile] = without(outsideFiles(analysis, file, shell.folder), baseline.outside ?? []);
     if (newOutsideFile !== undefined) return printPlanWithoutValues(change, newOutsideFile);
   }
-  const isLastCompile = baseline.isRecorded === true && baseline.state === undefined;
+  const isLastCompile = baseline.origin.kind === "last compile";
   return printPlan(change, format, { isLastCompile, width: terminalWidth(shell.results) });
 }
 

@@ -34,7 +34,7 @@ async function expectSameFindings(before: string, after: string): Promise<readon
     saved: await snapshot({ source: { text: before } }),
     cluster,
     targets,
-    analyzeWith: async (previousRecord) => analysisOf(after, { previousRecord, withoutSecrets: true }),
+    analyzeWith: async ({ record }) => analysisOf(after, { previousRecord: record, withoutSecrets: true }),
   });
   expect(diagnostics.map(describe)).toEqual(recorded.diagnostics.filter(comparesStates).map(describe));
   expect(skipped).toEqual([]);

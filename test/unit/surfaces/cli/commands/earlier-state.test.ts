@@ -1,0 +1,149 @@
+// Which earlier state the commands compare with, and how they report a change.
+import { renameSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { compile } from "../../../../../src/surfaces/library/api.ts";
+import { mesosc, type Outcome } from "../../../../helpers/cli.ts";
+import { temporaryFolder } from "../../../../helpers/folder.ts";
+
+const prod = "cluster prod { os = debian13 }\nnode z[1..3] at 10.0.0.[1..3]\nensemble main on z*\n";
+const moved = prod.replace("z*", '$& { dataDir = "/data/zk" }');
+const renumbered = prod.replace("z*", "z3, z2, z1");
+const elsewhere = (source: string): string => source.replace("10.0.0", "10.1.0");
+const renamed = (source: string): string => source.replace("prod", "staging");
+const lastCompile = "compared with the last compile (out/), which may not be deployed";
+
+/** Compiles `before`, and replaces it with `after`. */
+async function edited(before: string, after: string, flags = "") {
+  const folder = temporaryFolder({ "c.mesos": before });
+  const run = (line: string): Promise<Outcome> => mesosc(line.trim().split(" "), { folder });
+  const write = (source: string): void => writeFileSync(join(folder, "c.mesos"), source);
+  expect(await run(`compile ${flags}`)).toMatchObject({ exitCode: 0 });
+  write(after);
+  return { folder, run, write };
+}
+
+test.each(["text", "json", "sarif", "github", "gitlab"])("the format %s names the earlier state", async (format) => {
+  const { run, write } = await edited(prod, renumbered);
+  expect((await run(`check --format ${format}`)).results).toContain(lastCompile);
+  write(moved);
+  expect((await run(`check --format ${format}`)).results).toContain(lastCompile);
+});
+
+test("explain names the earlier state, and plan names it once", async () => {
+  const { run } = await edited(prod, renumbered);
+  expect((await run("explain myid-changed c.mesos")).results).toContain(lastCompile);
+  expect((await run("plan")).messages.match(/the last compile/g)).toHaveLength(1);
+});
+
+test("the advice to discard a compile works", async () => {
+  const { folder, run } = await edited(renumbered, prod);
+  expect((await run("check")).results).toContain("move out/ away");
+  renameSync(join(folder, "out"), join(folder, "discarded"));
+  expect(await run("compile")).toMatchObject({ exitCode: 0 });
+  expect(await run("check --strict")).toMatchObject({ exitCode: 0, results: "" });
+});
+
+test("a snapshot has its own note", async () => {
+  const { run } = await edited(prod, renumbered, "--format snapshot -o c.snap");
+  expect((await run("compile -o c.snap")).messages).toMatch(/compared with the snapshot \(c\.snap\).*\n.* from Git/);
+});
+
+const mesos = `cluster prod { os = centos7  versions { mesos = 1.1.0 } }
+node z[1..3] at 10.0.0.[1..3]
+ensemble main on z*
+masters on z*
+framework chronos on z[1..2] { mesos_role = jobs }
+`;
+const marathon = `${mesos.replace("1.1.0", "1.11.0").replace(/framework.*/, "")}framework marathon on z[1..2] { enable_features = [external_volumes] }`;
+
+test.each([
+  ["state-moved", moved, prod],
+  ["role-changed", mesos, mesos.replace("jobs", "batch")],
+  ["state-invalidated", marathon, marathon.replace("external_volumes", "vips")],
+])("%s that loses nothing is a notice in check, and a warning in compile", async (code, before, after) => {
+  const { run } = await edited(before, after);
+  expect((await run("check")).results).toContain(`information[${code}]`);
+  expect((await run("plan")).messages).toContain(`warning[${code}]`);
+  expect((await run("compile")).messages).toContain(`warning[${code}]`);
+});
+
+test("a move that loses tasks is a warning in check", async () => {
+  const agents = `${mesos}node a1 at 10.0.1.1\nagents on a1`;
+  const { run } = await edited(agents, `${agents} { work_dir = "/data/mesos" }`);
+  expect((await run("check")).results).toContain("warning[state-moved]");
+});
+
+test("a leftover comment for a change passes --strict", async () => {
+  const { run } = await edited(prod, prod.replace("z*", "$& # mesosc: allow state-moved deployed"));
+  expect(await run("check --strict")).toMatchObject({ exitCode: 0 });
+});
+
+test("check ignores the same name on other hosts", async () => {
+  const { run } = await edited(renumbered, elsewhere(prod));
+  expect(await run("check --strict")).toMatchObject({ exitCode: 0, results: "" });
+});
+
+test("check doesn't compare with -D, but compile does", async () => {
+  const { run } = await edited(renumbered, `let n = 60\n${prod.replace("z*", "$& { maxClientCnxns = $n }")}`);
+  expect(await run("check --strict -D n=70")).toMatchObject({ exitCode: 0 });
+  expect((await run("compile -D n=70")).messages).toContain("error[myid-changed]");
+});
+
+test.each([
+  ["another name", renamed(renumbered)],
+  ["another name and other hosts", renamed(elsewhere(renumbered))],
+  ["other hosts and other IDs", elsewhere(renumbered)],
+])("a cluster with %s only gets output-other-cluster", async (_, source) => {
+  const { run } = await edited(prod, source);
+  for (const line of ["compile", "compile --check"]) {
+    const { exitCode, results, messages } = await run(line);
+    expect([exitCode, results, messages.match(/\w+\[[\w-]+\]/g)]).toEqual([2, "", ["error[output-other-cluster]"]]);
+  }
+});
+
+test("plan and the library don't advise another cluster's IDs", async () => {
+  const { folder, run } = await edited(prod, renamed(elsewhere(renumbered)));
+  expect((await run("plan")).messages).toMatch(/^mesosc: out\/ belongs to cluster prod/);
+  const compiled = await compile({ source: { file: "c.mesos" }, folder, output: "out" });
+  await expect(compiled.write("out")).rejects.toThrow(/^output-other-cluster/);
+});
+
+test("--force compares a renamed cluster, and overwrites an unrelated one", async () => {
+  const { run, write } = await edited(prod, renamed(renumbered));
+  expect((await run("compile --force")).messages).toContain("error[myid-changed]");
+  write(renamed(elsewhere(renumbered)));
+  expect(await run("compile --force")).toMatchObject({ exitCode: 0 });
+});
+
+test("all hosts can be replaced", async () => {
+  const { run } = await edited(prod, elsewhere(prod));
+  expect(await run("compile")).toMatchObject({ exitCode: 0, messages: expect.stringContaining("address-changed") });
+});
+
+test.each([
+  ["myid-changed", renumbered],
+  ["state-moved", moved],
+])("an allowed %s is printed in one line", async (code, source) => {
+  const allowing = source.replace("ensemble", `# mesosc: allow ${code} not deployed yet\n$&`);
+  const line = {
+    exitCode: 0,
+    text: expect.stringMatching(`(^|\\n)allowed\\[${code}\\]: .*\\n +. note: compared with`),
+  };
+  const { run } = await edited(prod, allowing);
+  const checked = await run("check --strict");
+  expect({ exitCode: checked.exitCode, text: checked.results }).toEqual(line);
+  expect((await run("check --omit-allowed")).results).toBe("");
+  const snapshot = await edited(prod, allowing, "--format snapshot -o c.snap");
+  for (const { exitCode, messages } of [await run("compile"), await snapshot.run("compile -o c.snap")])
+    expect({ exitCode, text: messages }).toEqual(line);
+});
+
+test.each(["tree", "tar", "ansible"])("--node names the nodes that it leaves out of date in %s", async (format) => {
+  const { run, write } = await edited(prod, `# A comment moves every line.\n${prod}`, `--format ${format}`);
+  expect((await run("compile --node z1")).messages).not.toContain("out-of-date");
+  write(prod.replaceAll("[1..3]", "[1,2,4]"));
+  const { exitCode, messages } = await run("compile --node z4");
+  expect(exitCode).toBe(0);
+  expect(messages).toContain("out-of-date files for z[1..2] and for z3 (no longer in the cluster file)\n");
+});
