@@ -131,3 +131,48 @@ sed -i 's/on zk\\*/& { maxClientCnxns = 100 }/' cluster.mesos; commit Second`;
   const body = expect.stringContaining("maxClientCnxns");
   expect(requests).toEqual([{ url: "/projects/7/merge_requests/12/notes", token: "token", body }]);
 });
+
+test.skipIf(lacks("git"))("pull requests pass after an import, although the state file falls behind", async () => {
+  const servers = [1, 2, 3].map((id) => `server.${id}=10.0.0.1${id}:2888:3888\n`).join("");
+  const zooCfg = `tickTime=2000\ninitLimit=10\nsyncLimit=5\ndataDir=/var/lib/zookeeper\nclientPort=2181\nautopurge.purgeInterval=1\n${servers}`;
+  const hosts = [1, 2, 3].flatMap((id): [string, string][] => [
+    [`nodes/zk${id}/etc/os-release`, 'ID=debian\nVERSION_ID="13"\n'],
+    [`nodes/zk${id}/etc/zookeeper/conf/zoo.cfg`, zooCfg],
+    [`nodes/zk${id}/var/lib/zookeeper/myid`, `${id}\n`],
+  ]);
+  const { shell, read } = project(Object.fromEntries(hosts), { GITHUB_BASE_REF: "main" });
+  const commit =
+    "git add .; git -c user.name=A -c user.email=a@lab.test -c commit.gpgsign=false commit --quiet -m Edit";
+  const start = `set -e; mesosc import nodes/ -o cluster.mesos || grep TODO cluster.mesos; rm -r nodes; test -s out.deployed
+git init --quiet --initial-branch main; git remote add origin .; ${commit}`;
+  expect(await shell(start)).toMatchObject({ exit: 0 });
+
+  /** Merges the previous pull request, and proposes an edit. The deployment in between commits nothing. */
+  async function propose(edit: string): Promise<void> {
+    const script = `set -e; rm -f plan.md; git switch --quiet -C main; git fetch --quiet; git switch --quiet -C change
+sed -i '${edit}' cluster.mesos; mesosc fmt; ${commit}`;
+    expect(await shell(script)).toMatchObject({ exit: 0 });
+  }
+  async function runJob(): Promise<string> {
+    await follow("docs/pipelines.md#check-pull-requests: mesosc fmt", shell);
+    const report = await follow("docs/pipelines.md#check-pull-requests: mesosc check --strict --format github", shell);
+    await follow('docs/pipelines.md#check-pull-requests: mesosc plan cluster.mesos --since "origin', shell);
+    return report;
+  }
+  const notice = /^::notice .*state-moved.*compared with the deployed state \(out\.deployed\).*mesosc apply/m;
+
+  await propose('s|^ensemble .*{$|&\\n  dataDir = "/data/zookeeper"|');
+  expect(await runJob()).toMatch(notice);
+  expect(read("plan.md")).toContain("dataDir");
+
+  await propose("s|^ensemble .*{$|&\\n  maxClientCnxns = 100|");
+  expect(await runJob()).toMatch(notice);
+  expect(read("plan.md")).toContain("maxClientCnxns");
+  expect(read("plan.md")).not.toContain("dataDir");
+
+  await propose("s|^ensemble .*{$|&\\n  ids = { zk1: 3, zk2: 2, zk3: 1 }|");
+  expect(await shell("mesosc check --strict .")).toMatchObject({
+    exit: 1,
+    output: expect.stringMatching(/myid-changed/),
+  });
+});
