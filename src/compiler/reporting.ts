@@ -45,7 +45,8 @@ interface Report {
 export function report(raw: RawDiagnostics, files: readonly FileSyntax[], linked: Linked, options: Options): Report {
   const { settings } = options;
   const { diagnostics, allowed } = applyComments(raw, files, linked, options);
-  const clashes = diagnostics.some(isError) ? [] : raw.findFileClashes();
+  // mesosc.json can lower an error, so that files are generated in spite of it.
+  const clashes = applySeverities(diagnostics, settings).some(isError) ? [] : raw.findFileClashes();
   const reported = applySeverities([...diagnostics, ...clashes, ...missingSecrets(linked, options)], settings);
 
   // Errors from parsing and linking prevent compiling, even if a comment or mesosc.json suppresses their code.

@@ -19,9 +19,10 @@ export function withoutOwnCode(node: string, entry: string): string {
     hasPlaybook: more !== undefined,
     // `isSourced` selects the shell libraries in /etc/mesosc/lib.
     files: itemsOf(files).filter((file) => !isObject(file) || !isSourced({ path: String(file["path"]) })),
-    // The configurations of the services and of the node-level files. Their digest, `files`, covers the libraries too.
+    // The configurations of the services and of the node-level files. Their digest, `files`, covers the libraries too. Other
+    // versions may not record `ensembles`.
     records: [...itemsOf(programs), ...itemsOf(bundles)].map((each) =>
-      isObject(each) ? { ...each, files: undefined } : each,
+      isObject(each) ? { ...each, files: undefined, ensembles: undefined } : each,
     ),
   });
 }

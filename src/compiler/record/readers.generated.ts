@@ -84,6 +84,7 @@ export const readServiceRecord = fields.objectOf({
   predecessor: fields.optional(readPredecessor),
   clients: fields.optional(fields.listOf(readClientRecord)),
   access: fields.optional(fields.mapOf(fields.mapOf(readRecordText))),
+  ensembles: fields.optional(fields.mapOf(fields.readString)),
   joined: fields.optional(fields.readInteger),
 });
 

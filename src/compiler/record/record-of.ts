@@ -2,6 +2,8 @@
 //
 // The record of a ZooKeeper server has `{ name: "zookeeper", id: 1, options: { tickTime: "2000", … }, … }`. A member is one role
 // on one node, and its layout is the data on its packaging.
+import { ensemblesAt, originalName, serverAddress } from "../model/clients/zk-state.ts";
+import { zkUses } from "../model/clients/zk-uses.ts";
 import { featureOf, membersOn, type Cluster, type Member, type Node } from "../model/cluster.ts";
 import { environmentOf } from "../model/java/java-environment.ts";
 import { launchOf } from "../model/launch.ts";
@@ -33,7 +35,7 @@ export function nodeRecord(cluster: Cluster, node: Node): NodeRecord {
       // disabled. The record has them as one string, so that a change is compared and shown like any other setting.
       const off = layoutOf(member)?.switchedOff?.filter((name) => !running.includes(name));
       const service = serviceRecord(member, off?.join(" "));
-      return service && withClients(service, member.role, cluster);
+      return service && withClients(withEnsembles(service, member, cluster), member.role, cluster);
     })
     .filter((service) => service !== undefined);
   return {
@@ -42,6 +44,18 @@ export function nodeRecord(cluster: Cluster, node: Node): NodeRecord {
     os: node.platform.name,
     services,
   };
+}
+
+function withEnsembles(service: ServiceRecord, member: Member, cluster: Cluster): ServiceRecord {
+  const names = zkUses(member.role).flatMap(({ key, purpose, servers = [], members }) => {
+    if (purpose !== "state" || !members.includes(member)) return [];
+    const declared = servers.flatMap(({ host, port }) => ensemblesAt(cluster, serverAddress(cluster, host, port)));
+    const [first] = declared;
+    return first !== undefined && declared.every(({ external }) => external)
+      ? [[key, originalName(first)] as const]
+      : [];
+  });
+  return names.length === 0 ? service : { ...service, ensembles: Object.fromEntries(names) };
 }
 
 /** Undefined if the packaging has no layout for the version, which is reported as an error. */

@@ -89,6 +89,7 @@ export function storedService(service: ServiceRecord, digestOf: DigestOf): objec
     clients: service.clients,
     access:
       service.access && Object.fromEntries(Object.entries(service.access).map(([file, parts]) => [file, all(parts)])),
+    ensembles: service.ensembles,
     joined: service.joined,
   } satisfies Record<keyof ServiceRecord, unknown>;
 }

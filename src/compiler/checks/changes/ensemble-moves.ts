@@ -6,7 +6,8 @@
 //     z1, z2, z3 of main    a load balancer with `alias_of = main`        yes: the alias has main's addresses
 //     z1, z2, z3 of main    k1, k2, k3 of another ensemble                no
 //
-// A record has the names of only the ensembles that mesosc manages. An external ensemble is recognized by its addresses alone.
+// A name counts only while the ensemble stays managed, or stays external: new servers have no way to get external data. Snapshots
+// and imported records have no names, so their ensembles are recognized by their addresses alone.
 import { memoize } from "../../../support/memoize.ts";
 import {
   addressesOf,
@@ -20,7 +21,7 @@ import type { Cluster } from "../../model/cluster.ts";
 import { isLoopback } from "../../model/network/loopback.ts";
 import type { ClusterRecord, NodeRecord, ServiceRecord } from "../../record/record.ts";
 import { serverKey } from "../../record/server-line.ts";
-import { isAddress } from "../../record/value.ts";
+import { isAddress, isServerList } from "../../record/value.ts";
 
 /** The servers in a ZooKeeper URL, such as `10.0.0.1:2181`, and the host whose service has the URL. */
 export interface ClientList {
@@ -41,7 +42,8 @@ export function previousEnsembleName(list: ClientList, cluster: Cluster, previou
 
 function previousEnsemble(list: ClientList, cluster: Cluster, previous: ClusterRecord): EnsembleAddresses {
   const addresses = addressesIn(list, cluster);
-  const name = managedName(addresses, cluster, previous);
+  const names = previousNames(cluster)(previous);
+  const name = addresses.map((address) => names.get(address)).find((each) => each !== undefined);
   const current = name === undefined ? [] : addressesOf(cluster, name);
   // If the ensemble remains, a server that has left it for another managed ensemble doesn't make the two the same.
   const hasLeft = (address: string): boolean =>
@@ -58,20 +60,24 @@ function addressesIn({ servers, host: ownHost }: ClientList, cluster: Cluster): 
   });
 }
 
-function managedName(addresses: readonly string[], cluster: Cluster, previous: ClusterRecord): string | undefined {
-  const names = managedNames(cluster)(previous);
-  return addresses.map((address) => names.get(address)).find((name) => name !== undefined);
-}
-
-/** The ensemble's name for each address of each previous server. */
-const managedNames = memoize((cluster: Cluster) =>
+/** For each previous address of a ZooKeeper server: the name of its ensemble, if the cluster file still declares that. */
+const previousNames = memoize((cluster: Cluster) =>
   memoize(({ nodes }: ClusterRecord) => {
-    const names = new Map<string, string | undefined>();
-    for (const node of nodes) {
-      for (const service of node.services)
-        for (const address of clientAddresses(node, service, cluster)) names.set(address, service.role);
-    }
-    return names;
+    const all = nodes.flatMap((node) => node.services.map((service) => ({ node, service })));
+    const managed = all.flatMap(({ node, service }) =>
+      clientAddresses(node, service, cluster).map((address) => [address, service.role] as const),
+    );
+    const external = all.flatMap(({ node, service: { ensembles = {}, options } }) =>
+      Object.entries(ensembles).flatMap(([option, name]) => {
+        const value = options[option];
+        const servers = isServerList(value) ? value.servers : [];
+        return addressesIn({ servers, host: node.address ?? node.name }, cluster).map((each) => [each, name] as const);
+      }),
+    );
+    const wereManaged = new Set(managed.map(([, name]) => name));
+    const remaining = cluster.ensembles.filter((each) => each.external !== wereManaged.has(each.name));
+    const names = new Set<string | undefined>(remaining.map(({ name }) => name));
+    return new Map([...external, ...managed].filter(([, name]) => names.has(name)));
   }),
 );
 

@@ -31,7 +31,7 @@ export default declareChangeCheck({
 
 mesosc therefore compares these directories and paths with the deployed state or the previous compile. To move the state, work on one node at a time: stop the service, move the directory while preserving ownership, and start the service with the new files. \`mesosc apply\` does this for masters and ZooKeeper servers, so this warning doesn't block it for those roles. An agent's directory is in use by its running tasks, so drain the agent instead and start it as a new agent.
 
-An ensemble remains the same if it keeps its name, or if its old and new servers have an address and port in common. mesosc doesn't record the name of an external ensemble. If all addresses of such an ensemble change, keep one of the old ones for one rollout, or allow this warning.
+An ensemble remains the same if it keeps its name, or if its old and new servers have an address and port in common. A snapshot and an imported state have no names. If all addresses change in a comparison with those, allow this warning.
 
 Before Mesos 1.0, an agent without \`work_dir\` uses /tmp/mesos. When you start managing such an agent with mesosc, set \`work_dir = "/tmp/mesos"\` until you have drained it.`,
   bad: {

@@ -88,6 +88,7 @@ read_service_record = fields.object_of({
     "predecessor": read_predecessor,
     "clients": fields.list_of(read_client_record),
     "access": fields.map_of(fields.map_of(read_record_text)),
+    "ensembles": fields.map_of(fields.read_string),
     "joined": fields.read_integer,
 }, required=["name", "program"])
 

@@ -177,7 +177,7 @@ def _pairs(left: Record, right: Record) -> list[tuple[str, object, object]]:
     """
     pairs: list[tuple[str, object, object]] = []
     shared = left.service.keys() & right.service.keys()
-    for field in sorted(shared - {"role", "files", "clients", "access", "joined"}):
+    for field in sorted(shared - {"role", "files", "clients", "access", "ensembles", "joined"}):
         old, new = left.service[field], right.service[field]
         if isinstance(old, dict) and isinstance(new, dict):
             pairs += [(name, old.get(name), new.get(name)) for name in sorted({*old, *new})]

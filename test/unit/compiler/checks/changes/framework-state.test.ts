@@ -39,6 +39,8 @@ describe.each(["marathon", "chronos"])("%s", (daemon) => {
       [external("x", first), masters("x"), framework()],
       [external("y", second), masters("y"), framework()],
     ],
+    ["moves to an external ensemble with the same name", usual, [external("main", first), masters(), framework()]],
+    ["moves to a managed ensemble with the same name", [external("main", first), masters(), framework()], usual],
     [
       "follows a server that joins another ensemble",
       usual,
@@ -100,10 +102,17 @@ describe.each(["marathon", "chronos"])("%s", (daemon) => {
     );
   });
 
-  // A snapshot has no names, so it can't tell this from a move to a new ensemble.
-  test("is quiet if all servers of its ensemble are replaced", () => {
-    const replaced = cluster(["ensemble main on z[4..6]", masters(), framework()]);
-    expect(messages(code, replaced, { previous: cluster(usual) })).toEqual([]);
+  // A snapshot has no names, so it can't tell these from a move to a new ensemble.
+  test.each<Edit>([
+    ["all servers are replaced", usual, ["ensemble main on z[4..6]", masters(), framework()]],
+    [
+      "all external servers are replaced",
+      [external("x", first), masters("x"), framework()],
+      [external("x", second), masters("x"), framework()],
+    ],
+    ["its alias is removed", [main, alias, masters("lb"), framework("z[1..2]", `zk = lb/${daemon}`)], usual],
+  ])("keeps its ensemble by name if %s", (_, before, after) => {
+    expect(messages(code, cluster(after), { previous: cluster(before) })).toEqual([]);
   });
 
   test("is quiet if it had a server on localhost, as an imported one can", () => {
