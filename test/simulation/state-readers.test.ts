@@ -46,6 +46,7 @@ const complete: Required<ServiceRecord> = {
     { name: "k", ensemble: "e", servers: [], path: "", tls: true, tlsVersions: [], user: "", timeout: 1, maxBuffer: 1 },
   ],
   access: { credentials: { kafka: secret } },
+  ensembles: { zk: "main" },
   joined: 1,
 };
 const line = serviceLine("c", { name: "z1", address: "10.0.0.1", unreached: "2026-12-21" }, complete, () => "k:d");

@@ -78,6 +78,7 @@ const otherVariables = {
       "KINDS",
       "MESOSC",
       "MESOSC_SOURCES",
+      "ORACLE_CLUSTERS",
       "SCENARIO",
       "SCREENSHOTS",
       "TABLE",

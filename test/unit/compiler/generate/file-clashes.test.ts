@@ -1,5 +1,7 @@
 // Files of one node that cannot both exist.
 import { expect, test } from "vitest";
+import { noSettings } from "../../../../src/compiler/settings/settings.ts";
+import { diagnosticsOf } from "../../../helpers/analyze.ts";
 import { messages } from "../../../helpers/findings.ts";
 
 const clashes = (ensemble: string, masters = ""): string[] =>
@@ -27,4 +29,12 @@ test("a directory that conflicts with the same daemon's file is reported", () =>
 test("a data directory can contain the configuration", () => {
   expect(clashes('dataDir = "/etc/zookeeper/conf"')).toEqual([]);
   expect(clashes('dataDir = "/etc/zookeeper/conf/data"')).toEqual([]);
+});
+
+test("a conflict is reported even if mesosc.json turns another error off", () => {
+  const source = `cluster c { os = debian11 }
+node m[1..4] at 10.0.0.[1..4]
+ensemble main on m* { dataDir = "/etc/zookeeper/conf/zoo.cfg" }`;
+  const settings = { ...noSettings, severities: new Map([["ensemble-even", "off"] as const]) };
+  expect(diagnosticsOf(source, { settings }).map(({ code }) => code.code)).toContain("file-clash");
 });
