@@ -103,6 +103,28 @@ scenario(
   },
 );
 
+const weights = 'group.1 = "1:2:3:4:5"  weight.1 = 2  weight.2 = 2';
+
+scenario("weights decide what a quorum is", { hosts: 5, servers: 5, baseline: five(weights) }, async (run) => {
+  const operator = await operate(run, run.servers);
+  const changed = five(`${weights}  ${harmlessSetting}`);
+  assertSucceeded(await operator.mesosc("stop z1"));
+  // z3, z4 and z5 are a majority of the servers, but have only 3 of the 7 votes.
+  const before = await pids([run.hosts.z2]);
+  for (const command of ["restart zookeeper z2", "stop z2"]) assertFailed(await operator.mesosc(command));
+  const refused = await run.checkout.rollOut(changed);
+  assertFailed(refused);
+  assert.include(unwrapped(refused.output), "a weighted quorum of the other members must be healthy");
+  await assertUntouched([run.hosts.z2], before);
+
+  assertSucceeded(await operator.mesosc("start z1"));
+  assertSucceeded(await run.checkout.rollOut(changed));
+  // z1 and z2 are no majority of the servers, but have 4 of the 7 votes.
+  assertSucceeded(await operator.mesosc("stop z3 z4 z5"));
+  await run.workload.writes(15);
+  assertSucceeded(await operator.mesosc("start z3 z4 z5"));
+});
+
 mesosScenario(
   "Mesos with frameworks: a rolling reboot, a full stop and a start",
   { isFinal: true },

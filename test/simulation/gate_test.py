@@ -77,7 +77,7 @@ def failed(*pairs: str) -> list[FailedConnection]:
 def refusal_for_master(host: str, *pairs: str, count: int = 3, action: str = "restart") -> str | None:
     reports = {f"m{number}": CURRENT for number in range(1, count + 1)}
     group = Group("masters", voters=tuple(reports), is_registrar=True)
-    step = Step(action, wait="each", needs_of=group.voters, needs_count=group.quorum)
+    step = Step(action, wait="each", needs_of=group.voters, needs_count=group.majority)
     known = {"hosts": (host,), "reports": reports, "failed_connections": failed(*pairs), "present": Membership()}
     return gate.quorum_remains(turn_with(step=step, group=group, **known))
 

@@ -10,6 +10,7 @@ test
     "after_restore_test",
     "gate_test",
     "plan_test",
+    "quorum_test",
     "reelection_test",
     "reports_test",
     "unloadable_test",

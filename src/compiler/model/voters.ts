@@ -1,4 +1,4 @@
-// Voters and quorums: majorities, weighted groups, and the number of failures that they tolerate.
+// The voters of an ensemble, and the size of a majority. quorum.ts takes groups and weights into account.
 import { pluralize } from "../diagnostics/wording.ts";
 import type { Ensemble, EnsembleServer } from "./cluster.ts";
 import type { Span } from "../text/source.ts";
@@ -41,28 +41,6 @@ export function describeEvenCount(count: number, what: string): string {
   return count === 2
     ? `2 ${what} tolerate no failures, because a majority needs both`
     : `${count} ${what} tolerate only ${toleratedFailures(count)}, the same as ${count - 1}`;
-}
-
-/**
- * Evaluates a hierarchical quorum (`group.1 = "1:2:3"`): more than half of the weight, in more than half of the groups.
- * Groups without any weight are ignored.
- */
-export function groupVotes(options: Iterable<readonly [name: string, text: string]>) {
-  const texts = new Map(options);
-  const weightOf = (servers: readonly string[]): number =>
-    servers.reduce((sum, id) => sum + Number(texts.get(`weight.${id}`) ?? "1"), 0);
-  const groups = [...texts]
-    .flatMap(([name, text]) => (name.startsWith("group.") ? [text.split(":")] : []))
-    .filter((servers) => weightOf(servers) > 0);
-  const hasMajorityWithout = (stopped: string): boolean => {
-    const working = groups.filter(
-      (servers) => weightOf(servers.filter((id) => id !== stopped)) > weightOf(servers) / 2,
-    );
-    return working.length > groups.length / 2;
-  };
-  /** The IDs of the servers without which there is no majority. */
-  const needed = groups.flat().filter((id) => !hasMajorityWithout(id));
-  return { groups, needed, weightOf };
 }
 
 /** The smallest number of voters that is more than half of them. */

@@ -6,6 +6,7 @@
 //     wait      when a node must be healthy: before the next ("each"), with the others ("together"), or "later"
 //     needs     before a node stops, `count` other nodes from `of` must be healthy
 //     isWhole   all nodes must be reachable, as in a membership change
+import { weightedQuorumOf, type Quorum } from "../../compiler/model/quorum.ts";
 import type { Diagnostic } from "../../compiler/diagnostics/code.ts";
 import { describe, messageOf } from "../../compiler/diagnostics/describe.ts";
 import type { Row } from "../plan/output/change-table.ts";
@@ -132,6 +133,8 @@ interface PlannedGroup extends TaskProtection, BackupFacts {
   readonly before: readonly string[];
   /** Empty if the service has no quorum. */
   readonly voters: readonly string[];
+  /** Only if the quorum isn't a plain majority of the voters: the weight of each voter, by group. */
+  readonly weights?: Quorum;
   /** The services that a rolling restart interrupts, and those that a downtime does; "" if there are none. */
   readonly interrupts: string;
   readonly interruptsByDowntime: string;
@@ -246,6 +249,7 @@ function plannedGroup(group: ServiceGroup, all: readonly ServiceGroup[], plan: P
   const { id, name, service, role, target, members } = group;
   const { restart, drained = false, until, stableSeconds = 0 } = target.rollout;
   const voters = hasVoters(role.kind) ? members.filter(({ observer }) => !observer).map(({ node }) => node.name) : [];
+  const weights = weightedQuorumOf(role.members);
   return {
     name: id,
     service,
@@ -253,6 +257,7 @@ function plannedGroup(group: ServiceGroup, all: readonly ServiceGroup[], plan: P
     members: nodeNames(group.members),
     before: plan === undefined ? [] : previousMembers(group, plan),
     voters,
+    ...(weights !== undefined && { weights }),
     interrupts: describeDependents(group.dependents.filter(({ onlyByDowntime }) => !onlyByDowntime)),
     interruptsByDowntime: describeDependents(group.dependents),
     interruptsByStandby: describeDependents(

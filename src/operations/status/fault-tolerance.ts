@@ -1,7 +1,9 @@
 // Computes how many failures a role tolerates.
 import { writtenQuorums } from "../../compiler/checks/mesos/written-quorums.ts";
 import type { Member, Node, Role } from "../../compiler/model/cluster.ts";
-import { groupVotes, hasWeights, majority, votersOf } from "../../compiler/model/voters.ts";
+import { faultTolerance, quorumOf } from "../../compiler/model/quorum.ts";
+import { nodeNames } from "../../compiler/model/role-title.ts";
+import { hasWeights, majority, votersOf } from "../../compiler/model/voters.ts";
 
 /** The nodes that a role depends on, and how many failures it tolerates. */
 export interface FaultTolerance {
@@ -28,28 +30,5 @@ export function faultToleranceOf(role: Role): FaultTolerance | undefined {
 export function toleratedAmong(role: Role, voters: readonly Member[]): number {
   const tolerance = faultToleranceOf(role);
   if (tolerance !== undefined) return tolerance.tolerated - (tolerance.nodes.length - voters.length);
-  const options = Array.from(role.members[0]?.settings ?? [], ([name, { text }]) => [name, text] as const);
-  return toleratedByVotes(voters, role.members.filter(({ observer }) => !observer).length, options);
-}
-
-/** The same for an ensemble of `size` voters, whose options may assign groups and weights. */
-export function toleratedByVotes(
-  voters: readonly { readonly id?: number | undefined }[],
-  size: number,
-  options: Iterable<readonly [name: string, text: string]>,
-): number {
-  const { groups, weightOf } = groupVotes(options);
-  // ZooKeeper ignores weights without groups.
-  if (groups.length === 0) return voters.length - majority(size);
-  const ids = new Set(voters.map(({ id }) => String(id)));
-  const failuresToLose = (group: readonly string[]): number => {
-    const left = group.filter((id) => ids.has(id)).toSorted((one, other) => weightOf([other]) - weightOf([one]));
-    let failures = 0;
-    while (weightOf(left.slice(failures)) > weightOf(group) / 2) failures++;
-    return failures;
-  };
-  // The worst case is that the heaviest servers of the weakest groups fail.
-  const weakestFirst = groups.map(failuresToLose).toSorted((one, other) => one - other);
-  const lost = weakestFirst.slice(0, groups.length - majority(groups.length) + 1);
-  return lost.reduce((sum, failures) => sum + failures, 0) - 1;
+  return faultTolerance(quorumOf(role.members), nodeNames(voters));
 }

@@ -11,7 +11,8 @@ import type { Palette } from "../../compiler/diagnostics/palette.ts";
 import { visible } from "../../compiler/diagnostics/visible.ts";
 import { pluralize } from "../../compiler/diagnostics/wording.ts";
 import { joinNames } from "../../compiler/link/names/collapse-ranges.ts";
-import { majority } from "../../compiler/model/voters.ts";
+import { isQuorum, quorumOf } from "../../compiler/model/quorum.ts";
+import { nodeNames } from "../../compiler/model/role-title.ts";
 import { alignColumns } from "../../compiler/text/columns.ts";
 import { groupBy } from "../../support/group-by.ts";
 import { formatAgo } from "../backup/amounts.ts";
@@ -142,10 +143,9 @@ export function repairAdvice(members: readonly ServiceStatus[]): readonly string
   if (first === undefined || failed.length === 0) return [];
   const { role } = first.service.member;
   const service = first.service.desired.name;
-  const voters = role.members.filter(({ observer }) => !observer);
   const lost = failed.filter(({ diagnosis }) => diagnosis?.hasLostData === true);
-  const lostVoters = lost.filter((each) => voters.includes(each.service.member));
-  if (voters.length - lostVoters.length < majority(voters.length)) {
+  const intact = role.members.filter((member) => !lost.some((each) => each.service.member === member));
+  if (!isQuorum(quorumOf(role.members), nodeNames(intact))) {
     const command = role.kind === "ensemble" ? "run `mesosc restore`" : "see `mesosc explain restore-masters`";
     return [`Too few members of ${role.name} have usable data for a quorum. If that can't be undone, ${command}.`];
   }

@@ -6,12 +6,13 @@
 import { normalHost } from "../../compiler/model/network/normal-host.ts";
 import type { Ensemble, EnsembleServer, Masters, Member, Role } from "../../compiler/model/cluster.ts";
 import { derivationOf } from "../../compiler/model/clients/zk-uses.ts";
+import { faultTolerance, weightedQuorum } from "../../compiler/model/quorum.ts";
 import { majority } from "../../compiler/model/voters.ts";
 import type { ServerAddress } from "../../compiler/record/record.ts";
 import { isObserverAddress, peerPortsOf } from "../../compiler/record/server-address.ts";
 import { hasServerId, parseServerId } from "../../compiler/record/server-line.ts";
 import { isAddress, isSecret, printRecordValue } from "../../compiler/record/value.ts";
-import { faultToleranceOf, toleratedAmong, toleratedByVotes } from "./fault-tolerance.ts";
+import { faultToleranceOf, toleratedAmong } from "./fault-tolerance.ts";
 import { isAt } from "./service.ts";
 import { isHealthy, isResponding, type ServiceStatus } from "./status.ts";
 
@@ -124,7 +125,15 @@ function readServerList(
   }));
   const texts = votes.map(([name, value]) => [name, printRecordValue(value)] as const);
   const { length: size } = seats.filter(({ isVoter }) => isVoter);
-  return { seats, countTolerated: (voters) => toleratedByVotes(voters, size, texts) };
+  const quorum = weightedQuorum(texts);
+  const countTolerated = (voters: readonly Seat[]): number =>
+    quorum === undefined
+      ? voters.length - majority(size)
+      : faultTolerance(
+          quorum,
+          voters.map(({ id }) => String(id)),
+        );
+  return { seats, countTolerated };
 }
 
 /** Several servers can share a host. */

@@ -1,12 +1,15 @@
 // Determines how the servers of an ensemble count votes: by a plain majority, or by groups and weights.
-import { firstOfEach } from "../../../support/group-by.ts";
+import { firstOfEach, without } from "../../../support/group-by.ts";
 import { ifKnown, reveal } from "../../../support/secret.ts";
 import { settingsOf, type Ensemble, type EnsembleServer, type Member, type Setting } from "../../model/cluster.ts";
 import { isIneffective } from "../../model/option-relations.ts";
-import { groupVotes, isGroupOption, votersOf } from "../../model/voters.ts";
+import { isQuorum, readGroups, weightedQuorum, type Groups, type Quorum } from "../../model/quorum.ts";
+import { isGroupOption, votersOf } from "../../model/voters.ts";
 
 /** The groups and weights that are in effect on a server. Both are empty for a plain majority. */
-export interface QuorumRule extends ReturnType<typeof groupVotes> {
+export interface QuorumRule extends Groups {
+  /** The IDs of the servers without which there is no quorum. */
+  readonly needed: readonly string[];
   readonly member: Member;
   readonly settings: readonly Setting[];
   /** Whether a group is a secret, so that no message may show its IDs. */
@@ -33,8 +36,14 @@ export function quorumRulesOf({ members }: Ensemble): readonly QuorumRule[] {
     member,
     settings,
     isSecret: settings.some(({ secret }) => secret !== undefined),
-    ...groupVotes(options),
+    ...readGroups(options),
+    needed: listNeeded(weightedQuorum(options) ?? []),
   }));
+}
+
+function listNeeded(quorum: Quorum): readonly string[] {
+  const ids = quorum.flatMap((group) => Object.keys(group));
+  return ids.filter((id) => !isQuorum(quorum, without(ids, [id])));
 }
 
 /**

@@ -2,6 +2,7 @@
 import { formatList } from "../../../compiler/diagnostics/wording.ts";
 import { joinNames } from "../../../compiler/link/names/collapse-ranges.ts";
 import type { CheckedCluster, Ensemble } from "../../../compiler/model/cluster.ts";
+import { weightedQuorumOf, type Quorum } from "../../../compiler/model/quorum.ts";
 import { majority } from "../../../compiler/model/voters.ts";
 import { usesEnsemble } from "../../../compiler/model/clients/zk-uses.ts";
 import type { NodeRecord } from "../../../compiler/record/record.ts";
@@ -15,6 +16,8 @@ export interface RestorePlan {
   readonly servers: readonly RestoredServer[];
   /** How many voters must be reachable. */
   readonly quorum: number;
+  /** Only if a quorum isn't any `quorum` voters: the weight of each voter, by group. */
+  readonly weights?: Quorum;
   /** Each step is complete on all reachable servers before the next one begins. */
   readonly steps: readonly RestoreStep[];
   /** When the ensemble is unavailable, as a sentence. */
@@ -60,6 +63,7 @@ export function planRestore(
   const declared = declaredClients(cluster, ensemble, deployed);
   const groups = serviceGroups(cluster);
   const servers = groups.filter(({ role }) => role === ensemble).flatMap(serversOf);
+  const weights = weightedQuorumOf(ensemble.members);
   const steps = restoreSteps(ensemble);
   const downtimes = steps.map(({ hasDowntime }) => hasDowntime);
   const [first, last] = [downtimes.indexOf(true) + 1, downtimes.lastIndexOf(true) + 1];
@@ -68,6 +72,7 @@ export function planRestore(
     backup,
     servers,
     quorum: majority(servers.filter(({ isVoter }) => isVoter).length),
+    ...(weights !== undefined && { weights }),
     steps,
     downtime:
       `Ensemble ${ensemble.name} is unavailable from step ${String(first)} until the end of step ${String(last)}, ` +

@@ -1,4 +1,5 @@
 // Lists the hosts that may have a copy of an ensemble's data: its servers in the cluster file, and those in the state file.
+import { weightedQuorumOf, type Quorum } from "../../../compiler/model/quorum.ts";
 import { isServerKey } from "../../../compiler/record/server-line.ts";
 import { isObserverLine, ownLine } from "../../plan/changes/observers.ts";
 import { endpointOf } from "../../../compiler/generate/endpoint.ts";
@@ -26,6 +27,8 @@ export interface Site {
   readonly isImported: boolean;
   /** Whether its record, or else the cluster file, has other servers. Then it must not be standalone. */
   readonly hasPeers: boolean;
+  /** The groups and weights of the ensemble, by `host`. Undefined for a plain majority. */
+  readonly weights: Quorum | undefined;
   /** The shell variables for src/runtime/host/copies/copies.sh. */
   readonly variables: Readonly<Record<string, Text | readonly string[]>>;
 }
@@ -72,6 +75,7 @@ export function listSites(cluster: Cluster, ensemble: Ensemble, state: readonly 
       isRecorded,
       isImported,
       hasPeers,
+      weights: weightedQuorumOf(ensemble.members),
       variables,
     });
   }

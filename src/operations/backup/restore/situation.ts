@@ -14,7 +14,7 @@
 //     origin    whether a copy is the ensemble's: `own`, `replaced` by a restore, `foreign` or `unknown`
 import { formatList, pluralize } from "../../../compiler/diagnostics/wording.ts";
 import { joinNames } from "../../../compiler/link/names/collapse-ranges.ts";
-import { majority } from "../../../compiler/model/voters.ts";
+import { isQuorum, plainQuorum } from "../../../compiler/model/quorum.ts";
 import { groupBy } from "../../../support/group-by.ts";
 import { formatInstant } from "../../../support/instant.ts";
 import { formatAgo } from "../amounts.ts";
@@ -80,9 +80,13 @@ function healthOf(hosts: readonly HostCopies[], copies: readonly ListedCopy[]): 
   if (members.some(({ state }) => state === "serving")) return "healthy";
   if (hosts.every(({ state }) => state === "unreachable")) return "unknown";
   const possible = members.filter(({ site, state }) => site.part === "voter" && state !== "stopped");
-  const mayServe =
-    possible.length >= majority(votersIn(hosts).length) && members.some(({ state }) => state === "unknown");
+  const mayServe = areQuorum(possible, votersIn(hosts)) && members.some(({ state }) => state === "unknown");
   return mayServe ? "unknown" : "down";
+}
+
+function areQuorum(some: readonly HostCopies[], voters: readonly HostCopies[]): boolean {
+  const names = (hosts: readonly HostCopies[]): readonly string[] => hosts.map(({ site }) => site.host);
+  return isQuorum(voters[0]?.site.weights ?? plainQuorum(names(voters)), names(some));
 }
 
 function votersIn(hosts: readonly HostCopies[]): readonly HostCopies[] {
@@ -173,17 +177,17 @@ export function adviceFor(situation: Situation, service: string): readonly strin
     const own = serverCopy(host, copies);
     return own !== undefined && isUsable(own);
   });
-  const quorum = majority(voters.length);
-  const others = voters.filter((host) => !intact.includes(host)).map(({ site }) => site.host);
+  const damaged = voters.filter((host) => !intact.includes(host));
+  const others = damaged.map(({ site }) => site.host);
   const { check } = recommended;
   return [
     `Recommended: ${operandOf(recommended)}, the newest intact copy.`,
     ...(check?.verdict === "unknown" ? [`Whether ZooKeeper can load it is unknown: ${check.reason}.`] : []),
     // Every quorum includes an intact server. That is certain only if the state file confirms who the voters are (`isRecorded`).
-    others.length < quorum && voters.every(({ site }) => site.isRecorded)
+    !areQuorum(damaged, voters) && voters.every(({ site }) => site.isRecorded)
       ? "It has every acknowledged write."
       : `It ends at ${describeTime(recommended)}. Any later write that only ${formatList(others) || "other servers"} had is lost.`,
-    ...(intact.length >= quorum
+    ...(areQuorum(intact, voters)
       ? [
           `A majority still has its data, so first try \`mesosc apply --set full_restart=${service}\`, which needs no restore.`,
         ]

@@ -32,6 +32,8 @@ export interface Stage {
   readonly after: readonly string[];
   /** The number of votes required before the stage. */
   readonly quorum: number;
+  /** With groups and weights: how many voters are a quorum, whichever they are. Otherwise 0. */
+  readonly sufficientVoters: number;
   /** Whether the masters get a lower quorum, which could consist of masters that have missed a write. */
   readonly lowersQuorum: boolean;
   /** The nodes that vote both before and after the stage, and therefore have the data. */
@@ -50,6 +52,7 @@ export function stagesFor({ changes, voters, strategy }: GroupChange): readonly 
   const removed = changes.filter(({ kind }) => kind === "removed");
   const remaining = changes.filter(({ kind }) => kind !== "removed");
   const running = new Set(nodesOf(changes.filter(({ kind }) => kind !== "added")));
+  const needsEveryVote = voters.length > 0 && strategy.sufficientVoters >= voters.length;
   const stages: Stage[] = [];
   for (const phase of [...strategy.phases, undefined]) {
     const previous = stages.at(-1);
@@ -82,11 +85,12 @@ export function stagesFor({ changes, voters, strategy }: GroupChange): readonly 
       before,
       after,
       quorum: isFirst ? deployedQuorum(changes, voters) : majority(before.length),
+      sufficientVoters: strategy.sufficientVoters,
       lowersQuorum: lowersQuorum(changes, voters, stayingVoters, [previous?.phase, phase]),
       staying: stayingVoters,
       checkable: voters.filter((node) => before.includes(node) && after.includes(node)),
       // Either there is no leader while one service is down, or services with the new settings can't talk to the old ones.
-      mustRestartTogether: strategy.needsEveryVote || (strategy.splitsGroup && isFirst),
+      mustRestartTogether: needsEveryVote || (strategy.splitsGroup && isFirst),
       overlap: strategy.overlap,
     });
     for (const { node } of stopping) running.delete(node);

@@ -129,7 +129,8 @@ function rollingRestart(stage: Stage): readonly Step[] {
   const rest = newVoters(stage).filter((change) => !early.includes(change));
   // The early voters must be healthy, because the others need their votes.
   const required = [...stage.checkable, ...nodesOf(early)];
-  const needs = { of: required, count: changesVoters(stage) ? required.length - 1 : stage.quorum };
+  const count = changesVoters(stage) ? required.length - 1 : Math.max(stage.quorum, stage.sufficientVoters);
+  const needs = { of: required, count };
   // After an interrupted `takeOverIds`, the new voter runs, but some servers still list its ID with the old host. They can't
   // follow it if it is elected, so `keepsLeader` forbids restarting the leader before all others.
   const keepsLeader = !changesVoters(stage) && stage.restarting.some(listsFormerHost);

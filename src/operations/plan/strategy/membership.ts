@@ -4,9 +4,9 @@
 // a rollout that leads to one phase, or, for the last stage, to the final configuration.
 import type { RoleKind } from "../../../compiler/catalog/data-types.ts";
 import type { Cluster } from "../../../compiler/model/cluster.ts";
-import { groupVotes, majority } from "../../../compiler/model/voters.ts";
-import type { ServiceRecord } from "../../../compiler/record/record.ts";
-import { printRecordValue } from "../../../compiler/record/value.ts";
+import { faultTolerance, weightedQuorum } from "../../../compiler/model/quorum.ts";
+import { isGroupOption, majority } from "../../../compiler/model/voters.ts";
+import { isSecret, printRecordValue } from "../../../compiler/record/value.ts";
 import { groupBy } from "../../../support/group-by.ts";
 import { groupOfMember } from "../groups.ts";
 import {
@@ -182,14 +182,22 @@ export function affectedWeights(changes: readonly PlannedChange[]): readonly str
   const names = changesServers
     ? changes.flatMap(({ service, previous }) => Object.keys({ ...service.options, ...previous?.options }))
     : changes.flatMap((change) => change.changes.map(({ name }) => name));
-  return [...new Set(names.filter((name) => /^(?:group|weight)\./.test(name)))].sort();
+  return [...new Set(names.filter(isGroupOption))].sort();
 }
 
 /**
- * Whether restarting a single server can cause downtime: with `group.N`, there can be servers without which no majority exists.
+ * With groups, how many of the voters are a quorum, whichever they are; otherwise 0. With the weights 2, 2, 1, 1 and 1, that takes four, although three are a
+ * majority. A group that is a secret is unknown, so all voters are assumed to be needed.
  */
-export function needsAllServers({ options }: ServiceRecord): boolean {
-  if (!Object.keys(options).some((name) => name.startsWith("group."))) return false;
-  const texts = Object.entries(options).map(([name, value]) => [name, printRecordValue(value)] as const);
-  return groupVotes(texts).needed.length > 0;
+export function sufficientVoters(changes: readonly PlannedChange[], voters: readonly string[]): number {
+  const records = changes.flatMap(({ service, previous }) =>
+    previous === undefined ? [service] : [service, previous],
+  );
+  const counts = (voters.length === 0 ? [] : records).map(({ options }) => {
+    const votes = Object.entries(options).filter(([name]) => isGroupOption(name));
+    if (votes.some(([, value]) => isSecret(value))) return voters.length;
+    const quorum = weightedQuorum(votes.map(([name, value]) => [name, printRecordValue(value)]));
+    return quorum === undefined ? 0 : voters.length - faultTolerance(quorum, quorum.flatMap(Object.keys));
+  });
+  return Math.max(0, ...counts);
 }

@@ -24,7 +24,7 @@ import { blockersFor, type Blocker } from "./blockers.ts";
 import type { PlannedChange } from "../changes/planned-change.ts";
 import type { FinalSettings, Phase, RotationPhase, RotationStage } from "./phase.ts";
 import { finalSettings, phasesFor } from "./phases.ts";
-import { needsAllServers } from "./membership.ts";
+import { sufficientVoters } from "./membership.ts";
 import { overlapFor, type Overlap } from "./overlap.ts";
 import type { Rotation } from "../certificates/rotation.ts";
 
@@ -48,8 +48,8 @@ export interface Strategy {
   readonly pauses: boolean;
   /** Whether restarted services can't communicate with the services that haven't restarted yet. */
   readonly splitsGroup: boolean;
-  /** Whether there is no leader while any one service restarts. */
-  readonly needsEveryVote: boolean;
+  /** See `sufficientVoters`. */
+  readonly sufficientVoters: number;
   /** If the group takes part in a CA rotation: the purpose of each phase, and of the last restart. */
   readonly rotation?: readonly RotationStage[] | undefined;
   /** Set if a leaving server votes until the others have their final list. */
@@ -64,7 +64,7 @@ export const rollingStrategy: Strategy = {
   comesLast: false,
   pauses: false,
   splitsGroup: false,
-  needsEveryVote: false,
+  sufficientVoters: 0,
   blockers: [],
 };
 
@@ -87,7 +87,7 @@ export function strategyFor(
     comesLast: rules.some(waitsForOthers),
     pauses: areSeveral && rules.some(({ stops }) => stops),
     splitsGroup: swapsCa || rules.some(({ apart }) => apart) || (areSeveral && changes.some(hasMoved)),
-    needsEveryVote: changes.some(({ service }) => needsAllServers(service)),
+    sufficientVoters: sufficientVoters(changes, voters),
     rotation: rotation === undefined || swapsCa ? undefined : stagesOf(rotation, phases),
     blockers: [...blockersFor(changes, rules, voters, phases), ...(rotation?.blockers ?? [])],
   };

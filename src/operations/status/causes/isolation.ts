@@ -1,6 +1,6 @@
 // Explains an outage by a server's separation from its peers: it is misconfigured, its peers are down, or the network fails.
 import { formatList } from "../../../compiler/diagnostics/wording.ts";
-import { toleratedByVotes } from "../fault-tolerance.ts";
+import { isQuorum, quorumOf } from "../../../compiler/model/quorum.ts";
 import type { Trouble } from "../logged-trouble.ts";
 import { misplacedServer } from "../misplaced-servers.ts";
 import type { ServiceStatus } from "../status.ts";
@@ -39,10 +39,9 @@ function hasQuorumWithout(
   own: ServiceStatus,
   peers: readonly ServiceStatus[],
 ): boolean {
-  const voters = [own, ...peers].filter(({ service }) => !service.member.observer);
-  const reached = voters.filter((each) => !missing.includes(each)).map(({ service }) => service.member);
-  const options = Array.from(own.service.member.settings, ([name, { text }]) => [name, text] as const);
-  return toleratedByVotes(reached, voters.length, options) >= 0;
+  const all = [own, ...peers];
+  const reached = all.filter((each) => !missing.includes(each)).map(({ service }) => service.node.name);
+  return isQuorum(quorumOf(all.map(({ service }) => service.member)), reached);
 }
 
 const networkSymptom = /timed out|refused|reset|No route to host|Failed connect/;

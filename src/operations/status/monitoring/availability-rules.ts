@@ -3,7 +3,8 @@ import { pluralize } from "../../../compiler/diagnostics/wording.ts";
 import type { Member, Role } from "../../../compiler/model/cluster.ts";
 import { effectiveValue, numericValue } from "../../../compiler/model/member-settings.ts";
 import { portsOf } from "../../../compiler/model/network/ports.ts";
-import { groupVotes, majority } from "../../../compiler/model/voters.ts";
+import { readGroups } from "../../../compiler/model/quorum.ts";
+import { majority } from "../../../compiler/model/voters.ts";
 import { reportsLeader } from "../find-problems.ts";
 import {
   alertNode,
@@ -152,7 +153,7 @@ function countedQuorum(scope: Scope, voters: readonly Member[]): Quorum {
 /** Undefined unless the ensemble has a hierarchical quorum. */
 function weightedQuorum(scope: Scope, voters: readonly Member[]): Quorum | undefined {
   const options = Array.from(voters[0]?.settings ?? [], ([name, { text }]) => [name, text] as const);
-  const { groups, weightOf } = groupVotes(options);
+  const { groups, weightOf } = readGroups(options);
   if (scope.role.kind !== "ensemble" || groups.length === 0) return undefined;
   const record = "mesosc:available_weight";
   const weighted = voters.filter(({ id }) => weightOf([String(id)]) > 0);

@@ -134,12 +134,13 @@ class Cluster:
         return {host: self.data_report(host, group.service) or Report("unreachable") for host in voters}
 
     def lacks_quorum(self, group: Group) -> bool:
-        return bool(group.voters) and len(self.serving(group.service, group.voters)) < group.quorum
+        return bool(group.voters) and not group.quorum.is_met_by(self.serving(group.service, group.voters))
 
     def has_outage(self, group: Group) -> bool:
         """Whether the group is known to serve no clients. Unlike in `lacks_quorum`, a voter in an unknown state may serve."""
         may_vote = [host for host in group.voters if self.report(host, group.service).is_serving is not False]
-        return len(may_vote) < group.quorum and bool(group.voters) and not self.serving(group.service, group.members)
+        is_lost = bool(group.voters) and not group.quorum.is_met_by(may_vote)
+        return is_lost and not self.serving(group.service, group.members)
 
     def advice_without_quorum(self, group: Group, damaged: Collection[str] = ()) -> str:
         return advice_without_quorum(group, self.voter_reports(group), self.ownership.departed, damaged)

@@ -118,8 +118,8 @@ class DataOrder:
 
         Even if such a host serves again, its old logs remain.
         """
-        voters = {*self.hosts("current"), *self.caught_up}.intersection(self.group.voters)
-        return self.hosts("older") if len(voters) >= self.group.quorum else []
+        voters = {*self.hosts("current"), *self.caught_up}
+        return self.hosts("older") if self.group.quorum.is_met_by(voters) else []
 
     @property
     def replaceable(self) -> list[str]:

@@ -28,7 +28,7 @@ def certain_loss(group: Group, reports: Mapping[str, Report]) -> str:
     """
     voters = {host: reports[host] for host in group.voters if host in reports}
     lost = without_data(voters)
-    if not group.is_ensemble or not lost or 2 * len(lost) < len(voters) or is_served(reports, lost):
+    if not group.is_ensemble or not lost or group.quorum.among(voters).is_met_without(lost) or is_served(reports, lost):
         return ""
     return (
         f"{group.service} has no usable data on {listed(lost)}, so the ensemble can neither form a quorum nor resync. "
@@ -39,7 +39,7 @@ def certain_loss(group: Group, reports: Mapping[str, Report]) -> str:
 def lost_logs(group: Group, reports: Mapping[str, Report], departed: Collection[str]) -> str:
     """The message for masters of which too many have no replicated log to form a quorum; empty otherwise."""
     lost = [host for host in group.voters if host in reports and reports[host].data in ("lost", "none")]
-    if not group.is_registrar or len(group.voters) - len(lost) >= group.quorum:
+    if not group.is_registrar or group.quorum.is_met_without(lost):
         return ""
     return (
         f"{group.service} has no replicated log on {listed(lost)}, so the masters can neither form a quorum nor resync. "
@@ -57,7 +57,7 @@ def advice_without_quorum(
     """
     # These reports show nothing about the data: it couldn't be checked ("unknown"), or no data directory is set ("unused").
     unreadable = [host for host, each in reports.items() if not each.is_serving and each.data in ("unknown", "unused")]
-    if not damaged and not without_data(reports) and 2 * len(unreadable) < len(reports):
+    if not damaged and not without_data(reports) and group.quorum.among(reports).is_met_without(unreadable):
         return f"To see why {group.service} has no quorum, run `mesosc status --ssh`."
     if group.is_registrar:
         return f"If a majority of the masters has lost its log or its host for good, {_restore_log(group, departed)}"

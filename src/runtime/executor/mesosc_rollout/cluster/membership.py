@@ -8,6 +8,7 @@ from typing import Literal
 
 from ..base.advice import placeholder
 from ..inputs.plan import Group
+from ..inputs.quorum import majority
 from ..inputs.records import Record
 
 
@@ -86,7 +87,7 @@ def quorum_in(record: Record | None) -> int:
 
 
 def votes_needed(record: Record) -> int:
-    return quorum_in(record) or len(record.voters) // 2 + 1
+    return quorum_in(record) or majority(len(record.voters))
 
 
 def can_elect(members: Collection[Sequence[Record]]) -> bool:
@@ -97,14 +98,14 @@ def can_elect(members: Collection[Sequence[Record]]) -> bool:
 
 def has_enough_votes(own: Sequence[Record], members: Collection[Sequence[Record]]) -> bool:
     """Whether a member gets the votes that it needs, whichever of its possible configurations it runs with."""
-    return all(_votes(each, members) >= votes_needed(each) for each in own)
+    return all(_gets_votes(each, members) for each in own)
 
 
-def _votes(own: Record, members: Collection[Sequence[Record]]) -> int:
+def _gets_votes(own: Record, members: Collection[Sequence[Record]]) -> bool:
     if not own.voters:
-        return len(members)
+        return len(members) >= votes_needed(own)
     votes = own.voters.keys() & {each[0].server_key for each in members}
-    return len(votes) if own.server_key in votes else 0
+    return own.server_key in votes and own.quorum.is_met_by(votes)
 
 
 def _role_in(listing: Record | None, member: Record | None) -> Literal["voter", "observer", "absent", "unknown"]:

@@ -9,7 +9,8 @@ Each of the `RULES` returns the reason for refusing the action, or None. Rules r
 A refusal only has advice for a single fault. For anything else, the summary has a general message (stages/member_table.py).
 `[[…]]` is a placeholder for a command or a flag. The rules read these values:
 
-    step.needs_count   how many of the hosts in `step.needs_of` must be healthy, besides the one that changes
+    step.needs_count   how many of the hosts in `step.needs_of` must be healthy, besides the one that changes.
+                       With groups and weights, `group.suffice` counts their votes instead.
     step.wait          when a host must be healthy again: before the next host ("each"), with its batch ("together"),
                        or only in a later step ("later")
     step.nodes         the hosts that the plan lists for the step. `step.hosts` are those that still had to take it in this run.
@@ -243,7 +244,7 @@ def refusal_by(rules: Sequence[Callable[[Turn], str | None]], turn: Turn) -> str
         running = [host for host, each in reports.items() if each.is_serving or each.status == "refused"]
         unusable = set(turn.damaged).difference(turn.all_copies.caught_up)
         suspects = [host for host in members if host in unusable or host not in running]
-        if members and 2 * len(suspects) >= len(members):
+        if members and not turn.group.quorum.among(members).is_met_without(suspects):
             refusal += f"\n{lost_majority.advice_without_quorum(turn.group, reports, turn.departed, turn.damaged)}"
         lost_logs = lost_majority.lost_logs(turn.group, reports, turn.departed)
         return lost_logs or lost_majority.certain_loss(turn.group, reports) or refusal
@@ -313,18 +314,19 @@ def no_empty_majority(turn: Turn) -> str | None:
     for host in [host for host in turn.hosts if host in step.resync]:
         waiting = [each for each in step.resync if each == host or each not in synced]
         sources = [each for each in turn.joined_voters if each not in waiting]
-        if len(turn.healthy(sources)) < group.quorum:
+        if not group.quorum.is_met_by(turn.healthy(sources)):
             peers = [each for each in waiting if each != host and each in group.voters]
             also = [f"{each} is in [[variable resync]] too" for each in peers]
             found = "; ".join(filter(None, [turn.describe(sources), *also])) or "it has no peers"
-            problem = f"{step.service} on {host} can only be resynced from {group.quorum} healthy voters, but {found}."
+            needed = group.describe_quorum(group.majority, "healthy voters")
+            problem = f"{step.service} on {host} can only be resynced from {needed}, but {found}."
             # Starting a damaged source could spread its data.
             return " ".join(
                 [problem, *(_advice_to_start(turn, sources) if set(sources).isdisjoint(turn.damaged) else ())]
             )
     fresh = [host for host in turn.batch if host in group.voters and step.is_fresh(host)]
     holders = [host for host in turn.joined_voters if host not in fresh]
-    if len(fresh) >= group.quorum and holders:
+    if group.quorum.is_met_by(fresh) and holders:
         return f"{listed(fresh)} could elect a leader without the data on {listed(holders)}. [[Replan]]."
     return None
 
@@ -514,13 +516,11 @@ def quorum_remains(turn: Turn) -> str | None:
         if turn.report(host).is_leader:
             # These voters no longer list the leaving leader, so they can't become ready until it steps down.
             healthy += [each for each in step.shut_out if turn.report(each).status == "starting"]
-        if len(healthy) >= step.needs_count or _is_expendable(turn, host) or _rolls_back_leaderless_masters(turn):
+        if group.suffice(healthy, step) or _is_expendable(turn, host) or _rolls_back_leaderless_masters(turn):
             continue
         others = [each for each in step.needs_of if each != host and each not in healthy]
-        problem = (
-            f"Before {step.service} changes on {host}, {step.needs_count} of the other members must be healthy, "
-            f"but {turn.describe(others)}."
-        )
+        required = group.describe_quorum(step.needs_count, "of the other members")
+        problem = f"Before {step.service} changes on {host}, {required} must be healthy, but {turn.describe(others)}."
         if step.changes_membership or not step.kind.restarts_in_place or turn.healthy(group.members):
             # Members that run but aren't ready may be waiting for any stopped voter, so the advice then considers all voters.
             needed = sorted({*others, host, *group.voters}) if turn.are_waiting(others) else others
@@ -565,7 +565,7 @@ def _needed_vote(turn: Turn) -> str | None:
     """
     step = turn.step
     # A step that has announced downtime is exempt. With `may_end_quorum`, it has announced a few seconds as possible.
-    has_downtime = not step.ends_healthy or step.may_end_quorum or step.needs_count < turn.group.quorum
+    has_downtime = not step.ends_healthy or step.may_end_quorum or step.needs_count < turn.group.majority
     # The task `step_down` ends a host's leadership by restarting it, and does nothing on a follower.
     stops = [host for host in turn.healthy(turn.hosts) if step.kind.task != "step_down" or turn.may_lead(host)]
     if not turn.in_place or has_downtime or not stops:
@@ -594,7 +594,7 @@ def _too_few_followers(turn: Turn) -> str | None:
     absent = [host for host in voters if turn.report(host).is_serving is False or turn.serves_alone(host)]
     has_leader = any(turn.report(host).status == "leading" for host in voters)
     gets_final_list = step.action == "restart" and step.wait == "each" and not step.files
-    if not (stopped and has_leader and gets_final_list) or len(voters) - len(absent) >= turn.group.quorum:
+    if not (stopped and has_leader and gets_final_list) or turn.group.quorum.is_met_without(absent):
         return None
     return f"Too few servers follow the leader for {listed(stopped)} to join with its new list of voters."
 
@@ -661,7 +661,7 @@ def downtime_will_end(turn: Turn) -> str | None:
             return f"This step takes {step.service} down until its members have restarted. {refusal}"
     if step.changes_membership and set(turn.upcoming).intersection(turn.damaged):
         return " ".join([f"This step takes {step.service} down.", *_advice_for_members(turn, ())])
-    required = min(group.quorum, turn.simultaneous)
+    required = min(group.majority, turn.simultaneous)
     if turn.forks < required:
         return f"{required} members of {step.service} have to start at the same time. [[Forks {required}]]"
     if step.wait != "together" or not group.voters:
@@ -670,7 +670,7 @@ def downtime_will_end(turn: Turn) -> str | None:
     others = {host: turn.report(host) for host in group.voters if host not in turn.batch}
     damaged = set(lost_majority.without_data(others)) - turn.joining
     absent += [host for host, each in others.items() if each.stop or (host in damaged and not each.is_serving)]
-    if len(group.voters) - len(absent) < group.quorum:
+    if not group.quorum.is_met_without(absent):
         return f"{step.service} would have no quorum after this step: {turn.describe(absent)}."
     return None
 
@@ -712,7 +712,7 @@ def _required_peers(turn: Turn) -> list[str]:
     There are none if the batch is a quorum by itself, or if a later step ends the downtime, because that restarts all voters.
     """
     others = [host for host in turn.group.voters if host not in turn.batch]
-    is_quorum = len(turn.group.voters) - len(others) >= turn.group.quorum
+    is_quorum = turn.group.quorum.is_met_without(others)
     return [] if is_quorum or turn.step.wait == "later" else turn.healthy(others)
 
 
@@ -761,7 +761,7 @@ def _deposed_leader(turn: Turn) -> str | None:
     epochs = {host: (turn.report(host).position or 0) >> 32 for host in healthy}
     others = [host for host in healthy if host not in turn.hosts]
     deposed = [host for host in others if turn.report(host).is_leader and 0 < epochs[host] < max(epochs.values())]
-    has_spare_vote = len(others) - len(deposed) >= turn.step.needs_count
+    has_spare_vote = turn.group.suffice(set(others).difference(deposed), turn.step)
     if not deposed or has_spare_vote or not turn.healthy(turn.hosts):
         return None
     return f"{turn.step.service} has elected a leader since the health check of {listed(deposed)}, which may have failed. [[Again]]."
@@ -868,9 +868,9 @@ def _resync_before_membership_change(turn: Turn) -> str:
         return ""
     sources = [host for host in turn.healthy(group.voters) if host not in damaged]
     restarts_damaged = step.kind.restarts_in_place and set(damaged) <= set(step.nodes)
-    can_resync = restarts_damaged and len(sources) >= group.quorum and step.ends_healthy and not turn.upcoming
+    can_resync = restarts_damaged and group.quorum.is_met_by(sources) and step.ends_healthy and not turn.upcoming
     is_down = not turn.healthy([host for host in turn.reports if host not in damaged])
-    has_intact_majority = 2 * len(set(present.voters).difference(damaged)) > len(present.voters)
+    has_intact_majority = group.quorum.among(present.voters).is_met_without(damaged)
     if can_resync or is_down or not has_intact_majority:
         return ""
     return f"The members of {step.service} can't change: {_describe_damage(turn)}. {present.advice(group, turn.resync)}"

@@ -13,6 +13,7 @@ from dataclasses import replace
 
 from ..facts.report import NOT_RUNNING, Report
 from ..inputs.plan import Group, Step
+from ..inputs.quorum import majority
 
 
 def counting_leavers(steps: Sequence[Step], group: Group) -> list[Step]:
@@ -25,7 +26,7 @@ def counting_leavers(steps: Sequence[Step], group: Group) -> list[Step]:
     for index, step in enumerate(steps):
         stops = [each for each in steps[index:] if each.group == group.name and each.kind.shrinks]
         sources = (*step.needs_of, *(host for each in stops for host in (*each.hosts, *each.unreachable)))
-        quorum = (len(sources) + 1) // 2 + 1
+        quorum = majority(len(sources) + 1)
         if step.group == group.name and step.joins and 0 < step.needs_count < quorum <= len(sources):
             result[index] = replace(step, needs_of=sources, needs_count=quorum)
     return result

@@ -14,6 +14,7 @@ from ..base.wording import listed
 from ..cluster import lost_majority
 from ..cluster.cluster import Cluster
 from ..inputs.plan import Step
+from ..inputs.quorum import majority
 from ..inputs.records import Record
 
 
@@ -49,10 +50,9 @@ def require_old_majority(cluster: Cluster, steps: Sequence[Step], unrecorded: Se
             *lost_majority.without_data(reports),
         ]
         survivors = [host for host in reports if host not in lost]
-        # A minority of the voters may have missed an acknowledged write.
-        is_minority = len(survivors) < len(lost) and any(
-            2 * len(survivors) < len(voters_listed_by[host]) for host in survivors
-        )
+        # If the other voters were a quorum, the survivors may have missed an acknowledged write.
+        sizes = [len(voters_listed_by[host]) for host in survivors]
+        is_minority = len(survivors) < len(lost) and any(size - len(survivors) >= majority(size) for size in sizes)
         # If a survivor is serving clients, the ensemble still has a quorum.
         if is_minority and not lost_majority.is_served(reports, lost):
             raise RolloutError(

@@ -335,7 +335,8 @@ class Survey:
         damaged = {each.host for each in self.cluster.members(group, self._to_resync(group)) if each.files == "same"}
         intact = tuple(host for host in step.needs_of if host not in damaged)
         has_begun = any(each.pending for each in self.cluster.members(group, step.hosts))
-        if not has_begun or not damaged or (count := min(step.needs_count, len(intact))) < group.quorum:
+        count = min(step.needs_count, len(intact))
+        if not has_begun or not damaged or count < group.majority or not group.quorum.is_met_by(intact):
             return step
         return replace(step, needs_of=intact, needs_count=count, resync_follows=tuple(sorted(damaged)))
 

@@ -19,7 +19,6 @@ a restore, and otherwise "foreign". If no ID prevails, no copy is either. `[[…
 
 from __future__ import annotations
 
-from collections import Counter
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
@@ -32,6 +31,7 @@ from ..cluster.data_order import DataOrder
 from ..facts.facts import Facts
 from ..facts.report import NOT_RUNNING, Report
 from ..inputs.plan import Group, Step
+from ..inputs.quorum import majority
 
 
 @dataclass(frozen=True)
@@ -98,7 +98,7 @@ class ReturningData:
         # Without a restore, the deployed data wins if it is in service and the rivals are no quorum. After a restore, it
         # has to be the restored data.
         if not order.restore_epoch:
-            may_keep_deployed = self._is_in_service and len(rivals) < self.group.quorum
+            may_keep_deployed = self._is_in_service and not self.group.quorum.is_met_by(rivals)
         elif order.current_id not in ids:
             may_keep_deployed = False
         else:
@@ -161,14 +161,13 @@ class ReturningData:
     @cached_property
     def _is_in_service(self) -> bool:
         """Whether the deployed voters are a quorum or are serving. If so, they have every write to their data."""
-        return len(self._deployed) >= self.group.quorum or any(each.is_serving for each in self._deployed.values())
+        return self.group.quorum.is_met_by(self._deployed) or any(each.is_serving for each in self._deployed.values())
 
     @cached_property
     def _former(self) -> dict[str, Report]:
         """The voters that aren't deployed, but may have been members when the group was removed."""
         service = self.group.service
         unused = {host: report for host, facts in self._voters.items() if (report := facts.unused_data.get(service))}
-        ids = [each.data_id for each in unused.values() if each.data_id]
         newest = max((each.epoch or 0 for each in self._deployed.values()), default=-1)
 
         def is_former(host: str, report: Report) -> bool:
@@ -177,7 +176,8 @@ class ReturningData:
                 # The host has no record of a removal, either because the service was renamed or because /var/lib/mesosc was lost.
                 # Its copy may be of any age, so it only counts if no voter is deployed, and a quorum of the copies has the same
                 # ID.
-                return not self._deployed and ids.count(report.data_id) >= self.group.quorum
+                same = [other for other, each in unused.items() if each.data_id and each.data_id == report.data_id]
+                return not self._deployed and self.group.quorum.is_met_by(same)
             if self._deployed and all(each.data_id != report.data_id for each in self._deployed.values()):
                 return False
             quorum = ended[service]
@@ -205,14 +205,14 @@ class ReturningData:
         If the hosts were removed together, the ID of a quorum takes precedence over foreign data, but not over a later restore.
         """
         order = self._order(self._copies)
-        counts = Counter(order.ids.values())
+        holders = {name: [host for host, each in order.ids.items() if each == name] for name in order.ids.values()}
         # Hosts that were removed together have recorded the same quorum, so different values indicate separate removals.
         removal_quorums = {self.cluster.facts[host].ended.get(self.group.service) for host in self._former}
         prevailing = {
-            name for name, count in counts.items() if count >= self.group.quorum and len(removal_quorums) == 1
+            name for name, hosts in holders.items() if self.group.quorum.is_met_by(hosts) and len(removal_quorums) == 1
         }
         older = {order.ids.get(host) for host in order.hosts("older")}
-        return {name for name in prevailing if name not in older} or set(counts)
+        return {name for name in prevailing if name not in older} or set(holders)
 
     @cached_property
     def _holders(self) -> list[str]:
@@ -238,7 +238,7 @@ class ReturningData:
 
     def _problem(self) -> str:
         """Why a start with the copies could lose acknowledged writes; empty if it can't."""
-        service, quorum = self.group.service, self.group.quorum
+        group, service = self.group, self.group.service
         if unreachable := [host for host in self.group.voters if host not in self.cluster.facts]:
             return f"{listed(unreachable)} can't be reached. Repair the connection, or declare another host"
         for host, report in self._former.items():
@@ -252,9 +252,10 @@ class ReturningData:
             return f"{directory} has no data. If it had a different directory, declare that one"
         if len(self._ids) > 1:
             return f"the hosts have different data: {self._order(self._copies).describe()}"
-        if len(self._holders) < quorum:
-            return f"its data is only on {listed(self._holders)}, and an election needs {quorum} votes"
-        if quorum < self._former_quorum():
+        if not group.quorum.is_met_by(self._holders):
+            votes = group.describe_quorum(group.majority, "votes")
+            return f"its data is only on {listed(self._holders)}, and an election needs {votes}"
+        if group.majority < self._former_quorum():
             return (
                 f"it may have had more voters, so {listed(self._holders)} may lack its last writes. "
                 "Declare it on all its former hosts, and remove members in a later rollout"
@@ -275,7 +276,7 @@ class ReturningData:
         # `hosts` has the addresses of each cluster's hosts after its last complete rollout, by its name and ID: "prod 1a2b".
         lists = [each for host in self._former for each in facts[host].hosts.items()]
         known = {address for owner, each in lists if owner.split(" ")[0] == plan.cluster for address in each}
-        return len(ended | (known - set(plan.nodes.values()))) // 2 + 1
+        return majority(len(ended | (known - set(plan.nodes.values()))))
 
     def _is_used_elsewhere(self) -> bool:
         """Whether a running service has the same data ID. If so, the copies are outdated ones of an ensemble that still runs."""

@@ -13,12 +13,13 @@ service. src/operations/deploy/plan-file.ts documents the fields of the generate
 from __future__ import annotations
 
 import json
-from collections.abc import Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass, field, fields
 from functools import cached_property
 from typing import TypeVar, cast
 
 from .kinds import KINDS, Action, Kind
+from .quorum import Quorum, majority
 from .types_generated import OPTIONAL_IN_PLAN, PlanFile, PlannedGroup, PlannedStep, PlannedStepNeeds
 
 Parsed = TypeVar("Parsed")
@@ -112,9 +113,24 @@ class Group(PlannedGroup):
         """The role's name in the cluster file: `main` for the group `main zookeeper`."""
         return self.name.partition(" ")[0]
 
+    @cached_property
+    def quorum(self) -> Quorum:
+        return Quorum.of(self.voters, self.weights)
+
     @property
-    def quorum(self) -> int:
-        return len(self.voters) // 2 + 1
+    def majority(self) -> int:
+        """A step that requires this many healthy members promises that the group keeps serving."""
+        return majority(len(self.voters))
+
+    def suffice(self, healthy: Collection[str], step: Step) -> bool:
+        """Whether these healthy members meet the step's requirement. If it promises a quorum, their weights decide."""
+        if self.quorum.is_weighted and step.needs_count >= self.majority and not step.changes_membership:
+            return self.quorum.is_met_by(healthy)
+        return len(healthy) >= step.needs_count
+
+    def describe_quorum(self, count: int, members: str) -> str:
+        """Returns "2 healthy voters", or "a weighted quorum of healthy voters"."""
+        return f"a weighted quorum of {members.removeprefix('of ')}" if self.weights else f"{count} {members}"
 
 
 @dataclass(frozen=True)

@@ -12,6 +12,7 @@ from typing import cast
 
 from . import readers_generated as readers
 from .fields import MISSING
+from .quorum import Quorum
 
 BUNDLE = "bundle@"
 """The prefix of a bundle's name wherever bundles and services are listed together."""
@@ -62,6 +63,11 @@ class Record:
         """The voters that a ZooKeeper server lists, by `server.N`."""
         servers = {name: each for name, each in self.options.items() if name.startswith("server.")}
         return {name: each for name, each in servers.items() if ":observer" not in str(each)}
+
+    @cached_property
+    def quorum(self) -> Quorum:
+        """The quorum of a ZooKeeper server, by `server.N`."""
+        return Quorum.in_options(self.voters, self.options)
 
     @property
     def voter_addresses(self) -> dict[str, str]:

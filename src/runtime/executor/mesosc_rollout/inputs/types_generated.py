@@ -25,8 +25,8 @@ ActionEventPhase = Literal["rollback", "step", "verify"]
 EndEventOutcome = Literal["failed", "finished", "interrupted", "outdated", "paused", "refused"]
 
 OPTIONAL_IN_PLAN = {
-    "replaced", "fallbackText", "keepsLeader", "quorum", "presumesClients", "retained", "addedLine", "fallback",
-    "install", "clientChanges", "changedSettings",
+    "replaced", "fallbackText", "keepsLeader", "quorum", "presumesClients", "weights", "retained", "addedLine",
+    "fallback", "install", "clientChanges", "changedSettings",
 }
 
 
@@ -88,6 +88,7 @@ class PlannedGroup:
     members: tuple[str, ...] = ()
     before: tuple[str, ...] = ()
     voters: tuple[str, ...] = ()
+    weights: tuple[dict[str, int], ...] = ()
     interrupts: str = ""
     interrupts_by_downtime: str = ""
     interrupts_by_standby: str = ""
@@ -186,6 +187,7 @@ class RestoreFile(TypedDict):
     backup: BackupMetadata
     servers: list[RestoredServer]
     quorum: int
+    weights: NotRequired[list[dict[str, int]]]
     steps: list[RestoreStep]
     downtime: str
     clients: list[RestoreClient]

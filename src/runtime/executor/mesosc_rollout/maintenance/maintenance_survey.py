@@ -132,7 +132,9 @@ class _Survey:
         else:
             step = replace(step, needs_count=0)
             count = len(remaining.intersection(group.voters))
-            rest = f": it has {count} of the {group.quorum} healthy voters that it needs" if count else ""
+            rest = f": it has {count} of the {group.majority} healthy voters that it needs" if count else ""
+            if group.weights:
+                rest = ": the weights of the other healthy voters are no quorum"
             reasons.append(f"{group.service} is unavailable without {listed(hosts)}{rest}")
             if halted := [host for host in stopped.members(self.run, group) if host not in self.nodes]:
                 advice = f"Consider running {start_command(group.service, halted)} first."
@@ -251,7 +253,7 @@ class _Survey:
         return losses
 
     def _step(self, action: Action, group: Group, hosts: Sequence[str]) -> Step:
-        """A step that requires a quorum of the other members, or all of them if the group is too small to spare one.
+        """A step that requires a quorum of the other members, or one less than a majority if the group can't spare one.
 
         Before a host stops, `needs_count` other hosts from `needs_of` must be healthy: 2 for an ensemble of three, and none for
         agents. `settles` gives them time to finish an election.
@@ -259,7 +261,9 @@ class _Survey:
         halted = stopped.members(self.run, group)
         running = [] if group.is_batched else [host for host in group.members if host not in halted]
         peers = group.voters or tuple(running)
-        count = max(0, min(group.quorum, len(peers) - 1))
+        count = max(0, min(group.majority, len(peers) - 1))
+        if group.weights and not all(group.quorum.is_met_without([host]) for host in hosts):
+            count = min(count, group.majority - 1)
         step = Step(action, service=group.service, group=group.name, hosts=tuple(hosts), settles=True)
         return replace(step, needs_of=peers, needs_count=count)
 
@@ -286,7 +290,7 @@ class _Survey:
         group = self.run.plan.group(step.group)
         leaders = {host for host in group.members if self.cluster.report(host, step.service).is_leader}
         verb, services = "interrupts", group.interrupts
-        if step.needs_count < group.quorum:
+        if step.needs_count < group.majority:
             services = group.interrupts_by_downtime
         elif leaders and leaders.isdisjoint(step.hosts):
             services = group.interrupts_by_standby
@@ -309,7 +313,7 @@ class _Survey:
         for step in steps:
             group = self.run.plan.group(step.group)
             hosts = [host for host in step.hosts if host in step.needs_of]
-            if hosts and step.needs_count < group.quorum:
+            if hosts and step.needs_count < group.majority:
                 reasons.append(
                     f"{step.service} has too few members to keep serving during the restart of {listed(hosts)}"
                 )
@@ -399,7 +403,8 @@ class _Survey:
         """
         if group.registers:
             return any(self.serving[each.name] for each in self.run.plan.groups if each.registers)
-        return len(self.serving[group.name].intersection(group.voters or group.members)) >= group.quorum
+        serving = self.serving[group.name]
+        return group.quorum.is_met_by(serving) if group.voters else not serving.isdisjoint(group.members)
 
     def _can_serve(self, group: Group) -> bool:
         """Whether the group and its dependencies have quorums.

@@ -15,6 +15,7 @@ from ..base.errors import RolloutError
 from ..base.options import UNKNOWN
 from ..base.wording import listed
 from ..cluster.cluster import Cluster
+from ..inputs.quorum import majority
 from ..inputs.records import Record
 from .restore_plan import RestorePlan
 
@@ -92,7 +93,7 @@ class OldServers:
             absent = [host for host in voters if host in hosts]
             # With groups or an oracle, a quorum needn't be a majority.
             is_majority = not any(name.startswith(("group.", "oraclePath")) for name in record.options)
-            if 2 * len(absent) > len(voters) or (absent and not is_majority):
+            if len(absent) >= majority(len(voters)) or (absent and not is_majority):
                 raise RolloutError(
                     f"{listed(absent)} can't be stopped, and could serve the old data of {self.plan.ensemble} without any "
                     "restored server. Make those hosts reachable. If they can never start with their data again, because "

@@ -9,6 +9,7 @@ from hashlib import sha256
 from pathlib import Path
 
 from ..base.errors import RolloutError
+from ..inputs.quorum import Quorum
 from ..inputs.types_generated import RestoreClient, RestoreFile, RestoreStep
 from ..run.run import Run
 
@@ -39,7 +40,7 @@ class RestorePlan:
     services: dict[str, str]
     """The name of the service on each server."""
     voters: tuple[str, ...]
-    quorum: int
+    quorum: Quorum
     steps: tuple[RestoreStep, ...]
     clients: tuple[RestoreClient, ...]
     other_clients: str
@@ -63,6 +64,7 @@ class RestorePlan:
 def read_restore_plan(run: Run) -> RestorePlan:
     try:
         plan: RestoreFile = json.loads(run.controller.read("restore.json"))
+        voters = tuple(server["node"] for server in plan["servers"] if server["isVoter"])
         return RestorePlan(
             ensemble=plan["ensemble"],
             origin=(plan["backup"]["cluster"], plan["backup"]["ensemble"]),
@@ -72,8 +74,8 @@ def read_restore_plan(run: Run) -> RestorePlan:
             path=plan["archive"]["path"],
             sha256=plan["archive"]["sha256"],
             services={server["node"]: server["service"] for server in plan["servers"]},
-            voters=tuple(server["node"] for server in plan["servers"] if server["isVoter"]),
-            quorum=plan["quorum"],
+            voters=voters,
+            quorum=Quorum.of(voters, plan.get("weights", ())),
             steps=tuple(plan["steps"]),
             clients=tuple(plan["clients"]),
             other_clients=plan["otherClients"],

@@ -25,6 +25,7 @@ from ..decisions.firewall import FirewallSurvey, is_firewall
 from ..facts.facts import UNDO_PHASES, Facts, RestoreProgress
 from ..facts.report import Report
 from ..inputs.plan import Step
+from ..inputs.quorum import majority
 from ..inputs.records import differences
 from ..inputs.types_generated import Consent
 from ..run import history, preflight, review, stopped
@@ -264,11 +265,12 @@ class RestoreSurvey:
 
     def require_quorum(self, restore: Restore) -> None:
         voters = [host for host in self.plan.voters if host in restore.servers]
-        if len(voters) >= self.plan.quorum:
+        if self.plan.quorum.is_met_by(voters):
             return
         unreachable = [host for host in self.plan.voters if host not in self.facts]
         late = [host for host in self.plan.voters if host in self.facts and host not in voters]
-        lines = [f"The restore needs {self.plan.quorum} of the {len(self.plan.voters)} voters of {self.plan.ensemble}."]
+        needed = "a weighted quorum" if self.plan.quorum.is_weighted else majority(len(self.plan.voters))
+        lines = [f"The restore needs {needed} of the {len(self.plan.voters)} voters of {self.plan.ensemble}."]
         if unreachable:
             lines.append(
                 f"{listed(unreachable)} can't be reached. Repair the connection, or give the ensemble other hosts in the "
@@ -386,7 +388,7 @@ class RestoreSurvey:
         preflight.compare_clocks(self.run)
         refusal = Preflight(self.run, rollout).refusal()
         if not refusal and any(step.kind.starts and step.hosts for step in rollout.steps):
-            refusal = preflight.partition(self.run, self.plan.voters)
+            refusal = preflight.partition(self.run, self.plan.voters, self.plan.quorum)
         if refusal and not self.run.scope.is_dry_run:
             raise RolloutError("\n".join(refusal))
         return replace(rollout, refusal=tuple(refusal))

@@ -66,7 +66,7 @@ def unhealthy_hosts(run: Run) -> set[str]:
 def _can_be_healthy(run: Run, restore: Restore, host: str) -> bool:
     unhealthy = unhealthy_hosts(run)
     voters = set(restore.plan.voters) - unhealthy - set(restore.left_out)
-    return not unhealthy or (host not in unhealthy and len(voters) >= restore.plan.quorum)
+    return not unhealthy or (host not in unhealthy and restore.plan.quorum.is_met_by(voters))
 
 
 def finished(run: Run, action: str) -> Table[list[str]]:

@@ -23,6 +23,7 @@ from ..base.wording import by_key, listed
 from ..decisions.firewall import is_firewall
 from ..facts.findings import Finding, Results, skewed_clocks
 from ..inputs.plan import Step
+from ..inputs.quorum import Quorum
 from . import software
 from .run import Rollout, Run
 from .task import Task
@@ -176,7 +177,7 @@ def check(task: Task) -> None:
     record(task, results)
 
 
-def partition(run: Run, voters: Sequence[str]) -> list[str]:
+def partition(run: Run, voters: Sequence[str], quorum: Quorum) -> list[str]:
     """Refuses to stop all voters if none of them could connect to a quorum afterward.
 
     Their open connections prove nothing, because they may predate a firewall.
@@ -189,9 +190,9 @@ def partition(run: Run, voters: Sequence[str]) -> list[str]:
     def is_blocked(host: str, peer: str) -> bool:
         return (host, peer) in blocked or (host, run.plan.address(peer)) in blocked
 
-    # For each voter: the number of voters, including itself, with which it has a connection in at least one direction.
-    votes = [sum(not (is_blocked(host, peer) and is_blocked(peer, host)) for peer in reached) for host in reached]
-    if not blocked or 2 * max(votes) > len(voters):
+    # For each voter: the voters, including itself, with which it has a connection in at least one direction.
+    votes = [[peer for peer in reached if not (is_blocked(host, peer) and is_blocked(peer, host))] for host in reached]
+    if not blocked or any(map(quorum.is_met_by, votes)):
         return []
     return _explained("The servers couldn't form a quorum. Preflight failed", found)
 

@@ -381,7 +381,8 @@ def _ensembles_without_quorum(run: Run) -> list[tuple[Group, dict[str, Report]]]
     found = []
     for group in run.plan.ensembles:
         reports = run.cluster.voter_reports(group, schedule.joining_hosts(run, group.name))
-        if reports and 2 * sum(each.is_serving is True for each in reports.values()) <= len(reports):
+        serving = [host for host, each in reports.items() if each.is_serving]
+        if reports and not group.quorum.among(reports).is_met_by(serving):
             found.append((group, reports))
     return found
 
