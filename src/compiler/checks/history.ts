@@ -58,7 +58,7 @@ function belongsTo({ owner, record, origin, use = "guessed" }: History, cluster:
   if (record === undefined || use === "named") return hasSameName;
   if (use === "guessed") return hasSameName && sharesHost(record, cluster);
   // `--force` overwrites another cluster's files, but a playbook's plan still starts from the state file.
-  return hasSameName || origin?.kind === "state file" || sharesHost(record, cluster);
+  return origin?.kind === "state file" || sharesHost(record, cluster);
 }
 
 function isGuessed(history: History | undefined): boolean {

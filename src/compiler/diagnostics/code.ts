@@ -244,3 +244,8 @@ export function indexCodes<Entry extends KnownCode>(codes: readonly Entry[]): Re
   const sorted = [...codes].sort((left, right) => (left.code < right.code ? -1 : 1));
   return new Map(sorted.map((code) => [code.code, code]));
 }
+
+/** Whether an `allow` comment accepts a change. That is still printed, because the comment may be left from an earlier change. */
+export function isAllowedChange({ allowed, code }: Diagnostic): boolean {
+  return allowed !== undefined && code.comparesCompiles === true;
+}

@@ -111,7 +111,9 @@ A cluster with the same name and no host in common is also refused, if it confli
       ? `${directory} belongs to a cluster that has none of the hosts of this cluster ${cluster}`
       : `${directory} contains cluster ${found}, not ${cluster}`,
   help: ({ found, cluster }) =>
-    `choose a different directory with -o; if you ${found === cluster ? "changed all addresses" : "renamed the cluster"}, use --force`,
+    found === cluster
+      ? "choose a different directory with -o, or overwrite it with --force; if you changed all addresses, compile that change alone first"
+      : "choose a different directory with -o; if you renamed the cluster, use --force",
 };
 
 export const pathConflict: OutputCode<{ node: string; path: string; inside: string }> = {

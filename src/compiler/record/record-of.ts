@@ -50,10 +50,8 @@ function withEnsembles(service: ServiceRecord, member: Member, cluster: Cluster)
   const names = zkUses(member.role).flatMap(({ key, purpose, servers = [], members }) => {
     if (purpose !== "state" || !members.includes(member)) return [];
     const declared = servers.flatMap(({ host, port }) => ensemblesAt(cluster, serverAddress(cluster, host, port)));
-    const [first] = declared;
-    return first !== undefined && declared.every(({ external }) => external)
-      ? [[key, originalName(first)] as const]
-      : [];
+    if (servers.length === 0 || declared.some(({ external }) => !external)) return [];
+    return [[key, declared.map(originalName)[0] ?? ""] as const];
   });
   return names.length === 0 ? service : { ...service, ensembles: Object.fromEntries(names) };
 }

@@ -118,7 +118,7 @@ export interface ServiceRecord {
   readonly access?: Readonly<Record<string, AccessParts>> | undefined;
   /**
    * By option: the ensemble in which it keeps its state, if the option lists external servers or an alias. No other record has
-   * the name for such addresses. It is not a setting, and earlier records lack it.
+   * the name for such addresses. The name is empty if they aren't declared. It is not a setting, and earlier records lack it.
    */
   readonly ensembles?: Readonly<Record<string, string>> | undefined;
   /** Only in the state file: 1 for the first server that joined a running ensemble, 2 for the next, and so on. */

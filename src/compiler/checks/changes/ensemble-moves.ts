@@ -6,18 +6,19 @@
 //     z1, z2, z3 of main    a load balancer with `alias_of = main`        yes: the alias has main's addresses
 //     z1, z2, z3 of main    k1, k2, k3 of another ensemble                no
 //
-// A name counts only while the ensemble stays managed, or stays external: new servers have no way to get external data. Snapshots
-// and imported records have no names, so their ensembles are recognized by their addresses alone.
+// A name counts only while the ensemble stays managed, or stays external: new servers have no way to get external data. Snapshots,
+// imported records and those of mesosc 0.10 and earlier have no names for external addresses.
 import { memoize } from "../../../support/memoize.ts";
 import {
   addressesOf,
   ensembleAt,
   ensemblesAt,
   isSameEnsemble,
+  originalName,
   serverAddress,
   type EnsembleAddresses,
 } from "../../model/clients/zk-state.ts";
-import type { Cluster } from "../../model/cluster.ts";
+import type { Cluster, Ensemble } from "../../model/cluster.ts";
 import { isLoopback } from "../../model/network/loopback.ts";
 import type { ClusterRecord, NodeRecord, ServiceRecord } from "../../record/record.ts";
 import { serverKey } from "../../record/server-line.ts";
@@ -29,10 +30,23 @@ export interface ClientList {
   readonly host: string;
 }
 
-/** `previous` must have the current names of the ensembles. */
-export function keepsEnsemble(from: ClientList, to: ClientList, cluster: Cluster, previous: ClusterRecord): boolean {
+/**
+ * `previous` must have the current names of the ensembles. Undefined if only the name could tell, and the previous state lacks it.
+ */
+export function keepsEnsemble(
+  from: ClientList,
+  to: ClientList,
+  cluster: Cluster,
+  previous: ClusterRecord,
+): boolean | undefined {
   if (from.servers.join() === to.servers.join()) return true;
-  return isSameEnsemble(previousEnsemble(from, cluster, previous), ensembleAt(cluster, addressesIn(to, cluster)));
+  const [oldAddresses, newAddresses] = [addressesIn(from, cluster), addressesIn(to, cluster)];
+  if (isSameEnsemble(previousEnsemble(from, cluster, previous), ensembleAt(cluster, newAddresses))) return true;
+  const { names, remaining } = previousNames(cluster)(previous);
+  if (oldAddresses.some((address) => names.has(address) || ensemblesAt(cluster, address).length > 0)) return false;
+  // A managed ensemble that is new has no data, whatever its name.
+  const candidates = newAddresses.flatMap((address) => ensemblesAt(cluster, address));
+  return candidates.some(({ name }) => remaining.has(name)) ? undefined : false;
 }
 
 /** The declared ensemble that a previous list referred to. Undefined if it is no longer declared. */
@@ -42,13 +56,22 @@ export function previousEnsembleName(list: ClientList, cluster: Cluster, previou
 
 function previousEnsemble(list: ClientList, cluster: Cluster, previous: ClusterRecord): EnsembleAddresses {
   const addresses = addressesIn(list, cluster);
-  const names = previousNames(cluster)(previous);
-  const name = addresses.map((address) => names.get(address)).find((each) => each !== undefined);
+  const { names, remaining } = previousNames(cluster)(previous);
+  const name = addresses.map((address) => names.get(address)).find((each) => remaining.has(each));
   const current = name === undefined ? [] : addressesOf(cluster, name);
-  // If the ensemble remains, a server that has left it for another managed ensemble doesn't make the two the same.
-  const hasLeft = (address: string): boolean =>
-    current.length > 0 && ensemblesAt(cluster, address).some((each) => !each.external && each.name !== name);
-  return ensembleAt(cluster, [...current, ...addresses.filter((address) => !hasLeft(address))]);
+  const othersAt = (address: string): readonly Ensemble[] =>
+    ensemblesAt(cluster, address).filter((each) => originalName(each) !== name);
+
+  // The name proves nothing if all servers change, and the old or the new ones are known under another name.
+  const isReused =
+    !addresses.some((address) => current.includes(address)) &&
+    (addresses.some((address) => othersAt(address).some(({ external }) => external)) ||
+      current.some((address) => (names.get(address) ?? name) !== name));
+  if (current.length === 0 || isReused) return ensembleAt(cluster, addresses);
+
+  // A server that has left for another managed ensemble doesn't make the two the same.
+  const staying = addresses.filter((address) => othersAt(address).every(({ external }) => external));
+  return ensembleAt(cluster, [...current, ...staying]);
 }
 
 /** A loopback address also stands for the service's own host. */
@@ -60,7 +83,10 @@ function addressesIn({ servers, host: ownHost }: ClientList, cluster: Cluster): 
   });
 }
 
-/** For each previous address of a ZooKeeper server: the name of its ensemble, if the cluster file still declares that. */
+/**
+ * `names` has the ensemble for each previous address of a ZooKeeper server. `remaining` has the declared ensembles that can
+ * continue one with their name.
+ */
 const previousNames = memoize((cluster: Cluster) =>
   memoize(({ nodes }: ClusterRecord) => {
     const all = nodes.flatMap((node) => node.services.map((service) => ({ node, service })));
@@ -76,8 +102,10 @@ const previousNames = memoize((cluster: Cluster) =>
     );
     const wereManaged = new Set(managed.map(([, name]) => name));
     const remaining = cluster.ensembles.filter((each) => each.external !== wereManaged.has(each.name));
-    const names = new Set<string | undefined>(remaining.map(({ name }) => name));
-    return new Map([...external, ...managed].filter(([, name]) => names.has(name)));
+    return {
+      names: new Map([...external, ...managed]),
+      remaining: new Set<string | undefined>(remaining.map(({ name }) => name)),
+    };
   }),
 );
 

@@ -27,6 +27,8 @@ interface ZkComparison {
   readonly from: string;
   /** Undefined if the member keeps this state. */
   readonly move: ZkMove | undefined;
+  /** The old servers, if the path is the same, and it is unknown whether the ensemble is. */
+  readonly unconfirmed?: ClientList;
 }
 
 /**
@@ -64,11 +66,13 @@ export function foundZkState(
   cluster: Cluster,
   previous: ClusterRecord,
 ): ZkComparison | undefined {
-  return compareZkState(member, before, cluster, previous).find(({ move }) => move === undefined);
+  return compareZkState(member, before, cluster, previous).find(
+    ({ move, unconfirmed }) => move === undefined && unconfirmed === undefined,
+  );
 }
 
 /** Omits the options whose value is invalid or unknown. */
-function compareZkState(
+export function compareZkState(
   member: Member,
   before: ServiceRecord,
   cluster: Cluster,
@@ -89,7 +93,9 @@ function compareZkState(
     const [oldList, newList] = valuesOf(listOption);
     if (isServerList(oldList) && isServerList(newList)) {
       const fromServers = { servers: oldList.servers, host: indexOf(previous).hosts.get(before) ?? node.name };
-      if (!keepsEnsemble(fromServers, { servers: newList.servers, host: node.name }, cluster, previous))
+      const isKept = keepsEnsemble(fromServers, { servers: newList.servers, host: node.name }, cluster, previous);
+      if (isKept === undefined && !hasOtherPath) return [{ option, from, move: undefined, unconfirmed: fromServers }];
+      if (isKept !== true)
         return [{ option, from, move: { option: hasOtherPath ? option : listOption, from, fromServers } }];
     }
     return [{ option, from, move: hasOtherPath ? { option, from } : undefined }];

@@ -83,15 +83,15 @@ function* findPossibleReturn(role: Ensemble, previous: ClusterRecord): Iterable<
   if (first === undefined || role.instance !== undefined || !role.members.every(isReturning)) return;
   if (previous.nodes.some(({ services }) => services.some(({ program }) => program === role.target.name))) return;
   const directory = settingOf(first, "dataDir")?.text ?? "";
+  const own = `${directory}-${role.name}`;
   yield {
     span: role.span,
     role,
-    nodes: [],
-    isMovedByPlaybook: true,
+    isMovedByPlaybook: false,
     severity: "information",
-    message: `${titleOf(role)} would take over any data that an earlier ensemble left in ${directory}, because it has no \`dataDir\``,
+    message: `${titleOf(role)} would take over any data that an earlier ensemble left in ${directory}; if it ran beside that ensemble, its own data is in ${own}`,
     label: "no `dataDir`",
-    help: advise`if it ran beside that ensemble, set ${assignment(role, "dataDir", JSON.stringify(`${directory}-${role.name}`))} to keep its own data`,
+    help: advise`set ${assignment(role, "dataDir", JSON.stringify(own))} to keep that data`,
   };
 }
 

@@ -2,15 +2,16 @@
 //
 // If several roles run the same daemon on a node, the first gets the package's service. Each other one is an additional instance,
 // whose service and directories are named after `role.instance`.
-import { advise, assignment, type Help } from "../../diagnostics/advice.ts";
+import { advise, assignment, together, type Help } from "../../diagnostics/advice.ts";
 import { formatList } from "../../diagnostics/wording.ts";
 import { joinNames } from "../../link/names/collapse-ranges.ts";
 import { type Cluster, type Role, settingOf } from "../../model/cluster.ts";
+import { layoutOf } from "../../model/layout-of.ts";
 import { roleWithVerb, roleTitle } from "../../model/role-title.ts";
 import type { ClusterRecord } from "../../record/record.ts";
 import { declareChangeCheck, mergeNodes, type Finding } from "../check.ts";
 import { previousEnsembleName } from "./ensemble-moves.ts";
-import { movedZkState, predecessorOf, type ZkMove } from "./framework-state.ts";
+import { compareZkState, movedZkState, predecessorOf, serversOption, type ZkMove } from "./framework-state.ts";
 import { movedDirectories, previousService } from "./previous.ts";
 import { findTakeovers } from "./takeovers.ts";
 import { settingSpan, spanKey } from "../../model/spans.ts";
@@ -31,7 +32,7 @@ export default declareChangeCheck({
 
 mesosc therefore compares these directories and paths with the deployed state or the previous compile. To move the state, work on one node at a time: stop the service, move the directory while preserving ownership, and start the service with the new files. \`mesosc apply\` does this for masters and ZooKeeper servers, so this warning doesn't block it for those roles. An agent's directory is in use by its running tasks, so drain the agent instead and start it as a new agent.
 
-An ensemble remains the same if it keeps its name, or if its old and new servers have an address and port in common. A snapshot and an imported state have no names. If all addresses change in a comparison with those, allow this warning.
+An ensemble remains the same if it keeps its name, or if its old and new servers have an address and port in common. A snapshot, an imported state and the output of mesosc 0.10 or earlier have no names for external servers. If all of those change, the ensemble can't be compared, and you get a notice.
 
 Before Mesos 1.0, an agent without \`work_dir\` uses /tmp/mesos. When you start managing such an agent with mesosc, set \`work_dir = "/tmp/mesos"\` until you have drained it.`,
   bad: {
@@ -49,6 +50,7 @@ ensemble main on m[1..3] { dataDir = "/data/zookeeper" }
     const exchanging = new Set(exchanges.flatMap(({ member, own, owner }) => [own && member.role, owner?.role]));
     for (const role of cluster.roles.filter((each) => !exchanging.has(each))) {
       yield* findZkLosses(role, cluster, previous);
+      yield* findUnconfirmedEnsemble(role, cluster, previous);
       const moves = role.members.flatMap((member) => {
         const before = previousService(member, previous);
         const [moved] = before === undefined ? [] : movedDirectories(member, before);
@@ -108,6 +110,27 @@ function* findZkLosses(role: Role, cluster: Cluster, previous: ClusterRecord): I
   }
 }
 
+/** Only a notice, because new addresses for the same ensemble are more common than a move that declares no earlier ensemble. */
+function* findUnconfirmedEnsemble(role: Role, cluster: Cluster, previous: ClusterRecord): Iterable<Loss> {
+  for (const member of role.members) {
+    const before = predecessorOf(member, previous);
+    const comparisons = before === undefined ? [] : compareZkState(member, before, cluster, previous);
+    for (const { option, from, unconfirmed } of comparisons) {
+      if (unconfirmed === undefined) continue;
+      yield {
+        span: settingSpan(settingOf(member, option), role),
+        severity: "information",
+        program: role.target.name,
+        option,
+        isMovedByPlaybook: false,
+        message: `${roleTitle(role)} keeps its state only if its new ZooKeeper servers are the same ensemble as ${formatList(unconfirmed.servers)}, which wasn't checked`,
+        label: "was at other addresses",
+        help: `the earlier state has no name for those servers; if they are another ensemble, move ${from} while the service is stopped`,
+      };
+    }
+  }
+}
+
 function describeZkMove(
   role: Role,
   { option, from, fromServers }: ZkMove,
@@ -120,10 +143,16 @@ function describeZkMove(
   const name = previousEnsembleName(fromServers, cluster, previous);
   if (name === undefined) {
     const servers = formatList(fromServers.servers);
-    const remedy = "use those servers again; if they are the same ensemble at other addresses, allow this warning";
+    const remedy = "use those servers again; if only the addresses of the ensemble changed, allow this warning";
     return { place: `${from} at ${servers}`, label: "was in another ensemble", remedy };
   }
-  const remedy = advise`set ${assignment(role, "zk", name + from)} in ${roleTitle(role)}`;
+  const zk = assignment(role, "zk", name + from);
+  // The Chronos package reads its own servers from the masters' URL.
+  const followsMasters = role.members.some((member) =>
+    layoutOf(member)?.files.some(({ alsoRead }) => alsoRead?.includes(serversOption(role) ?? "")),
+  );
+  const settings = followsMasters ? together([zk, assignment(role, "packaging", "tarball")], " and ") : zk;
+  const remedy = advise`set ${settings} in ${roleTitle(role)}`;
   return { place: `${from} of ensemble ${name}`, label: `was ${name}${from}`, remedy };
 }
 

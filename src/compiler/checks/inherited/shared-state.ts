@@ -5,7 +5,7 @@ import { advise, assignment } from "../../diagnostics/advice.ts";
 import { diagnose } from "../../diagnostics/code.ts";
 import { ensemblesAt, routableAddresses, zkStatesOf, type ZkState } from "../../model/clients/zk-state.ts";
 import { usualStatePath } from "../../model/clients/zk-uses.ts";
-import { membersOf } from "../../model/cluster.ts";
+import { membersOf, type Role } from "../../model/cluster.ts";
 import { normalHost } from "../../model/network/normal-host.ts";
 import { roleTitle } from "../../model/role-title.ts";
 import { settingSpan } from "../../model/spans.ts";
@@ -37,20 +37,32 @@ function claimsOf(file: ClusterFile): readonly Claim[] {
   return states.flatMap((state) => routableAddresses(state.ensemble).map((address) => ({ file, state, address })));
 }
 
-/** Files with a host in common are alternatives for one cluster. `cluster-overlap` compares a cluster with its bases. */
+/** `cluster-overlap` compares a cluster with its bases. */
 function areIndependent(left: ClusterFile, right: ClusterFile): boolean {
-  if (areSeparateNetworks(left, right) || amends(left, right) || amends(right, left)) return false;
-  return ![...hostsOf(left)].some((host) => hostsOf(right).has(host));
+  return (
+    !areSeparateNetworks(left, right) && !amends(left, right) && !amends(right, left) && !areAlternatives(left, right)
+  );
+}
+
+/** Two clusters may well share a host for an agent or a ZooKeeper server, so such a host counts only if they have the same name. */
+function areAlternatives(left: ClusterFile, right: ClusterFile): boolean {
+  const hostsOf = left.checked.name === right.checked.name ? allHosts : schedulerHosts;
+  return [...hostsOf(left)].some((host) => hostsOf(right).has(host));
 }
 
 function amends({ bases }: ClusterFile, { checked }: ClusterFile): boolean {
   return bases.some(({ cluster }) => cluster?.name === checked.name);
 }
 
-const hostsOf = memoize(
-  ({ checked }: ClusterFile) =>
-    new Set(membersOf(checked.roles).map(({ node }) => normalHost(node.address?.text ?? node.name))),
+const allHosts = memoize(({ checked }: ClusterFile) => listHosts(checked.roles));
+
+const schedulerHosts = memoize(({ checked }: ClusterFile) =>
+  listHosts(checked.roles.filter(({ kind }) => kind === "masters" || kind === "framework")),
 );
+
+function listHosts(roles: readonly Role[]): ReadonlySet<string> {
+  return new Set(membersOf(roles).map(({ node }) => normalHost(node.address?.text ?? node.name)));
+}
 
 function describe(own: Claim, other: Claim): Shared {
   const { file, state, address } = own;

@@ -1,6 +1,6 @@
 // Prints diagnostics as workflow commands, which GitHub Actions shows next to the lines of a pull request.
 import { groupBy } from "../../../support/group-by.ts";
-import type { Diagnostic, Severity } from "../code.ts";
+import { isAllowedChange, type Diagnostic, type Severity } from "../code.ts";
 import { countDiagnostics, summarize } from "../count.ts";
 import { describe, fullText } from "../describe.ts";
 import { fileRange } from "../file-range.ts";
@@ -18,7 +18,8 @@ export function printGithub(diagnostics: readonly Diagnostic[]): string {
   const sorted = sortDiagnostics(diagnostics);
   const counts = countDiagnostics(sorted);
   const shown = sorted.filter(({ allowed }) => allowed === undefined);
-  if (shown.length + counts.allowedErrors === 0) return "";
+  const allowedChanges = sorted.filter(isAllowedChange).map(logLine);
+  if (shown.length + allowedChanges.length + counts.allowedErrors === 0) return "";
   const bySeverity = [...groupBy(shown, ({ code }) => code.severity).values()];
   const annotated = new Set(bySeverity.flatMap((same) => same.slice(0, annotationLimit)));
   const annotations = shown.filter((diagnostic) => annotated.has(diagnostic)).map(annotation);
@@ -27,7 +28,10 @@ export function printGithub(diagnostics: readonly Diagnostic[]): string {
     others.length === 0
       ? []
       : [`GitHub shows ${annotationLimit} annotations per severity. The remaining diagnostics are:`];
-  return [...annotations, ...note, ...others, summarize(counts)].map((line) => `${line}\n`).join("");
+  return [...annotations, ...allowedChanges, ...note, ...others, summarize(counts)]
+    .filter(Boolean)
+    .map((line) => `${line}\n`)
+    .join("");
 }
 
 function annotation(diagnostic: Diagnostic): string {
@@ -51,7 +55,8 @@ function logLine(diagnostic: Diagnostic): string {
   const words = [message, label, note?.replace("\n", "; "), listRepetitions(diagnostic)]
     .filter((part) => part !== undefined)
     .join("; ");
-  return visible(`${severity}[${code}] ${file}:${range.start.line}:${range.start.column}: ${words}`);
+  const head = diagnostic.allowed === undefined ? severity : "allowed";
+  return visible(`${head}[${code}] ${file}:${range.start.line}:${range.start.column}: ${words}`);
 }
 
 function escapeData(text: string): string {

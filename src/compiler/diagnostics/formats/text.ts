@@ -3,7 +3,7 @@ import { groupBy } from "../../../support/group-by.ts";
 import { memoize } from "../../../support/memoize.ts";
 import { position } from "../../text/line-column.ts";
 import type { Source, Span } from "../../text/source.ts";
-import type { Diagnostic } from "../code.ts";
+import { isAllowedChange, type Diagnostic } from "../code.ts";
 import { countDiagnostics, summarize } from "../count.ts";
 import { describe } from "../describe.ts";
 import { blankOut } from "../mask-passwords.ts";
@@ -24,7 +24,7 @@ export function printInOrder(sorted: readonly Diagnostic[], palette: Palette): s
   const counts = countDiagnostics(sorted);
   const shown = sorted.filter(({ allowed }) => allowed === undefined);
   // A comment that was left over from one change would otherwise hide all later ones.
-  const allowedChanges = sorted.filter(({ allowed, code }) => allowed !== undefined && code.comparesCompiles === true);
+  const allowedChanges = sorted.filter(isAllowedChange);
   if (shown.length + counts.allowedErrors === 0) return printLines(allowedChanges, palette);
   const secrets = collectSecrets(sorted);
   const problems = shown.filter(({ code }) => code.severity !== "information");

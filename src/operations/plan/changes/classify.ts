@@ -58,11 +58,12 @@ function kindOf(
   return target.rollout.drained === true ? "refused" : "stateless";
 }
 
-/** Whether a ZooKeeper URL gets another path or another ensemble. */
+/** Whether a ZooKeeper URL gets another path, or an ensemble that isn't known to be the same. */
 function movesUrl({ before, after }: Change, host: string, cluster: Cluster, previous: ClusterRecord): boolean {
   if (!isServerList(before) || !isServerList(after)) return false;
   if (before.path !== after.path) return true;
-  return !keepsEnsemble({ ...before, host }, { ...after, host }, cluster, withCurrentRoles(cluster, previous));
+  const renamed = withCurrentRoles(cluster, previous);
+  return keepsEnsemble({ ...before, host }, { ...after, host }, cluster, renamed) !== true;
 }
 
 function rolesByService({ roles }: Cluster): ReadonlyMap<string, string> {

@@ -55,6 +55,7 @@ export function listReassignedData(diagnostics: readonly Diagnostic[]): readonly
   return diagnostics
     .filter(({ code }) => code.code === serviceReassigned.code)
     .map(({ data }) => data as Reassignment)
+    .filter(({ severity }) => severity !== "information")
     .filter((finding) => finding.role.target.stateDirectories.length > 0 && !finding.isMovedByPlaybook);
 }
 

@@ -86,7 +86,11 @@ async function run(shell: Shell, { operands: [file], flags }: Call): Promise<Exi
     keyFile: opened.compiled.keyFile,
     nodes: selectedNodes(repeated(flags, "node"), analysis),
   };
-  if (access === "read") return compareOutput(shell, output);
+  if (access === "read") {
+    const result = await compareOutput(shell, output);
+    if (result !== 2) warnAboutOutdatedNodes(shell, opened, output);
+    return result;
+  }
 
   // 4. Write the files.
   const exitCode = await writeOutput(shell, output, force ? "force" : "careful");

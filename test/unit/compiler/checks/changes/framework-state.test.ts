@@ -35,9 +35,9 @@ describe.each(["marathon", "chronos"])("%s", (daemon) => {
     ["moves to another ensemble", usual, [main, other, masters(), framework("z[1..2]", `zk = other/${daemon}`)]],
     ["moves to a new ensemble, which replaces the old one", usual, [external("x", first), masters("x"), framework()]],
     [
-      "moves between external ensembles",
+      "keeps the name of an external ensemble, whose servers get another name",
       [external("x", first), masters("x"), framework()],
-      [external("y", second), masters("y"), framework()],
+      [external("x", second), external("old", first), masters("x"), framework()],
     ],
     ["moves to an external ensemble with the same name", usual, [external("main", first), masters(), framework()]],
     ["moves to a managed ensemble with the same name", [external("main", first), masters(), framework()], usual],
@@ -115,6 +115,15 @@ describe.each(["marathon", "chronos"])("%s", (daemon) => {
     expect(messages(code, cluster(after), { previous: cluster(before) })).toEqual([]);
   });
 
+  test("loses its state if it moves between external ensembles, which a snapshot can't confirm", async () => {
+    const before = cluster([external("x", first), masters("x"), framework()]);
+    const text = cluster([external("y", second), masters("y"), framework()]);
+    expect(messages(code, text, { previous: before })).toEqual([expect.stringContaining("starts without state")]);
+    expect(await snapshotDiff({ source: { text } }, await snapshot({ source: { text: before } }))).toMatch(
+      /information\[state-moved\]: .* same ensemble as 10.9.0.1:2181, .* wasn't checked/,
+    );
+  });
+
   test("is quiet if it had a server on localhost, as an imported one can", () => {
     const local = cluster([main, masters(), framework("z[1..2]", `zk = "zk://localhost:2181/${daemon}"`)]);
     const previousRecord = recordOf(analysisOf(local).cluster as Cluster);
@@ -126,6 +135,20 @@ describe.each(["marathon", "chronos"])("%s", (daemon) => {
       `set \`zk = main/${daemon}\` in framework ${daemon}`,
     );
   });
+});
+
+test("the advice for the Chronos package, which follows the masters, resolves the warning", () => {
+  const roles = (ensemble: string, settings = ""): string =>
+    cluster([
+      main,
+      other,
+      masters(ensemble),
+      `framework chronos on z[1..2] { jvm { home = "/opt/java" } ${settings} }`,
+    ]);
+  const given = { previous: roles("main") };
+  expect(help(code, roles("other"), given)).toContain("`zk = main/chronos` and `packaging = tarball`");
+  const advised = roles("other", "zk = main/chronos  packaging = tarball");
+  expect([code, "file-clash"].flatMap((each) => messages(each, advised, given))).toEqual([]);
 });
 
 test("a framework on new nodes is still compared with its earlier settings", () => {

@@ -73,6 +73,11 @@ test.each<readonly [string, string, readonly string[]]>([
   ["a copy with the same name", mesos("a", "10.1.0"), ["b.mesos state-shared"]],
   ["only a framework's path", mesos("b", "10.1.0", `${ownMasters}\n${chronos}`), ["b.mesos state-shared"]],
   ["the first cluster's alias", mesos("b", "10.1.0", undefined, "ZK.example.com:2181"), ["b.mesos state-shared"]],
+  [
+    "a host in common for agents",
+    mesos("b", "10.1.0", "masters on m*\nnode g at 10.0.0.1\nagents on g"),
+    ["b.mesos state-shared"],
+  ],
   ["another path", mesos("b", "10.1.0", ownMasters), []],
   ["another ensemble", mesos("b", "10.1.0", undefined, "10.9.0.1:2182"), []],
   ["an alternative for the same hosts", mesos("a", "10.0.0"), []],

@@ -116,6 +116,11 @@ test("--force compares a renamed cluster, and overwrites an unrelated one", asyn
   expect(await run("compile --force")).toMatchObject({ exitCode: 0 });
 });
 
+test("--force overwrites a cluster with the same name on other hosts", async () => {
+  const { run } = await edited(prod, elsewhere(renumbered));
+  expect(await run("compile --force")).toMatchObject({ exitCode: 0 });
+});
+
 test("all hosts can be replaced", async () => {
   const { run } = await edited(prod, elsewhere(prod));
   expect(await run("compile")).toMatchObject({ exitCode: 0, messages: expect.stringContaining("address-changed") });
@@ -133,6 +138,7 @@ test.each([
   const { run } = await edited(prod, allowing);
   const checked = await run("check --strict");
   expect({ exitCode: checked.exitCode, text: checked.results }).toEqual(line);
+  expect((await run("check --format github")).results).toContain(`allowed[${code}] c.mesos:`);
   expect((await run("check --omit-allowed")).results).toBe("");
   const snapshot = await edited(prod, allowing, "--format snapshot -o c.snap");
   for (const { exitCode, messages } of [await run("compile"), await snapshot.run("compile -o c.snap")])
@@ -146,4 +152,5 @@ test.each(["tree", "tar", "ansible"])("--node names the nodes that it leaves out
   const { exitCode, messages } = await run("compile --node z4");
   expect(exitCode).toBe(0);
   expect(messages).toContain("out-of-date files for z[1..2] and for z3 (no longer in the cluster file)\n");
+  expect((await run("compile --node z4 --check")).messages).toContain("out-of-date files for z[1..2]");
 });
