@@ -9,13 +9,11 @@ definitions:
     If the data is damaged or lost, and the other servers have a healthy majority, run
     `mesosc apply --set resync=NODE:SERVICE`. If no healthy majority is left, run `mesosc restore`. For the
     steps, run `mesosc explain resync` or `mesosc explain restore`
-  - &if-majority-new
-    that: majority-new
-    otherwise: this server has accepted a later epoch than the leader's, so it refuses to follow that leader
-    help: >-
-      Its data may be newer than the leader's, so copy its data directory before you change anything. Check whether the
-      other servers have lost their data, and whether this server's `version-2/acceptedEpoch` was edited or copied from
-      another host
+  - &later-epoch this server has accepted a later epoch than the leader's, so it refuses to follow that leader
+  - &compare-data >-
+    Either side may have writes that the other lacks, so compare their data first: `mesosc restore --dry-run` lists each
+    server's last zxid. If this server's is lower than the leader's, and your clients find their data, follow
+    `mesosc explain resync`, which moves this server's data aside. Otherwise, see `mesosc explain majority-new`
   - &if-no-leader
     that: no-leader
     otherwise: the connection between this server and the leader loses or delays packets, or this server is too slow
@@ -579,9 +577,9 @@ messages:
     codes: [address-loopback, port-clash]
 
   - text: Leaders epoch, … is less than accepted epoch, …
-    cause: new servers have elected a leader that does not have the ensemble's data
-    requires: *if-majority-new
+    cause: *later-epoch
     codes: [majority-new]
+    help: *compare-data
 
   - text: Timeout while waiting for epoch from quorum
     cause: the new leader received no response from a majority of the voters in time
@@ -1650,9 +1648,9 @@ messages:
     help: Check that follower for a slow disk, or raise `syncLimit`
 
   - text: Proposed leader epoch … is less than our accepted epoch …
-    cause: new servers have elected a leader that does not have the ensemble's data
-    requires: *if-majority-new
+    cause: *later-epoch
     codes: [majority-new]
+    help: *compare-data
 
   - text: "Follower is ahead of the leader, leader summary: … (current epoch), … (last zxid)"
     cause: a server connected to a leader whose data is older than its own

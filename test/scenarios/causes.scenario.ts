@@ -4,12 +4,14 @@ import { assert } from "vitest";
 import type { Node } from "../e2e/boot/node.ts";
 import { leaderOf } from "../e2e/boot/zookeeper.ts";
 import { quickJava } from "../helpers/java.ts";
-import { clusterFile } from "./harness/cluster-files.ts";
+import { assertSucceeded, untilServing } from "./harness/assertions.ts";
+import { clusterFile, nodeRange } from "./harness/cluster-files.ts";
 import { shell, waitFor, within } from "./harness/hosts.ts";
 import { scenario, type Scenario } from "./harness/scenario.ts";
 import { killGroup, startInLab } from "./harness/scripts.ts";
 
-const baseline = clusterFile({ settings: `environment { JAVA_TOOL_OPTIONS = "${quickJava}" }` });
+const environment = `environment { JAVA_TOOL_OPTIONS = "${quickJava}" }`;
+const baseline = clusterFile({ settings: environment });
 
 async function findRoles({ lab, servers }: Scenario): Promise<{ leader: Node; follower: Node }> {
   const leader = await leaderOf(lab, servers);
@@ -33,13 +35,64 @@ async function statusWith({ checkout }: Scenario, expected: RegExp): Promise<str
   return output;
 }
 
-scenario("a follower has accepted a later epoch than the leader's", { baseline }, async (run) => {
-  const { follower } = await findRoles(run);
-  const file = "/var/lib/zookeeper/version-2/acceptedEpoch";
-  await shell(follower, `systemctl stop zookeeper; printf $(($(cat ${file}) + 7)) >${file}; systemctl start zookeeper`);
+const ssh = '--ssh-config "$SSH_CONFIG"';
+const data = "/var/lib/zookeeper/version-2";
+
+/** Runs the comparison that the status advises for a later epoch. Returns the last zxid of each server's data. */
+async function compareData(run: Scenario): Promise<(host: Node) => bigint> {
   const status = await statusWith(run, /is less than accepted epoch/);
   assert.include(status, "cause this server has accepted a later epoch");
-  assert.notMatch(status, /new servers|majority-new|resync/);
+  assert.notMatch(status, /new servers|resync=/);
+  const command = /compare their data first: `([^`]+)`/.exec(status)?.[1] ?? assert.fail(status);
+  const { output } = await run.checkout.run(`${command} ${ssh}`);
+  return ({ name }) => BigInt(new RegExp(`(0x\\w+) .* server +${name}:`).exec(output)?.[1] ?? assert.fail(output));
+}
+
+scenario("the oldest server has accepted a later epoch than its new peers", { baseline, hosts: 5 }, async (run) => {
+  const { z1, z4, z5 } = run.hosts;
+  for (const host of [z4, z5]) run.workload.count(host);
+  for (const ids of [
+    [1, 2, 4],
+    [1, 4, 5],
+  ]) {
+    const settings = `${environment}  ids = { ${ids.map((id) => `z${id}: ${id}`).join(", ")} }`;
+    assertSucceeded(await run.checkout.rollOut(clusterFile({ nodes: nodeRange(ids.join(",")), settings })));
+  }
+  run.verified.splice(1, 2, z4, z5);
+  await shell(z1, "systemctl stop zookeeper");
+  await untilServing(run, [z4, z5]);
+  await run.workload.writes(30);
+  await shell(z1, `printf $(($(cat ${data}/acceptedEpoch) + 7)) >${data}/acceptedEpoch; systemctl start zookeeper`);
+
+  const zxidOf = await compareData(run);
+  assert.isTrue(zxidOf(z1) < zxidOf(await leaderOf(run.lab, [z4, z5])));
+  const topic = await run.checkout.run("mesosc explain resync");
+  const resync = /mesosc apply .*/.exec(topic.output)?.[0].replace("NODE:SERVICE", "z1:zookeeper");
+  assertSucceeded(await run.checkout.run(`${resync} --yes ${ssh}`));
+  await untilServing(run, run.verified);
+  assert.include(await shell(z1, `ls ${data}.*`), "acceptedEpoch");
+});
+
+scenario("two empty servers have elected a leader without the third", { baseline }, async (run) => {
+  const { z1, z2, z3 } = run.hosts;
+  // The empty ensemble starts in epoch 1, so the data must be in a later one.
+  await shell(await leaderOf(run.lab, run.servers), "systemctl restart zookeeper");
+  await untilServing(run, run.servers);
+  await run.workload.writes(15);
+  // This stands for stopping the clients, whose writes to the empty ensemble would be lost.
+  const cut = "table inet cut { chain input { type filter hook input priority 0; iif != lo tcp dport 2181 drop; }; }";
+  for (const host of run.servers) await shell(host, `nft '${cut}'`);
+  for (const host of run.servers) await shell(host, "systemctl stop zookeeper");
+  const empty = `rm -r ${data} /var/lib/mesosc/zookeeper.data; systemctl start zookeeper`;
+  for (const host of [z2, z3]) await shell(host, empty);
+  await waitFor("epoch 1", async () => (await shell(z2, `cat ${data}/currentEpoch || true`)) === "1");
+  await shell(z1, "systemctl start zookeeper");
+
+  const zxidOf = await compareData(run);
+  assert.isTrue(zxidOf(z1) > zxidOf(z2) && zxidOf(z1) > zxidOf(z3));
+  assertSucceeded(await run.checkout.run(`mesosc restore z1:${data} --confirm main ${ssh}`));
+  for (const host of run.servers) await shell(host, `ls -d ${data}.before-restore-* && nft delete table inet cut`);
+  await untilServing(run, run.servers);
 });
 
 scenario("a follower drops large packets", { baseline }, async (run) => {

@@ -4,7 +4,7 @@ import type { VersionRange } from "./version.ts";
 
 /**
  * A fact about the cluster that a log line can't show.
- * - `majority-new`: a majority of the voters has joined after the member that logs the message.
+ * - `majority-new`: a majority of the voters is new. mesosc can't observe this, so a diagnosis lists both causes.
  * - `no-leader`: the other members have no healthy leader either.
  * - `cut-off`: the member waits to join the other members, which are all healthy.
  * - `zookeeper-down`: a server of the ensemble that the daemon uses isn't running.

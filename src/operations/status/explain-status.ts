@@ -82,7 +82,7 @@ function withDiagnoses(
     const peers = member.role.kind === "agents" ? [] : listPeers(each, byRole.get(member.role) ?? []);
     // One log message can have several causes. Facts such as "no member is the leader" decide between them.
     const observed = {
-      ...observePreconditions(each, peers, reports),
+      ...observePreconditions(each, peers),
       "zookeeper-down": zooKeeperDown.get(member.role),
     };
     const surroundings = { peers, observed, isUnregistered: unregistered.has(each.service) };

@@ -15,7 +15,9 @@ A single existing server discards its data to follow the new leader, and logs on
 
 The generated files are correct, but the order of the rollout matters. \`mesosc plan\` lists steps that preserve the data, and \`mesosc apply\` runs them. If you start the servers manually, follow those steps. After each server, wait until \`echo srvr | nc SERVER 2181\` prints its mode, which means that it has synchronized.
 
-To recover, stop all servers. The original data is still in \`version-2\` in the data directory of an existing server. Back it up, then delete \`acceptedEpoch\`, \`currentEpoch\` and all files written after the change. Delete \`version-2\` on the new servers, and start all servers in the order of the plan.`,
+To recover, stop the clients. Both the existing and the new servers may have writes that the others lack, so keep all of their files. Run \`mesosc restore\`, which lists each server's data and the backups, and choose the copy that your clients need. The restore moves the data of every server aside.
+
+A single existing server that has followed the new leader still has its original files, but no longer loads them. Before the restore, stop all servers. On that server, move \`acceptedEpoch\`, \`currentEpoch\` and all files written after the change from \`version-2\` to another directory.`,
   bad: {
     before: "ensemble main on m[1..3]",
     "cluster.mesos": `

@@ -1,20 +1,13 @@
 // Observes the facts that the causes in the catalog of messages require. Each one is true, false or unknown.
 import { usesEnsemble } from "../../../compiler/model/clients/zk-uses.ts";
 import type { Cluster, Role } from "../../../compiler/model/cluster.ts";
-import { majority } from "../../../compiler/model/voters.ts";
 import type { Observations } from "../../logs/known-messages.ts";
-import type { HostReport } from "../host-report.ts";
 import { isRecognized } from "../probe-result.ts";
 import { isHealthy, type ServiceStatus } from "../status.ts";
 
-/** `peers` are the other members that were checked. `reports` are by the name of the node. */
-export function observePreconditions(
-  status: ServiceStatus,
-  peers: readonly ServiceStatus[],
-  reports: ReadonlyMap<string, HostReport>,
-): Observations {
+/** `peers` are the other members that were checked. */
+export function observePreconditions(status: ServiceStatus, peers: readonly ServiceStatus[]): Observations {
   return {
-    "majority-new": isMajorityNew(status, reports),
     "no-leader": hasNoLeader(status, peers),
     "cut-off": isCutOff(status, peers),
   };
@@ -31,19 +24,6 @@ export function isZooKeeperDown(role: Role, cluster: Cluster, services: readonly
     .map((member) => services.find(({ service }) => service.member === member)?.probe);
   if (probes.some((probe) => probe?.state === "down")) return true;
   return probes.length > 0 && probes.every((probe) => probe !== undefined && isRecognized(probe)) ? false : undefined;
-}
-
-/** A voter is new if its host's first run of mesosc is later than that of this member's host. */
-function isMajorityNew({ service }: ServiceStatus, reports: ReadonlyMap<string, HostReport>): boolean | undefined {
-  const firstRunOn = (node: string): number => Number(reports.get(node)?.after("first-run")[0]);
-  const own = firstRunOn(service.node.name);
-  const voters = service.member.role.members.filter(({ observer }) => !observer);
-  // An unknown time is NaN, which is in neither list.
-  const times = voters.map(({ node }) => firstRunOn(node.name));
-  const newer = times.filter((time) => time > own);
-  const notNewer = times.filter((time) => time <= own);
-  if (newer.length >= majority(voters.length)) return true;
-  return voters.length - notNewer.length < majority(voters.length) ? false : undefined;
 }
 
 /** A healthy member may have logged its message under an earlier leader, about which nothing is known. */

@@ -4,7 +4,7 @@
 #: sets service work
 
 # Besides the lines `locked` and `history` of `gather`, it prints the host's clock, the times at which the kernel's OOM
-# killer has struck, the time of its first run, and what keeps the host busy. With the argument `all`, the history is complete.
+# killer has struck, and what keeps the host busy. With the argument `all`, the history is complete.
 describe_host() {
   local now clock
   now=$(date +%s) clock=$(host_clock)
@@ -15,14 +15,7 @@ describe_host() {
   can_take_lock
   ! is_busy 0 || echo "busy $(describe_busy)"
   if [ "${1-}" = all ]; then cat history-* 2>/dev/null | sed 's/^/history /'; else list_history; fi
-  report_first_run
   list_membership | sed 's/^/fact /'
-}
-
-# A history keeps 100 runs, so a full one may have lost its first run. The time is then 0, which is earlier than all others.
-report_first_run() {
-  sed -nr 's/.*"time": ?([0-9]+).*/\1/p' history-* 2>/dev/null | sort -n |
-    awk 'NR == 1 { first = $1 } END { if (NR) print "first-run " (NR < 100 ? first : 0) }'
 }
 
 # The lines of `gather` from which the executor decides whether a checkout is stale. The lists of hosts are long, so they are only

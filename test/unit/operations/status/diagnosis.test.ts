@@ -397,18 +397,15 @@ test("corrupt data is shown with the error that names the damage", async () => {
 });
 
 const following = "WARN Learner: Exception when following the leader";
-const since = (time: number, [state, ...lines]: Host): Host => [state, ...lines, `first-run ${time}`];
 
-test.each<[string, readonly [Host, Host], RegExp, boolean]>([
-  ["as old", [since(100, healthy), since(100, healthy)], /^this server has accepted a later epoch/, false],
-  ["as old, and newer", [since(100, healthy), since(200, healthy)], /^this server has accepted/, false],
-  ["newer", [since(200, healthy), since(200, healthy)], /^new servers/, true],
-  ["of an unknown age", [since(200, healthy), healthy], /^one of these: \(1\) new servers.*\(2\) this server/, false],
-])("the cause of a later epoch, if the other servers are %s", async (_, peers, cause, deletesData) => {
-  const logged = logging(following, "java.io.IOException: Leaders epoch, 1 is less than accepted epoch, 8");
-  const { status, text } = await statusOf(since(100, ["starting", ...logged]), ...peers);
-  expect(status.services[0]?.diagnosis?.cause).toMatch(cause);
-  expect(text.includes("majority-new")).toBe(deletesData);
+test.each([
+  "Leaders epoch, 1 is less than accepted epoch, 8",
+  "Proposed leader epoch 1 is less than our accepted epoch 8",
+])("a later epoch doesn't show which side has the data: %s", async (message) => {
+  const { status } = await statusOf(["starting", ...logging(following, `java.io.IOException: ${message}`)]);
+  const { cause, remedy } = status.services[0]?.diagnosis ?? {};
+  expect(cause).toMatch(/^this server has accepted a later epoch/);
+  expect(remedy).toMatch(/compare their data first: `mesosc restore --dry-run`/);
 });
 
 test.each<[Host, RegExp]>([
