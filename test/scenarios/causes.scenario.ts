@@ -48,17 +48,20 @@ async function compareData(run: Scenario): Promise<(host: Node) => bigint> {
   return ({ name }) => BigInt(new RegExp(`(0x\\w+) .* server +${name}:`).exec(output)?.[1] ?? assert.fail(output));
 }
 
-scenario("the oldest server has accepted a later epoch than its new peers", { baseline, hosts: 5 }, async (run) => {
+const blankHosts = { baseline: false, hosts: 5, servers: 5 } as const;
+
+scenario("the oldest server has accepted a later epoch than its new peers", blankHosts, async (run) => {
   const { z1, z4, z5 } = run.hosts;
-  for (const host of [z4, z5]) run.workload.count(host);
   for (const ids of [
+    [1, 2, 3],
     [1, 2, 4],
     [1, 4, 5],
   ]) {
     const settings = `${environment}  ids = { ${ids.map((id) => `z${id}: ${id}`).join(", ")} }`;
     assertSucceeded(await run.checkout.rollOut(clusterFile({ nodes: nodeRange(ids.join(",")), settings })));
+    await run.workload.writes(15);
   }
-  run.verified.splice(1, 2, z4, z5);
+  run.verified.splice(0, 5, z1, z4, z5);
   await shell(z1, "systemctl stop zookeeper");
   await untilServing(run, [z4, z5]);
   await run.workload.writes(30);
