@@ -145,6 +145,12 @@ export function adviceFor(situation: Situation, service: string): readonly strin
         "To finish it, run the same `mesosc restore ARCHIVE` command again.",
     ];
   }
+  const ahead = aheadOfServing(situation);
+  if (health === "healthy" && ahead.length > 0)
+    return [
+      `No copy is recommended: the data on ${joinNames(ahead)} is from a later epoch than the data that the ensemble serves.`,
+      "Each side may have writes that the other lacks. Before you resync or restore, see `mesosc explain majority-new`.",
+    ];
   if (health === "healthy")
     return [
       "No copy is recommended, because a restore would discard writes.",
@@ -193,6 +199,18 @@ export function adviceFor(situation: Situation, service: string): readonly strin
         ]
       : []),
   ];
+}
+
+/** The hosts with a later epoch than every serving one, as when empty servers have elected a leader without them. */
+function aheadOfServing({ hosts, copies }: Situation): readonly string[] {
+  const servingHosts = new Set(hosts.filter(({ state }) => state === "serving").map(({ site }) => site.host));
+  const servers = copies.filter(({ kind, origin }) => kind === "server" && origin !== "foreign");
+  const served = servers.flatMap(({ host, zxid }) =>
+    servingHosts.has(host) && zxid !== undefined ? epochOf(zxid) : [],
+  );
+  if (served.length === 0) return [];
+  const latest = Math.max(...served);
+  return servers.filter(({ zxid = 0n }) => epochOf(zxid) > latest).map(({ host }) => host);
 }
 
 /** The hosts that couldn't be read. A removed server took no part in the last writes. */
