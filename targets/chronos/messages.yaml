@@ -108,14 +108,14 @@ messages:
   - text: Framework has been removed
     cause: Chronos was disconnected for longer than its failover timeout, or was torn down, so the masters reject its ID
     help: >-
-      Its tasks are lost, but its jobs are not. Delete `state/frameworkId` under `zk_path` in ZooKeeper, and start
-      Chronos
+      Its tasks are lost, but its jobs are not. Back up ZooKeeper (see `mesosc explain backup`), delete
+      `state/frameworkId` under `zk_path` in ZooKeeper, and start Chronos
 
   - text: Completed framework attempted to re-register
     cause: Chronos was disconnected for longer than its failover timeout, or was torn down, so the masters reject its ID
     help: >-
-      Its tasks are lost, but its jobs are not. Delete `state/frameworkId` under `zk_path` in ZooKeeper, and start
-      Chronos
+      Its tasks are lost, but its jobs are not. Back up ZooKeeper (see `mesosc explain backup`), delete
+      `state/frameworkId` under `zk_path` in ZooKeeper, and start Chronos
 
   - text: "Failed to create a master detector for '…': …"
     cause: "`master` is malformed"

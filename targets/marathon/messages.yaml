@@ -109,8 +109,9 @@ messages:
     help: >-
       If the masters still list the framework, its tasks are running: restore its ID with Marathon's storage tool
     recovery: >-
-      If the masters have removed the framework, its tasks are lost. Stop all Marathon instances, delete `state/instance`
-      and `state/framework-id` under Marathon's path in ZooKeeper, and start the instances. Marathon relaunches its apps
+      If the masters have removed the framework, its tasks are lost. Stop all Marathon instances, back up ZooKeeper (see
+      `mesosc explain backup`), delete `state/instance` and `state/framework-id` under Marathon's path in ZooKeeper, and
+      start the instances. Marathon relaunches its apps
 
   - text: Refusing to allow creation of a new Framework ID
     since: 1.5.12
@@ -119,8 +120,9 @@ messages:
     help: >-
       If the masters still list the framework, its tasks are running: restore its ID with Marathon's storage tool
     recovery: >-
-      If the masters have removed the framework, its tasks are lost. Stop all Marathon instances, delete `state/instance`
-      and `state/framework-id` under Marathon's path in ZooKeeper, and start the instances. Marathon relaunches its apps
+      If the masters have removed the framework, its tasks are lost. Stop all Marathon instances, back up ZooKeeper (see
+      `mesosc explain backup`), delete `state/instance` and `state/framework-id` under Marathon's path in ZooKeeper, and
+      start the instances. Marathon relaunches its apps
 
   - text: The HTTP credentials must be specified in the form of 'user:password'.
     since: 0.8.2
@@ -228,8 +230,8 @@ messages:
     codes: [upgrade-unsafe]
     help: Check whether another instance is running, and wait until it has finished the migration
     recovery: >-
-      If no other instance is running, delete `state/migration-in-progress` under Marathon's path in ZooKeeper, and
-      start Marathon
+      If no other instance is running, back up ZooKeeper (see `mesosc explain backup`), delete
+      `state/migration-in-progress` under Marathon's path in ZooKeeper, and start Marathon
     until: 1.10.26
 
   - text: "Warning: Migration is already in progress"
@@ -293,8 +295,9 @@ messages:
       Marathon was disconnected for longer than its failover timeout, or was torn down, so the masters reject its ID,
       which this version keeps
     help: >-
-      Its tasks are lost. In 0.14.0 to 0.14.2 and 0.15.0 to 0.15.3, delete `state/framework:id` under Marathon's path in
-      ZooKeeper, and start Marathon. Up to 0.9.2, delete `state/frameworkId`
+      Its tasks are lost. Back up ZooKeeper (see `mesosc explain backup`). In 0.14.0 to 0.14.2 and 0.15.0 to 0.15.3,
+      delete `state/framework:id` under Marathon's path in ZooKeeper, and start Marathon. Up to 0.9.2, delete
+      `state/frameworkId`
 
   - text: Framework has been removed
     since: 0.10.0
@@ -329,9 +332,9 @@ messages:
       which this version keeps and requires as long as it has instances
     help: >-
       Its tasks are lost. Since 1.5.12, 1.6.564 and 1.7.174, Marathon refuses to start if you delete only the ID. Stop
-      all Marathon instances, delete `state/instance` and `state/framework-id` under Marathon's path in ZooKeeper, and
-      start the instances. Marathon relaunches its apps. Reservations for persistent volumes remain: remove them through
-      the masters' API
+      all Marathon instances, back up ZooKeeper (see `mesosc explain backup`), delete `state/instance` and
+      `state/framework-id` under Marathon's path in ZooKeeper, and start the instances. Marathon relaunches its apps.
+      Reservations for persistent volumes remain: remove them through the masters' API
 
   - text: Mesos Master version … does not meet minimum required version …
     since: 1.4.0
@@ -362,8 +365,8 @@ messages:
     general: true
     help: The preceding line gives the reason
     recovery: >-
-      Delete the ID only if the masters reject it, because Marathon would lose
-      track of all its tasks. Since 1.4.0, the ID is in `state/framework-id`
+      Without its ID, Marathon loses track of all its tasks. Only if the masters reject the ID, back up ZooKeeper (see
+      `mesosc explain backup`), and delete the ID. Since 1.4.0, the ID is in `state/framework-id`
 
   - text: … is not a valid metric name
     since: 1.7.50
@@ -813,9 +816,9 @@ messages:
     cause: >-
       Marathon was disconnected for longer than its failover timeout, or was torn down, so the masters reject its ID
     help: >-
-      Its tasks are lost. Marathon 0.10.0 to 0.13.1 deletes its ID automatically. In other versions, delete the ID under
-      Marathon's path in ZooKeeper, and start Marathon. The ID is in `state/framework:id`, or in `state/frameworkId` up
-      to 0.9.2
+      Its tasks are lost. Marathon 0.10.0 to 0.13.1 deletes its ID automatically. In other versions, back up ZooKeeper
+      (see `mesosc explain backup`), delete the ID under Marathon's path in ZooKeeper, and start Marathon. The ID is in
+      `state/framework:id`, or in `state/frameworkId` up to 0.9.2
 
   - text: "Migration from versions < … not supported. Your version: …"
     since: 0.13.0

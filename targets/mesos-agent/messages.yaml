@@ -485,8 +485,8 @@ messages:
       the hostname and port must stay the same
     codes: [identity-changed]
     help: >-
-      Revert the change. To start as a new agent instead, which loses the running tasks, remove `meta/slaves/latest` in
-      the agent's `work_dir`
+      Revert the change. To start as a new agent instead, which loses the running tasks, move the link
+      `meta/slaves/latest` out of the agent's `work_dir`
 
   - text: Volume secret isolation requires filesystem/linux isolator.
     since: 1.4.0
@@ -604,8 +604,8 @@ messages:
     cause: a master rejects this agent, for the reason at the end of the line
     help: Fix the cause, and restart the agent
     recovery: >-
-      Since 1.5.0, an agent that has a different address or was marked as gone
-      must start as a new agent: remove `meta/slaves/latest` in its `work_dir`
+      Since 1.5.0, an agent that has a different address or was marked as gone must start as a new agent: move the link
+      `meta/slaves/latest` out of its `work_dir`
 
   - text: Timed out getting docker version
     since: 0.21.2
@@ -1999,7 +1999,7 @@ messages:
     since: 0.23.0
     until: 1.3.2
     cause: the agent can't empty its `fetcher_cache_dir`
-    help: Remove the directory. Only one agent may use it
+    help: Rename the directory. Only one agent may use it
 
   - text: "Unable to list the resource provider config directory '…': …"
     since: 1.5.0

@@ -773,16 +773,17 @@ messages:
       ID can't be reused
     help: >-
       It must register as a new framework, and its tasks are lost. Marathon 1.0 to 1.5.11 does so when the init system
-      restarts it. For newer versions, stop all Marathon instances, delete `state/instance` and `state/framework-id`
-      under Marathon's path in ZooKeeper, and start the instances. If you delete only the ID, they refuse to start
+      restarts it. For newer versions, stop all Marathon instances, back up ZooKeeper (see `mesosc explain backup`),
+      delete `state/instance` and `state/framework-id` under Marathon's path in ZooKeeper, and start the instances. If
+      you delete only the ID, they refuse to start
 
   - text: Agent attempted to reregister with different IP / hostname
     since: 0.25.0
     cause: an agent reregistered with a different address or hostname, and the master shut it down
     codes: [identity-changed]
     help: >-
-      Set the agent's `hostname` and `ip`. With a new address, it must start as a new agent: since 1.5.0, remove
-      `meta/slaves/latest` in its `work_dir`. Earlier versions do this automatically
+      Set the agent's `hostname` and `ip`. With a new address, it must start as a new agent: since 1.5.0, move the link
+      `meta/slaves/latest` out of its `work_dir`. Earlier versions do this automatically
 
   - text: health check timed out
     cause: the agent didn't respond to the master's pings, so its tasks are considered lost
@@ -888,8 +889,9 @@ messages:
       otherwise: this master hasn't received the registry from the other masters
       help: Check that it can reach the other masters, and that it has the same `quorum` and `zk`
     help: >-
-      Stop the masters, run `mesos-log initialize --path=WORK_DIR/replicated_log` on each as the service user, and start
-      them. Alternatively, remove the option
+      If the masters have run before, see `mesosc explain restore-masters`, because empty logs can outvote a surviving
+      one. In a new cluster, remove the option. Alternatively, stop the new masters, run `mesos-log initialize
+      --path=WORK_DIR/replicated_log` on each as the service user, and start them
 
   - text: "Registrar aborting: …"
     cause: the leading master could not write to its registry, so it exits at the next change
@@ -1240,12 +1242,12 @@ messages:
   - text: Refusing re-registration of agent at … because it is already marked gone
     since: 1.5.0
     cause: the agent was marked as gone, so the masters refuse to reregister it
-    help: To start it as a new agent, remove `meta/slaves/latest` in its `work_dir`. Its tasks are lost
+    help: To start it as a new agent, move the link `meta/slaves/latest` out of its `work_dir`. Its tasks are lost
 
   - text: Agent has been marked gone
     since: 1.5.0
     cause: the agent was marked as gone, so the masters refuse to reregister it
-    help: To start it as a new agent, remove `meta/slaves/latest` in its `work_dir`. Its tasks are lost
+    help: To start it as a new agent, move the link `meta/slaves/latest` out of its `work_dir`. Its tasks are lost
 
   - text: because the machine '…' that it is running on is `DOWN`
     since: 0.25.0

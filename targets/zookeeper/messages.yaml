@@ -972,8 +972,8 @@ messages:
     cause: a file in the data directory can't be read
     help: >-
       The exception that follows shows the reason. `EOFException` means that a full disk left the newest
-      `version-2/log.*` empty (up to 3.9.2): delete the file if its size is 0. `Permission denied` means that another
-      user owns the file: restore its owner
+      `version-2/log.*` empty (up to 3.9.2): if its size is 0, move the file out of `version-2`. `Permission denied`
+      means that another user owns the file: restore its owner
     recovery: *resync
 
   - text: Unable to load database on disk
@@ -1021,7 +1021,8 @@ messages:
     cause: ZooKeeper failed during startup
     help: >-
       The exception that follows shows the reason, and `mesosc explain` recognizes the common ones. `EOFException` means
-      that a full disk left the newest `version-2/log.*` empty (up to 3.9.2): delete the file if its size is 0
+      that a full disk left the newest `version-2/log.*` empty (up to 3.9.2): if its size is 0, move the file out of
+      `version-2`
 
   - text: Unable to run quorum server
     inconclusive: true
@@ -1456,7 +1457,7 @@ messages:
 
   - text: mismatching magic headers … != …
     cause: a snapshot's header is corrupt, so ZooKeeper tries the previous snapshot
-    help: If the server starts, delete the file shown in the preceding line
+    help: If the server starts, move the file shown in the preceding line out of `version-2`
     recovery: *resync
 
   - text: Incorrent format of InputArchive when deserialize DataTree - missing acls
@@ -2405,18 +2406,18 @@ messages:
   - text: "CRC corruption in snapshot :  …"
     until: 3.5.10
     cause: a snapshot is corrupt or incomplete, so ZooKeeper tries the previous one
-    help: If the server starts, delete the file shown in the preceding line
+    help: If the server starts, move the file shown in the preceding line out of `version-2`
     recovery: *resync
 
   - text: "IOException: CRC corruption"
     since: 3.6.0
     cause: a snapshot is corrupt or incomplete, so ZooKeeper tries the previous one
-    help: If the server starts, delete the file shown in the preceding line
+    help: If the server starts, move the file shown in the preceding line out of `version-2`
     recovery: *resync
 
   - text: Invalid Datatree, unable to find parent … of path …
     cause: a snapshot is corrupt or incomplete, so ZooKeeper tries the previous one
-    help: If the server starts, delete the file shown in the preceding line
+    help: If the server starts, move the file shown in the preceding line out of `version-2`
     recovery: *resync
 
   - text: Could not rename temporary file … to …
@@ -2426,7 +2427,7 @@ messages:
   - text: "Failed to delete empty tail log file: …"
     since: 3.9.3
     cause: a full disk left the newest transaction log empty, and ZooKeeper lacks permission to delete it
-    help: Delete the file, and make the ZooKeeper user the owner of the data directory
+    help: Move the file out of `version-2`, and make the ZooKeeper user the owner of the data directory
 
   - text: Setting LearnerType to … but …
     until: 3.4.14

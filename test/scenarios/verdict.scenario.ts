@@ -56,7 +56,7 @@ scenario("the verdict follows an outage, a standalone member and a clone", { bas
   checkout.write("prod.mesos", clusterFile({ settings: `${settings}  observers = z4`, nodes: nodeRange("1..4") }));
   await expectStatus(/zookeeper on z4:\n +cause +it has the ID 1 of z1/);
   expect.soft(await outputOf("mesosc apply --dry-run")).toContain("its disk is a copy of z1's");
-  await shell(z4, "systemctl stop zookeeper; rm -rf /var/lib/mesosc /var/lib/zookeeper/version-2");
+  await shell(z4, "systemctl stop zookeeper; cd /var/lib; mv mesosc{,.old}; mv zookeeper/version-2{,.old}");
   expect.soft(await outputOf("mesosc apply --dry-run")).toContain("This was a dry run");
 
   checkout.write("prod.mesos", baseline);

@@ -52,7 +52,7 @@ function destinationRequirements(
       failures: {
         // A backup first deletes the archives beyond `keep`, so `backup_space` determines whether it fails.
         full: failure(diskFull, false, `the file system for the backups in ${to} is full`, freeSpace),
-        "no-inodes": fails(diskFull, "the file system has no free inodes", "delete files"),
+        "no-inodes": fails(diskFull, "the file system has no free inodes", freeSpace),
         low: failure(diskFull, false, `the file system for the backups in ${to} has only {detail} free`, enlarge),
       },
       span,

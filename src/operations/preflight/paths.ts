@@ -268,7 +268,7 @@ function stateRequirements({ base, below, setting }: StateDirectory, context: Se
     "{detail} is in fstab or has a mount unit, but is not mounted",
     "mount it; if the disk is gone for good, remove its entry",
   );
-  const enlarge = "delete files, or enlarge the file system";
+  const enlarge = "enlarge the file system, or delete files other than the service's data";
   const space = {
     full: failure(diskFull, true, `the file system of ${base} is full`, enlarge),
     "no-inodes": failure(diskFull, true, `the file system of ${base} has no free inodes`, enlarge),

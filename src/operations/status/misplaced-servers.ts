@@ -8,7 +8,9 @@ export function misplacedServer(
   isDeployed: boolean,
 ): Pick<Diagnosis, "cause" | "remedy"> | undefined {
   if (probe.isStandalone) {
-    const resync = `Run \`mesosc apply --set resync=${node.name}:${desired.name}\`, which discards the writes that only ${node.name} has`;
+    const resync =
+      `${node.name} may have writes that the ensemble lacks, so compare their data with \`mesosc restore --dry-run\`. ` +
+      `To keep the ensemble's data, run \`mesosc apply --set resync=${node.name}:${desired.name}\`, which moves that of ${node.name} aside`;
     return {
       cause: "it was started without the `server.N` lines of the other servers",
       remedy: peers.some((peer) => peer.probe.leads) ? resync : "Run `mesosc apply` to deploy them",
@@ -22,6 +24,6 @@ export function misplacedServer(
   const { name } = original.service.node;
   return {
     cause: `it has the ID ${id} of ${name}, so its disk is probably a copy of ${name}'s`,
-    remedy: `Leave ${name} as it is. On ${node.name}, stop ${desired.name}, and delete its data and /var/lib/mesosc. Then run \`mesosc apply\``,
+    remedy: `Leave ${name} as it is. On ${node.name}, stop ${desired.name}, and rename /var/lib/mesosc and each \`version-2\` directory. Then run \`mesosc apply\``,
   };
 }

@@ -48,7 +48,7 @@ To drain the agent manually, send this request to the leading master (Mesos 1.9 
     curl MASTER:5050/api/v1 -H 'Content-Type: application/json' \\
       -d '{"type": "DRAIN_AGENT", "drain_agent": {"agent_id": {"value": "ID"}}}'
 
-Then send the agent SIGUSR1, and stop its service once the process has exited. Install the new files, delete \`meta/slaves/latest\` in its \`work_dir\`, and start the service. After a reboot, an agent accepts any change.
+Then send the agent SIGUSR1, and stop its service once the process has exited. Install the new files, move the link \`meta/slaves/latest\` out of its \`work_dir\`, and start the service. After a reboot, an agent accepts any change.
 
 If you adopt a running cluster without importing it, mesosc has no previous state to compare with. In that case, keep the attributes and resources unchanged, and set \`hostname\` to the name shown in the master's web interface, because mesosc defaults it to the node's address.`,
   bad: {

@@ -104,8 +104,8 @@ class Clone(NamedTuple):
         host, service, original = self
         return (
             f"{host} has the files and the server ID of {service} on {original}, so its disk is a copy of {original}'s. "
-            f"Two servers with one ID can lose writes. Leave {original} as it is. On {host}, stop {service}, and delete "
-            "its data and /var/lib/mesosc. Then [[again]]."
+            f"Two servers with one ID can lose writes. Leave {original} as it is. On {host}, stop {service}, and rename "
+            "/var/lib/mesosc and each `version-2` directory. Then [[again]]."
         )
 
 

@@ -7,7 +7,7 @@ test.each([
     "java.lang.IllegalArgumentException: Unable to canonicalize address zk1/<unresolved>:2181 because it's not resolvable",
     "Java 14 or newer",
   ],
-  ["Unable to load database on disk", "delete the file if its size is 0"],
+  ["Unable to load database on disk", "if its size is 0, move the file out of `version-2`"],
   ["Starting zookeeper ... already running as process 123.", "If it isn't ZooKeeper, delete `zookeeper_server.pid`"],
   [
     "java.io.IOException: Could not configure server because SASL configuration did not allow the  ZooKeeper server to authenticate itself properly: javax.security.auth.login.LoginException: No password provided",
