@@ -10,7 +10,7 @@ export function misplacedServer(
   if (probe.isStandalone) {
     const resync =
       `${node.name} may have writes that the ensemble lacks, so compare their data with \`mesosc restore --dry-run\`. ` +
-      `To keep the ensemble's data, run \`mesosc apply --set resync=${node.name}:${desired.name}\`, which moves that of ${node.name} aside`;
+      `To keep the ensemble's data, run \`mesosc apply --set resync=${node.name}:${desired.name}\`, which moves ${node.name}'s data aside`;
     return {
       cause: "it was started without the `server.N` lines of the other servers",
       remedy: peers.some((peer) => peer.probe.leads) ? resync : "Run `mesosc apply` to deploy them",

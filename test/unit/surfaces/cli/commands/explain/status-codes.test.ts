@@ -28,10 +28,10 @@ test("a longer number is a different exit code", () => {
 });
 
 test("both causes of a message with a precondition are listed", async () => {
-  const { results } = await mesosc(["explain", "Leaders epoch, 1 is less than accepted epoch, 8"], {
+  const { results } = await mesosc(["explain", "connectToLeader exceeded on retries"], {
     folder: temporaryFolder(),
   });
-  expect(results).toMatch(/Possible cause 1: new servers[^]*Possible cause 2: this server has accepted/);
+  expect(results).toMatch(/Possible cause 1: the server cannot reach[^]*Possible cause 2: the leader had failed/);
 });
 
 test("`explain` finds each message that `status` finds in ZooKeeper's log", () => {
