@@ -1038,9 +1038,10 @@ status:
           heapCapacity: zk_jvm_memory_pool_bytes_max{pool="Tenured Gen"}
           fullCollections: zk_jvm_gc_collection_seconds_count{gc="MarkSweepCompact"}
           fullCollectionTime: zk_jvm_gc_collection_seconds_sum{gc="MarkSweepCompact"}
-      # The names of the pools since 3.10.0.
+      # The provider's names since 3.10.0.
       - pages: [mntr]
         tells:
+          digestMismatches: zk_digest_mismatches_count_total
           heapLive: zk_jvm_memory_pool_used_bytes{pool="G1 Old Gen"}
           heapCapacity: zk_jvm_memory_pool_max_bytes{pool="G1 Old Gen"}
       - pages: [mntr]

@@ -26,6 +26,7 @@ import type { FileSyntax } from "../../compiler/syntax/syntax.ts";
 import { allowProblems, type AnnotatedStatus } from "./allow-problems.ts";
 import { withCertificateProblems } from "./certificate-problems.ts";
 import { withCounterProblems } from "./counters/counter-problems.ts";
+import { withDigestMismatches } from "./counters/digest-mismatches.ts";
 import { withCounters, type Sampling } from "./counters/sample-counters.ts";
 import { explainStatus } from "./explain-status.ts";
 import type { Relay } from "./host-connection.ts";
@@ -68,7 +69,8 @@ export interface HostAccess {
 }
 
 export async function checkStatus(request: StatusRequest, source: StatusSource): Promise<AnnotatedStatus> {
-  const observed = await observe(request, source);
+  // The digests follow the other counters, because a server is only read again if those show mismatches.
+  const observed = await withDigestMismatches(await observe(request, source), request.milliseconds);
   // Comments can allow any problem, so they are applied last.
   return allowProblems(withCounterProblems(withCertificateProblems(observed, request.now())), request.files);
 }

@@ -215,24 +215,47 @@ A firewall usually blocks the ports between servers. \`mesosc status --ssh\` con
   ...certificateWording,
 });
 
-export const dataDiverged = declare<{
+export interface DivergenceData {
   readonly service: string;
   readonly node: string;
-  readonly leader: string;
+  /** The leader's node, or a phrase such as `the other servers`. */
+  readonly other: string;
   readonly why: string;
-}>({
+  /**
+   * What the digests show. `culprit`: the other servers confirm that this one has the wrong data. `unconfirmed`: they don't.
+   * `past`: it agrees with the leader again, so that only its counter remains.
+   */
+  readonly digests?: "culprit" | "unconfirmed" | "past";
+}
+
+function describeDivergence({ service, node, other, why, digests }: DivergenceData): string {
+  const resync = `\`mesosc apply --set resync=${node}:${service}\``;
+  const remedies = {
+    culprit: `To copy their data, run ${resync}`,
+    unconfirmed: "Before you restart a server, see `mesosc explain data-diverged`",
+    past: `A restart may not clear the counter, so run ${resync}`,
+  };
+  return `different data than ${other}: ${why}${digests === undefined ? "" : `. ${remedies[digests]}`}`;
+}
+
+export const dataDiverged = declare<DivergenceData>({
   code: "data-diverged",
   severity: "error",
-  title: "server with different data than its leader",
-  why: `All servers of an ensemble apply the same transactions in the same order. This server is healthy, but its last transaction ID (zxid) or its number of znodes can't result from the leader's history. Either it follows the leader of another ensemble, or it joined with another ensemble's data: ZooKeeper compares only zxids when a server joins. Clients get different answers depending on the server, and if this server is elected, the others can lose their data.
+  title: "servers with different data",
+  why: `All servers of an ensemble must apply the same transactions in the same order. These servers are healthy, but their data differs. Clients get different answers depending on the server, and if the server with the wrong data is elected, it passes that data on. \`mesosc status\` has two kinds of evidence.
 
-\`mesosc status\` reports this only if ten samples in a row show it, with the same leader.
+The first is the digest counter. Since ZooKeeper 3.6, the leader sends a digest of its data with each transaction, and a server counts a mismatch if its own digest differs. Either of the two can be wrong, so a server is only named if a majority of the voters is against it. Resync that server with the command in the message. Until then, \`apply\`, \`restart\` and \`stop\` require \`--confirm\` for anything that could spread its data.
 
-Find out which servers have the data that you need, and back it up. On each of the other servers, check the \`server.N\` lines, and replace the data with a copy of the leader's: see \`mesosc explain resync\`.`,
+If no server is named, start the voters that are down, and run \`mesosc status\` again without \`--node\`. With \`localSessionsEnabled\`, a client must be writing at that time. If there is still no majority, read recently changed znodes from each server, and resync the servers with the wrong values, with \`--confirm\`.
+
+A counter lasts until its server restarts, so the followers of a repaired leader are still reported. A restart can count the same transactions again while it replays the log. To clear the report, resync those servers too, one at a time.
+
+The second is that, in ten samples with the same leader, the server's last transaction ID (zxid) or its number of znodes can't result from the leader's history. Either it follows the leader of another ensemble, or it joined with another ensemble's data: ZooKeeper compares only zxids when a server joins. Find out which servers have the data that you need, and back it up. On each of the other servers, check the \`server.N\` lines, and replace the data with a copy of the leader's: see \`mesosc explain resync\`.`,
   bad: "ensemble main on m[1..3]",
   good: "ensemble main on m[1..3]  # mesosc: allow data-diverged m3 gets a resync on Monday",
-  message: ({ service, node, leader, why }) => `${service} on ${node} has different data than ${leader}: ${why}`,
-  label: ({ leader, why }) => `different data than ${leader}: ${why}`,
+  message: (data) =>
+    `${data.service} on ${data.node} ${data.digests === "past" ? "had" : "has"} ${describeDivergence(data)}`,
+  label: (data) => `${data.digests === "past" ? "had " : ""}${describeDivergence(data)}`,
 });
 
 export const fileOverrides = declare<{

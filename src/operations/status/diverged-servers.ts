@@ -52,12 +52,12 @@ async function checkServer(
   const why = divergence(samples);
   if (why === undefined) return undefined;
   const { node, desired } = server.service;
-  const data = { service: desired.name, node: node.name, leader: leader.service.node.name, why };
+  const data = { service: desired.name, node: node.name, other: leader.service.node.name, why };
   return { status: server, diagnostic: diagnose(dataDiverged, node.span, data) };
 }
 
 /** Omits the request for the configuration, which can open a session and thereby cause a transaction. */
-function probeAgain({ service }: ServiceStatus, milliseconds: number): Promise<ProbeResult> {
+export function probeAgain({ service }: ServiceStatus, milliseconds: number): Promise<ProbeResult> {
   const asks = service.member.role.target.status.asks.filter(({ tells }) => tells.transaction !== undefined);
   return probeService(service, milliseconds, asks);
 }

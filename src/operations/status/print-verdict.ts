@@ -6,7 +6,7 @@ import { joinNames } from "../../compiler/link/names/collapse-ranges.ts";
 import type { Role } from "../../compiler/model/cluster.ts";
 import { listCounterClauses } from "./counters/print-counters.ts";
 import type { RunningMembers } from "./running-members.ts";
-import { isHealthy, openProblems, type ClusterStatus, type ServiceStatus } from "./status.ts";
+import { divergedServices, isHealthy, openProblems, type ClusterStatus, type ServiceStatus } from "./status.ts";
 import { summaryClauses } from "./summarize.ts";
 import {
   cannotVote,
@@ -49,7 +49,12 @@ export function headline(verdict: Verdict, status: ClusterStatus): string {
   // The sentence about a role names the members that aren't healthy.
   const namesReason =
     only?.services.some(
-      (each) => !isHealthy(each) || hasStalledWrite(each) || logsErrors(each) || keepsCrashing(each),
+      (each) =>
+        !isHealthy(each) ||
+        hasStalledWrite(each) ||
+        logsErrors(each) ||
+        keepsCrashing(each) ||
+        only.diverged.includes(each),
     ) === true;
   const open = openProblems(status);
   // Counters at their thresholds, such as `backlog of requests on z1`. A "past" one may no longer apply, so it comes last.
@@ -170,8 +175,9 @@ function toleranceClause(
 }
 
 /** The voters that have failed, even if they pass their health checks. */
-function failedIn({ services, running }: RoleVerdict): readonly ServiceStatus[] {
-  return services.filter((each) => (isHealthy(each) === false || cannotVote(each)) && hasVote(each, running));
+function failedIn({ services, running, diverged }: RoleVerdict): readonly ServiceStatus[] {
+  const failed = services.filter((each) => isHealthy(each) === false || cannotVote(each) || diverged.includes(each));
+  return failed.filter((each) => hasVote(each, running));
 }
 
 function hasVote({ service }: ServiceStatus, { configurations }: RunningMembers): boolean {
@@ -183,7 +189,7 @@ function namesOf(services: readonly ServiceStatus[]): string {
 }
 
 /** The members that aren't known to be healthy. A member that only waits for a quorum is a consequence, and is omitted. */
-function memberClauses(verdict: RoleVerdict, { from }: ClusterStatus): readonly string[] {
+function memberClauses(verdict: RoleVerdict, status: ClusterStatus): readonly string[] {
   const { role, running, fault } = verdict;
   const services = verdict.services.filter((each) => !running.nonMembers.includes(each));
   const clause = (members: readonly ServiceStatus[], singular: string, plural: string): readonly string[] => {
@@ -196,8 +202,9 @@ function memberClauses(verdict: RoleVerdict, { from }: ClusterStatus): readonly 
   const standalone = failed.filter(({ probe }) => probe.isStandalone);
   const isCauseKnown = fault !== undefined && down.length + standalone.length > 0;
   const notReady = isCauseKnown ? [] : failed.filter((each) => !down.includes(each) && !standalone.includes(each));
-  const unknown = from === "files" ? [] : services.filter((each) => isHealthy(each) === undefined);
+  const unknown = status.from === "files" ? [] : services.filter((each) => isHealthy(each) === undefined);
   const cutOff = services.filter(({ isCutOff }) => isCutOff);
+  const culprits = verdict.diverged.filter((each) => divergedServices(status).get(each));
   const unselected = role.members.length - verdict.services.length;
   // `unlisted` counts the running members that the cluster file lacks. ZooKeeper lists its servers, but the number of masters is
   // only estimated from their quorum, so it isn't printed.
@@ -207,6 +214,8 @@ function memberClauses(verdict: RoleVerdict, { from }: ClusterStatus): readonly 
     ...clause(down, "is down", "are down"),
     ...clause(notReady, "isn't ready", "aren't ready"),
     ...clause(cutOff, "is cut off from other masters", "are cut off from other masters"),
+    ...clause(culprits, "has diverged", "have diverged"),
+    ...(culprits.length < verdict.diverged.length ? ["the servers have different data"] : []),
     ...clause(services.filter(keepsCrashing), "keeps crashing", "keep crashing"),
     ...clause(services.filter(logsErrors), "logs errors", "log errors"),
     ...clause(unknown, "is unknown", "are unknown"),

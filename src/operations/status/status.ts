@@ -3,6 +3,7 @@ import type { Diagnostic } from "../../compiler/diagnostics/code.ts";
 import type { Cluster } from "../../compiler/model/cluster.ts";
 import type { Change } from "../../readers/records/compare-settings.ts";
 import { counterCodes, type CounterData } from "./counters/codes.ts";
+import { dataDiverged, type DivergenceData } from "./codes.ts";
 import type { ServiceRecord } from "../../compiler/record/record.ts";
 import type { BackupListing, UnknownListing } from "../backup/listing.ts";
 import type { Samples } from "./counters/sample.ts";
@@ -227,6 +228,17 @@ export function isAdvisory(problem: Problem): boolean {
 /** The details of a counter that has reached its threshold; undefined for other problems. */
 export function readExcess({ diagnostic }: Problem): CounterData | undefined {
   return counterCodes.some(({ code }) => code === diagnostic.code.code) ? (diagnostic.data as CounterData) : undefined;
+}
+
+/** The servers that disagree with others now, and whether each is known to have the wrong data. Allow comments don't apply. */
+export function divergedServices({ problems }: ClusterStatus): ReadonlyMap<ServiceStatus, boolean> {
+  const diverged = new Map<ServiceStatus, boolean>();
+  for (const { status, diagnostic } of problems) {
+    if (status === undefined || diagnostic.code.code !== dataDiverged.code) continue;
+    const { digests } = diagnostic.data as DivergenceData;
+    if (digests !== "past") diverged.set(status, digests === "culprit");
+  }
+  return diverged;
 }
 
 /** Undefined if neither the service nor its files report a version. */

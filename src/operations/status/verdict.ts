@@ -8,6 +8,7 @@ import { groupBy } from "../../support/group-by.ts";
 import { leadersOf } from "./find-problems.ts";
 import { findRunningMembers, type RunningMembers, type Seat } from "./running-members.ts";
 import {
+  divergedServices,
   isAdvisory,
   isHealthy,
   isResponding,
@@ -29,6 +30,8 @@ export interface RoleVerdict extends Availability {
   /** The members that were checked. */
   readonly services: readonly ServiceStatus[];
   readonly running: RunningMembers;
+  /** The members whose data is wrong, or may be. They vote, but add no fault tolerance. */
+  readonly diverged: readonly ServiceStatus[];
   /** Why it isn't serving, or why that is in doubt although its members have responded. */
   readonly fault:
     | "no quorum"
@@ -43,7 +46,7 @@ export interface RoleVerdict extends Availability {
 export interface Verdict extends Availability {
   /**
    * The first that applies. `down`: a role isn't serving. `unknown`: it is unknown whether an ensemble or the masters serve.
-   * `degraded`: a leader lacks a quorum, a service is unhealthy, overloaded or cut off, or writes through it time out. `warning`: there is
+   * `degraded`: a leader lacks a quorum, a service is unhealthy, overloaded, diverged or cut off, or writes through it time out. `warning`: there is
    * any other finding.
    */
   readonly level: "down" | "unknown" | "degraded" | "warning" | "ok";
@@ -91,7 +94,7 @@ function levelOf(roles: readonly RoleVerdict[], status: ClusterStatus): Verdict[
     return "degraded";
   // A counter has reached a threshold that is an error, such as a backlog of requests or constant garbage collection.
   const hasCounterError = openProblems(status).some((each) => readExcess(each) && !isAdvisory(each));
-  if (hasCounterError) return "degraded";
+  if (hasCounterError || roles.some(({ diverged }) => diverged.length > 0)) return "degraded";
   if (services.some((each) => hasStalledWrite(each) || each.isCutOff)) return "degraded";
   const hasWarning =
     openProblems(status).length > 0 ||
@@ -143,16 +146,19 @@ function roleVerdict(role: Role, services: readonly ServiceStatus[], status: Clu
     running.configurations.map((each) =>
       each.countTolerated(each.seats.filter((seat) => seat.isVoter && counts(seat))),
     );
-  const atLeast = Math.min(...countTolerated((voter) => isSeatHealthy(voter) === true));
-  const atMost = Math.max(...countTolerated((voter) => isSeatHealthy(voter) !== false));
+  const diverged = [...divergedServices(status).keys()].filter(({ service }) => service.member.role === role);
+  const hasData = ({ member }: Seat): boolean => !diverged.some(({ service }) => service.member === member);
+  const atLeast = Math.min(...countTolerated((voter) => isSeatHealthy(voter) === true && hasData(voter)));
+  const atMost = Math.max(...countTolerated((voter) => isSeatHealthy(voter) !== false && hasData(voter)));
+  const mayHaveQuorum = Math.max(...countTolerated((voter) => isSeatHealthy(voter) !== false)) >= 0;
   // `isLocated` is false if no member responds or is known to be deployed. If the hosts' files confirm that, the role may be
   // serving on other hosts. If only the ports were probed, an outage is far more likely.
   const hasReadFiles = status.from !== "programs";
   const mayHaveMoved = hasQuorum(role) && !running.isLocated && hasReadFiles;
-  const { serving, fault } = servingOf(role, services, atMost >= 0 || mayHaveMoved, status);
+  const { serving, fault } = servingOf(role, services, mayHaveQuorum || mayHaveMoved, status);
   const tolerates =
     fault === "no writes" ? { atLeast: 0, atMost: 0 } : { atLeast: Math.max(0, atLeast), atMost: Math.max(0, atMost) };
-  return { role, services, running, serving, fault, tolerates };
+  return { role, services, running, diverged, serving, fault, tolerates };
 }
 
 function servingOf(

@@ -7,7 +7,7 @@ import { counterCodes, type CounterData } from "./codes.ts";
 import { wrapRow, wrapTable } from "../../../support/wrap.ts";
 import { groupBy } from "../../../support/group-by.ts";
 import { openProblems, readExcess, type ClusterStatus, type Problem } from "../status.ts";
-import { findUnknownCounters } from "./unknown-counters.ts";
+import { findUnknownCounters, findUnknownDigests } from "./unknown-counters.ts";
 
 interface Group {
   readonly code: string;
@@ -56,9 +56,14 @@ export function printExcesses(status: ClusterStatus, time: Time, palette: Palett
 /** `Not checked: watches and response sizes (add …); heap and disk space (use --ssh).` Empty if everything is known. */
 export function printUnknownCounters({ services, from }: ClusterStatus, width: number): string {
   const sampled = services.filter(({ counters }) => counters !== undefined);
-  const gaps = sampled.flatMap((status) =>
-    findUnknownCounters(status, from).map((gap) => ({ ...gap, node: status.service.node.name })),
-  );
+  const gaps = sampled.flatMap((status) => {
+    const remedy = findUnknownDigests(status);
+    const digests = remedy === undefined ? [] : [{ subject: "digests", remedy }];
+    return [...findUnknownCounters(status, from), ...digests].map((gap) => ({
+      ...gap,
+      node: status.service.node.name,
+    }));
+  });
   const subjects = [...groupBy(gaps, ({ subject, remedy }) => subject + remedy).values()].map((alike) => {
     const nodes = [...new Set(alike.map(({ node }) => node))];
     const where = sampled.every(({ service }) => nodes.includes(service.node.name)) ? "" : ` on ${joinNames(nodes)}`;

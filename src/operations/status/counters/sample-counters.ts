@@ -69,7 +69,7 @@ function createLogProbe(status: ServiceStatus, { milliseconds }: Sampling): LogP
  * Undefined if the server isn't running ("down"), or if a different application has its port ("strange"). A server that runs but
  * has failed its health check isn't asked for counters. Its host is still read, because a full heap can be the cause.
  */
-async function takeSample(
+export async function takeSample(
   status: ServiceStatus,
   { milliseconds, relays }: Sampling,
   earlier: Sample | undefined,

@@ -22,28 +22,45 @@ export function findUnknownCounters(status: ServiceStatus, from: ClusterStatus["
   return [...findServerGaps(status, counters, facts), ...findHostGaps(counters, from, facts.thresholds.heapPercent)];
 }
 
-/** The counters that the server itself reports. `asks[0].pages[0]` is the command that requests them: `mntr`. */
-function* findServerGaps(
-  status: ServiceStatus,
-  samples: Samples,
-  { asks, whitelist }: CounterFacts,
-): Iterable<UnknownCounter> {
+/** How to enable the comparison of a server's digests. Undefined if they are compared, or if the server has no peer. */
+export function findUnknownDigests(status: ServiceStatus): string | undefined {
+  const { counters } = status;
+  const { target, members } = status.service.member.role;
+  const facts = target.status.counters;
+  if (counters === undefined || facts?.thresholds === undefined || !isResponding(status) || members.length < 2)
+    return undefined;
+  if (counters.every(({ values }) => values.digestMismatches === undefined)) return suggestRemedy(counters, facts);
+  return computesDigests(status) ? undefined : "deploy `digest.enabled = true`";
+}
+
+/** For a counter that the server didn't report. `asks[0].pages[0]` is the command that requests the counters: `mntr`. */
+function suggestRemedy(samples: Samples, { asks, whitelist }: CounterFacts): string {
+  if (whitelist !== undefined && samples.some(({ isRestricted }) => isRestricted))
+    return `deploy a \`${whitelist}\` with \`${asks[0]?.pages[0] ?? ""}\``;
+  // Every version's `mntr` reports the watches. If they are missing although it is permitted, it got no response.
+  const isSilent = samples.some(({ values }) => values.watches === undefined);
+  return isSilent ? "no response; raise `--timeout`" : "requires a newer version";
+}
+
+/** The counters that the server itself reports. */
+function* findServerGaps(status: ServiceStatus, samples: Samples, facts: CounterFacts): Iterable<UnknownCounter> {
   const needs = {
     backlog: "outstanding",
     latency: "latency",
     watches: "watches",
     "response sizes": "largestResponse",
   } as const;
-  let remedy = "requires a newer version";
-  if (whitelist !== undefined && samples.some(({ isRestricted }) => isRestricted))
-    remedy = `deploy a \`${whitelist}\` with \`${asks[0]?.pages[0] ?? ""}\``;
-  // Every version's `mntr` reports the watches. If they are missing although it is permitted, it got no response.
-  else if (samples.some(({ values }) => values.watches === undefined)) remedy = "no response; raise `--timeout`";
+  const remedy = suggestRemedy(samples, facts);
   for (const [subject, name] of Object.entries(needs)) {
     if (samples.some(({ values }) => values[name] === undefined))
       yield { subject: subject as keyof typeof needs, remedy };
   }
   if (findResponseLimit(status) === undefined) yield { subject: "response sizes", remedy: "their limit is unknown" };
+}
+
+/** A server without digests reports a counter of 0. */
+export function computesDigests({ record }: ServiceStatus): boolean {
+  return record.options["digest.enabled"] !== "false" && !record.jvm.includes("-Dzookeeper.digest.enabled=false");
 }
 
 /** The heap and the disks, which are read over SSH. `from` is "both" if `status` has read the hosts and probed the services. */

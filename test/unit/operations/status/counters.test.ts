@@ -28,6 +28,7 @@ const healthyServer: Counters = {
   packets_sent: [5000, 5020],
   avg_latency: 5,
   watch_count: 10,
+  digest_mismatches_count: 0,
   max_client_response_size: -1,
   cnt_updatelatency: [1000, 1020],
   sum_updatelatency: [5000, 5100],
@@ -287,7 +288,7 @@ describe("the output", () => {
     [{ isPlain: true }, "heap and disk space (use `--ssh`)"],
     [{ isPlain: true, mntr: pool("PS Old Gen", 20e6) }, "disk space (use `--ssh`); heap on z[2..3] (use `--ssh`)"],
     [{ isPlain: true, mntr: pool("PS Old Gen", 99e6) }, "heap and disk space (use `--ssh`)"],
-    [{ srvr: srvr(0, 5) }, "watches and response sizes on z1 (deploy a `4lw.commands.whitelist` with `mntr`)"],
+    [{ srvr: srvr(0, 5) }, "watches, response sizes and digests on z1 (deploy a `4lw.commands.whitelist` with `mntr`)"],
     [{ report: "" }, "heap and disk space on z1 (use `--sudo`)"],
     [
       { report: "process 7\ndisk 1 4096 9 9 9 0 0 /data" },
