@@ -21,7 +21,7 @@ const rollout = [
   ...loadCheck,
   ...partsIn(
     "rollout",
-    "init boot predecessor launchers handover logs credentials health stalled-log masters lock history probe gather",
+    "init boot predecessor launchers handover logs credentials health stalled-log digests masters lock history probe gather",
   ),
   ...partsIn("rollout", "files data move compare await retire backup change rollback bundles scripts firewall"),
   ...partsIn("rollout", "install restore-epoch restore-stage restore restore-undo maintenance"),

@@ -550,6 +550,7 @@ class Shell:
             self.report_fact(
                 service, f"position {position:#x}" if position else "", "empty" if self.is_empty(service) else ""
             )
+            self.report_mismatches(service)
         self.report_fact(service, "corrupt" if service.logs_corruption else "")
         self.report_data(service, files)
         self.report_fact(service, f"identity {service.identity}" if service.identity else "")
@@ -558,6 +559,16 @@ class Shell:
         if self._is_set("rejoin") and is_checked:
             self.report_blockers(service)
         self.report_host(service)
+
+    def report_mismatches(self, service: Service) -> None:
+        """Only the probe's own transactions are counted."""
+        process = service.process
+        if service.name != self.world.ensemble.name or not (service.data and process.leader and process.leader.data):
+            return
+        growth = 2 * (service.data.is_diverged != process.leader.data.is_diverged)
+        process.mismatches += growth
+        self.report_fact(service, f"mismatches {process.mismatches}")
+        self.report_fact(service, f"mismatch-growth {growth}" if process.mismatches else "")
 
     def report_fact(self, service: Service, *facts: str) -> None:
         self.lines += [f"report {service.name} {fact}" for fact in facts if fact]

@@ -25,6 +25,8 @@ class Data:
     """Whether a master's replica may vote."""
     id: str = ""
     is_foreign: bool = False
+    is_diverged: bool = False
+    """Only its digest differs from the other servers'."""
     is_corrupt: bool = False
     """A running process is unaffected, but the next one exits."""
     time: float = 0
@@ -62,6 +64,7 @@ class Process:
     is_overloaded: bool = False
     """It serves its clients, but health checks time out."""
     has_expired_certificate: bool = False
+    mismatches: int = 0
     leader: Service | None = None
     """The leader that it follows, which may be its own service."""
     registered: float | None = None

@@ -75,6 +75,9 @@ class Case:
             world.host(host).service("zookeeper").stop()
         for host in event.get("edited", ()):
             world.host(host).service("zookeeper").has_drift = True
+        for host in event.get("diverged", ()):
+            service = world.host(host).service("zookeeper")
+            service.data = replace(service.data, is_diverged=True)
         for host, data_id in event.get("dataIds", {}).items():
             service = world.host(host).service("zookeeper")
             service.data = replace(service.data, id=data_id)
@@ -124,6 +127,9 @@ class Case:
         )
         if "restores" in event:
             run.watch = RestoreWatch(run)
+        if "diverges" in event:
+            host, moment = event["diverges"]
+            world.moments.on(moment, lambda: self._disturb({"diverged": [host]}))
         if "killed" in event:
             world.moments.on(event["killed"], run.kill)
         # File permissions would not stop root.

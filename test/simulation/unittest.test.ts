@@ -8,6 +8,7 @@ test
   .each([
     "advice_test",
     "after_restore_test",
+    "divergence_test",
     "gate_test",
     "plan_test",
     "quorum_test",

@@ -42,7 +42,7 @@ report() {
   if is_healthy "$now" && as_deployed is_log_stalled; then now=unknown && report_fact log-stalled; fi
   report_process "$now" &
   as_deployed report_advertised &
-  if is_healthy "$now"; then as_deployed report_contents; else as_deployed report_corruption; fi
+  if is_healthy "$now"; then as_deployed report_contents; as_deployed report_mismatches; else as_deployed report_corruption; fi
   wait
   report_host
 }

@@ -45,6 +45,7 @@ from ..cluster.reachability import FailedConnection
 from ..facts.report import NOT_RUNNING, Report
 from ..inputs.plan import Group, Step
 from ..inputs.records import Record
+from .divergence import Divergence
 
 RENEW = "renew the certificates (with `tls = true`: `mesosc certs`, plus --new-ca for an expired CA)"
 FINISH_FIRST = "If an interrupted membership change has left no quorum, finish it with its own cluster file first."
@@ -122,6 +123,8 @@ class Turn:
     """Who votes at this moment. `group.voters` are the voters after the whole plan."""
     in_place: Mapping[str, Sequence[Record]]
     """The configurations that each probed member may be running with. Empty unless a change of one of them was interrupted."""
+    divergence: Divergence | None
+    """Set if the servers' digests disagree, unless the operator has consented to that risk."""
     owner: str
     """The cluster's name and ID."""
     first_data_id: str
@@ -345,7 +348,7 @@ def members_share_one_history(turn: Turn) -> str | None:
     """Refuses the step if the members may have different data.
 
     Each probe commits a transaction. If the members share their data, no probe can therefore read an earlier position
-    than the previous probe did.
+    than the previous probe did. Their digests (divergence.py) also reveal different data at the same position.
     """
     service, holders = turn.step.service, turn.order.reports
     # A stranded host waits for a quorum as a voter, although no other server lists it as one. It may leave despite a
@@ -389,7 +392,7 @@ def members_share_one_history(turn: Turn) -> str | None:
                 f"{service} on {one} and {other} don't share their data: {one} was at transaction {earlier:#x}, "
                 f"and then {other} was at {later:#x}. {advice}"
             )
-    return None
+    return turn.divergence.refusal(turn.step, turn.hosts, turn.reports) if turn.divergence else None
 
 
 def _with_wrong_data(turn: Turn) -> list[str]:

@@ -72,6 +72,10 @@ class Report:
     """
     is_log_stalled: bool = False
     """Whether the status is `unknown` because the server no longer writes its transaction log. Only messages rely on this."""
+    mismatches: int | None = None
+    """How often a ZooKeeper server's data has differed from a leader's digest since its start; None if that is unknown."""
+    mismatch_growth: int | None = None
+    """How many mismatches it has counted during a write. Only probed if it had counted some before."""
     epoch: int | None = None
     """The highest epoch in a ZooKeeper server's data; 0 without data, and None if it is unknown."""
     undo: str = ""
@@ -194,6 +198,8 @@ def parse_report(service: str, lines: Sequence[str], time: float) -> Report | No
         has_archives="archives" in own,
         is_corrupt="corrupt" in own,
         is_log_stalled="log-stalled" in own,
+        mismatches=int(fact("mismatches")) if fact("mismatches").isdecimal() else None,
+        mismatch_growth=int(fact("mismatch-growth")) if fact("mismatch-growth").isdecimal() else None,
         epoch=int(fact("epoch")) if fact("epoch").isdecimal() else None,
         undo=fact("undo"),
         stop=next(map(_describe_stop, words_after("stopped", own)), ""),

@@ -28,7 +28,7 @@ from ..inputs.deployment import MAINTENANCE
 from ..inputs.kinds import Action
 from ..inputs.plan import Group, Step
 from ..inputs.types_generated import Consent
-from ..run import master_connections, restart_progress, review, stopped
+from ..run import diverged, master_connections, restart_progress, review, stopped
 from ..run.preflight import Preflight
 from ..run.run import Run
 from ..run.task import Result
@@ -279,6 +279,7 @@ class _Survey:
         if not (hosts := _hosts_of(steps)):
             return
         subject = "host" if action in ("run", "reboot") else steps[0].service
+        losses = [*losses, *(each for step in steps for each in diverged.consents(self.run, steps, step))]
         consents = (*(Consent(kind="downtime", reason=reason) for reason in downtimes), *losses)
         details = (*details, *filter(None, map(self._interruption, steps)))
         self.entries.append(review.Entry(action, subject, hosts, text, details, consents))

@@ -24,6 +24,7 @@ from ..facts.report import words_after
 from ..inputs.plan import Step
 from ..inputs.records import BUNDLE
 from ..inputs.types_generated import Consent
+from . import diverged
 from .run import Run, RunTable
 from .task import Task
 
@@ -41,9 +42,9 @@ _kept: RunTable[tuple[str, str]] = RunTable("kept-data")
 
 
 def consents(run: Run, steps: Sequence[Step], step: Step) -> list[Consent]:
-    """The consents for data that the step abandons.
+    """The consents for data that the step abandons, or puts at risk because the servers disagree.
 
-    Replacing one member's data (a resync) needs none, because it is only permitted if a majority has all writes.
+    Replacing one member's data (a resync) abandons none, because it is only permitted if a majority has all writes.
     """
     hosts = by_key((name, host) for host in step.hosts for name in _abandoned(run, step, host).values())
     reasons = {
@@ -57,7 +58,8 @@ def consents(run: Run, steps: Sequence[Step], step: Step) -> list[Consent]:
         former = (*stop.hosts, *stop.unreachable)
         if stop.abandons and stop.kind.shrinks and stop.service == step.service and former:
             reasons[stop.abandons] = f"{step.service} starts without the data of {stop.abandons} on {listed(former)}."
-    return [Consent(kind="data-loss", reason=reason, name=name) for name, reason in reasons.items()]
+    abandoned = [Consent(kind="data-loss", reason=reason, name=name) for name, reason in reasons.items()]
+    return [*abandoned, *diverged.consents(run, steps, step)]
 
 
 def unconfirmed(run: Run, steps: Sequence[Step]) -> str:
@@ -69,7 +71,8 @@ def unconfirmed(run: Run, steps: Sequence[Step]) -> str:
     if all(each["name"] in run.options.names("confirm") for each in required):
         return ""
     names = dict.fromkeys(each["name"] for each in required)
-    return " ".join([*(each["reason"] for each in required), f"To confirm that, add {offer('confirm', *names)}"])
+    reasons = dict.fromkeys(each["reason"] for each in required)
+    return " ".join([*reasons, f"To confirm that, add {offer('confirm', *names)}"])
 
 
 def stopping_together(run: Run, step: Step) -> list[str]:

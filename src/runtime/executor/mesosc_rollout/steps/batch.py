@@ -29,7 +29,7 @@ from ..facts.report import Report
 from ..inputs.plan import Step
 from ..inputs.records import Record
 from ..mesos import app_health, reelection, registration
-from ..run import master_connections, schedule, software
+from ..run import diverged, master_connections, schedule, software
 from ..run.host import Host
 from ..run.run import ROLLBACK, Probe, Run
 from ..run.task import Call, Task
@@ -187,6 +187,7 @@ class Batch:
             planned_quorum=quorum_in(run.project.record(host, step.service, step.files)) if voters else 0,
             present=self._present(reports),
             in_place=self._in_place(reports),
+            divergence=diverged.without_consent(run, self.group, reports),
             owner=run.cluster.ownership.owner,
             first_data_id=self._first_data_id(reports),
             forks=run.scope.forks,

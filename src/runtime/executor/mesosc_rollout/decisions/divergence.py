@@ -1,0 +1,136 @@
+"""Determines from their digest counters whether the servers of an ensemble disagree, and which of them have the wrong data.
+
+A leader sends a digest of its data with each transaction, and a server counts a mismatch if its own digest differs. Either of the
+two can be wrong, so a culprit is only named if a majority of the voters is against it:
+
+    z1 (leader)   z2              z3
+    0             13, growing     0              z2 is the culprit
+    0             13, growing     13, growing    z1 is the culprit
+    0             13, growing     unknown        they disagree, without a culprit
+    0             13, constant    0              they agree again
+
+src/operations/status/counters/find-divergence.ts has the same rule. test/helpers/divergence-cases.json has the cases for both.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from typing import cast
+
+from ..base.wording import listed
+from ..cluster.cluster import Cluster
+from ..facts.report import Report
+from ..inputs.plan import Group, Step
+from ..inputs.records import Record
+
+
+@dataclass(frozen=True)
+class Server:
+    name: str
+    is_leader: bool = False
+    is_voter: bool = True
+    zxid: int | None = None
+    """Read before `mismatches`."""
+    mismatches: int | None = None
+    """None if the server doesn't report the counter, or computes no digests."""
+    growth: int | None = None
+    """How many mismatches it has counted during a write. None if it applied no transaction."""
+
+
+@dataclass(frozen=True)
+class Divergence:
+    counting: tuple[str, ...]
+    """The servers that have counted mismatches."""
+    differing: tuple[str, ...]
+    """The servers that were seen to differ from the present leader."""
+    culprits: tuple[str, ...]
+    """Empty unless the other servers confirm whose data is wrong."""
+    leader: str
+
+    def describe(self, service: str) -> str:
+        return (
+            f"The servers of {service} have different data: {listed(self.counting)} counted digest mismatches. "
+            f"{self._advice(service)} Otherwise, an election or a resync can spread the wrong data."
+        )
+
+    def _advice(self, service: str) -> str:
+        if not self.culprits:
+            return "First run `mesosc status --ssh` to find the server with the wrong data."
+        # `flag` would add the hosts that this run was asked to resync, whose data is right.
+        culprit = self.culprits[0]
+        return f"First [[rollout]] with [[variable resync]]={culprit}:{service} to replace the wrong data on {culprit}."
+
+    def is_spread_by(self, step: Step, hosts: Sequence[str]) -> bool:
+        """Whether it can change the leader, or copy the leader's data, if these hosts take the step.
+
+        `mesosc start` is exempt, because a stopped server may be needed to identify the culprit. A rollback is never delayed.
+        """
+        if not step.kind.disrupts or step.kind.resumes or step.kind.undoes:
+            return False
+        stays_down = step.kind.halts or step.kind.shrinks
+        harmless = [host for host in self.culprits if host in step.resync or (stays_down and host != self.leader)]
+        return not set(hosts) <= set(harmless)
+
+    def refusal(self, step: Step, hosts: Sequence[str], reports: Mapping[str, Report]) -> str | None:
+        """The gate's verdict on a disagreement to which the operator hasn't consented."""
+        # A resync passes the gate again after its host has stopped. Another culprit doesn't matter then, unless it leads.
+        is_leader_confirmed = bool(self.culprits) and self.leader not in self.culprits
+        stopped = [host for host in step.resync if host in reports and reports[host].is_serving is False]
+        if not self.differing or (is_leader_confirmed and set(hosts) <= set(stopped)):
+            return None
+        return self.describe(step.service) if self.is_spread_by(step, hosts) else None
+
+
+def find_divergence(servers: Sequence[Server]) -> Divergence | None:
+    """None if no server has counted a mismatch, or if those that have are known to agree with the leader now."""
+    counting = [each for each in servers if each.mismatches]
+    # Only the servers that have applied a transaction of the latest epoch have compared their data with the present leader's.
+    epoch = max((each.zxid >> 32 for each in servers if each.zxid is not None), default=0)
+    current = [each for each in servers if each.zxid is not None and each.zxid > epoch << 32]
+    leaders = [each for each in servers if each.is_leader and (each in current or each.zxid is None)]
+    followers = [each for each in current if not each.is_leader and each.mismatches is not None]
+    differing = [each for each in followers if each.growth]
+    matching = [each for each in followers if each.mismatches == 0 or each.growth == 0]
+    leader = leaders[0] if len(leaders) == 1 else None
+
+    # If the leader sends no digests, a constant counter proves nothing.
+    is_compared = leader is not None and leader.mismatches is not None and bool(matching)
+    if not counting or (is_compared and all(each is leader or each in matching for each in counting)):
+        return None
+    voters = sum(each.is_voter for each in servers)
+    for_leader = sum(each.is_voter for each in matching)
+    against_leader = sum(each.is_voter for each in differing)
+    culprits = []
+    if leader is not None and for_leader > 0 and 2 * (for_leader + 1) > voters:
+        culprits = differing
+    elif leader is not None and not matching and 2 * against_leader > voters:
+        culprits = [leader]
+    return Divergence(_names(counting), _names(differing), _names(culprits), leader.name if leader else "")
+
+
+def divergence_of(cluster: Cluster, group: Group, reports: Mapping[str, Report]) -> Divergence | None:
+    """Applies `find_divergence` to the reports of a group's members, by host."""
+    if not any(each.mismatches for each in reports.values()):
+        return None
+    servers = []
+    for member in cluster.members(group, group.members):
+        report = reports.get(member.host) or Report("unknown")
+        has_digests = all(map(_computes_digests, member.possible_records))
+        mismatches = report.mismatches if has_digests or report.mismatches else None
+        if member.has_joined or member.shown:
+            is_voter = member.host in group.voters
+            servers.append(
+                Server(member.host, report.is_leader, is_voter, report.position, mismatches, report.mismatch_growth)
+            )
+    return find_divergence(servers)
+
+
+def _computes_digests(record: Record) -> bool:
+    """A server without digests reports a counter of 0."""
+    has_flag = "-Dzookeeper.digest.enabled=false" in cast("Sequence[object]", record.service.get("jvm", ()))
+    return record.options.get("digest.enabled") != "false" and not has_flag
+
+
+def _names(servers: Sequence[Server]) -> tuple[str, ...]:
+    return tuple(each.name for each in servers)

@@ -1,0 +1,48 @@
+"""Requires consent to the steps that can spread the wrong data while the servers of an ensemble disagree.
+
+If z2 has diverged, a rolling restart can make it the leader, so the operator has to confirm the loss of data with the ensemble's
+name. The resync of z2 needs no consent. decisions/divergence.py identifies the culprit.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+
+from ..decisions.divergence import Divergence, divergence_of
+from ..facts.report import Report
+from ..inputs.plan import Group, Step
+from ..inputs.types_generated import Consent
+from .run import Run, RunTable
+
+_asked: RunTable[bool] = RunTable("divergence-consents")
+"""Has an entry for each group for which the survey has required the consent. No step begins without that consent."""
+
+
+def consents(run: Run, steps: Sequence[Step], step: Step) -> list[Consent]:
+    """The consent that one of the `steps` requires, if any."""
+    group = run.plan.group(step.group)
+    reports = {host: run.cluster.report(host, group.service) for host in group.members}
+    divergence = divergence_of(run.cluster, group, reports)
+    if divergence is None or not divergence.is_spread_by(step, step.hosts):
+        return []
+    first = next(each for each in steps if each.group == step.group and each.hosts and each.kind.disrupts)
+    if _repairs_first(run, first, divergence):
+        return []
+    _asked(run).put(True, group.name)
+    return [Consent(kind="data-loss", reason=divergence.describe(group.service), name=group.role)]
+
+
+def without_consent(run: Run, group: Group, reports: Mapping[str, Report]) -> Divergence | None:
+    """For the gate: the divergence that fresh reports show, unless the operator has consented."""
+    divergence = divergence_of(run.cluster, group, reports)
+    return None if divergence is None or _asked(run).get(group.name) else divergence
+
+
+def _repairs_first(run: Run, step: Step, divergence: Divergence) -> bool:
+    """Whether the step resyncs all culprits before any other host takes it, as when a resync also deploys a pending change.
+
+    A rolling restart begins with the hosts that are down, and continues with the resyncs.
+    """
+    resynced = step.host_set.intersection(step.resync, run.scope.hosts)
+    are_all_serving = len(run.cluster.serving(step.service, step.hosts)) == len(step.hosts)
+    return bool(resynced) and resynced == set(divergence.culprits) and step.wait == "each" and are_all_serving
