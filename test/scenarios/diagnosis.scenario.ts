@@ -11,6 +11,7 @@ import { assertFailed, assertSucceeded, untilServing } from "./harness/assertion
 import { addresses, clusterFile } from "./harness/cluster-files.ts";
 import { isListening, shell, waitFor, within, writeOnHost } from "./harness/hosts.ts";
 import { scenario, type Scenario } from "./harness/scenario.ts";
+import { readTrees } from "./harness/workload.ts";
 
 const ssh = '--ssh-config "$SSH_CONFIG"';
 const settings = `environment { JAVA_TOOL_OPTIONS = "${quickJava}" }  backup { to = "/backup" }`;
@@ -45,9 +46,22 @@ function overload({ checkout, servers }: Scenario, kind: "heap" | "session"): Pr
   );
 }
 
+/** ZooKeeper itself can lose writes if servers crash during a sync. If only some servers lack them, `status` must report that. */
+async function assertReportsDivergence({ lab, servers, workload, checkout }: Scenario): Promise<void> {
+  await workload.writes(1);
+  const acknowledged = workload.acknowledged();
+  const trees = await readTrees(lab, servers);
+  const missing = trees.map((tree) => acknowledged.filter((name) => !tree.has(name)).join());
+  assert.lengthOf(trees, servers.length);
+  if (new Set(missing).size === 1) return;
+  const { exit, output } = await checkout.run(`mesosc status --ssh --format json ${ssh}`);
+  assert.include(output, "data-diverged");
+  assert.equal(exit, 1);
+}
+
 scenario(
   "servers run out of heap, and then hit jute.maxbuffer",
-  { baseline: baseline.replace("64MB", "40MB") },
+  { baseline: baseline.replace("64MB", "40MB"), mayLoseWrites: true },
   async (run) => {
     await overload(run, "heap");
     await statusWith(run, /killed by SIGKILL.*\n.*OutOfMemoryError[^]*jvm { heap/);
@@ -75,6 +89,7 @@ scenario(
     await follow(run, limited, "mesosc apply --set");
     const history = await run.checkout.run(`mesosc status --history ${ssh}`);
     assert.match(history.output, /finished +zookeeper on z\[1\.\.3].*-Xmx256m[^]*finished +zookeeper on .*maxbuffer/);
+    await assertReportsDivergence(run);
   },
 );
 

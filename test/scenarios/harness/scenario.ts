@@ -21,6 +21,8 @@ export interface Setup {
   readonly prepare?: (environment: Environment) => Promise<void> | void;
   /** The password of the user `writer`, if clients must authenticate. */
   readonly password?: string;
+  /** Whether ZooKeeper itself can lose writes in this scenario. The loss is then reported, but is no failure. */
+  readonly mayLoseWrites?: boolean;
   /** The programs that the scenario requires, in addition to those of a rollout. */
   readonly needs?: readonly Need[];
 }
@@ -42,17 +44,17 @@ export function scenario(name: string, setup: Setup, body: (scenario: Scenario) 
     const running = await begin(setup, createLog(name));
     let failure = await body(running).catch((error: unknown) => error);
     const measurements = await running.workload.finish(running.verified);
-    failure ??= dataLoss(measurements);
+    failure ??= dataLoss(measurements, setup);
     report({ name, failure, rollouts: running.rollouts, measurements });
     if (failure instanceof Error) throw failure;
     expect(failure).toBeUndefined();
   });
 }
 
-function dataLoss({ lost, acknowledged }: Measurements): Error | undefined {
+function dataLoss({ lost, acknowledged }: Measurements, { mayLoseWrites = false }: Setup): Error | undefined {
   if (lost === undefined) return new Error("no server serves clients");
   if (acknowledged === 0) return new Error("no write was acknowledged");
-  return lost > 0 ? new Error("acknowledged writes were lost") : undefined;
+  return lost > 0 && !mayLoseWrites ? new Error("acknowledged writes were lost") : undefined;
 }
 
 async function begin(setup: Setup, log: string): Promise<Scenario> {

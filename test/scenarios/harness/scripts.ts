@@ -9,7 +9,16 @@ import { isRunning } from "../../e2e/boot/run-in-background.ts";
 
 /** The command that runs a script, which is bundled on first use. */
 export function scriptCommand(
-  name: "write" | "list" | "tree" | "read" | "hold-connections" | "name-servers" | "watch-mesos" | "scheduler",
+  name:
+    | "write"
+    | "list"
+    | "values"
+    | "tree"
+    | "read"
+    | "hold-connections"
+    | "name-servers"
+    | "watch-mesos"
+    | "scheduler",
 ): [string, string] {
   const outfile = join(currentRun().folders[0], `${name}.mjs`);
   const entryPoints = [join(import.meta.dirname, "../scripts", `${name}.ts`)];

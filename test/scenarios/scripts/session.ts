@@ -9,15 +9,19 @@ export interface Session {
   /** The children of the root, after the server has caught up with its leader. */
   list(): Promise<string[]>;
   read(path: string): Promise<string>;
+  update(path: string, data: string): Promise<void>;
   ping(): Promise<void>;
+  /** Unlike `close`, this ends the session at once, so that its expiry causes no later transaction. */
+  end(): Promise<void>;
   close(): void;
 }
 
-const opcodes = { create: 1, getData: 4, getChildren: 8, sync: 9, ping: 11, sasl: 102 };
+const opcodes = { create: 1, getData: 4, setData: 5, getChildren: 8, sync: 9, ping: 11, sasl: 102, closeSession: -11 };
 const replyTimeout = 3000;
 const sessionTimeout = 30_000;
 const replyHeaderLength = 16;
 const allPermissions = 31;
+const anyVersion = -1;
 
 function int(value: number): Buffer {
   const bytes = Buffer.alloc(4);
@@ -87,6 +91,13 @@ export async function openSession(server: string, password = ""): Promise<Sessio
     async read(path) {
       const reply = await request(opcodes.getData, sized(path), Buffer.alloc(1));
       return reply.toString("utf8", 4, 4 + reply.readInt32BE());
+    },
+    async update(path, data) {
+      await request(opcodes.setData, sized(path), sized(data), int(anyVersion));
+    },
+    async end() {
+      await request(opcodes.closeSession);
+      socket.destroy();
     },
     async ping() {
       await request(opcodes.ping);
