@@ -2106,13 +2106,13 @@ messages:
 
   - text: "First digest mismatch on txn: …"
     since: 3.6.0
-    cause: this server's data has diverged from the leader's
+    cause: this server's data differs from the leader's
     help: Check which other servers log it. If most of them do, the leader's data is the one that differs
     recovery: *resync
 
   - text: Digests are not matching. Value is Zxid.
     since: 3.6.0
-    cause: this server's data has diverged from the leader's
+    cause: this server's data differs from the leader's
     help: Check which other servers log it. If most of them do, the leader's data is the one that differs
     recovery: *resync
 

@@ -362,8 +362,8 @@ options:
   - name: snapshotSizeFactor
     summary: Maximum size of the logs sent to a lagging follower, relative to the size of a snapshot
     type: number
-    zero: always sends a snapshot
-    minusOne: always sends a snapshot
+    zero: never syncs a follower from the log files
+    minusOne: never syncs a follower from the log files
     since: 3.5.4
     default:
       - { value: 0.33 }

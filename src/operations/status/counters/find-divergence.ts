@@ -10,6 +10,7 @@
 //     0             13, constant    0              they agree again
 //
 // The executor's decisions/divergence.py has the same rule. test/helpers/divergence-cases.json has the cases for both.
+import { majority } from "../../../compiler/model/voters.ts";
 
 export interface CountingServer {
   readonly name: string;
@@ -48,8 +49,8 @@ export function findDivergence(servers: readonly CountingServer[]): Divergence |
     return undefined;
   const [voters, forLeader, againstLeader] = [countVoters(servers), countVoters(matching), countVoters(differing)];
   let culprits: readonly CountingServer[] = [];
-  if (leader !== undefined && forLeader > 0 && 2 * (forLeader + 1) > voters) culprits = differing;
-  else if (leader !== undefined && matching.length === 0 && 2 * againstLeader > voters) culprits = [leader];
+  if (leader !== undefined && forLeader > 0 && forLeader + 1 >= majority(voters)) culprits = differing;
+  else if (leader !== undefined && matching.length === 0 && againstLeader >= majority(voters)) culprits = [leader];
   return { differing: differing.map(({ name }) => name), culprits: culprits.map(({ name }) => name) };
 }
 

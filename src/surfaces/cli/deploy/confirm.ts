@@ -70,7 +70,7 @@ export async function confirm(
   const consents = missingConsents(plan.consents, allowed, flags);
   const [missing, names] = [kindsOf(consents), namesOf(consents)];
   if (flags["yes"] === true) {
-    const risks = [...missing, ...names.map((name) => `abandoning the data of ${name}`)];
+    const risks = [...missing, ...names.map((name) => `the possible loss of the data of ${name}`)];
     const reason = `--yes doesn't cover ${formatList(risks)}`;
     return risks.length === 0 ? undefined : { reason, exitCode: 1, lacksFlags: true };
   }

@@ -22,6 +22,7 @@ from ..base.wording import listed
 from ..cluster.cluster import Cluster
 from ..facts.report import Report
 from ..inputs.plan import Group, Step
+from ..inputs.quorum import majority
 from ..inputs.records import Record
 
 
@@ -102,9 +103,9 @@ def find_divergence(servers: Sequence[Server]) -> Divergence | None:
     for_leader = sum(each.is_voter for each in matching)
     against_leader = sum(each.is_voter for each in differing)
     culprits = []
-    if leader is not None and for_leader > 0 and 2 * (for_leader + 1) > voters:
+    if leader is not None and for_leader > 0 and for_leader + 1 >= majority(voters):
         culprits = differing
-    elif leader is not None and not matching and 2 * against_leader > voters:
+    elif leader is not None and not matching and against_leader >= majority(voters):
         culprits = [leader]
     return Divergence(_names(counting), _names(differing), _names(culprits), leader.name if leader else "")
 
