@@ -14,6 +14,7 @@ test
     "quorum_test",
     "reelection_test",
     "reports_test",
+    "stalled_logs_test",
     "unloadable_test",
   ])("%s.py passes", (name) => {
   const env = { ...process.env, PYTHONPATH: "src/runtime/executor:test" };

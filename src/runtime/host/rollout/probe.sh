@@ -39,7 +39,7 @@ report() {
   now=$("$1")
   # A server with a stalled log acknowledges no write, so it doesn't count toward the quorum. But it still serves clients and may
   # be the leader, so it isn't known to be down either.
-  if is_healthy "$now" && as_deployed is_log_stalled; then now=unknown && report_fact log-stalled; fi
+  if is_healthy "$now" && ! as_deployed report_log "$now"; then now=unknown; fi
   report_process "$now" &
   as_deployed report_advertised &
   if is_healthy "$now"; then as_deployed report_contents; as_deployed report_mismatches; else as_deployed report_corruption; fi

@@ -6,12 +6,25 @@
 #
 # src/operations/status/counters/stalled-log.ts has the same rule. test/helpers/stalled-logs.ts has the cases that both must pass.
 # The names of the counters are fixed here, because the variables that an earlier mesosc has stored for a service lack them.
-#: reads client_sends probe_seconds request
+#: reads client_sends leads_port probe_seconds record request
 
+# report_log STATE: reports `log-stalled` and fails, or reports why a stalled log would go unnoticed. A healthy log has no line.
+# `explainUncheckedLog` in src/operations/status/counters/unknown-counters.ts has the same cases.
+report_log() {
+  # Only ZooKeeper's health check is `srvr`.
+  has_health_check && [ "$request" = srvr ] || return 0
+  is_log_stalled
+  case $? in
+    0) report_fact log-stalled; return 1 ;;
+    1) [[ ${record-} != *'"localSessionsEnabled":"true"'* ]] || report_fact log-unchecked local-sessions ;;
+    *) if [[ $1 = leading && -n ${leads_port-} ]]; then report_fact log-unchecked silent-leader; else report_fact log-unchecked no-counters; fi ;;
+  esac
+}
+
+# The status is 2 if the server doesn't report the counters.
 is_log_stalled() {
   local counters first_queued first_dequeued queued dequeued has_written=false pauses=0 deadline=$((SECONDS + probe_seconds))
-  # Only ZooKeeper's health check is `srvr`.
-  has_health_check && [ "$request" = srvr ] && counters=$(log_counters) || return 1
+  counters=$(log_counters) || return 2
   read -r first_queued first_dequeued <<<"$counters"
   [ "$first_queued" -gt "$first_dequeued" ] || return 1
   while counters=$(log_counters); do

@@ -76,6 +76,8 @@ class Report:
     """How often a ZooKeeper server's data has differed from a leader's digest since its start; None if that is unknown."""
     mismatch_growth: int | None = None
     """How many mismatches it has counted during a write. Only probed if it had counted some before."""
+    log_obstacle: str = ""
+    """Why a stalled transaction log would go unnoticed on this healthy server. Only messages rely on this."""
     epoch: int | None = None
     """The highest epoch in a ZooKeeper server's data; 0 without data, and None if it is unknown."""
     undo: str = ""
@@ -200,6 +202,7 @@ def parse_report(service: str, lines: Sequence[str], time: float) -> Report | No
         is_log_stalled="log-stalled" in own,
         mismatches=int(fact("mismatches")) if fact("mismatches").isdecimal() else None,
         mismatch_growth=int(fact("mismatch-growth")) if fact("mismatch-growth").isdecimal() else None,
+        log_obstacle=fact("log-unchecked"),
         epoch=int(fact("epoch")) if fact("epoch").isdecimal() else None,
         undo=fact("undo"),
         stop=next(map(_describe_stop, words_after("stopped", own)), ""),

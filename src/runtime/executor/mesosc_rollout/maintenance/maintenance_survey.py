@@ -34,6 +34,7 @@ from ..run.run import Run
 from ..run.task import Result
 from ..stages.survey import rollout_of
 from ..steps.forecast import first_refusal
+from . import stalled_logs
 
 DEPLOY_FIRST = "[[rollout]], or use the cluster file that is deployed."
 USE_REBOOT = "remove the reboot from the command, and add --reboot, which waits until each host has returned."
@@ -282,6 +283,7 @@ class _Survey:
         losses = [*losses, *(each for step in steps for each in diverged.consents(self.run, steps, step))]
         consents = (*(Consent(kind="downtime", reason=reason) for reason in downtimes), *losses)
         details = (*details, *filter(None, map(self._interruption, steps)))
+        details = (*details, *(line for step in steps for line in stalled_logs.describe(self.run, step)))
         self.entries.append(review.Entry(action, subject, hosts, text, details, consents))
         self.steps += [replace(step, text=text, number=len(self.entries)) for step in steps]
         self.warnings += [warning for step in steps if step.kind.starts for warning in self._outdated(step)]

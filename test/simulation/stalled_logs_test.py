@@ -1,0 +1,35 @@
+"""What the review of a maintenance says about transaction logs. No fault of the simulation stalls one."""
+
+from __future__ import annotations
+
+import unittest
+from unittest.mock import Mock
+
+from mesosc_rollout.facts.report import Report, parse_report
+from mesosc_rollout.inputs.plan import Group, Step
+from mesosc_rollout.maintenance import stalled_logs
+
+VOTERS = ("z1", "z2", "z3")
+
+
+def describe(fact_of_z1: str, *hosts: str, needs_count: int = 2) -> str:
+    lines = [f"report zookeeper {fact}" for fact in ("status working", fact_of_z1, "end")]
+    run = Mock()
+    run.plan.group.return_value = Group("main", voters=VOTERS)
+    run.cluster.report = lambda host, _: parse_report("zookeeper", lines, 0) if host == "z1" else Report("working")
+    step = Step("cycle", service="zookeeper", hosts=hosts, needs_of=VOTERS, needs_count=needs_count)
+    return "\n".join(stalled_logs.describe(run, step))
+
+
+class StalledLogs(unittest.TestCase):
+    def test_a_pause_is_announced_for_the_stalled_server(self) -> None:
+        self.assertIn("writes can pause until the others elect", describe("log-stalled", "z1"))
+        self.assertEqual(describe("log-stalled", "z2"), "")
+        self.assertEqual(describe("log-stalled", *VOTERS, needs_count=0), "")
+
+    def test_an_unchecked_log_is_mentioned_if_the_step_relies_on_it(self) -> None:
+        for obstacle, reason in stalled_logs.OBSTACLES.items():
+            fact = f"log-unchecked {obstacle}"
+            self.assertIn(f"log of z1 is stalled ({reason})", describe(fact, "z2"))
+            self.assertIn(reason, describe(fact, *VOTERS))
+            self.assertEqual(describe(fact, "z1"), "")
