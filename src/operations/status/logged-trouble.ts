@@ -41,6 +41,8 @@ export interface Situation extends CurrentRun {
   readonly hasFailingPeer: boolean;
   /** Whether a peer runs without being healthy, and its own host doesn't show why. */
   readonly hasStrugglingPeer: boolean;
+  /** Whether the service is the leader, and the failure of each unhealthy peer has a known cause. */
+  readonly leadsFailedPeers: boolean;
   readonly observed: Observations;
 }
 
@@ -113,6 +115,8 @@ function troublesWorkingService(
   if (known === undefined) return isRepeated && (last.isError || !last.isGlog) && last.time > started + startupSeconds;
   // A vague message, such as a failed connection, is probably just the consequence of the peer's failure.
   if (known.facts.general === true && situation.hasFailingPeer) return false;
+  // A leader logs the same timeout for a follower with a slow disk, and for one that has crashed or is cut off.
+  if (situation.leadsFailedPeers && known.facts.codes?.includes("zk-timing") === true) return false;
   // One routine entry can explain a peer's failure: only the leader logs why it has dropped a follower that can't join.
   if (isRepeated || (isRoutine && situation.hasStrugglingPeer)) return true;
   return !isRoutine && (last.isError || last.time > started + startupSeconds);

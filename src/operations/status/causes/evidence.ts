@@ -64,10 +64,12 @@ function describeSituation(
 ): Situation {
   const [uptimeSeconds = null] = facts("uptime").map(Number);
   const hasHealthCheck = status.service.endpoint !== undefined;
+  const failing = peers.filter((peer) => isHealthy(peer) !== true);
   return {
     isWorking: hasHealthCheck ? isHealthy(status) === true : status.probe.state !== "down",
     isUnregistered,
-    hasFailingPeer: peers.some((peer) => isHealthy(peer) !== true),
+    hasFailingPeer: failing.length > 0,
+    leadsFailedPeers: status.probe.leads && failing.length > 0 && failing.every(hasKnownFailure),
     hasStrugglingPeer: peers.some(isStruggling),
     uptimeSeconds,
     observed,
@@ -77,6 +79,11 @@ function describeSituation(
 /** Whether a peer runs without being healthy, and its own host doesn't show why. */
 function isStruggling({ probe, diagnosis }: ServiceStatus): boolean {
   return probe.state !== "down" && diagnosis?.cause === "unknown" && diagnosis.ended === null;
+}
+
+/** A host that is down sends no report. */
+function hasKnownFailure({ probe, diagnosis }: ServiceStatus): boolean {
+  return diagnosis === undefined ? probe.state === "down" : (diagnosis.cause ?? "unknown") !== "unknown";
 }
 
 function isLaunching({ kind, ageSeconds }: RunEnd): boolean {

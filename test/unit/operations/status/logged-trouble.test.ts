@@ -42,6 +42,7 @@ function loggedIn(lines: readonly string[], { name = "zookeeper", disruptions = 
     isUnregistered: false,
     hasFailingPeer: false,
     hasStrugglingPeer: false,
+    leadsFailedPeers: false,
     uptimeSeconds: 7200,
     observed: {},
   };
