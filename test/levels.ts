@@ -214,7 +214,9 @@ const areaParts: readonly Part[] = [
       "targets/zookeeper/messages.yaml",
       `${host}/{relay.sh,lib/logs.sh,rollout/diagnose.sh,rollout/logs.sh}`,
     ],
-    ...scenarios("causes counters diagnosis diverged logged-trouble remedies stalled-log verdict writes"),
+    ...scenarios(
+      "causes counters diagnosis diverged logged-trouble remedies stalled-log verdict writes wrong-checkout",
+    ),
   },
   {
     name: "security",

@@ -44,8 +44,39 @@ for (const [role, repair] of [
     await assertUntouched(run.servers, before);
     await run.workload.writes(15);
 
-    assertSucceeded(await operator.mesosc(`${repair} ${hung.name}`));
+    const repaired = await operator.mesosc(`${repair} ${hung.name}`);
+    assertSucceeded(repaired);
+    assert.match(
+      repaired.output.replaceAll(/\s+/g, " "),
+      /has a stalled transaction log: if it is the leader, writes can pause/,
+    );
     if (repair === "stop") assertSucceeded(await operator.mesosc(`start ${hung.name}`));
     assert.match(await readVerdict(run), /^0 .*is serving, and tolerates 1 failure/);
+  });
+}
+
+for (const [setting, reason] of [
+  ["localSessionsEnabled = true", "with `localSessionsEnabled`"],
+  ["leaderServes = no", "with `leaderServes = no`"],
+] as const) {
+  const hiding = clusterFile({ settings: `${environment}  ${setting}` });
+  scenario(`a stalled log can't be checked with ${setting}`, { baseline: false }, async (run) => {
+    // A baseline would wait until every server serves clients.
+    assertSucceeded(await run.checkout.rollOut(hiding));
+    await run.workload.writes(15);
+    const operator = await operate(run, run.servers);
+    const status = await run.checkout.run(`mesosc status --ssh ${login}`);
+    assertSucceeded(status);
+    assert.match(status.output.replaceAll(/\s+/g, " "), new RegExp(`Not checked: .*log stalls[^;]*\\(${reason}`));
+
+    const leader = /leader (z\d)/.exec(status.output)?.[1] ?? assert.fail("no leader");
+    const follower = run.servers.find(({ name }) => name !== leader) ?? assert.fail("no follower");
+    const stopped = await operator.mesosc(`stop ${follower.name}`);
+    assertSucceeded(stopped);
+    const notice = new RegExp(
+      `not checked: whether the transaction log of [^(]*${leader}[^(]* is stalled \\(${reason}`,
+    );
+    assert.match(stopped.output.replaceAll(/\s+/g, " "), notice);
+    assertSucceeded(await operator.mesosc(`start ${follower.name}`));
   });
 }

@@ -2,6 +2,9 @@
 import { chainFile } from "../../compiler/model/tls/certificates.ts";
 
 export const PREVIOUS = "previous";
+
+/** The start of the name of a directory in `PREVIOUS` that has a file from the hosts. */
+export const RECOVERED = "recovered-";
 export const TRUST = "trust.pem";
 
 export interface CompanionFiles {

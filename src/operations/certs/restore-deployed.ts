@@ -4,7 +4,7 @@ import { certificateFiles, chainFile, isNewer } from "../../compiler/model/tls/c
 import { readCertificates } from "./containers.ts";
 import type { CertificateDirectory } from "./directory.ts";
 import { chainPem } from "./inventory.ts";
-import { PREVIOUS } from "./layout.ts";
+import { PREVIOUS, RECOVERED } from "./layout.ts";
 
 export interface DeployedFile {
   /** Its name in the certificate directory. */
@@ -17,7 +17,7 @@ export interface DeployedFile {
 /** A deployed key replaces only an older one. Whichever version isn't current goes to previous/, where rollouts find it. */
 export function restoreDeployed(directory: CertificateDirectory, deployed: readonly DeployedFile[]): void {
   const archive = (file: string, content: Buffer): void =>
-    directory.write(`${PREVIOUS}/recovered-${sha256(content).slice(0, 8)}/${file}`, content);
+    directory.write(`${PREVIOUS}/${RECOVERED}${sha256(content).slice(0, 8)}/${file}`, content);
   for (const { file, content, isIssued } of deployed) {
     const current = directory.read(file);
     if (current?.equals(content) === true) continue;

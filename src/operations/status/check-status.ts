@@ -22,6 +22,7 @@
 //     excess      a counter, such as the number of queued requests, that has reached its threshold
 import { setTimeout as pause } from "node:timers/promises";
 import type { CheckedCluster, Node } from "../../compiler/model/cluster.ts";
+import type { ClusterRecord } from "../../compiler/record/record.ts";
 import type { FileSyntax } from "../../compiler/syntax/syntax.ts";
 import { allowProblems, type AnnotatedStatus } from "./allow-problems.ts";
 import { withCertificateProblems } from "./certificate-problems.ts";
@@ -49,6 +50,8 @@ export interface StatusRequest {
   /** The timeout for each response. */
   readonly milliseconds: number;
   readonly identity: TlsIdentity;
+  /** The state file, if it is readable. Without the hosts' files, only it has the deployed ports. */
+  readonly state?: ClusterRecord | undefined;
   /** In milliseconds since 1970. */
   now(): number;
 }
@@ -76,9 +79,9 @@ export async function checkStatus(request: StatusRequest, source: StatusSource):
 }
 
 async function observe(request: StatusRequest, source: StatusSource): Promise<ClusterStatus> {
-  const { cluster, nodes, milliseconds, identity } = request;
+  const { cluster, nodes, milliseconds, identity, state } = request;
   if (source.kind === "ports")
-    return withWritesAndCounters(await probeCluster(cluster, nodes, milliseconds, identity), { milliseconds });
+    return withWritesAndCounters(await probeCluster(cluster, nodes, milliseconds, identity, state), { milliseconds });
   if (source.kind === "files") return inspectHosts(cluster, await source.collect(), nodes);
 
   // 1. Collect the files and the processes of the hosts.

@@ -185,7 +185,7 @@ export const certificateDiffers = declare<CertificateData>({
   title: "certificate out of sync with the cluster file",
   why: `The service presents a different certificate from the one that the cluster file refers to. Either a renewal wasn't rolled out, the service wasn't restarted afterward, or the file on the host was replaced (drift).
 
-If someone else has renewed the certificates, update your copy of them. Otherwise, run \`mesosc apply\`.`,
+If someone else has renewed the certificates, update your copy of them. If your checkout lacks the CA of the deployed certificates, restore those files, or fetch them with \`mesosc certs --recover\`. Otherwise, run \`mesosc apply\`.`,
   bad: "ensemble main on a* { tls = true }",
   good: ["true }", "true }  # mesosc: allow certificate-differs a1 restarts on Sunday"],
   ...certificateWording,

@@ -53,17 +53,21 @@ export function healthProblems({ service, probe }: ServiceStatus): readonly Diag
 /** The problems that one service shows on its own, as opposed to `roleProblems`: its health, its TLS mode and its settings. */
 export function ownProblems(status: ServiceStatus): readonly Diagnostic[] {
   const { service, probe } = status;
-  const { node, desired, endpoint, member } = service;
+  const { node, desired, endpoint, declaredEndpoint: declared = endpoint, member } = service;
   const problems = [...healthProblems(status)];
   // Unless the service itself has responded, there is nothing to compare.
   if (!isRecognized(probe)) return problems;
   // `hasOtherTls`: it responded only with TLS although the cluster file has none, or the reverse. `tlsDifference`: it responded
   // as expected, but differs in whether it accepts the other protocol too.
-  const opposite = endpoint?.tls === undefined ? { running: "on", written: "off" } : { running: "off", written: "on" };
-  const modes = probe.hasOtherTls ? opposite : status.tlsDifference;
-  if (modes !== undefined) {
-    const names = { service: desired.name, node: node.name };
-    problems.push(diagnose(serviceDiffers, member.span, { ...names, name: "TLS", ...modes }));
+  const opposite = declared?.tls === undefined ? { running: "on", written: "off" } : { running: "off", written: "on" };
+  const hasOtherTls = probe.hasOtherTls || (endpoint?.tls === undefined) !== (declared?.tls === undefined);
+  const modes = hasOtherTls ? opposite : status.tlsDifference;
+  const names = { service: desired.name, node: node.name };
+  if (modes !== undefined) problems.push(diagnose(serviceDiffers, member.span, { ...names, name: "TLS", ...modes }));
+  // A service that responds at its deployed endpoint is out of sync, even if it reports none of its settings.
+  else if (endpoint && declared && endpoint !== declared && status.changes.length === 0) {
+    const addresses = { running: addressOf(endpoint), written: addressOf(declared) };
+    problems.push(diagnose(serviceDiffers, member.span, { ...names, name: "address", ...addresses }));
   }
   // Differences are reported for an unhealthy service too, because they may be the cause.
   return [...problems, ...differencesIn(status)];

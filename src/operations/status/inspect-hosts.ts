@@ -26,6 +26,7 @@ import type { ClusterRecord, ServiceRecord } from "../../compiler/record/record.
 import { describePredecessor } from "../../readers/records/predecessor.ts";
 import { emptyProbeResult, type ProbeResult } from "./probe-result.ts";
 import { collectedCertificates } from "./presented-certificates.ts";
+import { withDeployed } from "./deployed-service.ts";
 import { isOwnScript } from "./compare-files.ts";
 import { differencesIn } from "./find-problems.ts";
 import { backupProblems } from "./inspect-backups.ts";
@@ -120,7 +121,7 @@ function inspectService(service: LiveService, files: HostFiles, hostName: HostNa
   const unknown = [desired, running].flatMap((record) => listUnknownSettings(record, target));
   const secrets = [...new Set(unknown.map(({ name }) => name))];
   return {
-    service,
+    service: withDeployed(service, running),
     probe,
     record: running,
     notKnown: running.release === undefined ? ["release", ...secrets] : secrets,
@@ -149,6 +150,7 @@ function withHostFacts(
     collectionFailure: host === undefined ? (failures?.get(node.name) ?? "no files from this host") : undefined,
     hasLoggedCorruption: member.role.kind === "ensemble" && host?.corrupt.has(desired.name) === true,
     certificates: collectedCertificates(status.service, status.probe, host?.chains),
+    hasUnloadedFiles: host?.outdated.some(({ service }) => service === desired.name) === true,
     stop: marker === undefined ? undefined : { by, time, reason },
     drifted: host?.drifted.filter(({ service }) => service === desired.name).map(({ path }) => path),
   };

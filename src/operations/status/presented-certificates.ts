@@ -19,6 +19,8 @@ export interface KnownCertificate {
   readonly caExpires: number;
   /** Whether the cluster file has the same certificate; undefined if mesosc doesn't have that file. */
   readonly isInSync: boolean | undefined;
+  /** Whether the checkout has the CA that has issued it, as its current CA or an earlier one. */
+  readonly hasKnownCa: boolean;
 }
 
 export interface UnknownCertificate {
@@ -50,7 +52,14 @@ function fromChain(
   const pem = isManaged && !isKnown(content) ? (issuedChain?.(node.name) ?? "") : content;
   const desired = ifKnown(() => readPem(pem).certificates[0]);
   const isInSync = desired && desired.fingerprint256 === leaf.fingerprint256;
-  return { at, leaf, expires: Math.min(expiryOf([leaf]), caExpires), caExpires, isInSync };
+  return {
+    at,
+    leaf,
+    expires: Math.min(expiryOf([leaf]), caExpires),
+    caExpires,
+    isInSync,
+    hasKnownCa: roots.length > 0,
+  };
 }
 
 const useSsh = "use `--ssh`";
@@ -64,7 +73,7 @@ export async function probeCertificates(
   const ports = tlsPortsOf(service.member);
   if (probe.isUnreachable === true) return ports.map((at) => ({ at, unknown: probe.why }));
   const found: PresentedCertificate[] = [];
-  for (const at of ports) found.push(await probePort(at, service, milliseconds));
+  for (const at of ports) found.push(await probeEitherPort(at, service, milliseconds));
   const hasOwnProblem = probe.state !== "working" || probe.hasOtherTls;
   const read = found.filter(isKnownCertificate).flatMap(({ at }) => at.store.path ?? []);
   return found.map((each) => {
@@ -73,6 +82,25 @@ export async function probeCertificates(
     const isRedundant = each.remedy === useSsh && read.includes(each.at.store.path ?? "");
     return hasOwnProblem || isRedundant ? { ...each, remedy: undefined } : each;
   });
+}
+
+const notDeployed = "TLS isn't deployed at this port";
+
+/** The port as it is deployed, which is `at` unless that is known to differ. Undefined if it has no TLS yet. */
+function deployedPort(at: TlsPort, { deployed }: LiveService): TlsPort | undefined {
+  if (deployed === undefined) return at;
+  const found = tlsPortsOf(deployed).find(({ key }) => key === at.key);
+  return found && (addressOf(found) === addressOf(at) ? at : { ...found, store: at.store });
+}
+
+/** Tries the deployed port first. The state file can be outdated, so the one in the cluster file follows. */
+async function probeEitherPort(at: TlsPort, service: LiveService, milliseconds: number): Promise<PresentedCertificate> {
+  const deployed = deployedPort(at, service);
+  const first =
+    deployed === undefined ? { at, unknown: notDeployed } : await probePort(deployed, service, milliseconds);
+  if (deployed === at || isKnownCertificate(first)) return first;
+  const second = await probePort(at, service, milliseconds);
+  return isKnownCertificate(second) ? second : first;
 }
 
 async function probePort(at: TlsPort, service: LiveService, milliseconds: number): Promise<PresentedCertificate> {
@@ -110,6 +138,7 @@ export function collectedCertificates(
     const known = fromChain(at, readPem(text).certificates, service);
     if (known !== undefined) return known;
     if (state === "down") return { at, unknown: "the service isn't running" };
+    if (deployedPort(at, service) !== at) return { at, unknown: notDeployed };
     if (text.trim() === "no openssl") return { at, unknown: "the host has no `openssl`", remedy: "install it" };
     return { at, unknown: "no TLS handshake", remedy: checkService };
   });

@@ -1,10 +1,12 @@
 // Probes all services of a cluster concurrently, and compares the results with the cluster file.
 import type { Cluster } from "../../compiler/model/cluster.ts";
+import type { ClusterRecord } from "../../compiler/record/record.ts";
 import { compareServices } from "../../readers/records/compare-settings.ts";
 import { Slots } from "../../support/slots.ts";
 import { TextUnknown } from "../../support/secret.ts";
 import { probeCertificates } from "./presented-certificates.ts";
 import { probeService } from "./probe-service.ts";
+import { probeWhereDeployed, recordFinder, withDeployed } from "./deployed-service.ts";
 import { divergedServers } from "./diverged-servers.ts";
 import { ownProblems, roleProblems } from "./find-problems.ts";
 import { withRegisteredLeaders } from "./registrations.ts";
@@ -19,13 +21,14 @@ export const maxConcurrency = 100;
 
 /**
  * `nodes` names the nodes to probe; undefined means all. The timeout applies to each response. If credentials depend on missing
- * secrets, rejects with a `TextUnknown` that lists all of them.
+ * secrets, rejects with a `TextUnknown` that lists all of them. `state` is the state file, which has the deployed ports.
  */
 export async function probeCluster(
   cluster: Cluster,
   nodes?: ReadonlySet<string>,
   milliseconds = 2000,
   identity?: TlsIdentity,
+  state?: ClusterRecord,
 ): Promise<ClusterStatus> {
   const hostName = hostNameIn(cluster);
   const services = servicesOf(cluster, identity).filter(({ node }) => nodes?.has(node.name) ?? true);
@@ -34,8 +37,10 @@ export async function probeCluster(
     if (!(error instanceof TextUnknown)) throw error;
     for (const name of error.missing) missing.add(name);
   };
-  const inspect = async (service: LiveService): Promise<ServiceStatus> => {
-    const probe = await probeService(service, milliseconds);
+  const findRecord = recordFinder(state);
+  const inspect = async (declared: LiveService): Promise<ServiceStatus> => {
+    const known = withDeployed(declared, findRecord(declared));
+    const { service, probe } = await probeWhereDeployed(cluster, known, (each) => probeService(each, milliseconds));
     const { record, notKnown } = buildRunningRecord(service, probe);
     const { changes } = compareServices(record, service.desired, service.member.role.target, hostName);
     const certificates = await probeCertificates(service, probe, milliseconds);

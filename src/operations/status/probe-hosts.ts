@@ -2,6 +2,7 @@
 import type { Node } from "../../compiler/model/cluster.ts";
 import { compareServices } from "../../readers/records/compare-settings.ts";
 import { Slots } from "../../support/slots.ts";
+import { probeWhereDeployed } from "./deployed-service.ts";
 import { divergedServers } from "./diverged-servers.ts";
 import { differencesIn, healthProblems, roleProblems } from "./find-problems.ts";
 import { openHostConnection, type Relay } from "./host-connection.ts";
@@ -47,7 +48,8 @@ export async function probeHosts(
       clientCertificates: [],
       connectOnHost: (at) => openHostConnection(desired.name, at, relay),
     };
-    return withReportedVersion({ ...status, service, probe: await probe(service) });
+    const probed = await probeWhereDeployed(inspected.cluster, service, probe);
+    return withReportedVersion(withUnknownPort({ ...status, ...probed }));
   };
   const onHosts = await Promise.all(inspected.services.map(probeOnHost));
   const probed = await withUnreachedHosts(onHosts, unreached, relays, probe, milliseconds);
@@ -69,6 +71,14 @@ export async function probeHosts(
   const { problems: ofRoles, agents } = roleProblems(cluster, services);
   problems.push(...drift, ...ofRoles, ...(await divergedServers(services, milliseconds)));
   return { cluster, from: "both", services, problems, agents };
+}
+
+/** A process that has read earlier files may listen on any port, so a failed connection doesn't show that it is down. */
+function withUnknownPort(status: ServiceStatus): ServiceStatus {
+  const { probe, hasUnloadedFiles } = status;
+  if (hasUnloadedFiles !== true || (probe.state !== "down" && probe.state !== "strange")) return status;
+  const why = `${probe.why}, but it is running, and may have a different port, because its files have changed since it started`;
+  return { ...status, probe: { ...probe, state: "unknown", why } };
 }
 
 /**

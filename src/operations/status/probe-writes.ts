@@ -44,10 +44,14 @@ async function probeWrite(status: ServiceStatus, milliseconds: number): Promise<
   if (probe.state !== "working") return undefined;
 
   const result = await sendRequest(service, endpoint, { ...client, milliseconds });
-  const { skipsCommit } = client;
-  if (result.isCommitted === true && skipsCommit !== undefined && applies(skipsCommit, service.member))
-    return { isCommitted: null, unknown: skipsCommit.means };
-  return result;
+  const unknown = explainSkippedCommit(service);
+  return result.isCommitted === true && unknown !== undefined ? { isCommitted: null, unknown } : result;
+}
+
+/** Why the request causes no write, according to the cluster file or the deployed settings. Undefined if it causes one. */
+export function explainSkippedCommit({ member, deployed = member }: LiveService): string | undefined {
+  const skipsCommit = healthOf(member)?.client?.skipsCommit;
+  return skipsCommit && [member, deployed].some((each) => applies(skipsCommit, each)) ? skipsCommit.means : undefined;
 }
 
 interface WriteRequest {

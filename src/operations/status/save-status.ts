@@ -27,8 +27,9 @@ export function withStatus(
     const previous = own.find((line) => line.node.name === host.name) ?? own[0];
     if (previous !== undefined) remaining.delete(previous);
     const { state: health, options, hasOtherTls } = status.probe;
-    // If the TLS mode differs, the settings that cause the difference are unknown.
-    if (health === "working" && options.length > 0 && !hasOtherTls)
+    // If the TLS mode or the endpoint differs, the settings that cause the difference may be unknown.
+    const isAsDeclared = !hasOtherTls && status.service.declaredEndpoint === undefined;
+    if (health === "working" && options.length > 0 && isAsDeclared)
       texts.push(serviceLine(cluster.name, host, merged(status, previous?.service), digestOf));
     else if (previous !== undefined) texts.push(previous.text);
   }

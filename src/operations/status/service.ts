@@ -41,6 +41,12 @@ export interface LiveService extends TlsIdentity {
   readonly endpoint: Endpoint | undefined;
   /** Where it listens if it runs with TLS and the cluster file has none, or the reverse. Undefined if that is unknown. */
   readonly otherEndpoint: Endpoint | undefined;
+  /** The member with its deployed settings. Undefined if those are unknown, or the same as in the cluster file. */
+  readonly deployed?: Member;
+  /** The endpoint in the cluster file. Only set if `endpoint` is a different, deployed one. */
+  readonly declaredEndpoint?: Endpoint;
+  /** All of mesosc's client certificates, including those that the cluster file gives no reason to present. */
+  readonly identityCertificates: TlsIdentity["clientCertificates"];
   /** The names and addresses by which other services refer to its host. */
   readonly names: ReadonlySet<string>;
   /** Set if it is probed from its own host. */
@@ -58,7 +64,8 @@ export function servicesOf(cluster: Cluster, identity = noIdentity): readonly Li
       const endpoint = probeEndpointOf(cluster, member, names, identity);
       const otherEndpoint = endpoint === undefined ? undefined : otherEndpointOf(cluster, member, endpoint, names);
       const clientCertificates = clientCertificatesOf(member, endpoint, identity);
-      services.push({ node, member, desired, endpoint, otherEndpoint, names, ...identity, clientCertificates });
+      const access = { ...identity, clientCertificates, identityCertificates: identity.clientCertificates };
+      services.push({ node, member, desired, endpoint, otherEndpoint, names, ...access });
     }
   }
   return services;
@@ -81,7 +88,7 @@ function configuredNames({ settings }: Member): readonly string[] {
   return [...settings.values()].filter(({ option }) => hostTypes.has(option.type)).map(({ text }) => text);
 }
 
-function probeEndpointOf(
+export function probeEndpointOf(
   cluster: Cluster,
   member: Member,
   names: ReadonlySet<string>,

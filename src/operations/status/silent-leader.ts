@@ -3,11 +3,17 @@ import { groupBy } from "../../support/group-by.ts";
 import type { Role } from "../../compiler/model/cluster.ts";
 import { healthOf } from "../../compiler/model/health.ts";
 import { findRunningMembers } from "./running-members.ts";
+import type { LiveService } from "./service.ts";
 import { hasUnknownRole, type ServiceStatus } from "./status.ts";
 
 /** Whether the service could be the leader, although it responds like a server that is starting. */
 export function mayLeadSilently({ service, probe }: ServiceStatus): boolean {
-  return probe.state === "starting" && !probe.isStandalone && healthOf(service.member)?.leads_port !== undefined;
+  return probe.state === "starting" && !probe.isStandalone && hasSilentLeader(service);
+}
+
+/** Whether the cluster file or the deployed settings keep the leader from serving clients. */
+export function hasSilentLeader({ member, deployed = member }: LiveService): boolean {
+  return [member, deployed].some((each) => healthOf(each)?.leads_port !== undefined);
 }
 
 export function withSilentLeaders(services: readonly ServiceStatus[]): readonly ServiceStatus[] {

@@ -6,7 +6,12 @@ import type { CounterData } from "./counters/codes.ts";
 import { scheduleJson, type ScheduleJson } from "../backup/backups-json.ts";
 import { formatInstant } from "../../support/instant.ts";
 import { formatName } from "./certificate-problems.ts";
-import { findUnknownCounters, findUnknownDigests, type UnknownCounter } from "./counters/unknown-counters.ts";
+import {
+  explainUncheckedDigests,
+  explainUncheckedLog,
+  findUnknownCounters,
+  type UnknownCounter,
+} from "./counters/unknown-counters.ts";
 import { isKnownCertificate, type PresentedCertificate } from "./presented-certificates.ts";
 import {
   isHealthy,
@@ -99,7 +104,9 @@ interface ServiceJson {
   /** The checks of a ZooKeeper server's counters that were skipped, and how to enable each. Present only if there are any. */
   readonly unknownCounters?: readonly UnknownCounter[];
   /** Present if the digest of a ZooKeeper server's data wasn't checked: how to enable that, or why it is impossible. */
-  readonly unknownDigests?: string;
+  readonly uncheckedDigests?: string;
+  /** Why a stalled transaction log could go unnoticed on this ZooKeeper server. Present only if it could. */
+  readonly uncheckedLog?: string;
   /** With `--ssh`: the nodes of the masters to which this master's connection couldn't be tested. Present only if there are any. */
   readonly untestedPeers?: readonly string[];
   readonly problems: readonly ProblemJson[];
@@ -181,7 +188,8 @@ function serviceJson(status: ServiceStatus, { agents, problems, from }: ClusterS
   const { connections, transaction } = probe.facts;
   const backups = knownBackups(status);
   const unknownCounters = findUnknownCounters(status, from);
-  const unknownDigests = findUnknownDigests(status);
+  const uncheckedDigests = explainUncheckedDigests(status);
+  const uncheckedLog = explainUncheckedLog(status);
   return {
     node: node.name,
     service: desired.name,
@@ -202,7 +210,8 @@ function serviceJson(status: ServiceStatus, { agents, problems, from }: ClusterS
     ...(backups && { backup: scheduleJson(backups) }),
     ...(certificates.length > 0 && { certificates: certificates.map(certificateJson) }),
     ...(unknownCounters.length > 0 && { unknownCounters }),
-    ...(unknownDigests !== undefined && { unknownDigests }),
+    ...(uncheckedDigests !== undefined && { uncheckedDigests }),
+    ...(uncheckedLog !== undefined && { uncheckedLog }),
     ...(untestedPeers.length > 0 && { untestedPeers }),
     registered: agents === undefined || member.role.kind !== "agents" ? null : agents.has(status),
     draining: agents?.get(status)?.isDraining ?? false,

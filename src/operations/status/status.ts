@@ -29,6 +29,8 @@ export interface ServiceStatus {
   readonly hasLoggedCorruption?: boolean;
   /** The files that differ from the last rollout. Undefined without collected files. */
   readonly drifted?: readonly string[] | undefined;
+  /** Whether its files have changed since its process read them, so that `record` may not have the running values. */
+  readonly hasUnloadedFiles?: boolean;
   /** One entry for each TLS port. */
   readonly certificates?: readonly PresentedCertificate[];
   readonly tlsDifference?: TlsDifference | undefined;

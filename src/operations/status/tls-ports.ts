@@ -13,6 +13,8 @@ import { portsOf } from "../../compiler/model/network/ports.ts";
 import { passedText } from "../../compiler/model/secret-settings.ts";
 
 export interface TlsPort {
+  /** The option or variable that sets the port. */
+  readonly key: string;
   readonly host: string;
   readonly port: number;
   /** Who connects to it: clients, only the cluster's nodes, or only its own host. */
@@ -31,7 +33,7 @@ export interface CertificateStore {
 }
 
 /**
- * For a master m1 with `tls = true`, one entry: `{ host: "192.0.2.1", port: 5050, reach: "clients", store }`, whose store has the
+ * For a master m1 with `tls = true`, one entry: `{ key: "port", host: "192.0.2.1", port: 5050, reach: "clients", store }`, whose store has the
  * path `certs/c/nodes/m1.pem` and is managed. Empty for a member without TLS.
  *
  * The daemon's target describes the candidates in two places: `status.tlsPorts`, and the TLS settings of its health check. Both
@@ -55,7 +57,8 @@ export const tlsPortsOf = memoize((member: Member): readonly TlsPort[] => {
     const host = withoutBrackets(hostOf(own));
     const isLocal = isLoopback(host) && !isLoopback(nodeHost(member));
     const reach = ["peers", "mesos"].includes(own.facts.serves ?? "") ? "cluster" : "clients";
-    return [{ host, port: own.port, reach: isLocal ? "host" : reach, store: storeOf(member, tlsPort.certificate) }];
+    const store = storeOf(member, tlsPort.certificate);
+    return [{ key: own.key, host, port: own.port, reach: isLocal ? "host" : reach, store }];
   });
 });
 

@@ -96,14 +96,21 @@ function explainMessage(found: KnownMessage | undefined): Explanation | undefine
 function explainUnknownCause(
   ended: RunEnd | null,
   [error]: readonly string[],
-  { probe, service }: ServiceStatus,
+  { probe, service, hasUnloadedFiles }: ServiceStatus,
 ): Explanation {
   // `closed` means that the service runs, but rejects the health check. That is a separate problem, with its own remedy.
   if (ended === null && probe.state === "closed") return { cause: null, remedy: null };
   const sentences = ["Read its log"];
   if (ended?.kind === "signal") sentences.push("`dmesg` shows whether the kernel has killed it");
   if (probe.state === "starting") sentences.push("It may be waiting for other services, so repair those first");
-  else if (ended === null && probe.state !== "down")
-    sentences.push(`If it hangs, run \`mesosc restart ${service.desired.name} ${service.node.name}\``);
+  else if (ended === null && probe.state !== "down") {
+    // The health check follows from the cluster file and the host's files, so it may not suit the running process.
+    const mayBeMisjudged = service.deployed !== undefined || hasUnloadedFiles === true;
+    sentences.push(
+      mayBeMisjudged
+        ? "It may be healthy, because it runs with settings that differ from the cluster file: check your checkout first"
+        : `If it hangs, run \`mesosc restart ${service.desired.name} ${service.node.name}\``,
+    );
+  }
   return { error: error ?? null, cause: "unknown", remedy: sentences.join(". ") };
 }

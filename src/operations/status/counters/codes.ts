@@ -25,7 +25,7 @@ export const logStalled = declare<CounterData>({
   title: "stalled transaction log",
   why: `Requests were waiting for the server's transaction log, and the server took none of them for 10 seconds, or until its leader dropped it. The usual cause is a hung disk. The server still responds, and can even remain the leader, but it acknowledges no write. It therefore doesn't count toward the fault tolerance, and \`apply\`, \`restart\` and \`stop\` don't count it as healthy. \`mesosc status\` exits with 1.
 
-Check the disk of \`dataLogDir\`, or of \`dataDir\` if that isn't set. The server catches up by itself when the disk responds again. To repair the disk, take the server out of service with \`mesosc stop\`.`,
+Check the disk of \`dataLogDir\`, or of \`dataDir\` if that isn't set. The server catches up by itself when the disk responds again. To repair the disk, take the server out of service with \`mesosc stop\`. If it is the leader, writes can then pause until the others elect a new one, because a process can't exit while it waits for a disk.`,
   bad: "ensemble main on a*",
   good: ["a*", "a*  # mesosc: allow log-stalled a1 gets a new disk"],
   ...wording,

@@ -67,13 +67,17 @@ const formatCount = (count: number): string => Math.round(count).toLocaleString(
 function* findStalledLog({ status }: Server): Iterable<Excess> {
   if (status.isLogStalled !== true) return;
   const { name } = status.service.node;
+  // A process can't exit while it waits for the disk, so its followers only notice the stop after a timeout.
+  const pause = status.probe.leads
+    ? `${name} is the leader, so writes can then pause until the others elect a new one, for 30 s or more. `
+    : "";
   yield {
     code: codes.logStalled,
     value: stallSeconds,
     threshold: stallSeconds,
     problem: "requests are waiting for the transaction log, which makes no progress",
     cause: "the log's disk probably hangs, so the server acknowledges no write, and doesn't count toward the quorum",
-    remedy: `Check that disk on ${name} with \`dmesg\` and \`iostat -x 1\`. To repair it, take the server out of service with \`mesosc stop ${name}\`. Don't stop another server until then`,
+    remedy: `Check that disk on ${name} with \`dmesg\` and \`iostat -x 1\`. To repair it, take the server out of service with \`mesosc stop ${name}\`. ${pause}Don't stop another server until then`,
   };
 }
 

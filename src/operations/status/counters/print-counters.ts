@@ -7,7 +7,7 @@ import { counterCodes, type CounterData } from "./codes.ts";
 import { wrapRow, wrapTable } from "../../../support/wrap.ts";
 import { groupBy } from "../../../support/group-by.ts";
 import { openProblems, readExcess, type ClusterStatus, type Problem } from "../status.ts";
-import { findUnknownCounters, findUnknownDigests } from "./unknown-counters.ts";
+import { explainUncheckedDigests, explainUncheckedLog, findUnknownCounters } from "./unknown-counters.ts";
 
 interface Group {
   readonly code: string;
@@ -57,12 +57,13 @@ export function printExcesses(status: ClusterStatus, time: Time, palette: Palett
 export function printUnknownCounters({ services, from }: ClusterStatus, width: number): string {
   const sampled = services.filter(({ counters }) => counters !== undefined);
   const gaps = sampled.flatMap((status) => {
-    const remedy = findUnknownDigests(status);
-    const digests = remedy === undefined ? [] : [{ subject: "digests", remedy }];
-    return [...findUnknownCounters(status, from), ...digests].map((gap) => ({
-      ...gap,
-      node: status.service.node.name,
-    }));
+    const skipped = [
+      { subject: "digests", remedy: explainUncheckedDigests(status) },
+      { subject: "log stalls", remedy: explainUncheckedLog(status) },
+    ];
+    return [...findUnknownCounters(status, from), ...skipped].flatMap(({ subject, remedy }) =>
+      remedy === undefined ? [] : { subject, remedy, node: status.service.node.name },
+    );
   });
   const subjects = [...groupBy(gaps, ({ subject, remedy }) => subject + remedy).values()].map((alike) => {
     const nodes = [...new Set(alike.map(({ node }) => node))];

@@ -3,9 +3,11 @@
 // Without `--ssh`, the result includes { subject: "heap", remedy: "use `--ssh`" }. If ZooKeeper rejects the command `mntr`, it
 // includes { subject: "watches", remedy: "deploy a `4lw.commands.whitelist` with `mntr`" }.
 import type { CounterFacts } from "../../../compiler/targets/target.ts";
+import { explainSkippedCommit } from "../probe-writes.ts";
+import { hasSilentLeader } from "../silent-leader.ts";
 import { isResponding, type ClusterStatus, type ServiceStatus } from "../status.ts";
 import { measureHeap } from "./measure-heap.ts";
-import type { Samples } from "./sample.ts";
+import { hasValues, type Samples } from "./sample.ts";
 import { findResponseLimit } from "./response-limit.ts";
 
 export interface UnknownCounter {
@@ -23,23 +25,15 @@ export function findUnknownCounters(status: ServiceStatus, from: ClusterStatus["
 }
 
 /** How to enable the comparison of a server's digests. Undefined if they are compared, or if the server has no peer. */
-export function findUnknownDigests(status: ServiceStatus): string | undefined {
+export function explainUncheckedDigests(status: ServiceStatus): string | undefined {
   const { counters } = status;
   const { target, members } = status.service.member.role;
   const facts = target.status.counters;
   if (counters === undefined || facts?.thresholds === undefined || !isResponding(status) || members.length < 2)
     return undefined;
-  if (counters.every(({ values }) => values.digestMismatches === undefined)) return suggestRemedy(counters, facts);
+  if (counters.every(({ values }) => values.digestMismatches === undefined))
+    return explainMissingCounter(status, counters, facts);
   return computesDigests(status) ? undefined : "deploy `digest.enabled = true`";
-}
-
-/** For a counter that the server didn't report. `asks[0].pages[0]` is the command that requests the counters: `mntr`. */
-function suggestRemedy(samples: Samples, { asks, whitelist }: CounterFacts): string {
-  if (whitelist !== undefined && samples.some(({ isRestricted }) => isRestricted))
-    return `deploy a \`${whitelist}\` with \`${asks[0]?.pages[0] ?? ""}\``;
-  // Every version's `mntr` reports the watches. If they are missing although it is permitted, it got no response.
-  const isSilent = samples.some(({ values }) => values.watches === undefined);
-  return isSilent ? "no response; raise `--timeout`" : "requires a newer version";
 }
 
 /** The counters that the server itself reports. */
@@ -50,7 +44,7 @@ function* findServerGaps(status: ServiceStatus, samples: Samples, facts: Counter
     watches: "watches",
     "response sizes": "largestResponse",
   } as const;
-  const remedy = suggestRemedy(samples, facts);
+  const remedy = explainMissingCounter(status, samples, facts);
   for (const [subject, name] of Object.entries(needs)) {
     if (samples.some(({ values }) => values[name] === undefined))
       yield { subject: subject as keyof typeof needs, remedy };
@@ -61,6 +55,31 @@ function* findServerGaps(status: ServiceStatus, samples: Samples, facts: Counter
 /** A server without digests reports a counter of 0. */
 export function computesDigests({ record }: ServiceStatus): boolean {
   return record.options["digest.enabled"] !== "false" && !record.jvm.includes("-Dzookeeper.digest.enabled=false");
+}
+
+/** `asks[0].pages[0]` is the command that requests the counters: `mntr`. */
+function explainMissingCounter(status: ServiceStatus, samples: Samples, { asks, whitelist }: CounterFacts): string {
+  if (whitelist !== undefined && samples.some(({ isRestricted }) => isRestricted))
+    return `deploy a \`${whitelist}\` with \`${asks[0]?.pages[0] ?? ""}\``;
+  if (status.probe.leads && hasSilentLeader(status.service) && !samples.some(hasValues))
+    return "with `leaderServes = no`, the leader reports no counters";
+  // Every version's `mntr` reports the watches. If they are missing although it is permitted, it got no response.
+  if (samples.some(({ values }) => values.watches === undefined)) return "no response; raise `--timeout`";
+  return "requires a newer version";
+}
+
+/**
+ * Why a voter's transaction log could be stalled unnoticed; undefined if it was checked. The check needs two counters, and a write
+ * that moves them. `report_log` in src/runtime/host/rollout/stalled-log.sh has the same cases.
+ */
+export function explainUncheckedLog(status: ServiceStatus): string | undefined {
+  const { counters, service, isLogStalled } = status;
+  const facts = service.member.role.target.status.counters;
+  if (counters === undefined || facts?.thresholds === undefined || !isResponding(status)) return undefined;
+  if (isLogStalled === true || service.member.observer) return undefined;
+  const { logQueued, logDequeued } = counters[1].values;
+  if (logQueued === undefined || logDequeued === undefined) return explainMissingCounter(status, counters, facts);
+  return explainSkippedCommit(service);
 }
 
 /** The heap and the disks, which are read over SSH. `from` is "both" if `status` has read the hosts and probed the services. */

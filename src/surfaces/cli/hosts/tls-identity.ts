@@ -7,11 +7,12 @@
 //     mesosc.pem, ca.pem   the current client certificate with its key, and the current CA
 //     previous/            those from before the last change of the CA
 //     previous/N/          archived files; a higher number is more recent
+//     previous/recovered-…/   files that `mesosc certs --recover` has fetched from the hosts
 import { join } from "node:path";
 import { certificateFiles } from "../../../compiler/model/tls/certificates.ts";
 import type { Cluster } from "../../../compiler/model/cluster.ts";
 import { realDisk } from "../../../compiler/workspace/real-disk.ts";
-import { companionsOf, PREVIOUS } from "../../../operations/certs/layout.ts";
+import { companionsOf, PREVIOUS, RECOVERED } from "../../../operations/certs/layout.ts";
 import type { TlsIdentity } from "../../../operations/status/service.ts";
 import { issuerKeyOf } from "../../../support/certificate-issuer.ts";
 import { certificatesIn } from "../../../support/pem-text.ts";
@@ -25,11 +26,10 @@ export function readTlsIdentity({ certificates: { root, keys } }: Cluster): TlsI
   const roots = [root, ...(keys === undefined ? [] : [keys.root])];
   const read = (...path: readonly string[]): string | undefined =>
     roots.flatMap((each) => tryTo(() => realDisk.text(join(each, ...path))) ?? [])[0];
-  const runs = roots
-    .flatMap((each) => realDisk.entries(join(each, PREVIOUS)))
-    .map(({ name }) => Number(name))
-    .filter(Number.isInteger);
-  const newestFirst = ["", PREVIOUS, ...runs.sort((left, right) => right - left).map((run) => `${PREVIOUS}/${run}`)];
+  const names = roots.flatMap((each) => realDisk.entries(join(each, PREVIOUS))).map(({ name }) => name);
+  const runs = names.map(Number).filter(Number.isInteger);
+  const archives = [...runs.sort((left, right) => right - left), ...names.filter((name) => name.startsWith(RECOVERED))];
+  const newestFirst = ["", PREVIOUS, ...archives.map((name) => `${PREVIOUS}/${name}`)];
   const versionsOf = (file: string): readonly string[] => newestFirst.flatMap((each) => read(each, file) ?? []);
   // The certificates are tried in turn, but only the newest one from each CA.
   const onePerCa = firstOfEach(

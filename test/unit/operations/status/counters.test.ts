@@ -29,6 +29,8 @@ const healthyServer: Counters = {
   avg_latency: 5,
   watch_count: 10,
   digest_mismatches_count: 0,
+  sync_processor_request_queued: 6,
+  cnt_sync_processor_queue_time_ms: 6,
   max_client_response_size: -1,
   cnt_updatelatency: [1000, 1020],
   sum_updatelatency: [5000, 5100],
@@ -288,11 +290,18 @@ describe("the output", () => {
     [{ isPlain: true }, "heap and disk space (use `--ssh`)"],
     [{ isPlain: true, mntr: pool("PS Old Gen", 20e6) }, "disk space (use `--ssh`); heap on z[2..3] (use `--ssh`)"],
     [{ isPlain: true, mntr: pool("PS Old Gen", 99e6) }, "heap and disk space (use `--ssh`)"],
-    [{ srvr: srvr(0, 5) }, "watches, response sizes and digests on z1 (deploy a `4lw.commands.whitelist` with `mntr`)"],
+    [
+      { srvr: srvr(0, 5) },
+      "watches, response sizes, digests and log stalls on z1 (deploy a `4lw.commands.whitelist` with `mntr`)",
+    ],
     [{ report: "" }, "heap and disk space on z1 (use `--sudo`)"],
     [
       { report: "process 7\ndisk 1 4096 9 9 9 0 0 /data" },
       "heap on z1 (requires the JVM's hsperfdata file, and neither ZGC nor Shenandoah)",
+    ],
+    [
+      { settings: "localSessionsEnabled = true" },
+      "log stalls (with `localSessionsEnabled`, opening a session requires no commit)",
     ],
   ])("says how to enable what is unknown: %j", async (given, expected) => {
     expect(/^Not checked: (.*)\.$/m.exec(print(await check(given)))?.[1]).toBe(expected);
@@ -329,5 +338,12 @@ describe("a stalled transaction log", () => {
     expect(print(status).split("\n")[0]).toContain(
       isStalled ? "but tolerates no more failures; stalled transaction log on z1" : "and tolerates 1 failure",
     );
+  });
+
+  test.each([true, false])("announces a pause only for the leader: %s", async (leads) => {
+    const healthy = await check({});
+    const services = healthy.services.map((each) => ({ ...each, isLogStalled: each.probe.leads === leads }));
+    const text = print(withCounterProblems({ ...healthy, services }));
+    expect(text.includes("writes can then pause until the others elect")).toBe(leads);
   });
 });

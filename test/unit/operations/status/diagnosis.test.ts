@@ -441,3 +441,20 @@ test("the journal dates a line that has no time of its own", async () => {
   const { status } = await statusOf([...healthy, ...lines]);
   expect(status.services[0]?.diagnosis?.logged).toMatchObject({ ageSeconds: 200, isPast: true });
 });
+
+test.each<[string, Host, boolean]>([
+  ["can't reach it", waiting("z3"), false],
+  ["shows no cause", ["starting"], true],
+])("a leader's timeout, if the follower %s", async (_, follower, blamesDisk) => {
+  const time = new Date(1000 * (now - 5)).toISOString().slice(0, 19).replace("T", " ");
+  const timeout = `${time},317 [myid:3] - WARN  [QuorumPeer:LearnerHandler@1] - Closing connection to peer due to transaction timeout.`;
+  const { text } = await statusOf(follower, healthy, [...healthy, fact(`written ${now}`), fact(`recent ${timeout}`)]);
+  expect(text.includes("slow disk")).toBe(blamesDisk);
+});
+
+test("advises no restart for a running service whose settings differ from the cluster file", async () => {
+  const hung: Host = ["unknown", fact("uptime 7200")];
+  expect((await statusOf(hung)).text).toContain("mesosc restart");
+  const { text } = await statusWith(() => ({ hasUnloadedFiles: true }), [hung]);
+  expect([text.includes("restart"), text.includes("check your checkout first")]).toEqual([false, true]);
+});

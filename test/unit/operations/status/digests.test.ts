@@ -84,7 +84,7 @@ test.concurrent.for(["digest.enabled = false", 'jvm { options = ["-Dzookeeper.di
 
 test.concurrent("JSON says why the digests weren't checked", async (context) => {
   const output = await statusOf(context, [zero, zero, absent], { args: ["--format", "json"] });
-  context.expect(output).toMatch(/^0 .*"z3".*"unknownDigests": "requires a newer version"/);
+  context.expect(output).toMatch(/^0 .*"z3".*"uncheckedDigests": "requires a newer version"/);
 });
 
 test.concurrent("one selected node is no culprit, but is a problem in JSON", async (context) => {

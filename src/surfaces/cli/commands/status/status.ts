@@ -25,6 +25,7 @@ import { printPendingHandovers } from "../../../../readers/records/predecessor.t
 import { printPendingRemovals } from "../../../../operations/status/pending-removals.ts";
 import { printUnreached, unreachableHosts } from "../../../../operations/plan/unreachable-hosts.ts";
 import { TextUnknown } from "../../../../support/secret.ts";
+import { tryTo } from "../../../../support/try-to.ts";
 import { defaultOutputDirectory } from "../../../../compiler/workspace/workspace.ts";
 import { analyzeWithoutCertificates, checkedOrReported } from "../../analyze-files.ts";
 import { locationOf } from "../../../../compiler/output/output-location.ts";
@@ -93,7 +94,11 @@ async function run(shell: Shell, { operands, flags: given }: Call): Promise<Exit
   const call = { shell, flags, file, analysis, cluster, nodes };
   const source = hosts ?? chooseSourceWithoutSsh(call);
   const request = { cluster, files: analysis.files, nodes, milliseconds, now: Date.now };
-  const check = (): Promise<AnnotatedStatus> => checkStatus({ ...request, identity: readTlsIdentity(cluster) }, source);
+  const check = (): Promise<AnnotatedStatus> => {
+    // `report` raises the error of a corrupt state file, after it has printed the health of the cluster.
+    const state = source.kind === "ports" ? tryTo(() => deployedState(shell, outputOf(call), cluster.name)) : undefined;
+    return checkStatus({ ...request, identity: readTlsIdentity(cluster), state }, source);
+  };
   try {
     if (flags["watch"] === true) return await watchStatus(check, shell.results);
     return await report(await check(), call);
@@ -177,11 +182,16 @@ async function report(
   if (nodes === undefined) shell.messages.write(printText(unusedAllowComments, shell.messages.palette));
   printResults(found, call);
 
-  // The state file is read last. If it is corrupt, that error must not hide the health of the cluster.
+  // This comes last. If the state file is corrupt, that error must not hide the health of the cluster.
   const saveTo = single(flags, "save");
-  printPendingWork(found, saveTo ?? join(dirname(file), defaultOutputDirectory), shell);
+  printPendingWork(found, outputOf(call), shell);
   if (saveTo !== undefined) save(shell, saveTo, file, found);
   return hasSeriousProblems(found) ? 1 : 0;
+}
+
+/** The output directory whose state file describes the cluster. */
+function outputOf({ flags, file }: StatusCall): string {
+  return single(flags, "save") ?? join(dirname(file), defaultOutputDirectory);
 }
 
 function hasSeriousProblems(found: ClusterStatus): boolean {

@@ -102,7 +102,7 @@ test.each([
 
 test("every ZooKeeper message about corrupt data points to a resync and to a restore", () => {
   const messages = daemons.find(({ name }) => name === "zookeeper")?.messages ?? [];
-  const aboutData = messages.filter(({ cause }) => /corrupt|diverged from the leader|Epoch` file/.test(cause));
+  const aboutData = messages.filter(({ cause }) => /corrupt|differs from the leader|Epoch` file/.test(cause));
   expect(aboutData.length).toBeGreaterThan(10);
   for (const { text, recovery } of aboutData) expect(recovery, text).toMatch(/--set resync=NODE.*mesosc restore/);
 });
