@@ -10,6 +10,7 @@ ensemble main on z* { ${settings} }
 `;
 const deployed = { source: ensemble(3) };
 const changed = { source: ensemble(3, "autopurge.snapRetainCount = 5") };
+const replaced = ensemble(3, "ids = { z1: 1, z2: 2, z4: 4 }").replaceAll("[1..3]", "[1,2,4]");
 const [follower, leader] = [{ diverged: ["z2"] }, { diverged: ["z1"] }];
 const resync = (host: string) => ({ variables: { mesosc_resync: `${host}:zookeeper` } });
 const saying = (text: string): unknown => expect.stringContaining(text);
@@ -54,7 +55,22 @@ const cases: Readonly<Record<string, readonly [events: readonly object[], expect
   "`restart` asks for consent": [[deployed, { maintain: "restart", ...follower }], asks],
   "stopping the leader asks for consent": [[deployed, { maintain: "stop z1", ...follower }], asks],
   "stopping the diverged follower passes": [[deployed, { maintain: "stop z2", ...follower }], passes],
-  "`start` passes": [[deployed, { maintain: "stop z3" }, { maintain: "start z3", ...follower }], passes],
+  "`start` passes if the leader's data is confirmed": [
+    [{ source: ensemble(5) }, { maintain: "stop z3" }, { maintain: "start z3", ...follower }],
+    passes,
+  ],
+  "`start` asks for consent otherwise": [
+    [deployed, { maintain: "stop z3" }, { maintain: "start z3", ...leader }],
+    asks,
+  ],
+  "a leaving server that keeps voting is compared": [
+    [deployed, { source: replaced, diverged: ["z3"] }],
+    refused("counted digest mismatches"),
+  ],
+  "a resync that follows other steps is advised on its own": [
+    [deployed, { source: ensemble(5), ...follower, ...resync("z2") }],
+    refused("With the cluster file that is deployed"),
+  ],
 };
 
 describe.skipIf(lacks("python3"))("with a diverged server", () => {

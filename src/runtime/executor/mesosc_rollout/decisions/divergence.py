@@ -14,7 +14,7 @@ src/operations/status/counters/find-divergence.ts has the same rule. test/helper
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 from typing import cast
 
@@ -49,25 +49,33 @@ class Divergence:
     """Empty unless the other servers confirm whose data is wrong."""
     leader: str
 
-    def describe(self, service: str) -> str:
+    @property
+    def is_leader_confirmed(self) -> bool:
+        return bool(self.culprits) and self.leader not in self.culprits
+
+    def describe(self, service: str, resynced: Collection[str]) -> str:
+        """`resynced` are the hosts that this run was asked to resync."""
         return (
             f"The servers of {service} have different data: {listed(self.counting)} counted digest mismatches. "
-            f"{self._advice(service)} Otherwise, an election or a resync can spread the wrong data."
+            f"{self._advice(service, resynced)} Otherwise, an election or a resync can spread the wrong data."
         )
 
-    def _advice(self, service: str) -> str:
+    def _advice(self, service: str, resynced: Collection[str]) -> str:
         if not self.culprits:
             return "First run `mesosc status --ssh` to find the server with the wrong data."
-        # `flag` would add the hosts that this run was asked to resync, whose data is right.
         culprit = self.culprits[0]
-        return f"First [[rollout]] with [[variable resync]]={culprit}:{service} to replace the wrong data on {culprit}."
+        # `flag` would add the hosts that this run was asked to resync, whose data may be right.
+        resync = f"[[rollout]] with [[variable resync]]={culprit}:{service} to replace the wrong data on {culprit}"
+        if culprit in resynced:
+            return f"This run has other steps too. With the cluster file that is deployed, first {resync}."
+        return f"First {resync}."
 
     def is_spread_by(self, step: Step, hosts: Sequence[str]) -> bool:
         """Whether it can change the leader, or copy the leader's data, if these hosts take the step.
 
-        `mesosc start` is exempt, because a stopped server may be needed to identify the culprit. A rollback is never delayed.
+        A server that `mesosc start` brings back can get a snapshot from the leader. A rollback is never delayed.
         """
-        if not step.kind.disrupts or step.kind.resumes or step.kind.undoes:
+        if not step.kind.disrupts or (step.kind.resumes and self.is_leader_confirmed) or step.kind.undoes:
             return False
         stays_down = step.kind.halts or step.kind.shrinks
         harmless = [host for host in self.culprits if host in step.resync or (stays_down and host != self.leader)]
@@ -76,11 +84,10 @@ class Divergence:
     def refusal(self, step: Step, hosts: Sequence[str], reports: Mapping[str, Report]) -> str | None:
         """The gate's verdict on a disagreement to which the operator hasn't consented."""
         # A resync passes the gate again after its host has stopped. Another culprit doesn't matter then, unless it leads.
-        is_leader_confirmed = bool(self.culprits) and self.leader not in self.culprits
         stopped = [host for host in step.resync if host in reports and reports[host].is_serving is False]
-        if not self.differing or (is_leader_confirmed and set(hosts) <= set(stopped)):
+        if not self.differing or (self.is_leader_confirmed and set(hosts) <= set(stopped)):
             return None
-        return self.describe(step.service) if self.is_spread_by(step, hosts) else None
+        return self.describe(step.service, step.resync) if self.is_spread_by(step, hosts) else None
 
 
 def find_divergence(servers: Sequence[Server]) -> Divergence | None:
@@ -115,16 +122,21 @@ def divergence_of(cluster: Cluster, group: Group, reports: Mapping[str, Report])
     if not any(each.mismatches for each in reports.values()):
         return None
     servers = []
-    for member in cluster.members(group, group.members):
+    for member in cluster.members(group, compared_hosts(cluster, group)):
         report = reports.get(member.host) or Report("unknown")
         has_digests = all(map(_computes_digests, member.possible_records))
         mismatches = report.mismatches if has_digests or report.mismatches else None
         if member.has_joined or member.shown:
-            is_voter = member.host in group.voters
+            is_voter = member.host in group.voters or member.host not in group.members
             servers.append(
                 Server(member.host, report.is_leader, is_voter, report.position, mismatches, report.mismatch_growth)
             )
     return find_divergence(servers)
+
+
+def compared_hosts(cluster: Cluster, group: Group) -> list[str]:
+    """The members, and a leaving server that keeps voting while its replacement joins."""
+    return [*group.members, *filter(None, cluster.plan.voting_leavers(group))]
 
 
 def _computes_digests(record: Record) -> bool:

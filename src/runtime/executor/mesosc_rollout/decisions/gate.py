@@ -664,7 +664,7 @@ def downtime_will_end(turn: Turn) -> str | None:
             return f"This step takes {step.service} down until its members have restarted. {refusal}"
     if step.changes_membership and set(turn.upcoming).intersection(turn.damaged):
         return " ".join([f"This step takes {step.service} down.", *_advice_for_members(turn, ())])
-    required = min(group.majority, turn.simultaneous)
+    required = turn.simultaneous if group.weights else min(group.majority, turn.simultaneous)
     if turn.forks < required:
         return f"{required} members of {step.service} have to start at the same time. [[Forks {required}]]"
     if step.wait != "together" or not group.voters:

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 
-from ..decisions.divergence import Divergence, divergence_of
+from ..decisions.divergence import Divergence, compared_hosts, divergence_of
 from ..facts.report import Report
 from ..inputs.plan import Group, Step
 from ..inputs.types_generated import Consent
@@ -21,7 +21,7 @@ _asked: RunTable[bool] = RunTable("divergence-consents")
 def consents(run: Run, steps: Sequence[Step], step: Step) -> list[Consent]:
     """The consent that one of the `steps` requires, if any."""
     group = run.plan.group(step.group)
-    reports = {host: run.cluster.report(host, group.service) for host in group.members}
+    reports = {host: run.cluster.report(host, group.service) for host in compared_hosts(run.cluster, group)}
     divergence = divergence_of(run.cluster, group, reports)
     if divergence is None or not divergence.is_spread_by(step, step.hosts):
         return []
@@ -29,7 +29,8 @@ def consents(run: Run, steps: Sequence[Step], step: Step) -> list[Consent]:
     if _repairs_first(run, first, divergence):
         return []
     _asked(run).put(True, group.name)
-    return [Consent(kind="data-loss", reason=divergence.describe(group.service), name=group.role)]
+    resynced = [host for each in steps if each.group == step.group for host in each.resync]
+    return [Consent(kind="data-loss", reason=divergence.describe(group.service, resynced), name=group.role)]
 
 
 def without_consent(run: Run, group: Group, reports: Mapping[str, Report]) -> Divergence | None:
