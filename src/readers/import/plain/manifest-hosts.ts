@@ -17,12 +17,12 @@ import {
 import { findWorkloads, type Workload } from "../../hosts/containers/kubernetes/workloads.ts";
 import { createNodeFiles, nameOf } from "../../hosts/files/node-files.ts";
 import { unknownText } from "../../hosts/syntax/shell-words.ts";
-import { indexByName, join, type Traced } from "../../hosts/syntax/traced.ts";
+import { indexByName, join, toText, type Traced } from "../../hosts/syntax/traced.ts";
 import { mentionsServerLine } from "../../../compiler/record/server-line.ts";
 import { readServiceHosts } from "./container-hosts.ts";
 import { seemsToRunDaemon } from "./known-service.ts";
 import { mount, withEmbeddedFiles, type MountedStore } from "./mounts.ts";
-import { unknownServers } from "../../hosts/syntax/placeholders.ts";
+import { unknownServers, withoutSubstitutions } from "../../hosts/syntax/placeholders.ts";
 import { nodeNameOf, readHost, readMounted, type HostReader, type PlainHost } from "./read-host.ts";
 import { myidMountPath, mayRunDaemon, zooCfgMountPath, recognizeFile } from "./recognize.ts";
 import { findYamlFormat } from "./yaml-format.ts";
@@ -106,7 +106,10 @@ function readTogether(
   // 2. Each zoo.cfg in a ConfigMap that no daemon has read. A container may still use it, unless it is a daemon without doubts.
   const opaque = containers.filter((each) => daemons.get(each)?.doubts?.length !== 0);
   const users = new Map(opaque.flatMap((user) => user.sources.map((configMap) => [configMap, user] as const)));
-  const loose = configMaps.filter(isChecked).flatMap((each) => readUnusedFiles(each, users.get(each), directory));
+  const variables = new Set(containers.flatMap(({ facts }) => facts[0]?.variables.map(toText) ?? []));
+  const loose = configMaps
+    .filter(isChecked)
+    .flatMap((each) => readUnusedFiles(each, users.get(each), variables, directory));
 
   // 3. The workloads that have no host so far, but seem to run ZooKeeper with an unknown image.
   const withHosts = new Set([...replicas, ...loose].map((host) => host.replicas));
@@ -203,16 +206,23 @@ function findClients(project: readonly PodContainer[], servers: readonly PodCont
   );
 }
 
-/** `user` is a container that mounts the ConfigMap, but whose image or start script mesosc has no data on. */
+/**
+ * `user` is a container that mounts the ConfigMap, but whose image or start script mesosc has no data on. `variables` has the
+ * values of all containers' variables.
+ */
 function readUnusedFiles(
   { resource, data }: ConfigMap,
   user: PodContainer | undefined,
+  variables: ReadonlySet<string>,
   directory: Directory,
 ): readonly PlainHost[] {
   const { reader } = directory;
   const path = directory.pathOf(resource);
-  const isConfiguration = (key: string, { text }: Traced): boolean =>
-    recognizeFile(key, text, reader.targets)?.kind === "properties";
+  // `ZOO_SERVERS` resembles a zoo.cfg, but has the syntax of its image. `envFrom` makes a variable of a real zoo.cfg too.
+  const isVariable = (key: string, value: Traced): boolean =>
+    /^[A-Z\d_]+$/.test(key) || (!/\.(?:cfg|properties)\b/.test(key) && variables.has(withoutSubstitutions(value).text));
+  const isConfiguration = (key: string, value: Traced): boolean =>
+    !isVariable(key, value) && recognizeFile(key, value.text, reader.targets)?.kind === "properties";
   return [...data].flatMap(([key, { value }]) => {
     if (directory.read.has(value) || !isConfiguration(key, value)) return [];
     // A start script usually appends the servers.
