@@ -34,8 +34,13 @@ export function assembleHosts(
   const folderMounts = new Map<string, string>();
   const separateHosts: PlainHost[] = [];
 
-  // A `myid` is only mounted together with its `zoo.cfg`.
-  const byMountPath = groupBy(inputs, ({ kind, mountPath }) => (kind === "id" ? undefined : mountPath));
+  // A `myid` and a dynamic file are only mounted together with their `zoo.cfg`.
+  const dynamicFiles = new Set(
+    inputs.map(({ kind, path }) => kind === "properties" && findDynamicFile(path, files)?.path),
+  );
+  const byMountPath = groupBy(inputs, ({ kind, path, mountPath }) =>
+    kind === "id" || dynamicFiles.has(path) ? undefined : mountPath,
+  );
   for (const group of byMountPath.values()) {
     const isUnique = group.length === 1;
     for (const input of group) {
@@ -123,10 +128,18 @@ function chooseServerMounts(zooCfg: string, context: InputContext, files: PlainF
 
   for (const name of ["zookeeper-env.sh", "java.env"])
     mountFirstExisting(joinPath(folderOf(zooCfgMountPath), name), [joinPath(configFolder, name)]);
-  const dynamicFile = settings.get("dynamicConfigFile") ?? "";
-  if (dynamicFile.startsWith("/")) mountFirstExisting(dynamicFile, [joinPath(configFolder, nameOf(dynamicFile))]);
+  const dynamicFile = findDynamicFile(zooCfg, files);
+  if (dynamicFile !== undefined) mountFirstExisting(dynamicFile.mountPath, [dynamicFile.path]);
   mountFirstExisting(myidMountPath, listMyidCandidates(settings.get("dataDir") ?? "", configFolder, context));
   return mounts;
+}
+
+/** The file beside a `zoo.cfg` that has the name in its `dynamicConfigFile`. It may not exist. */
+function findDynamicFile(zooCfg: string, files: PlainFiles): Pick<RecognizedInput, "path" | "mountPath"> | undefined {
+  const written = parseProperties(files.peek(zooCfg) ?? "").get("dynamicConfigFile") ?? "";
+  const path = joinPath(folderOf(zooCfg), nameOf(written));
+  if (written === "" || path === zooCfg) return undefined;
+  return { path, mountPath: written.startsWith("/") ? written : joinPath(folderOf(zooCfgMountPath), nameOf(written)) };
 }
 
 const pathSeparators = /[/\\]+/;
