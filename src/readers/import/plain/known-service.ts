@@ -60,7 +60,7 @@ export function knownService(
   const mountsConfiguration = keptFiles.mountsConfiguration === true;
   const guess: Doubt = { cause: "guessed-image", reason: `the image is only assumed to work like ${image}` };
   const doubts = [
-    ...(isKnown ? [] : [guess]),
+    ...(isKnown && !mayBeOwnBuild(container, facts) ? [] : [guess]),
     ...(replacesScript ? findScriptDoubts(container, facts, files, mountsConfiguration) : []),
     ...findServiceDoubts(written, container, files),
     ...findUnreadConfiguration(facts, container, files),
@@ -90,6 +90,16 @@ export function knownService(
     },
     doubts,
   };
+}
+
+/**
+ * Podman names a local build `localhost/zookeeper`. `example.com/zookeeper` can be a build or a mirror, and only a variable of the
+ * official image shows that it is a mirror.
+ */
+function mayBeOwnBuild({ image, environment }: Container, { ofAnybody }: ImageFacts): boolean {
+  const { registry } = parseImage(image);
+  if (registry === undefined || ofAnybody === true || image.split("/").length > 2) return false;
+  return registry === "localhost" || ![...environment.keys()].some((name) => name.startsWith("ZOO_"));
 }
 
 /** The version that the user states also selects the tag, if the image's tags differ in what they read. */
