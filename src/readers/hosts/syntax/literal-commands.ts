@@ -31,6 +31,10 @@ interface ScriptState {
   readonly variables: Variables;
   /** The variables that the script assigns in several places. */
   readonly reassigned: ReadonlySet<string>;
+  /** The variables that arithmetic changes, as in `((N++))`. They are never certain. */
+  readonly counters: ReadonlySet<string>;
+  /** The variables that the functions defined so far assign. A call can change them anywhere in the script. */
+  readonly assignedByFunctions: Set<string>;
   readonly commands: LiteralCommand[];
   readonly functionBodies: Traced[];
   lastBranch: number;
@@ -53,11 +57,17 @@ const closingKeyword = /^(?:fi|esac|done)$/;
 const assignment = /^([A-Za-z_]\w*)(\+?)=/;
 /** The name in `N=`, `N+=`, `N-=`, `N++` or `N--`, but not in the arguments `--name=` and `-e N=`. */
 const assignedName = /(?<![\w-])(?<!-e ["']?)[A-Za-z_]\w*(?=[-+]?=|\+\+|--)/g;
+/** `(( … ))`, `$(( … ))`, `$[ … ]` and `let …`. */
+const arithmetic = /\(\(.{0,200}?\)\)|\$\[.{0,200}?\]|\blet[ \t][^;&|\n]*/g;
+/** The name in `++N`, `N--`, `N = 1` or `N *= 2`. */
+const changedName = /(?<=(?:\+\+|--) ?)[A-Za-z_]\w*|\b[A-Za-z_]\w*(?= *(?:\+\+|--|[-+*/%]?=(?!=)))/g;
+/** After `declare -i N`, `N+=1` adds instead of appending. */
+const integerName = /(?<=\b(?:declare|typeset|local) -[a-z]?i[a-z]? )\w+/g;
 const afterName = /\W[^]*/;
 
 const runsUnknownCode = /^(?:\.|source|eval)$/;
 const changesDirectory = /^(?:cd|pushd)$/;
-const changesNamedVariables = /^(?:read|unset|let|getopts)$/;
+const changesNamedVariables = /^(?:read|unset|getopts)$/;
 const declaresVariables = /^(?:export|readonly|local|declare|typeset)$/;
 
 /** The script is assumed to run in its own directory, which is `.`. */
@@ -65,6 +75,8 @@ export function listLiteralCommands(script: Traced): readonly LiteralCommand[] {
   const state: ScriptState = {
     variables: new Map([["PWD", { text: "." }]]),
     reassigned: findReassignedVariables(script),
+    counters: findCounters(script),
+    assignedByFunctions: new Set(),
     commands: [],
     functionBodies: [],
     lastBranch: 0,
@@ -79,6 +91,11 @@ export function listLiteralCommands(script: Traced): readonly LiteralCommand[] {
 function findReassignedVariables(script: Traced): ReadonlySet<string> {
   const names = script.text.match(assignedName) ?? [];
   return new Set(groupsOfSeveral(names, (name) => name).keys());
+}
+
+function findCounters({ text }: Traced): ReadonlySet<string> {
+  const changed = (text.match(arithmetic) ?? []).flatMap((expression) => expression.match(changedName) ?? []);
+  return new Set([...changed, ...(text.match(integerName) ?? [])]);
 }
 
 function getCurrentBlock({ openBlocks, outermost }: Scope): Block {
@@ -100,6 +117,7 @@ function readScope(
   for (const statement of statementsAt(cursor, findsFunctions)) {
     if (statement.kind === "function") {
       state.functionBodies.push(statement.body);
+      for (const name of statement.body.text.match(assignedName) ?? []) state.assignedByFunctions.add(name);
       continue;
     }
     const { words, separator } = statement;
@@ -121,7 +139,9 @@ function createValues(scope: Scope, state: ScriptState): Values {
     variable(name) {
       const { isRepeated, assigned } = getCurrentBlock(scope);
       const mayDifferBetweenRuns = isRepeated && state.reassigned.has(name) && !assigned.has(name);
-      return mayDifferBetweenRuns ? unknown : readVariable(name);
+      const mayHaveChanged =
+        state.counters.has(name) || (scope.kind !== "function" && state.assignedByFunctions.has(name));
+      return mayDifferBetweenRuns || mayHaveChanged ? unknown : readVariable(name);
     },
     positional: () => Array.from({ length: 9 }, () => unknown),
     substituteCommand(command) {
@@ -149,6 +169,7 @@ function readCommand(allWords: readonly Traced[], scope: Scope, state: ScriptSta
   if (isLoopVariable) forgetVariable(first, variables);
   else if (runsUnknownCode.test(first)) variables.clear();
   else if (changesDirectory.test(first)) variables.delete("PWD");
+  else if (first === "printf" && words[1]?.text === "-v") forgetVariable(words[2]?.text ?? "", variables);
   else if (changesNamedVariables.test(first)) for (const { text } of words) forgetVariable(text, variables);
   else if (onlyAssigns) for (const word of words) assignVariable(word, scope, variables);
   else state.commands.push({ words, branch: block.branch, isRepeated: block.isRepeated });
@@ -192,7 +213,7 @@ function assignVariable(word: Traced, scope: Scope, variables: Variables): void 
   scope.lifetimes.add(name);
 }
 
-/** `word` starts with the variable's name, as in `N`, `N=1` or `N++`. */
+/** `word` starts with the variable's name, as in `N` or `N[0]`. */
 function forgetVariable(word: string, variables: Variables): void {
   variables.delete(word.replace(afterName, ""));
 }
