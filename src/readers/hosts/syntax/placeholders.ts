@@ -151,6 +151,18 @@ export function isIdPlaceholder(text: string): boolean {
   return /^[A-Z_]+\s*$|^\*/.test(text) || withoutPlaceholders(text).includes(unknownText);
 }
 
+/** The last word of a name that asks the reader for a host. With a number, as in `host1`, it can be a real name. */
+const hostWord = "(?:ip|ip[_-]?addr(?:ess)?|addr(?:ess)?|host(?:[_-]?name)?|fqdn)";
+const hostPlaceholder = new RegExp(
+  String.raw`^(?:(?:\w+_|(?:your|server|public|private)[\w-]*?)?${hostWord}|changeme|x{3,}|(?:(?:\d+|x+)\.){3}x+)$`,
+  "i",
+);
+
+/** Whether the reader or a script is expected to replace this host: `IP`, `ZK_HOST`, `your-server-ip` or `10.0.x.x`. */
+export function standsForHost(host: string): boolean {
+  return hostPlaceholder.test(host);
+}
+
 const placeholderPrefix = "unknown-host-";
 
 export function isPlaceholderHost(host: string): boolean {

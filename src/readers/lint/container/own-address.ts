@@ -9,7 +9,7 @@ import type { ContainerNetwork } from "../../hosts/containers/container-facts.ts
 import { unknownText } from "../../hosts/syntax/shell-words.ts";
 import { isAddress, isReachable } from "../../import/nodes/host-names.ts";
 import type { PlainEnsemble } from "../../import/plain/ensembles.ts";
-import { isPlaceholderHost } from "../../hosts/syntax/placeholders.ts";
+import { isPlaceholderHost, standsForHost } from "../../hosts/syntax/placeholders.ts";
 import { isValidLine, ownLine, type Server, type ServerLine } from "../../import/plain/server-lines.ts";
 import type { Assumptions } from "../assumptions.ts";
 import { possibleVersionsOf } from "../failing-versions.ts";
@@ -52,7 +52,7 @@ const enginePool = /^172\.(?:1[6-9]|2\d|3[01])\./;
 /** Whether the container certainly doesn't have this name or address, like 192.0.2.1 of the host that it runs on. */
 function isForeign(host: string, network: ContainerNetwork, { facts, ensemble }: ContainedServer): boolean {
   const isUnknown = [host, ...network.names, ...network.addresses].some((text) => text.includes(unknownText));
-  if (isUnknown || isPlaceholderHost(host)) return false;
+  if (isUnknown || isPlaceholderHost(host) || standsForHost(host)) return false;
   const resolved = network.extraHosts.get(host) ?? host;
   // An unreachable address is a loopback address or 0.0.0.0, which every container can bind.
   if (!isReachable(resolved) || resolved.includes(unknownText) || isOwnHost(network, host)) return false;

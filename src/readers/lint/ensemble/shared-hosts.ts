@@ -4,6 +4,7 @@ import portClash from "../../../compiler/checks/network/port-clash.ts";
 import type { Diagnostic } from "../../../compiler/diagnostics/code.ts";
 import { isWildcard } from "../../../compiler/model/network/loopback.ts";
 import { groupsOfSeveral } from "../../../support/group-by.ts";
+import { standsForHost } from "../../hosts/syntax/placeholders.ts";
 import { isValidLine, type Server, type ServerLine } from "../../import/plain/server-lines.ts";
 import { finding } from "../finding.ts";
 import { locateOption } from "../locate.ts";
@@ -16,7 +17,8 @@ export function* checkSharedHosts(context: EnsembleContext): Iterable<Diagnostic
 
 function* sharedEndpoints(context: EnsembleContext): Iterable<Diagnostic> {
   const users = new Map<string, ServerLine>();
-  for (const line of context.lines.filter((each) => isValidLine(each) && !isWildcard(each.host))) {
+  for (const line of context.lines) {
+    if (!isValidLine(line) || isWildcard(line.host) || standsForHost(line.host)) continue;
     const endpoints = line.ports.map((port) => `${line.host}:${port}`);
     const taken = endpoints.find((endpoint) => users.has(endpoint)) ?? "";
     const first = users.get(taken);
@@ -41,7 +43,7 @@ function* sharedOption(option: string, context: EnsembleContext): Iterable<Diagn
     const host = lines.find(({ id }) => id === ids.get(server))?.host;
     const value = options.get(option)?.text ?? "";
     // A container has its own ports and directories, and a relative path depends on where the server starts.
-    if (host === undefined || container !== undefined || !/^[\d/]/.test(value)) return undefined;
+    if (host === undefined || standsForHost(host) || container !== undefined || !/^[\d/]/.test(value)) return undefined;
     return [host, isPort ? options.get("clientPortAddress")?.text : "", value].join(" ");
   };
   for (const [first, ...others] of groupsOfSeveral(servers, useBy).values()) {
