@@ -80,10 +80,15 @@ export function trimLikeJava(text: string): string {
   return text.replace(/^[\0- ]+|(?<![\0- ])[\0- ]+$/g, "");
 }
 
-/** The offsets of the backslashes that Java drops or turns into control characters, although they escape nothing. */
+/**
+ * The offsets of the backslashes that were meant literally, but that Java drops or turns into control characters: `C:\zk\.data`.
+ * Outside a Windows path, backslashes that only precede punctuation are needless escapes, and the value works: `3888\;2181`.
+ */
 export function findLostBackslashes(written: string): readonly number[] {
   const sequences = [...written.matchAll(/\\(?:u[\da-fA-F]{4}|[\\:=#!\s]|(.))/g)];
-  return sequences.filter(([, character]) => character !== undefined).map(({ index }) => index);
+  const lost = sequences.filter(([, character]) => character !== undefined);
+  const areLiteral = /^[a-z]\\?:\\[^/]/i.test(written) || lost.some(([sequence]) => /[\p{L}\w]/u.test(sequence));
+  return areLiteral ? lost.map(({ index }) => index) : [];
 }
 
 export const escapes: Readonly<Record<string, string>> = { f: "\f", n: "\n", r: "\r", t: "\t" };

@@ -196,7 +196,10 @@ function findSwallowedLine(entry: Entry): Misreading | undefined {
 
 function findBackslashes(entry: Entry): Misreading | undefined {
   const { configuration, key, written, valueAt, malformedEscapes, locate } = entry;
-  const lost = findLostBackslashes(written).map((offset) => valueAt.start + offset);
+  // A number or an address has no use for a backslash, so its own check judges the value that Java reads.
+  const type = isMembershipKey(key) ? undefined : optionNamed(configuration.daemon, key)?.type;
+  const isPath = type === "path";
+  const lost = isPath || type === "string" ? findLostBackslashes(written).map((offset) => valueAt.start + offset) : [];
   const [malformed] = malformedEscapes;
   const [first = malformed?.start] = lost;
   if (first === undefined || (malformed === undefined && !isEffective(entry))) return undefined;
@@ -204,7 +207,6 @@ function findBackslashes(entry: Entry): Misreading | undefined {
   // A network path starts with two backslashes, which Java reads as one.
   if (/^\\\\[^\\]/.test(written))
     edits.unshift({ span: locate({ start: valueAt.start, end: valueAt.start + 2 }), text: "\\\\\\\\" });
-  const isPath = optionNamed(configuration.daemon, key)?.type === "path";
   const help = `double each backslash${isPath ? ", or write `/`, which Windows accepts too" : ""}`;
   const fix = edits.length === 0 ? undefined : { title: "Double the backslashes", edits };
   if (malformed !== undefined) {
