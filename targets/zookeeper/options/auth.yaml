@@ -1,5 +1,11 @@
 # yaml-language-server: $schema=../../schemas/yaml/options.json
 definitions:
+  # A standalone server doesn't log in to other servers.
+  - &peer-sasl-with-several
+    when: [{ option: quorum.auth.enableSasl, is: "true" }, { members: 2 }]
+  - &peer-sasl-with-one
+    when: [{ option: quorum.auth.enableSasl, is: "true" }, { option: standaloneEnabled, is: "false" }]
+    unless: { members: 2 }
   - &needs-client-tls
     unless:
       - { option: secureClientPort }
@@ -351,10 +357,10 @@ options:
         - option: sasl.serverconfig
           when: { option: quorum.auth.enableSasl, is: "false" }
         - { option: sasl.serverconfig, when: *sasl-required }
-        - option: quorum.auth.server.saslLoginContext
-          when: { option: quorum.auth.enableSasl, is: "true" }
-        - option: quorum.auth.learner.saslLoginContext
-          when: { option: quorum.auth.enableSasl, is: "true" }
+        - { <<: *peer-sasl-with-several, option: quorum.auth.server.saslLoginContext }
+        - { <<: *peer-sasl-with-one, option: quorum.auth.server.saslLoginContext }
+        - { <<: *peer-sasl-with-several, option: quorum.auth.learner.saslLoginContext }
+        - { <<: *peer-sasl-with-one, option: quorum.auth.learner.saslLoginContext }
       modules:
         - { name: org.apache.zookeeper.server.auth.DigestLoginModule, until: 3.9.5 }
         - name: org.apache.zookeeper.server.auth.DigestLoginModule
@@ -491,7 +497,10 @@ options:
       - { value: false }
     requires:
       - option: java.security.auth.login.config
-        when: { is: ["true"] }
+        when: [{ is: ["true"] }, { members: 2 }]
+      - option: java.security.auth.login.config
+        when: [{ is: ["true"] }, { option: standaloneEnabled, is: "false" }]
+        unless: { members: 2 }
     risky:
       - since: 3.9.4
         when: { is: ["true"] }

@@ -553,8 +553,11 @@ options:
       - { value: false }
     requires:
       - option: ssl.quorum.keyStore.location
-        when: { is: ["true"] }
+        when: [{ is: ["true"] }, { members: 2 }]
         unless: { option: ssl.quorum.context.supplier.class }
+      - option: ssl.quorum.keyStore.location
+        when: [{ is: ["true"] }, { option: standaloneEnabled, is: "false" }]
+        unless: [{ option: ssl.quorum.context.supplier.class }, { members: 2 }]
     risky:
       - when: { is: ["true"] }
         unless: { option: ssl.quorum.trustStore.location }

@@ -100,7 +100,9 @@ describe("Kafka's login module", () => {
     ["3.6.4", undefined],
     ["3.9.3", /^error login-unusable: .*`QuorumServer`/],
   ])("in `QuorumServer` of %s", (version, expected) => {
-    const environment = { JVMFLAGS: flags, CLASSPATH: "/kafka/*", ZOO_CFG_EXTRA: "quorum.auth.enableSasl=true" };
+    // A standalone server doesn't read that section.
+    const quorum = { ZOO_STANDALONE_ENABLED: "false", ZOO_CFG_EXTRA: "quorum.auth.enableSasl=true" };
+    const environment = { JVMFLAGS: flags, CLASSPATH: "/kafka/*", ...quorum };
     const jaas = section("Server", digest) + section("QuorumServer", kafka) + section("QuorumLearner", kafka);
     const files = project({ zk: { image: `zookeeper:${version}`, environment, volumes } });
     return expectOnly({ ...files, "jaas.conf": jaas }, expected);
