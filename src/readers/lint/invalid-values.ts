@@ -2,6 +2,7 @@
 import { wrongType } from "../../compiler/catalog/codes.ts";
 import type { Option } from "../../compiler/catalog/option.ts";
 import { inVersionRange, type Version } from "../../compiler/catalog/version.ts";
+import numberUnsupported from "../../compiler/checks/options/number-unsupported.ts";
 import { replaceText, type Diagnostic, type Fix } from "../../compiler/diagnostics/code.ts";
 import { findOption } from "../../compiler/link/roles/option-lookup.ts";
 import { listServers } from "../../compiler/record/server-line.ts";
@@ -9,7 +10,7 @@ import { spanText, type Span } from "../../compiler/text/source.ts";
 import { isJavaLong } from "../hosts/cleaned-text.ts";
 import type { ImportedDaemon } from "../import/nodes/imported-node.ts";
 import type { Assumptions } from "./assumptions.ts";
-import { judgeVersions } from "./failing-versions.ts";
+import { judgeVersions, possibleVersionsOf } from "./failing-versions.ts";
 import { finding } from "./finding.ts";
 import { moveComment } from "./line-fixes.ts";
 import { locateOptionOrDaemon, locateOptionPart, type Place, type Subject } from "./locate.ts";
@@ -47,17 +48,49 @@ export function* reportInvalidValues(subject: Subject, assumptions: Assumptions)
 const whitespace = /\s+/g;
 const openingQuote = /^["']/;
 
-const intervalWithUnit = /^[+-]?\d{1,9}(?:ms|MS|[smhdSMHD])$/;
+const intervalWithUnit = /^([+-]?\d+)(ms|MS|[smhdSMHD])$/;
+const unitsPerHour: Readonly<Record<string, number>> = { ms: 3_600_000, s: 3600, m: 60, h: 1, d: 1 / 24 };
+
+/** 720 for `autopurge.purgeInterval=30d`. Undefined for other options, and for a text that no version reads as an interval. */
+function readHoursWithUnit({ name, text }: InvalidValue): number | undefined {
+  const [, amount, unit = ""] = intervalWithUnit.exec(text.trim()) ?? [];
+  const isValid = name === "autopurge.purgeInterval" && Math.abs(Number(amount)) < 2 ** 31;
+  return isValid ? Number(amount) / (unitsPerHour[unit.toLowerCase()] ?? 1) : undefined;
+}
+
+/** The ordinary check of the range only gets plain numbers. */
+function* reportLongInterval(
+  subject: Subject,
+  { name, text }: InvalidValue,
+  hours: number,
+  assumptions: Assumptions,
+): Iterable<Diagnostic> {
+  const { daemon } = subject;
+  const version = possibleVersionsOf(daemon, assumptions).likely.at(-1) ?? "";
+  const limit = findOption(daemon.target, version, name)?.softMaximum ?? Infinity;
+  if (hours <= limit) return;
+  yield finding(numberUnsupported, locateOptionOrDaemon(subject, name).value, {
+    message: `\`${spellName(subject, name)}\` is ${text.trim()}, but should be at most ${limit}h`,
+    label: `should be at most ${limit}h`,
+    help: `in ${daemon.target.title} ${version}, a longer interval overflows, which disables purging or shortens the interval`,
+  });
+}
 
 function* reportValue(subject: Subject, value: InvalidValue, assumptions: Assumptions): Iterable<Diagnostic> {
   const { daemon } = subject;
   const { name, text, isTolerated } = value;
   const { span, help, fix } = suggestCorrection(subject, value);
-  const hasNewerSyntax = name === "autopurge.purgeInterval" && intervalWithUnit.test(text.trim());
+  const hours = readHoursWithUnit(value);
   const failure = judgeVersions(daemon, assumptions, (has, version) =>
-    hasNewerSyntax ? !has("reads-units-in-purge-interval") : !isTolerated && rejectsInvalid(daemon, name, version),
+    hours !== undefined ? !has("reads-units-in-purge-interval") : !isTolerated && rejectsInvalid(daemon, name, version),
   );
-  if (hasNewerSyntax && failure === undefined) return;
+  if (hours !== undefined && failure === undefined) {
+    yield* reportLongInterval(subject, value, hours, assumptions);
+    return;
+  }
+  // Only `true` enables a feature that is off by default, so `no` works as intended.
+  const staysOff = value.option.type === "boolean" && value.option.default === false && meansFalse.test(text);
+  if (staysOff && failure === undefined) return;
   const shown = text === "" ? "empty" : `\`${text.replaceAll(whitespace, " ")}\``;
   const effect =
     failure === undefined ? `${daemon.target.title} does not read it as intended` : `${failure.who} does not start`;

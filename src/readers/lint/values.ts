@@ -24,7 +24,8 @@ export function readOptionValue(daemon: ImportedDaemon, name: string): Reading |
   const option = optionNamed(daemon, name);
   if (option === undefined) return undefined;
   // Mesos can read any value from a file on the host, which is not among the user's files.
-  if (option.type !== "path" && text.startsWith("file://")) return undefined;
+  if (option.type !== "path" && text.startsWith("file://"))
+    return option.facts.takesFileUrl === true ? { kind: "foreign" } : undefined;
   const trimmed = usesJavaProperties(daemon.target) ? trimLikeJava(text) : text;
   return readByType(trimmed, option, daemon.target) ?? respell(text, trimmed);
 }
@@ -158,11 +159,14 @@ function readJavaHost(text: string): Reading | undefined {
 export const providerClassOption = "metricsProvider.className";
 const qualifiedClassName = /^[\w$]+(?:\.[\w$]+)+$/;
 const electionAlgorithms = [0, 1, 2, 3];
+/** See `ClientAuth`, `KeyStoreFileType` and `SnapStream.StreamMode`. Other words, such as `yes` and `JDK`, have to match exactly. */
+const ignoresCase = /^peerType$|\.clientAuth$|Store\.type$|^snapshot\.compression\.method$/;
 const trailingColons = /(?<!:):+$/;
 
 /** Reads the options that ZooKeeper parses further, although their type is a string. */
-function readZooKeeperString(text: string, { name }: Option): Reading | undefined {
-  if (name === "peerType") return respell(text, text.toLowerCase());
+function readZooKeeperString(text: string, { name, values }: Option): Reading | undefined {
+  if (ignoresCase.test(name))
+    return respell(text, values?.find((each) => each.toLowerCase() === text.toLowerCase()) ?? text);
   if (name === "electionAlg" && isJavaLong(text))
     return electionAlgorithms.includes(Number(text)) ? respell(text, String(Number(text))) : reject("`3`");
   if (name === providerClassOption && !qualifiedClassName.test(text)) return reject("the full name of a Java class");
