@@ -18,6 +18,8 @@ export interface ServerValue {
   readonly addresses: readonly [PeerAddress, ...PeerAddress[]];
   readonly role: ServerRole;
   readonly client: ClientAddress | undefined;
+  /** The address for TLS, after a second `;`. */
+  readonly secureClient: ClientAddress | undefined;
   /** Everything that some version rejects, or can't use. */
   readonly faults: readonly ServerFault[];
   /** The text without the faults that have an evident correction. */
@@ -125,6 +127,7 @@ export function parseServerValue(text: string): ServerValue {
     addresses: [first.address, ...others.map(({ address }) => address)],
     role: written.has("observer") ? "observer" : "participant",
     client: afterPeers.length === 0 ? undefined : parseClientPart(afterPeers.join(";"), report),
+    secureClient: afterPeers.length === 2 ? parseClientAddress(afterPeers[1] ?? "") : undefined,
     faults,
     corrected,
   };

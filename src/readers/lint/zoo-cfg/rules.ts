@@ -11,12 +11,32 @@ import { finding } from "../finding.ts";
 import { removeLine, replacePart } from "../line-fixes.ts";
 import { locateOptionOrDaemon } from "../locate.ts";
 import { howToSet, spellName } from "../spelling.ts";
-import type { Configuration } from "./configuration.ts";
+import type { Configuration, Release } from "./configuration.ts";
+
+/** An address that both a server line and two options can state. */
+interface Endpoint {
+  readonly field: "client" | "secureClient";
+  readonly options: Readonly<Record<keyof ClientAddress, string>>;
+  readonly isInLines: (release: Release) => boolean;
+}
+
+const endpoints: readonly Endpoint[] = [
+  {
+    field: "client",
+    options: { port: "clientPort", host: "clientPortAddress" },
+    isInLines: ({ has }) => !has("has-no-client-port-in-server-lines"),
+  },
+  {
+    field: "secureClient",
+    options: { port: "secureClientPort", host: "secureClientPortAddress" },
+    isInLines: ({ has }) => has("has-secure-port-in-server-lines"),
+  },
+];
 
 export function* brokenRules(configuration: Configuration): Iterable<Diagnostic> {
   yield* missingVoters(configuration);
   yield* addressWithoutPort(configuration);
-  yield* conflictingClientAddress(configuration);
+  for (const endpoint of endpoints) yield* conflictingClientAddress(configuration, endpoint);
   yield* negativeSessionLimits(configuration);
 }
 
@@ -51,20 +71,24 @@ function* addressWithoutPort(configuration: Configuration): Iterable<Diagnostic>
   });
 }
 
-/** If the server's own line has a client address, `clientPort` and `clientPortAddress` have to describe the same one. */
-function* conflictingClientAddress(configuration: Configuration): Iterable<Diagnostic> {
+/** If the server's own line has a client address, the options have to describe the same one. */
+function* conflictingClientAddress(
+  configuration: Configuration,
+  { field, options, isInLines }: Endpoint,
+): Iterable<Diagnostic> {
   const { readOption, judge, daemon, lines, isListKnown } = configuration;
-  const [port = "", host = ""] = [readOption("clientPort"), readOption("clientPortAddress")];
+  const [port = "", host = ""] = [readOption(options.port), readOption(options.host)];
   // Without an ID, any line can be the server's own.
   const candidates = daemon.id === undefined && isListKnown ? lines : lines.filter(({ id }) => id === daemon.id);
-  const conflicts = candidates.map(({ client }) => client && findConflict(client, host, port));
-  const [[line], [option]] = [candidates, conflicts];
-  if (line?.client === undefined || option === undefined || conflicts.includes(undefined)) return;
-  const failure = judge(({ has }) => !has("has-no-client-port-in-server-lines"));
+  const conflicts = candidates.map(({ [field]: client }) => client && findConflict(client, host, port));
+  const [[line], [part]] = [candidates, conflicts];
+  if (line?.[field] === undefined || part === undefined || conflicts.includes(undefined)) return;
+  const failure = judge(isInLines);
   if (failure === undefined) return;
 
+  const option = options[part];
   const [name, place] = [spellName(configuration, option), locateOptionOrDaemon(configuration, option)];
-  const [found, listed] = option === "clientPort" ? [port, line.client.port] : [host, line.client.host || "0.0.0.0"];
+  const [found, listed] = part === "port" ? [port, line[field].port] : [host, line[field].host || "0.0.0.0"];
   const isOwnLine = daemon.id !== undefined || conflicts.length === 1;
   const inLines = isOwnLine ? `\`${line.key}\` has ${listed}` : "no server line has the same one";
   yield finding(optionConflict, place.value, {
@@ -77,15 +101,15 @@ function* conflictingClientAddress(configuration: Configuration): Iterable<Diagn
   });
 }
 
-/** Returns the option that contradicts the line. A name may resolve to any address. */
-function findConflict(client: ClientAddress, host: string, port: string): string | undefined {
+/** Returns the part that contradicts the line. A name may resolve to any address. */
+function findConflict(client: ClientAddress, host: string, port: string): keyof ClientAddress | undefined {
   if (!(Number(port) > 0)) return undefined;
-  if (Number(port) !== Number(client.port)) return "clientPort";
+  if (Number(port) !== Number(client.port)) return "port";
   if (host === "" || isWildcard(host)) return undefined;
   const [own, listed] = [host, client.host].map((each) => (isIPv6(each) ? canonicalIPv6(each) : each));
   const areAddresses = [host, client.host].every((each) => isIPv4(each) || isIPv6(each));
   const listensEverywhere = client.host === "" || isWildcard(client.host);
-  return listensEverywhere || (areAddresses && own !== listed) ? "clientPortAddress" : undefined;
+  return listensEverywhere || (areAddresses && own !== listed) ? "host" : undefined;
 }
 
 /** A cluster file has no negative durations. In ZooKeeper, -1 selects the default, which can overflow. */
