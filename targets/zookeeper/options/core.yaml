@@ -666,6 +666,8 @@ options:
       otherwise: the server doesn't start
     default:
       - { value: org.apache.zookeeper.server.NIOServerCnxnFactory }
+      # The source is `ServerCnxnFactory.createFactory(boolean)` in zookeeper-3.10.0.jar.
+      - { since: 3.10.0, value: null, words: "Netty for `secureClientPort`, and NIO for `clientPort`" }
     risky:
       - since: 3.4.12
         until: 3.4.13

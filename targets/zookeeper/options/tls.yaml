@@ -13,6 +13,11 @@ definitions:
     why: it requires `serverCnxnFactory = org.apache.zookeeper.server.NettyServerCnxnFactory`
     sources:
       - "apache/zookeeper: zookeeper-server/src/main/java/org/apache/zookeeper/server/NettyServerCnxnFactory.java"
+  - &needs-netty-on-client-port
+    <<: *needs-netty
+    since: 3.10.0
+    when: { is: ["true"] }
+    unless: { option: serverCnxnFactory }
   - &client-hostnames-verified { option: ssl.clientHostnameVerification, is: "true" }
   - &ocsp-needs-responder
     text: >-
@@ -92,7 +97,7 @@ options:
     since: 3.5.7
     default:
       - { value: false }
-    ineffective: [*needs-netty]
+    ineffective: [*needs-netty, *needs-netty-on-client-port]
     requires:
       - since: 3.9.0
         option: ssl.keyStore.location
@@ -140,7 +145,9 @@ options:
     default:
       - { value: false }
     documentedAs: advancedFlowControlEnabled
-    ineffective: [*needs-netty]
+    ineffective:
+      - *needs-netty
+      - { <<: *needs-netty-on-client-port, unless: [{ option: serverCnxnFactory }, { option: secureClientPort }] }
 
   - name: netty.server.earlyDropSecureConnectionHandshakes
     summary: Drop new TLS connections early if the server has too many
