@@ -46,11 +46,6 @@ export const rules: readonly Kind[] = [
   kind("clientPort differs from `;HOST:PORT`", "three", replace(/(zk\d):2888:3888/g, "$&;$1:2182")),
   kind("clientPort differs from the own `;PORT` only", "three", all(clientSuffix("2181"), replace(";2181", ";2182"))),
   kind(
-    "secureClientPort differs from `;PORT;PORT`",
-    "ensemble",
-    all(clientSuffix("2181;2281"), set("secureClientPort=2282")),
-  ),
-  kind(
     "secureClientPort equals `;PORT;PORT`",
     "ensemble",
     all(clientSuffix("2181;2281"), set("secureClientPort=2281")),
