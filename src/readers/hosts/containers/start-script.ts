@@ -53,7 +53,7 @@ export function readStartScript(
   return { text: [text, ...values].join("\n"), reads, isWhole: isWhole && !computesNames.test(text) };
 }
 
-function withoutComments(script: string): string {
+export function withoutComments(script: string): string {
   return script.replaceAll(/.+/g, (line) => line.slice(0, findCommentStart(line))).replaceAll("\\\n", " ");
 }
 

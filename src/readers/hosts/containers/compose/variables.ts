@@ -13,6 +13,7 @@ import {
   type Traceable,
   type Traced,
 } from "../../syntax/traced.ts";
+import { withoutComments } from "../start-script.ts";
 
 export type Variables = ReadonlyMap<string, Traceable>;
 
@@ -79,11 +80,11 @@ const assignment =
 
 /**
  * The variables that a text uses without a default: `$NAME`, `${NAME}` and `${NAME:?}`. A line with only `- NAME`, `NAME:` or
- * `NAME` counts too, because it passes that variable on to the container.
+ * `NAME` counts too, because it passes that variable on to the container. Comments don't count.
  */
 export function listRequired(text: string): readonly string[] {
   const uses = /(?<!\$)\$(?:([A-Za-z_]\w*)|\{(\w+)(?=\}|:?\?))|^[ \t]*(?:- +)?([A-Z][A-Z\d_]*):?[ \t]*$/gm;
-  return [...text.matchAll(uses)].map((found) => found.slice(1).join(""));
+  return [...withoutComments(text).matchAll(uses)].map((found) => found.slice(1).join(""));
 }
 
 /** `\$` becomes `$$`, because the value is interpolated next, which turns that into one literal dollar sign. */
