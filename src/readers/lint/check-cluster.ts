@@ -1,5 +1,6 @@
 // Runs every check that concerns one cluster of existing files.
 import type { Version } from "../../compiler/catalog/version.ts";
+import zkMismatch from "../../compiler/checks/clients/zk-mismatch.ts";
 import ensembleEven from "../../compiler/checks/zookeeper/ensemble-even.ts";
 import ensembleSingle from "../../compiler/checks/zookeeper/ensemble-single.ts";
 import myidDuplicate from "../../compiler/checks/zookeeper/myid-duplicate.ts";
@@ -13,12 +14,15 @@ import { consistentNodes } from "./consistent-nodes.ts";
 import { checkContainers } from "./container/check-containers.ts";
 import { checkServerLines } from "./ensemble/invalid-lines.ts";
 import { checkServerLists } from "./ensemble/server-lists.ts";
+import { checkUrlNames } from "./ensemble/url-names.ts";
 import type { Subject } from "./locate.ts";
 import { ordinaryFindings } from "./ordinary-checks.ts";
 import { startFindings } from "./start-findings.ts";
 import { checkTemplateLines } from "./template-lines.ts";
 import { optionFindings } from "./unread-options.ts";
 import { checkConfigurations } from "./zoo-cfg/check-configuration.ts";
+import { configurationOf } from "./zoo-cfg/configuration.ts";
+import { checkStandaloneId } from "./zoo-cfg/myid.ts";
 
 export interface ClusterContext {
   readonly texts: CheckedTexts;
@@ -45,13 +49,17 @@ export function checkCluster(cluster: PlainCluster, context: ClusterContext): Cl
   const subjects = listSubjects(cluster, sourceOf);
   const inOptions = [...optionFindings(subjects, assumptions)];
   const ordinary = ordinaryFindings({ nodes, assumptions, hasAllMasters, sourceOf, targets });
+  const standalone = ensembles.flatMap(({ servers, lines }) => (lines.length < 2 ? servers : []));
+  const hasWrongUrl = ordinary.diagnostics.some(({ code }) => code.code === zkMismatch.code);
   const diagnostics = checkConfigurations(subjects, assumptions, rawFileAt, [
     ...ensembles.flatMap(({ servers }) =>
       servers.flatMap((server) => [...checkServerLines(server, assumptions, sourceOf)]),
     ),
     ...ensembles.flatMap((ensemble) => [...checkServerLists(ensemble, sourceOf)]),
+    ...standalone.flatMap((server) => [...checkStandaloneId(configurationOf({ ...server, sourceOf }, assumptions))]),
     ...checkContainers(ensembles, assumptions, sourceOf),
     ...inOptions,
+    ...(hasWrongUrl ? [] : subjects.flatMap((subject) => [...checkUrlNames(subject, cluster)])),
     ...subjects.flatMap((subject) => [...checkTemplateLines(subject, propertiesFiles)]),
     ...subjects.flatMap((subject) => [...startFindings(subject, assumptions)]),
     ...dropUncertainCounts(ordinary.diagnostics, inOptions),

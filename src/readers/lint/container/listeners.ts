@@ -24,7 +24,7 @@ export interface Listeners {
  */
 export const findListeners = memoize((server: ContainedServer): Listeners => {
   const { daemon, lines } = server;
-  // Without a known ID, any line may be the server's own. A single line is its own whatever the ID.
+  // Without a known ID, any line may be the server's own. A single line with a different ID has its own finding.
   const ownLines = lines.filter(({ id }) => daemon.id === undefined || id === daemon.id || lines.length === 1);
   const enabled = daemon.target.ports.filter((port) => mayBeEnabled(port, server));
   const readPorts = (ports: readonly PortFacts[]): readonly string[] =>

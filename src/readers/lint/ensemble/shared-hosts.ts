@@ -12,6 +12,7 @@ import { nameOf, spanOfLine, type EnsembleContext } from "./context.ts";
 
 export function* checkSharedHosts(context: EnsembleContext): Iterable<Diagnostic> {
   yield* sharedEndpoints(context);
+  yield* clientPortInLines(context);
   for (const option of ["clientPort", "dataDir", "dataLogDir"]) yield* sharedOption(option, context);
 }
 
@@ -32,6 +33,27 @@ function* sharedEndpoints(context: EnsembleContext): Iterable<Diagnostic> {
       related: [{ span: spanOfLine(server, first.key, context), message: "first use" }],
     });
   }
+}
+
+/** The ordinary checks compare the ports of each server that the files have. Any other server probably has the same `clientPort`. */
+function* clientPortInLines(context: EnsembleContext): Iterable<Diagnostic> {
+  const [server] = context.servers;
+  const { options } = server.daemon;
+  const clashes = server.lines.filter(isValidLine).flatMap((line) => {
+    const { host = "", port = options.get("clientPort")?.text ?? "" } = line.client ?? {};
+    return line.ports.includes(port) && (host === "" || isWildcard(host)) ? { line, port } : [];
+  });
+  const [first] = clashes;
+  const checked = new Set(context.ids.values());
+  if (first === undefined || options.has("clientPortAddress") || clashes.some(({ line }) => checked.has(line.id)))
+    return;
+  const { line, port } = first;
+  yield finding(portClash, spanOfLine(server, line.key, context), {
+    message: `\`${line.key}\` has ${port} as its ${line.ports[0] === port ? "quorum" : "election"} port, but that is the client port`,
+    label: "a server can't listen on one port for both clients and peers",
+    help: "use two other ports in the line, such as 2888 and 3888",
+    severity: "warning",
+  });
 }
 
 function* sharedOption(option: string, context: EnsembleContext): Iterable<Diagnostic> {

@@ -5,10 +5,13 @@
 // likely one does.
 import { replaceText, type Diagnostic, type Fix } from "../../../compiler/diagnostics/code.ts";
 import { myidWrong } from "../codes.ts";
+import { serverKey } from "../../../compiler/record/server-line.ts";
 import { partOf, spanText, type Span } from "../../../compiler/text/source.ts";
 import { isJavaLong } from "../../hosts/cleaned-text.ts";
 import { unknownText } from "../../hosts/syntax/shell-words.ts";
 import { isIdPlaceholder, withoutPlaceholders } from "../../hosts/syntax/placeholders.ts";
+import { certaintyOf } from "../certainty.ts";
+import { hasUsableList } from "../ensemble/list-separators.ts";
 import { remindOfKeptId } from "../ensemble/server-ids.ts";
 import { finding } from "../finding.ts";
 import { locateId } from "../locate.ts";
@@ -73,6 +76,24 @@ export function* misreadIdVariable(configuration: Configuration): Iterable<Diagn
     help: `write only ${daemon.id}${remindOfKeptId(configuration, daemon.id)}`,
     fix: spanText(place.value) === first ? replaceText(place.value, String(daemon.id)) : undefined,
     severity: failure.severity,
+  });
+}
+
+/** A standalone server also takes its client port from the line with its ID. The official image's default line is `server.1`. */
+export function* checkStandaloneId(configuration: Configuration): Iterable<Diagnostic> {
+  const { daemon, lines, lacks, judge } = configuration;
+  const [line, ...others] = lines;
+  const place = locateId(configuration);
+  if (line?.client === undefined || others.length > 0 || place === undefined || !hasUsableList(configuration)) return;
+  if (daemon.id === undefined || daemon.id === line.id || !lacks("clientPort") || !lacks("secureClientPort")) return;
+  const certainties = ["myid", serverKey("N"), "clientPort"].map((setting) => certaintyOf(configuration, setting));
+  const failure = judge(({ has }) => !has("has-no-client-port-in-server-lines"));
+  if (failure === undefined || certainties.includes("unknown")) return;
+  yield finding(myidWrong, place.value, {
+    message: `the server ID is ${daemon.id}, but only \`${line.key}\` has a client port, so ${failure.who} accepts no clients`,
+    label: "not in the server list",
+    help: `use ${line.id}${remindOfKeptId(configuration, line.id)}\nor list all servers of the ensemble`,
+    severity: certainties.includes("guessed") ? "warning" : failure.severity,
   });
 }
 
