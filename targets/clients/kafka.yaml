@@ -21,6 +21,8 @@ reader: properties
 connection:
   variables: ["*ZOOKEEPER_CONNECT", "*KAFKASTORE_CONNECTION_URL"]
   flags: [--zookeeper]
+# With an empty ZooKeeper, a broker exits with InconsistentClusterIdException.
+dataDirectories: [/var/lib/kafka/data, /bitnami/kafka, /bitnami/kafka/data, /bitnami]
 imagesWithoutZooKeeper:
   - names: [confluentinc/cp-kafka, confluentinc/cp-server]
     since: 8.0.0

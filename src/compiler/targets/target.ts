@@ -461,6 +461,8 @@ export interface ClientFacts {
   readonly reader: Exclude<Reader, "systemd" | "upstart">;
   /** Where a container gets the client's connection string, which `mesosc check` compares with the servers beside it. */
   readonly connection?: ClientConnection;
+  /** The paths at which the client's images have data that is unusable without the client's znodes. */
+  readonly dataDirectories?: NonEmpty<NonEmptyString>;
   readonly imagesWithoutZooKeeper?: NonEmpty<ImagesWithoutZooKeeper>;
   /** The client's error messages about ZooKeeper, for `mesosc explain`. */
   readonly messages?: readonly MessageFacts[];

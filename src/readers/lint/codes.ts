@@ -60,7 +60,9 @@ export const myidWrong = declare<Words>({
   code: "myid-wrong",
   severity: "error",
   title: "missing or incorrect server ID",
-  why: `A server of an ensemble finds its own \`server.N\` line by the number in the file \`myid\` in its data directory. Container images write that file from a variable. Without the file, or with a number that isn't in the list, the server exits at once. With the number of another host's line, it tries to listen on that host's address, and never joins the ensemble.`,
+  why: `A server of an ensemble finds its own \`server.N\` line by the number in the file \`myid\` in its data directory. Container images write that file from a variable. Without the file, or with a number that isn't in the list, the server exits at once. With the number of another host's line, it tries to listen on that host's address, and never joins the ensemble.
+
+A standalone server takes its client port from the line with its ID too. The official image writes only \`server.1\` by default, so with any other ID, the server runs without a client port.`,
   bad: {
     myid: `
 7
@@ -91,7 +93,7 @@ export const serverListMismatch = declare<Words>({
 
 A server's own line may have a different address, such as 0.0.0.0. A host name and an IP address aren't compared, because they may be the same host.
 
-In a Compose file, a list must also match the services. A container with its own network can't reach another one at \`localhost\`, and a short name that the file doesn't declare usually doesn't resolve.
+In a Compose file, a list must also match the services. A container with its own network can't reach another one at \`localhost\`, and a short name that the file doesn't declare usually doesn't resolve. Neither does the name of a service on a different network.
 
 In Kubernetes, a pod of a StatefulSet has the name POD.SERVICE.NAMESPACE.svc.DOMAIN, where SERVICE is the headless Service in \`serviceName\`. The name resolves without its last parts, but not without the Service.`,
   bad: {
@@ -122,7 +124,7 @@ export const dataNotPersisted = declare<Words>({
 
 Docker and containerd mount an anonymous volume at each \`VOLUME\` of an image, even inside a volume of yours. A new pod, or \`docker compose down\` followed by \`up\`, replaces that volume with an empty one. So mount the data directories themselves, and not their parent. A new volume starts empty too: if the server has already run, stop it and copy its files with \`docker cp\` first.
 
-A single server without volumes isn't reported, and an ensemble without volumes in one Compose project gets only a notice.`,
+A single server without volumes isn't reported, and an ensemble without volumes in one Compose project gets only a notice. Both get a warning if a Kafka broker keeps its own data in a volume, because that broker refuses to start with an empty ZooKeeper.`,
   bad: {
     "compose.yaml": `
 ${service}
@@ -142,7 +144,7 @@ export const endpointUnavailable = declare<Words>({
 
 A health check with a wrong port fails even if the server is healthy, so the services that wait for it never start, and Kubernetes restarts the pod. The same happens if the check expects an answer to a four-letter word that \`4lw.commands.whitelist\` lacks. A check that ignores the answer passes instead, but tests only that the port is open. \`srvr\` is always enabled, and its answer has \`Mode\` once the server accepts clients.
 
-A readiness probe such as \`zkServer.sh status\` succeeds only with a quorum. By default, a StatefulSet starts its second pod only when the first is ready, and a Service resolves only ready pods, so the quorum never forms.`,
+A readiness probe such as \`zkServer.sh status\` succeeds only with a quorum. By default, a StatefulSet starts its second pod only when the first is ready, and a Service resolves only ready pods, so the quorum never forms. The same happens in Compose if too many servers wait for a peer with \`condition: service_healthy\`.`,
   bad: {
     "compose.yaml": `
 ${service}

@@ -18,6 +18,18 @@ export interface ContainerFacts {
   readonly ports?: readonly ContainerPort[] | undefined;
   readonly healthChecks?: readonly HealthCheck[] | undefined;
   readonly network?: ContainerNetwork | undefined;
+  /** Set only for a Compose service. */
+  readonly scheduling?: Scheduling;
+}
+
+/** How often, where and when a Compose service starts. */
+export interface Scheduling {
+  /** The value of `scale` or `deploy.replicas`. */
+  readonly replicas: Traced | undefined;
+  /** Whether Swarm may place it on any host, which has its own ports and volumes. */
+  readonly mayUseSwarm: boolean;
+  /** The condition for each service that it can't start without, such as `service_healthy`. */
+  readonly dependencies: ReadonlyMap<string, string>;
 }
 
 export interface Mount {
@@ -27,6 +39,8 @@ export interface Mount {
   readonly kind: "volume" | "host-path" | "temporary" | "configuration";
   /** The name of the volume, or the path on the host, as it is written. */
   readonly source?: string | undefined;
+  /** The claim that a pod names itself. Unlike one from `volumeClaimTemplates`, it is the same for all replicas. */
+  readonly claim?: string | undefined;
   /** The directory of the volume that is mounted instead of its root. */
   readonly subPath?: string | undefined;
 }
@@ -38,6 +52,8 @@ export interface ContainerPort {
   readonly isPublished: boolean;
   /** The port of the host or of the Service. Undefined if the engine chooses it. */
   readonly published?: string | undefined;
+  /** The address of the host on which the port is published. Empty or undefined for all addresses. */
+  readonly address?: string | undefined;
 }
 
 export type HealthCheck =
@@ -71,5 +87,6 @@ export function parseVolume(volume: Traced): Mount {
 export function parsePublishedPort(mapping: Traced): readonly ContainerPort[] {
   const [[, published, target] = []] = matchAll(mapping, /(?:^|(?<=^|:)([^:]*):)([^:/]+)(?:\/tcp)?$/dg);
   if (target === undefined) return [];
-  return [{ target, isPublished: true, published: published?.text === "" ? undefined : published?.text }];
+  const address = mapping.text.split(":").slice(0, -2).join(":");
+  return [{ target, isPublished: true, published: published?.text === "" ? undefined : published?.text, address }];
 }

@@ -41,6 +41,8 @@ export function readServiceHosts(
     const own = { ...node, daemons, name: nodeNameOf(name), addresses: [...addresses, ...node.addresses] };
     const all = [...new Set([...paths, ...used, ...startScripts])];
     const compose = written.compose && { ...written.compose, words: written.commands[0] ?? [] };
+    const scale = compose?.facts.scheduling?.replicas;
+    const count = Number(scale?.text);
     hosts.push({
       node: own,
       path,
@@ -48,6 +50,7 @@ export function readServiceHosts(
       service: name,
       doubts: known?.doubts ?? [{ cause: "guessed-image", reason: "mesosc has no data on its image" }],
       ...(compose && { compose }),
+      ...(count > 1 && { replicas: { kind: "service", name, count, written: scale, firstOrdinal: 1 } }),
       ...(known && {
         container: { ...known.container, facts: compose?.facts, project: containers },
       }),

@@ -37,9 +37,9 @@ export interface PlainHost {
   readonly project?: string | undefined;
   /** Set if the container can run any number of times, as in a loop or a DaemonSet. */
   readonly isCountUnknown?: boolean;
-  /** The hosts of one workload share this object. */
+  /** The hosts of one workload share this object. A Compose service has it only with several replicas, and is one host. */
   readonly replicas?: Replicas;
-  /** Set together with `replicas`. */
+  /** Set together with `replicas`, for a pod. */
   readonly podContainer?: PodContainer;
   readonly container?: PlainContainer;
   /** Why its settings can differ from what the files show. Checks ask `lint/certainty.ts` instead. */

@@ -27,8 +27,8 @@ import { listContainedServers, listUnknownImages } from "./context.ts";
 import { checkHealthChecks } from "./health-checks.ts";
 import { checkBoundAddresses, checkWildcardLines } from "./own-address.ts";
 import { listProjects } from "./project.ts";
-import { checkPublishedPorts } from "./published-ports.ts";
-import { checkSharedVolumes, checkVolumes } from "./volumes.ts";
+import { checkPublishedPorts, checkSharedPorts } from "./published-ports.ts";
+import { checkClientData, checkSharedVolumes, checkVolumes } from "./volumes.ts";
 
 export function* checkContainers(
   ensembles: readonly PlainEnsemble[],
@@ -37,7 +37,9 @@ export function* checkContainers(
 ): Iterable<Diagnostic> {
   for (const ensemble of ensembles) {
     yield* checkWildcardLines(ensemble, assumptions, sourceOf);
-    yield* checkSharedVolumes(listContainedServers([ensemble], sourceOf));
+    const servers = listContainedServers([ensemble], sourceOf);
+    yield* checkSharedVolumes(servers);
+    yield* checkSharedPorts(servers);
   }
   const found = listContainedServers(ensembles, sourceOf).flatMap((server) => [
     ...checkVolumes(server, assumptions),
@@ -67,6 +69,7 @@ export function* checkProjects(
   for (const project of listProjects(listContainedServers(ensembles, sourceOf), targets)) {
     yield* separateServers(project);
     yield* checkClientImages(project, targets);
+    yield* checkClientData(project, targets);
     yield* [...checkClients(project)].filter((each) => !mismatches.has(identifyLine(each)));
   }
 }

@@ -14,7 +14,7 @@ import { isAddress, isReachable } from "../../import/nodes/host-names.ts";
 import { isPlaceholderHost } from "../../hosts/syntax/placeholders.ts";
 import { finding } from "../finding.ts";
 import type { ConnectionString, ServerAddress } from "./connection-strings.ts";
-import { locateOrDaemon, replaceWritten, type ContainedServer } from "./context.ts";
+import { isCutOff, locateOrDaemon, replaceWritten, type ContainedServer } from "./context.ts";
 import { findListeners } from "./listeners.ts";
 import type { ContainerProject } from "./project.ts";
 import { hasSharedNetwork } from "./published-ports.ts";
@@ -143,13 +143,8 @@ function judgePort(address: ResolvedAddress, { client, isCertain }: StringContex
 }
 
 function judgeNetwork({ host, name, servers = [] }: ResolvedAddress, { client }: StringContext): Mistake | undefined {
-  const { networks: own, isOpen = true, extraHosts } = client.network ?? {};
-  // On an open network, such as an external one, the name may also resolve to something outside the project.
-  if (own === undefined || isOpen || extraHosts?.has(name) === true) return undefined;
-  const isApart = ({ facts: { network } }: ContainedServer): boolean =>
-    network?.mode === "own" && network.networks?.some((each) => own.includes(each)) === false;
   const [network] = servers[0]?.facts.network?.networks ?? [];
-  if (network === undefined || !servers.every(isApart)) return undefined;
+  if (network === undefined || !servers.every(({ facts }) => isCutOff(client, facts, name))) return undefined;
   return {
     at: host,
     message: `${client.name} can't reach ${host.text}, because the two containers have no network in common`,

@@ -76,6 +76,13 @@ export function isOwnHost({ names, addresses }: ContainerNetwork, host: string):
   return addresses.includes(host) || listDeclaredNames(host).some((name) => names.includes(name));
 }
 
+/** Whether a container can't resolve the name of another one, because the two have no network in common. */
+export function isCutOff({ network: own }: ContainerFacts, { network: other }: ContainerFacts, name: string): boolean {
+  // On an open network, such as an external one, the name may also resolve to something outside the project.
+  if (own?.networks === undefined || own.isOpen || own.extraHosts.has(name)) return false;
+  return other?.mode === "own" && other.networks?.some((each) => own.networks?.includes(each)) === false;
+}
+
 export function locateOrDaemon(subject: Subject, text: Traced): Span {
   return locateText(subject, text) ?? locateDaemon(subject);
 }

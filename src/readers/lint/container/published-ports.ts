@@ -1,10 +1,15 @@
-// Reports the ports that a container publishes or declares, but on which its server can't be reached.
+// Reports the ports that a container publishes or declares, but on which its server can't be reached, and a port of the host
+// that several servers publish.
+import portClash from "../../../compiler/checks/network/port-clash.ts";
 import type { Diagnostic } from "../../../compiler/diagnostics/code.ts";
+import { formatList } from "../../../compiler/diagnostics/wording.ts";
 import { isLoopback } from "../../../compiler/model/network/loopback.ts";
 import { endpointUnavailable } from "../codes.ts";
 import { parsePort } from "../../../compiler/record/server-line.ts";
+import { firstOfEach, groupsOfSeveral } from "../../../support/group-by.ts";
 import { memoize } from "../../../support/memoize.ts";
 import type { ContainerFacts, ContainerPort } from "../../hosts/containers/container-facts.ts";
+import { unknownText } from "../../hosts/syntax/shell-words.ts";
 import { finding } from "../finding.ts";
 import { locateOrDaemon, replaceWritten, type ContainedServer } from "./context.ts";
 import { findListeners, findMeantListener } from "./listeners.ts";
@@ -33,6 +38,36 @@ export function* checkPublishedPorts(server: ContainedServer): Iterable<Diagnost
     if (publishesClientPort && listensOnLoopback) yield reportLoopback(server, port, clientAddress);
     if (!listeningPorts.has(port.number)) yield reportNoListener(server, port, clientPort);
   }
+}
+
+/** Takes the servers of one ensemble. Only the first clash is reported, because a copied service repeats all its ports. */
+export function* checkSharedPorts(servers: readonly ContainedServer[]): Iterable<Diagnostic> {
+  const uses = servers.filter(runsBesidePeers).flatMap((server) => {
+    const own = (server.facts.ports ?? []).flatMap(({ target, published = "", address = "" }) => {
+      if (!/^[1-9]\d*$/.test(published) || address.includes(unknownText)) return [];
+      return { server, target, published, key: [server.host.path, address || "0.0.0.0", published].join("\0") };
+    });
+    return firstOfEach(own, ({ key }) => key);
+  });
+  const [group = []] = groupsOfSeveral(uses, ({ key }) => key).values();
+  const [first, second] = group;
+  if (first === undefined || second === undefined) return;
+  yield finding(portClash, locateOrDaemon(second.server, second.target), {
+    message: `${formatList(group.map(({ server }) => server.facts.name))} publish the same port of the host, ${first.published}, so only one of them starts`,
+    label: "already in use",
+    help: "give each server its own port of the host, as in `2182:2181`",
+    related: [{ span: locateOrDaemon(first.server, first.target), message: `used by ${first.server.facts.name}` }],
+  });
+}
+
+/** One Compose file can also have a service for each host. Its list then has names that don't come from the project's network. */
+function runsBesidePeers({ facts: { network, scheduling }, ensemble }: ContainedServer): boolean {
+  if (scheduling === undefined || scheduling.mayUseSwarm || (scheduling.replicas?.text ?? "1") !== "1") return false;
+  if (network?.mode !== "own" || network.isOpen) return false;
+  const isListed = ensemble.lines.some(
+    ({ host }) => network.addresses.includes(host) || (network.names.includes(host) && !host.includes(".")),
+  );
+  return isListed && !ensemble.lines.some(({ host }) => network.extraHosts.has(host));
 }
 
 /** The host's network ignores published ports, and in a shared one they can be those of another container. */

@@ -6,10 +6,12 @@ import pathClash from "../../../compiler/checks/hosts/path-clash.ts";
 import type { Diagnostic } from "../../../compiler/diagnostics/code.ts";
 import { formatList } from "../../../compiler/diagnostics/wording.ts";
 import { dataNotPersisted } from "../codes.ts";
+import type { Targets } from "../../../compiler/targets/target.ts";
 import { groupsOfSeveral } from "../../../support/group-by.ts";
 import { memoize } from "../../../support/memoize.ts";
 import type { Mount } from "../../hosts/containers/container-facts.ts";
 import { findMentionedValue } from "../../hosts/containers/kubernetes/mentions.ts";
+import { listClaimTemplates } from "../../hosts/containers/kubernetes/volumes.ts";
 import { unknownText } from "../../hosts/syntax/shell-words.ts";
 import type { PlainEnsemble } from "../../import/plain/ensembles.ts";
 import type { Assumptions } from "../assumptions.ts";
@@ -18,6 +20,7 @@ import { finding } from "../finding.ts";
 import { locateDaemon } from "../locate.ts";
 import { imageOf } from "../variables.ts";
 import { isOwnHost, locateOrDaemon, type ContainedServer } from "./context.ts";
+import type { ContainerProject } from "./project.ts";
 import { certaintyOf } from "../certainty.ts";
 
 interface DataDirectory {
@@ -62,17 +65,15 @@ function* checkSharedDirectory(
   });
 }
 
-/** Reports the servers of a Compose project that keep their data in the same volume or directory of the host. */
+/** Reports the servers that keep their data in the same claim, or in the same volume or directory of a Compose project's host. */
 export function* checkSharedVolumes(servers: readonly ContainedServer[]): Iterable<Diagnostic> {
   const uses = servers.flatMap((server) => {
-    const { compose, spelling } = server.host;
-    // `spelling` is set for a container of a manifest or of a `docker run` script, which isn't part of a Compose project.
-    if (compose === undefined || spelling !== undefined) return [];
-    // Swarm can place each service on a different host, which has its own volumes.
-    if (compose.keys.some(({ name }) => name === "deploy")) return [];
+    // Pods, services in a Swarm and the containers of a script can each run on a different host.
+    const isOnOneHost = server.facts.scheduling?.mayUseSwarm === false;
     return findDataDirectories(server, server.facts.mounts ?? []).flatMap((directory) => {
-      const outside = pathInVolume(directory);
-      return outside === undefined || directory.mount === undefined ? [] : { server, outside, mount: directory.mount };
+      const [{ mount }, outside] = [directory, pathInVolume(directory)];
+      if (outside === undefined || mount === undefined) return [];
+      return isOnOneHost || mount.claim !== undefined ? { server, outside, mount } : [];
     });
   });
   const reported = new Set<ContainedServer>();
@@ -82,13 +83,17 @@ export function* checkSharedVolumes(servers: readonly ContainedServer[]): Iterab
     if (second === undefined || reported.has(second.server)) continue;
     reported.add(second.server);
     const sharing = [...new Set(group.map(({ server }) => server))];
+    const areReplicas = first.mount === second.mount;
+    const names = sharing.map(({ host, facts }) => (host.replicas === undefined ? facts.name : host.node.name));
     yield finding(pathClash, locateOrDaemon(second.server, second.mount.target), {
-      message: `${formatList(sharing.map(({ facts }) => facts.name))} keep their data in the same directory, ${first.outside}`,
+      message: `${formatList(names)} keep their data in the same directory, ${first.outside}`,
       label: "the servers overwrite each other's files",
-      help: "give each server its own volume or directory",
-      related: [
-        { span: locateOrDaemon(first.server, first.mount.target), message: `used by ${first.server.facts.name}` },
-      ],
+      help: areReplicas
+        ? "give each pod its own claim, with the `volumeClaimTemplates` of a StatefulSet"
+        : "give each server its own volume or directory",
+      related: areReplicas
+        ? []
+        : [{ span: locateOrDaemon(first.server, first.mount.target), message: `used by ${first.server.facts.name}` }],
       severity: sharing.every(hasKnownLocation) ? "error" : "warning",
     });
   }
@@ -105,8 +110,9 @@ function hasKnownLocation(server: ContainedServer): boolean {
 function pathInVolume({ path, mount, isCovered }: DataDirectory): string | undefined {
   if (mount?.source === undefined || isCovered) return undefined;
   const rest = path.slice(normalize(mount.target.text).length);
-  const whole = normalize(`${mount.source}/${mount.subPath ?? ""}/${rest}`);
-  return whole.includes(unknownText) ? undefined : whole;
+  const whole = normalize(`${mount.claim ?? mount.source}/${mount.subPath ?? ""}/${rest}`);
+  // A `subPathExpr` such as `$(POD_NAME)` can differ between the pods, and a script can replace `$NAME` in a claim's name.
+  return whole.includes(unknownText) || (mount.claim !== undefined && whole.includes("$")) ? undefined : whole;
 }
 
 function* checkPersistence(
@@ -118,14 +124,16 @@ function* checkPersistence(
   const kept = directories.find(isKept);
   const lost = directories.filter((each) => !isKept(each));
   const [firstLost] = lost;
-  if (firstLost === undefined) return;
+  // Without any volume, the data is lost even if its directory is unknown.
+  const lacksVolumes = server.host.container !== undefined && !mounts.some(isPersistent);
+  if (firstLost === undefined && !lacksVolumes) return;
 
-  const paths = formatList(lost.map(({ path }) => path));
+  const paths = formatList(lost.map(({ path }) => path)) || "its data directory";
   const volumes = `${lost.length > 1 ? "one volume each" : kept === undefined ? "a volume" : "another volume"} at ${paths}`;
-  const help = `mount ${volumes}; if the server has already run, stop it and copy the container's files there first`;
+  const help = suggestVolumes(volumes);
   const covered = lost.find(({ mount }) => isPersistent(mount))?.mount;
   const misplaced = mounts.find((mount) => isPersistent(mount) && seemsMeantForData(mount));
-  if (kept?.mount !== undefined) {
+  if (kept?.mount !== undefined && firstLost !== undefined) {
     yield finding(dataNotPersisted, locateOrDaemon(server, kept.mount.target), {
       message: `${name} keeps its ${kept.content} in a volume, but not its ${firstLost.content} in ${paths}`,
       label: `a new container ${kept.content === "snapshots" ? "loses all writes since the last snapshot" : "has a log without its snapshot"}`,
@@ -143,6 +151,12 @@ function* checkPersistence(
       label: "a new container starts empty",
       help,
     });
+  } else if (lacksVolumes && hasClaimTemplate(server)) {
+    yield finding(dataNotPersisted, locateDaemon(server), {
+      message: `${name} has \`volumeClaimTemplates\`, but mounts no claim at ${paths}`,
+      label: "a new container starts empty",
+      help,
+    });
   } else if (server.lines.length > 1 || (server.host.replicas?.count ?? 1) > 1) {
     yield finding(dataNotPersisted, locateDaemon(server), {
       message: `a server of an ensemble has no persistent volume for ${paths}`,
@@ -152,6 +166,42 @@ function* checkPersistence(
         server.facts.engine === "docker" && findTraits(server.ensemble).isDisposable ? "information" : "warning",
     });
   }
+}
+
+function hasClaimTemplate({ host: { podContainer } }: ContainedServer): boolean {
+  return podContainer !== undefined && listClaimTemplates(podContainer.workload).length > 0;
+}
+
+/** Reports a server that would pass as disposable, if a client such as Kafka keeps data that is useless without the server's. */
+export function* checkClientData({ strings, resolve }: ContainerProject, targets: Targets): Iterable<Diagnostic> {
+  const directories = new Set([...targets.clients.values()].flatMap(({ dataDirectories = [] }) => dataDirectories));
+  const reported = new Set<PlainEnsemble>();
+  for (const { client, addresses } of strings) {
+    const kept = client.mounts?.find((mount) => isPersistent(mount) && directories.has(normalize(mount.target.text)));
+    const [server] = addresses.flatMap(({ host }) => resolve(host.text.toLowerCase(), client) ?? []);
+    if (kept === undefined || server === undefined || reported.has(server.ensemble)) continue;
+    // `KAFKA_LOG_DIRS` can move the data out of the volume.
+    const moved = client.variables.findLast(({ origin }) => origin.name.text.endsWith("_LOG_DIRS"));
+    if (moved?.text.includes(normalize(kept.target.text)) === false) continue;
+    const { name, mounts } = server.facts;
+    // `checkPersistence` has the warning for any other server.
+    if (mounts === undefined || !findTraits(server.ensemble).isDisposable || hasClaimTemplate(server)) continue;
+    if (server.facts.engine !== "docker" && server.ensemble.servers.length > 1) continue;
+    const lost = mounts.every(({ target }) => isKnownPath(target.text)) ? findDataDirectories(server, mounts) : [];
+    if (lost.length === 0 || lost.some(({ mount }) => isPersistent(mount))) continue;
+    reported.add(server.ensemble);
+    const paths = formatList(lost.map(({ path }) => path));
+    yield finding(dataNotPersisted, locateDaemon(server), {
+      message: `${client.name} keeps its data in a volume, but ${name} has no persistent volume for ${paths}`,
+      label: `a new container lacks the metadata that ${client.name} needs to use its data`,
+      help: suggestVolumes(`${lost.length > 1 ? "one volume each" : "a volume"} at ${paths}`),
+      related: [{ span: locateOrDaemon(server, kept.target), message: `the data of ${client.name}` }],
+    });
+  }
+}
+
+function suggestVolumes(volumes: string): string {
+  return `mount ${volumes}; if the server has already run, stop it and copy the container's files there first`;
 }
 
 /** An ensemble is a disposable development setup if one file declares all its servers, and none of them has a data volume. */

@@ -1,14 +1,15 @@
 // Reports the hosts in a server list that the containers of a Compose file can't reach.
 import type { Diagnostic } from "../../../compiler/diagnostics/code.ts";
 import { nearestNode } from "../../../compiler/diagnostics/nearest.ts";
-import { didYouMean } from "../../../compiler/diagnostics/wording.ts";
+import { didYouMean, formatList } from "../../../compiler/diagnostics/wording.ts";
 import { isLoopback } from "../../../compiler/model/network/loopback.ts";
 import { serverListMismatch } from "../codes.ts";
 import { isReachable } from "../../import/nodes/host-names.ts";
 import { isPlaceholderHost } from "../../hosts/syntax/placeholders.ts";
 import { isValidLine, namesHost, type Server, type ServerLine } from "../../import/plain/server-lines.ts";
+import { isCutOff } from "../container/context.ts";
 import { finding } from "../finding.ts";
-import { locateNames } from "../locate.ts";
+import { locateDaemon, locateNames } from "../locate.ts";
 import { nameOf, spanOfLine, type EnsembleContext } from "./context.ts";
 import { certaintyOf } from "../certainty.ts";
 import { serverKey } from "../../../compiler/record/server-line.ts";
@@ -23,6 +24,33 @@ export function* checkContainerNames(context: EnsembleContext): Iterable<Diagnos
   if (servers.some((server) => locateNames(subjectOf(server), ["network_mode", "net"]) !== undefined)) return;
   yield* loopbackPeers(context);
   yield* unknownPeers(context);
+  yield* separatedPeers(context);
+}
+
+/** Reports only the server that reaches the fewest peers, because its peers can't reach it either. */
+function* separatedPeers({ servers, ids, subjectOf }: EnsembleContext): Iterable<Diagnostic> {
+  const byId = new Map(servers.map((server) => [ids.get(server), server.host.container?.facts]));
+  const results = servers.map((server) => {
+    const own = server.host.container?.facts;
+    const peers = server.lines.flatMap(({ id, host }) => {
+      const peer = byId.get(id);
+      // A name with a domain can also lead to a published port.
+      if (own?.scheduling === undefined || peer?.network?.names.includes(host) !== true || !isShortName(host))
+        return [];
+      return isCutOff(own, peer, host) ? peer : [];
+    });
+    return { server, peers };
+  });
+  const [worst] = results.toSorted((left, right) => right.peers.length - left.peers.length);
+  const network = worst?.peers[0]?.network?.networks?.[0];
+  if (worst === undefined || network === undefined) return;
+  const { server, peers } = worst;
+  yield finding(serverListMismatch, locateDaemon(subjectOf(server)), {
+    message: `${nameOf(server)} can't reach ${formatList(peers.map(({ name }) => name))}, because the containers have no network in common`,
+    label: `not on the network ${network}`,
+    help: "attach all servers to the same network",
+    severity: "warning",
+  });
 }
 
 function listing(line: ServerLine, servers: readonly Server[]): Server | undefined {

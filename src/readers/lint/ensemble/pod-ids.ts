@@ -1,4 +1,4 @@
-// Derives the server ID of each pod of a workload, and compares the IDs with each other and with the server list.
+// Derives the server ID of each replica of a workload or a Compose service, and compares the IDs with each other and with the server list.
 //
 // A StatefulSet with `replicas: 3` and `ZOO_MY_ID: "1"` gives every pod the same ID, which is reported as `myid-duplicate`.
 // An error requires that the files show what it rests on. Otherwise, the finding is a warning:
@@ -43,7 +43,8 @@ export function* checkPodIds(workload: ServerWorkload): Iterable<Diagnostic> {
   } else if (variable === undefined || mayScriptSetId(server, variable)) {
     // A script may set the ID. That is wrong if it sets a constant, as in `echo 1 > /data/myid`. If the image's variable for the
     // ID is unknown, the last argument makes the container's variables count as such statements too.
-    const mentioned = count > 1 ? findMentionedValue(container, "myid", variable !== undefined) : undefined;
+    const mentioned =
+      count > 1 && container !== undefined ? findMentionedValue(container, "myid", variable !== undefined) : undefined;
     if (mentioned !== undefined)
       yield reportSharedId(workload, mentioned.text, locateText(subject, mentioned), "warning");
   } else if (server.host.container?.variables.has(variable) === true) {
@@ -71,10 +72,10 @@ function reportSharedId(
   span: Span | undefined,
   severity: "error" | "warning",
 ): Diagnostic {
-  const { name, count, subject } = workload;
+  const { name, count, subject, unit } = workload;
   return finding(myidDuplicate, span ?? locateDaemon(subject), {
     message: `the ${count} replicas of ${name} have the same ZooKeeper server ID, ${id}`,
-    label: span === undefined ? "the image's default ID" : "every pod gets this value",
+    label: span === undefined ? "the image's default ID" : `every ${unit} gets this value`,
     help: suggestDistinctIds(workload),
     related: [{ span: workload.span, message: "each replica is a server" }],
     severity,
@@ -88,6 +89,7 @@ function reportSharedId(
  */
 function* checkIdsFromFields(workload: ServerWorkload, variable: string): Iterable<Diagnostic> {
   const { container, server, subject, count, isCertain } = workload;
+  if (container === undefined) return;
   // The ID of a single pod is checked like that of any other server, unless it comes from a field.
   if (count === 1 && server.host.container?.variables.get(variable)?.includes(unknownText) !== true) return;
   for (const pod of container.workload.pods) {
@@ -125,8 +127,8 @@ function findIdProblem(
   return { message, label: "not in the server list", help: "give the list a line with each pod's ID" };
 }
 
-function suggestDistinctIds({ kind, count, server, firstOrdinal }: ServerWorkload): string {
-  const splitWorkload = "declare one workload with `replicas: 1` and a literal ID for each server";
+function suggestDistinctIds({ kind, count, server, firstOrdinal, unit }: ServerWorkload): string {
+  const splitWorkload = `declare one ${unit === "pod" ? "workload" : "service"} with \`replicas: 1\` and a literal ID for each server`;
   // Only the pods of a StatefulSet have an ordinal in their names.
   if (kind !== "StatefulSet" || count === 1) return splitWorkload;
   const [variable] = variablesFor(server.daemon, "myid");

@@ -23,7 +23,8 @@ interface NameFault {
 
 /** Reports the first wrong name, because a template usually gives all names the same mistake. */
 export function* checkPodNames(servers: ServerWorkload, context: EnsembleContext): Iterable<Diagnostic> {
-  const { workload } = servers.container;
+  const workload = servers.container?.workload;
+  if (workload === undefined) return;
   // A wildcard, an address or a placeholder can stand for the only pod, and then the names are those of other servers.
   const hasUnnamedHost = servers.listed.some(
     ({ host }) => isAddress(host) || !isReachable(host) || isPlaceholderHost(host),
@@ -43,7 +44,7 @@ export function* checkPodNames(servers: ServerWorkload, context: EnsembleContext
     });
     return;
   }
-  if (!hasUnnamedHost) yield* checkUnlistedPods(servers, context);
+  if (!hasUnnamedHost) yield* checkUnlistedPods(servers, workload, context);
 }
 
 function hasOwnResolver({ pod }: Workload): boolean {
@@ -107,9 +108,12 @@ function subdomainKey({ resource }: Workload): string {
 }
 
 /** Reports a name such as `zookeeper-1.zk` in the place of the pod `zk-1`. */
-function* checkUnlistedPods(servers: ServerWorkload, context: EnsembleContext): Iterable<Diagnostic> {
+function* checkUnlistedPods(
+  servers: ServerWorkload,
+  workload: Workload,
+  context: EnsembleContext,
+): Iterable<Diagnostic> {
   const { name, listed } = servers;
-  const { workload } = servers.container;
   const listedNames = new Set(listed.map(({ host }) => shortName(host)));
   const unlisted = workload.pods.filter(
     ({ ownNames }) => ownNames.length > 0 && !ownNames.some((each) => listedNames.has(each)),

@@ -1,4 +1,4 @@
-// Compares the number of replicas of a Kubernetes workload with the server list that all of them share.
+// Compares the number of replicas of a workload or a Compose service with the server list that all of them share.
 //
 // `replicas: 2` with three server lines gives "zk has 2 replicas, but its server list has 3 servers". If a script builds the
 // list, `hasKnownList` is false, and `listed` has the hosts that the script mentions. `isCertain` means that both the list and
@@ -28,9 +28,9 @@ interface ListedPods {
 const podName = /^(.*)-(\d+)$/;
 
 export function* checkReplicas(workload: ServerWorkload): Iterable<Diagnostic> {
-  const { count, server, listed, hasKnownList, isCertain, isOnlyWorkload } = workload;
+  const { count, server, container, listed, hasKnownList, isCertain, isOnlyWorkload } = workload;
   // `service` is set if the container itself was recognized as a server. One that only mounts a zoo.cfg can be a client.
-  const runsServers = server.host.service !== undefined || seemsToRunEnsemble(workload.container);
+  const runsServers = server.host.service !== undefined || (container !== undefined && seemsToRunEnsemble(container));
   if (listed.length > 0) {
     yield* compareWithList(workload);
     // The ordinary checks count the voters in a known list.
@@ -75,7 +75,7 @@ function findListedPods({ kind, name, count, firstOrdinal, listed }: ServerWorkl
 }
 
 function reportWrongCount(workload: ServerWorkload, pods: ListedPods): Diagnostic {
-  const { name, count, span, written, isCertain } = workload;
+  const { name, count, span, written, unit, isCertain } = workload;
   const listed = workload.listed.length;
   const voters = workload.listed.filter(({ observes }) => !observes).length;
   const lacksQuorum = count < majority(voters);
@@ -86,8 +86,8 @@ function reportWrongCount(workload: ServerWorkload, pods: ListedPods): Diagnosti
   const condition = isBase ? "unless a Kustomize overlay changes the count, " : "";
   return finding(serverListMismatch, span, {
     message: `${name} has ${pluralize(count, "replica")}, but its server list has ${listed} servers`,
-    label: describeWrongCount(count, listed, lacksQuorum),
-    help: `${condition}set \`replicas: ${listed}\`, or list one server for each pod`,
+    label: describeWrongCount(workload, listed, lacksQuorum),
+    help: `${condition}set \`replicas: ${listed}\`, or list one server for each ${unit}`,
     related: [{ span: related?.span ?? span, message: "the server list" }],
     // `written` is the value of `replicas`. Without that key, there is nothing to replace.
     fix: isBase ? undefined : written && replaceText(span, String(listed)),
@@ -95,8 +95,8 @@ function reportWrongCount(workload: ServerWorkload, pods: ListedPods): Diagnosti
   });
 }
 
-function describeWrongCount(count: number, listed: number, lacksQuorum: boolean): string {
-  if (count > listed) return `${pluralize(count - listed, "pod")} can't join the ensemble`;
+function describeWrongCount({ count, unit }: ServerWorkload, listed: number, lacksQuorum: boolean): string {
+  if (count > listed) return `${pluralize(count - listed, unit)} can't join the ensemble`;
   return lacksQuorum ? "the ensemble has no quorum" : `${pluralize(listed - count, "listed server")} can't start`;
 }
 
@@ -115,13 +115,16 @@ function reportMissingPods(
   });
 }
 
-function reportStandalone({ name, count, server, span }: ServerWorkload): Diagnostic {
+function reportStandalone({ name, count, server, span, unit }: ServerWorkload): Diagnostic {
   const [list = serverKey(1)] = variablesFor(server.daemon, serverKey(1));
+  const servers = unit === "pod" ? "run a StatefulSet whose pods" : "declare several services that";
   return finding(serverListMismatch, span, {
-    message: `${name} has ${count} replicas but no server list, so each pod runs standalone and has its own data`,
-    label: "a client gets the data of whichever pod it reaches",
-    help: `set \`replicas: 1\`, or run a StatefulSet whose pods are listed in \`${list}\` and have different IDs`,
+    message: `${name} has ${count} replicas but no server list, so each ${unit} runs standalone and has its own data`,
+    label: `a client gets the data of whichever ${unit} it reaches`,
+    help: `set \`replicas: 1\`, or ${servers} are listed in \`${list}\` and have different IDs`,
     fix: replacePart(span, String(count), "1"),
+    // Clients can use each container of a Compose service separately, through its own published port.
+    severity: unit === "pod" ? "error" : "warning",
   });
 }
 

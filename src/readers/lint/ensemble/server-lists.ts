@@ -6,7 +6,7 @@
 //     this file                   compares each list           `server.1` differs: zk2 has zk1:2889:3888 instead of zk1:2888:3888
 //     server-ids.ts               compares each `myid`         zk2 and zk3 have the same ID; give zk3 the ID 3
 //
-// invalid-lines.ts checks each line by itself. replicas.ts and the `pod-…` files check a workload, whose pods share one list.
+// invalid-lines.ts checks each line by itself. replicas.ts and the `pod-…` files check a workload, whose replicas share one list.
 //
 //     context.lines   the usual list: for each ID that most servers list, the line that most of them have
 //     context.ids     the ID that each server should have, from its place in that list. `daemon.id` is the one in its `myid`.
@@ -34,7 +34,7 @@ import { hasUsableList } from "./list-separators.ts";
 import { checkLocalAddresses } from "./local-addresses.ts";
 import { checkPodIds } from "./pod-ids.ts";
 import { checkPodNames } from "./pod-names.ts";
-import { checkPodReadiness } from "./pod-readiness.ts";
+import { checkPodReadiness, checkStartOrder } from "./readiness.ts";
 import { checkReplicas } from "./replicas.ts";
 import { checkServerIds } from "./server-ids.ts";
 import { checkSharedHosts } from "./shared-hosts.ts";
@@ -57,6 +57,7 @@ export function* checkServerLists(ensemble: PlainEnsemble, sourceOf: Subject["so
   yield* checkSharedHosts(context);
   yield* checkLocalAddresses(context);
   yield* checkContainerNames(context);
+  yield* checkStartOrder(context);
 }
 
 const help = "give all servers the same list";

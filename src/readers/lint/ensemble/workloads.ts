@@ -1,4 +1,4 @@
-// What the checks of Kubernetes pods share: a workload that runs servers, and the server list that all its pods have.
+// What the checks of replicas share: a Kubernetes workload or a scaled Compose service, and the server list that all replicas have.
 import { serverKey } from "../../../compiler/record/server-line.ts";
 import type { Span } from "../../../compiler/text/source.ts";
 import { groupBy } from "../../../support/group-by.ts";
@@ -14,7 +14,10 @@ import { hasUsableList } from "./list-separators.ts";
 
 export interface ServerWorkload extends Replicas {
   readonly count: number;
-  readonly container: PodContainer;
+  /** Undefined for a Compose service. */
+  readonly container: PodContainer | undefined;
+  /** What messages call one replica. */
+  readonly unit: "pod" | "container";
   /** The first of the workload's servers, which stands for all of them. */
   readonly server: Server;
   readonly subject: Subject;
@@ -45,7 +48,7 @@ export function* listRunningWorkloads(context: EnsembleContext): Iterable<Server
   for (const [replicas, [server]] of serversByWorkload) {
     const { count, written } = replicas;
     const container = server.host.podContainer;
-    if (count === undefined || count === 0 || container === undefined) continue;
+    if (count === undefined || count === 0) continue;
     const subject = context.subjectOf(server);
     const span = (written && locateText(subject, written)) ?? locateDaemon(subject);
     const hasKnownList = hasUsableList(server);
@@ -56,13 +59,14 @@ export function* listRunningWorkloads(context: EnsembleContext): Iterable<Server
       ...replicas,
       count,
       container,
+      unit: container === undefined ? "container" : "pod",
       server,
       subject,
       span,
       listed: hosts.length > 1 ? hosts : [],
       hasKnownList,
       isCertain: hasKnownList && server.host.container !== undefined && certaintyOf(server, serverKey("N")) === "known",
-      isOnlyWorkload: serversByWorkload.size === 1,
+      isOnlyWorkload: serversByWorkload.size === 1 && (container !== undefined || context.servers.length === 1),
     };
   }
 }
@@ -75,7 +79,12 @@ function describeLine({ key, host, text, observes }: ServerLine, server: Server,
 }
 
 /** Empty if a mention can stand for any server, as `zk-$i` does in a loop, or `0.0.0.0` in a replacement. */
-function listMentionedHosts(container: PodContainer, subject: Subject, fallback: Span): readonly ListedHost[] {
+function listMentionedHosts(
+  container: PodContainer | undefined,
+  subject: Subject,
+  fallback: Span,
+): readonly ListedHost[] {
+  if (container === undefined) return [];
   const hosts = findMentionedServers(container).map(({ host, ...rest }) => ({
     ...rest,
     host: host.text.toLowerCase(),

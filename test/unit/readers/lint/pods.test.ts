@@ -220,3 +220,21 @@ describe("volumes", () => {
     expect(diagnostics.some(({ code }) => code === "path-clash")).toBe(clashes);
   });
 });
+
+describe("claims", () => {
+  const volumes = ["data", "log"].map((name) => ({ name, persistentVolumeClaim: { claimName: `zk-${name}` } }));
+  const volumeClaimTemplates = ["data", "log"].map((name) => ({ metadata: { name } }));
+  const perPod = mounts("data:/data", "log:/datalog").map((mount) => ({ ...mount, subPathExpr: "$(INDEX)" }));
+  const command = shell('echo "dataDir=$ZOO_DATA_DIR" > /conf/zoo.cfg; exec zkServer.sh start-foreground');
+  test.each<Case>([
+    ["one claim for all pods", { pod: { volumes } }, "error path-clash: zk-0, zk-1 and zk-2 .* zk-data"],
+    ["a directory for each pod", { pod: { volumes }, container: { volumeMounts: perPod } }, ""],
+    ["templates that replace the volumes", { pod: { volumes }, spec: { volumeClaimTemplates } }, ""],
+    [
+      "no mount, and an unknown directory",
+      { spec: { volumeClaimTemplates }, container: { command, volumeMounts: [] } },
+      "warning data-not-persisted: .* mounts no claim",
+    ],
+    ["mounts, and an unknown directory", { spec: { volumeClaimTemplates }, container: { command } }, ""],
+  ])("%s", (_, parts, problem) => expectProblem(parts, problem));
+});

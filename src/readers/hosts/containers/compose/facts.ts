@@ -1,4 +1,4 @@
-// Reads the mounts, ports, health check and names of a Compose service, with their positions.
+// Reads the mounts, ports, health check, names and scheduling of a Compose service, with their positions.
 import { unknownText } from "../../syntax/shell-words.ts";
 import { matchAll, parseAssignment, slice, toText, type Traced } from "../../syntax/traced.ts";
 import {
@@ -9,6 +9,7 @@ import {
   type ContainerPort,
   type HealthCheck,
   type Mount,
+  type Scheduling,
 } from "../container-facts.ts";
 import { entryOf, fieldsOf, traceText, traceTexts, type YamlEntry } from "./yaml.ts";
 
@@ -27,6 +28,8 @@ export interface ResolvedService {
   /** The variables that the service passes on or expands, but that no file sets. */
   readonly unset: ReadonlySet<string>;
   readonly isNetworkOpen: boolean;
+  /** Different keys of the top-level `networks` can have the same `name`, and are then one network. */
+  readonly nameOfNetwork: (key: string) => string;
   /** The effective values of a key such as `ports` or `healthcheck.test`. */
   readonly valuesOf: (key: string) => readonly ServiceValue[];
 }
@@ -45,6 +48,7 @@ export function describeService(service: ResolvedService): ContainerFacts {
     ports: valuesOf("ports").flatMap(listItems).flatMap(readPort),
     healthChecks: readHealthChecks(service),
     network: readOwnNetwork(service),
+    scheduling: readScheduling(service),
   };
 }
 
@@ -86,12 +90,14 @@ function readMount(item: ServiceValue): readonly Mount[] {
 function readPort(item: ServiceValue): readonly ContainerPort[] {
   const short = readScalar(item);
   if (short !== undefined) return parsePublishedPort(short);
-  const [target, published, protocol] = ["target", "published", "protocol"].map((key) =>
-    readScalar(selectField(item, key)),
+  const [target, published, protocol, hostIp, mode] = ["target", "published", "protocol", "host_ip", "mode"].map(
+    (key) => readScalar(selectField(item, key)),
   );
+  // With this mode, Swarm publishes the port only on the host that it chooses for the container.
+  const address = mode?.text === "host" ? unknownText : hostIp?.text;
   return target === undefined || protocol?.text === "udp"
     ? []
-    : [{ target, isPublished: true, published: published?.text }];
+    : [{ target, isPublished: true, published: published?.text, address }];
 }
 
 function readHealthChecks({ valuesOf }: ResolvedService): readonly HealthCheck[] {
@@ -100,7 +106,26 @@ function readHealthChecks({ valuesOf }: ResolvedService): readonly HealthCheck[]
   return valuesOf("healthcheck.test").map((test) => ({ kind: "command", words: readStrings(test) }));
 }
 
-function readOwnNetwork({ name, valuesOf, isNetworkOpen }: ResolvedService): ContainerNetwork {
+const swarmKeys = ["placement", "mode", "replicas", "endpoint_mode", "update_config", "restart_policy", "labels"];
+
+function readScheduling({ valuesOf }: ResolvedService): Scheduling {
+  const dependencies = new Map<string, string>();
+  for (const value of valuesOf("depends_on")) {
+    for (const item of listItems(value)) dependencies.set(readScalar(item)?.text ?? "", "service_started");
+    for (const name of Object.keys(fieldsOf(value.yaml.value))) {
+      const read = (key: string): string | undefined => readScalar(selectField(selectField(value, name), key))?.text;
+      if ((read("required") ?? "true") === "true") dependencies.set(name, read("condition") ?? "service_started");
+      else dependencies.delete(name);
+    }
+  }
+  return {
+    replicas: ["scale", "deploy.replicas"].flatMap(valuesOf).map(readScalar)[0],
+    mayUseSwarm: swarmKeys.some((key) => valuesOf(`deploy.${key}`).length > 0),
+    dependencies,
+  };
+}
+
+function readOwnNetwork({ name, valuesOf, isNetworkOpen, nameOfNetwork }: ResolvedService): ContainerNetwork {
   const toNames = (values: readonly ServiceValue[]): readonly string[] =>
     values.flatMap(readStrings).map((text) => toText(text).toLowerCase());
   const namesAt = (...keys: readonly string[]): readonly string[] => toNames(keys.flatMap(valuesOf));
@@ -109,7 +134,11 @@ function readOwnNetwork({ name, valuesOf, isNetworkOpen }: ResolvedService): Con
   );
   const inAttachments = (key: string): readonly string[] => toNames(attachments.map((each) => selectField(each, key)));
   const [mode = "default"] = namesAt("network_mode", "net");
-  const networks = [...namesAt("networks"), ...attachments.flatMap(({ yaml }) => yaml.key?.text.toLowerCase() ?? [])];
+  const keys = [
+    ...valuesOf("networks").flatMap(listItems).flatMap(readStrings).map(toText),
+    ...attachments.flatMap(({ yaml }) => yaml.key?.text ?? []),
+  ];
+  const networks = (keys.length === 0 ? [mode] : keys).map(nameOfNetwork);
   const links = namesAt("links", "external_links").map((link) => link.split(":"));
   const hosts = namesAt("extra_hosts").map((line) => /^([^:=]*)[:=]?(.*)$/s.exec(line)?.slice(1) ?? []);
   return {
@@ -120,7 +149,7 @@ function readOwnNetwork({ name, valuesOf, isNetworkOpen }: ResolvedService): Con
       ...links.map(([service = "", alias = service]) => [alias, service] as const),
       ...hosts.map(([host = "", address = ""]) => [host, address] as const),
     ]),
-    networks: networks.length === 0 ? [mode] : networks,
+    networks: networks.some((each) => each.includes(unknownText)) ? undefined : networks,
     isOpen: isNetworkOpen,
   };
 }

@@ -97,6 +97,7 @@ export function readService(
         command: [...wordsIn(find("entrypoint")), ...wordsIn(find("command"))],
         unset,
         isNetworkOpen: readNetwork(project).isOpen,
+        nameOfNetwork: (key) => interpolate(textOf(project.networks.get(key)?.["name"]) ?? key, project.variables).text,
         valuesOf: (key) => entries.filter((entry) => entry.key === key).map(toServiceValue),
       }),
     },

@@ -41,7 +41,14 @@ export function readVolumes(
     const volume = volumes.get(name)?.[0];
     const kind = classifyVolume(volume);
     const subPath = textAt(entry, "subPath") || textAt(entry, "subPathExpr");
-    mounts.push({ target, kind, source: kind === "host-path" ? textAt(volume, "hostPath.path") : name, subPath });
+    const claim = textAt(volume, "persistentVolumeClaim.claimName") || undefined;
+    mounts.push({
+      target,
+      kind,
+      source: kind === "host-path" ? textAt(volume, "hostPath.path") : name,
+      claim,
+      subPath,
+    });
     const folder = `/.volumes/${index}`;
     const startsEmpty = (kind === "volume" || kind === "temporary") && !prepared.has(name);
     // "volume" is read as the name of a Docker volume, which starts empty. An invented directory for which `files` has nothing,
@@ -63,9 +70,16 @@ export function readVolumes(
   return { mounts, options, files, sources, readFile };
 }
 
-const indexVolumes = memoize(({ pod }: Workload) =>
-  groupBy(listAt(pod, "volumes"), (volume) => textAt(volume, "name")),
-);
+/** A claim template replaces the pod's volume of the same name. */
+const indexVolumes = memoize((workload: Workload) => {
+  const volumes = groupBy(listAt(workload.pod, "volumes"), (volume) => textAt(volume, "name"));
+  for (const template of listClaimTemplates(workload)) volumes.delete(textAt(template, "metadata.name"));
+  return volumes;
+});
+
+export function listClaimTemplates({ resource }: Workload): readonly unknown[] {
+  return listAt(resource.value, "spec.volumeClaimTemplates");
+}
 
 /** A volume that the pod doesn't declare comes from a StatefulSet's `volumeClaimTemplates`. */
 function classifyVolume(volume: unknown): Mount["kind"] {

@@ -1,0 +1,132 @@
+// Reports a probe or a health check that requires a quorum, if the servers can't form a quorum before it succeeds.
+import type { Diagnostic } from "../../../compiler/diagnostics/code.ts";
+import { formatList } from "../../../compiler/diagnostics/wording.ts";
+import { majority } from "../../../compiler/model/voters.ts";
+import { serverKey } from "../../../compiler/record/server-line.ts";
+import { groupBy } from "../../../support/group-by.ts";
+import { memoize } from "../../../support/memoize.ts";
+import { fieldsOf, textOf } from "../../hosts/containers/compose/yaml.ts";
+import type { ContainerFacts } from "../../hosts/containers/container-facts.ts";
+import { textAt, valueAt, type Resource } from "../../hosts/containers/kubernetes/resources.ts";
+import type { Pod, Workload } from "../../hosts/containers/kubernetes/workloads.ts";
+import { join, type Traced } from "../../hosts/syntax/traced.ts";
+import { shortName } from "../../import/nodes/host-names.ts";
+import type { Server } from "../../import/plain/server-lines.ts";
+import { certaintyOf } from "../certainty.ts";
+import { endpointUnavailable } from "../codes.ts";
+import { finding } from "../finding.ts";
+import { locateDaemon, locateText } from "../locate.ts";
+import { nameOf, type EnsembleContext } from "./context.ts";
+import { hasUsableList } from "./list-separators.ts";
+import type { ServerWorkload } from "./workloads.ts";
+
+/** A server without a quorum reports no mode. Only the last command of a probe decides its exit status. */
+const requiresQuorum = /(?:zkServer\.sh status|\bgrep (?:-\w+ )*["']?\^?Mode:?["']?)(?: +[\d&]?>>? ?[^\s>]+)*\s*$/;
+
+function findQuorumProbe(commands: readonly Traced[], { host, daemon }: Server): Traced | undefined {
+  const facts = host.podContainer?.facts[0] ?? host.container?.facts;
+  // A server in read-only mode reports a mode without a quorum.
+  const mayBeReadOnly = facts?.variables.some(({ text }) => text.includes("readonlymode.enabled=true"));
+  if (mayBeReadOnly === true || daemon.options.has("readonlymode.enabled")) return undefined;
+  // With groups, a quorum isn't a majority of the voters.
+  if ([...daemon.options.keys()].some((key) => key.startsWith("group."))) return undefined;
+  return commands.find(({ text }) => {
+    const command = text.replace(/\|\| *exit 1\s*$/, "");
+    return requiresQuorum.test(command) && !command.includes("||");
+  });
+}
+
+/** Reports Compose services that wait for a healthy server, if that server has no quorum without them. */
+export function* checkStartOrder({ servers, lines, ids, subjectOf }: EnsembleContext): Iterable<Diagnostic> {
+  const probes = servers.flatMap((server) => {
+    const { facts, project = [] } = server.host.container ?? {};
+    if (facts?.scheduling === undefined || !hasUsableList(server) || server.lines.length !== lines.length) return [];
+    const commands = facts.healthChecks?.flatMap((check) =>
+      check.kind === "command"
+        ? join(
+            check.words.filter(({ text }) => !text.startsWith("CMD")),
+            " ",
+          )
+        : [],
+    );
+    const probe = findQuorumProbe(commands ?? [], server);
+    return probe === undefined ? [] : [{ server, name: facts.name, probe, dependents: indexDependents(project) }];
+  });
+  const awaited = probes.flatMap(({ dependents, ...each }) =>
+    (dependents.get(each.name) ?? []).flatMap(({ service, condition }) =>
+      condition === "service_healthy" ? { ...each, service, dependents } : [],
+    ),
+  );
+  const waiting = new Set(awaited.map(({ service }) => service));
+  const first = awaited.find(({ name }) => !waiting.has(name));
+  if (first === undefined) return;
+  // The loop also visits the services that it adds.
+  for (const name of waiting) for (const { service } of first.dependents.get(name) ?? []) waiting.add(service);
+
+  const voters = new Set(lines.flatMap(({ id, observes }) => (observes ? [] : id)));
+  const blocked = servers.filter((each) => waiting.has(each.host.service ?? "") && voters.has(ids.get(each) ?? NaN));
+  if (blocked.length === 0 || voters.size - blocked.length >= majority(voters.size)) return;
+  const subject = subjectOf(first.server);
+  yield finding(endpointUnavailable, locateText(subject, first.probe) ?? locateDaemon(subject), {
+    message: `the ensemble can't start: ${first.name} is healthy only with a quorum, but ${formatList(blocked.map(nameOf))} can't start until a server is healthy`,
+    label: "fails without a quorum",
+    help: "remove `depends_on` between the servers, or use `condition: service_started`",
+    severity: certaintyOf(first.server, serverKey("N")) === "known" ? "error" : "warning",
+  });
+}
+
+/** For each service, the services that depend on it. */
+const indexDependents = memoize((project: readonly ContainerFacts[]) =>
+  groupBy(
+    project.flatMap(({ name: service, scheduling }) =>
+      Array.from(scheduling?.dependencies ?? [], ([dependency, condition]) => ({ service, dependency, condition })),
+    ),
+    ({ dependency }) => dependency,
+  ),
+);
+
+export function* checkPodReadiness(servers: ServerWorkload): Iterable<Diagnostic> {
+  const { name, container, listed, server, subject, isCertain } = servers;
+  const probe = container && findQuorumProbe(container.readinessCommands, server);
+  if (container === undefined || probe === undefined) return;
+  const { workload } = container;
+
+  const voters = listed.filter(({ observes }) => !observes);
+  const own = workload.pods.flatMap((pod) => {
+    const entry = voters.find(({ host }) => pod.ownNames.includes(shortName(host)));
+    return entry === undefined ? [] : [{ pod, host: entry.host }];
+  });
+  const [first] = own;
+  // The first pod and the servers elsewhere may be enough.
+  if (first === undefined || voters.length - own.length + 1 >= majority(voters.length)) return;
+
+  const { kind, value } = workload.resource;
+  const isOrdered = kind === "StatefulSet" && /^(?:OrderedReady)?$/.test(textAt(value, "spec.podManagementPolicy"));
+  const service = findServiceOf(first.host, first.pod, workload);
+  const hidesPods = service !== undefined && !publishesUnreadyPods(service);
+  if (!isOrdered && !hidesPods) return;
+  const changes = [
+    ...(isOrdered ? ["`podManagementPolicy: Parallel`"] : []),
+    ...(hidesPods ? [`\`publishNotReadyAddresses: true\` in the Service ${service.name}`] : []),
+  ];
+  const obstacle = isOrdered ? "the second pod starts only when the first is ready" : "only ready pods are reachable";
+  yield finding(endpointUnavailable, locateText(subject, probe) ?? servers.span, {
+    message: `${name} can't start: a pod is ready only with a quorum, but ${obstacle}`,
+    label: "fails without a quorum",
+    help: `set ${changes.join(", and ")}\nor use a probe that needs no quorum, such as \`tcpSocket\` with the client port`,
+    severity: isCertain ? "error" : "warning",
+  });
+}
+
+/** The Service through which the other servers reach a pod: one of its own, or else that of its subdomain. */
+function findServiceOf(host: string, { services }: Pod, { subdomain }: Workload): Resource | undefined {
+  const [first, second = subdomain] = host.split(".");
+  return services.find(({ name }) => name === first) ?? services.find(({ name }) => name === second);
+}
+
+function publishesUnreadyPods({ value }: Resource): boolean {
+  const annotations = fieldsOf(valueAt(value, "metadata.annotations"));
+  // Older versions of Kubernetes read this annotation.
+  const isTolerant = textOf(annotations["service.alpha.kubernetes.io/tolerate-unready-endpoints"]) === "true";
+  return isTolerant || !/^(?:false)?$/.test(textAt(value, "spec.publishNotReadyAddresses"));
+}
