@@ -18,15 +18,19 @@ import { isObject, parseJson } from "../../support/json.ts";
 import { readLineFields } from "../../compiler/record/readers.generated.ts";
 import { ignoreText } from "../../compiler/emit/ignore-file.ts";
 
-/** `change` receives the current lines and returns the new content. A damaged file is never overwritten. */
+/**
+ * `change` receives the current lines and returns the new content. A damaged file is never overwritten. An import passes
+ * `keepsSeen: false`, because its records come from the hosts, and not from the checkout's last deployment.
+ */
 export function updateState(
   output: OutputLocation,
   change: (lines: readonly StateLine[], digestOf: DigestOf) => string,
+  { keepsSeen = true }: { readonly keepsSeen?: boolean } = {},
 ): void {
   const key = readKey(output) ?? createKey();
   const digestOf = secretDigests(digestWith(key));
   const lines = readState(output, digestOf);
-  const text = withSeen(change(lines, digestOf), lines);
+  const text = withSeen(change(lines, digestOf), keepsSeen ? lines : []);
   // The next compile needs the same key to compare the secrets.
   if (text.includes('{"secret":')) saveKey(output, key);
   writeState(output, text);
@@ -40,10 +44,7 @@ function seenIn(lines: readonly StateLine[]): string | undefined {
   return lines.map((line) => readLineFields(parseJson(line.text), "").seen).find(Boolean);
 }
 
-/**
- * Copies `seen` from the previous lines to the new contents, if those name their `cluster`. An import starts anew, and normally
- * omits that name, because it is only a placeholder. If the imported masters configure a name, `seen` is kept.
- */
+/** Copies `seen` from the previous lines to the new contents, if those name their `cluster`. */
 export function withSeen(text: string, previous: readonly StateLine[]): string {
   const seen = seenIn(previous);
   if (seen === undefined) return text;

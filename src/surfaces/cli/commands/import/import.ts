@@ -126,7 +126,7 @@ function saveDeployedState(shell: Shell, { deployed: hosts }: Imported, file: st
   const ownOutput = join(dirname(file), basename(file, ".mesos"));
   const output = [defaultOutput, ownOutput].find(isFree);
   if (output === undefined || existsSync(resolve(folder, output, MANIFEST))) return undefined;
-  updateState(locationOf(shell, output, file), (_, digestOf) => serviceLines(hosts, digestOf));
+  updateState(locationOf(shell, output, file), (_, digestOf) => serviceLines(hosts, digestOf), { keepsSeen: false });
   return {
     path: visible(output + STATE_SUFFIX),
     plan: output === defaultOutput ? "plan" : `plan --from ${visible(output)}`,
