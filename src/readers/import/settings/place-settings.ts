@@ -65,7 +65,7 @@ function placeSetting(name: string, values: readonly OnNode[], context: RoleCont
     setting: [name, value],
   });
   // `withReferences` replaces a node's own name or address with `${node.name}` or `${node.address}` if that makes values equal.
-  const groups = [...groupBy(withReferences(values), ([, value]) => writeValue(value)).values()];
+  const groups = [...groupBy(withReferences(name, values), ([, value]) => writeValue(value)).values()];
   const [largest, ...smaller] = groups.sort((left, right) => right.length - left.length);
   if (largest === undefined) return [];
   // The majority value goes in the role, unless some nodes must not have the setting at all.
