@@ -111,6 +111,10 @@ export interface Unused {
 }
 
 export interface GivenOption {
+  /** If the path on the host is unknown, the mount's source with the unknown part marked, such as `copiedDirectory` and `/data`. */
+  readonly mountedFrom?: string | undefined;
+  /** What a cluster file gets instead of an unknown directory. Null leaves it to the default. */
+  readonly assumed?: string | null;
   /** The daemon isn't configured with this value, but runs with it. */
   readonly isImplied?: true;
   /** Undefined for a flag without a value. */

@@ -36,7 +36,8 @@ export function withoutUnknownPaths(daemon: DaemonArguments): DaemonArguments {
   const unused = daemon.unused.map((each) => ({ ...each, file: known(each.file) }));
   for (const [name, given] of daemon.options) {
     const isUnknown = given.content === undefined && given.text?.includes(unknownText) === true;
-    options.set(name, { ...given, text: isUnknown ? unknownDirectory : given.text, file: known(given.file) });
+    const path = isUnknown ? { text: unknownDirectory, mountedFrom: given.text } : {};
+    options.set(name, { ...given, ...path, file: known(given.file) });
     if (!isUnknown) continue;
     if (!target.stateDirectories.includes(name)) options.delete(name);
     unused.push(unknownValue(target, name, definedIn, why));

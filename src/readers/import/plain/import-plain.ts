@@ -6,6 +6,11 @@
 import { joinNames } from "../../../compiler/link/names/collapse-ranges.ts";
 import { pluralize } from "../../../compiler/diagnostics/wording.ts";
 import { groupBy } from "../../../support/group-by.ts";
+import { normalize } from "../../hosts/files/node-files.ts";
+import { parentName } from "../../hosts/containers/compose/project.ts";
+import { copiedDirectory } from "../../hosts/containers/docker-run.ts";
+import type { Unused } from "../../hosts/daemon-arguments.ts";
+import { folderOf } from "./paths.ts";
 import { unknownText } from "../../hosts/syntax/shell-words.ts";
 import { unknownValue } from "../../hosts/unknown-values.ts";
 import { importNodes, type Imported, type ImportOptions } from "../import-cluster.ts";
@@ -39,7 +44,8 @@ export function importPlain(
       help: `Import each of the others from its own files: ${next}${others.length > 3 ? "; …" : "."}`,
     });
   }
-  const nodes = withContainersTogether(withListedAddresses(nodesOf(cluster), cluster)).map((node) => ({
+  const located = new Map([...nodesOf(cluster)].map(([host, node]) => [host, withAssumedDirectories(node, host)]));
+  const nodes = withContainersTogether(withListedAddresses(located, cluster)).map((node) => ({
     ...node,
     name: withoutPlaceholderHost(node.name),
     daemons: node.daemons.map((daemon) =>
@@ -48,6 +54,31 @@ export function importPlain(
   }));
   // Servers that share a host get new ones, and a template doesn't name its hosts. Either way, there is no deployed state.
   return importNodes({ nodes, questions, hasNewHosts: shared.length + templates.length > 0 }, options);
+}
+
+/**
+ * Chooses the data directories that a Compose file doesn't locate. `./data` is beside the file, as for `docker compose up`. The
+ * data of any other volume has to be copied, like that of a container without volumes. The deployed state has them as unknown.
+ */
+function withAssumedDirectories(node: ImportedNode, { path }: PlainHost): ImportedNode {
+  const daemons = node.daemons.map((daemon): ImportedDaemon => {
+    const options = new Map(daemon.options);
+    const unused = daemon.unused.map((each): Unused => {
+      const [name = ""] = each.names;
+      const given = options.get(name);
+      if (given?.mountedFrom === undefined || each.question === undefined) return each;
+      const relative = given.mountedFrom.replace(copiedDirectory, "").replaceAll(`/${parentName}`, "/..");
+      const assumed = relative.includes(unknownText) ? null : normalize(folderOf(path) + relative);
+      options.set(name, { ...given, assumed });
+      const help =
+        assumed === null
+          ? `Assumed the default. Before the first rollout, set ${name} to the directory on the host, or copy the data. Otherwise, ${daemon.target.title} starts without its data.`
+          : `Assumed ${assumed}. If Compose runs in a different directory on the host, change ${name}, or ${daemon.target.title} starts without its data.`;
+      return { ...each, question: { ...each.question, help } };
+    });
+    return { ...daemon, options, unused };
+  });
+  return { ...node, daemons };
 }
 
 /** If some servers list only addresses and others only names, the lines with the same ID describe one node. */

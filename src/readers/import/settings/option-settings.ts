@@ -48,7 +48,8 @@ export function* convertOptions(
       context.reportSkipped(given.file, "the value isn't valid text");
       continue;
     }
-    const resolved = resolveOption(target, version, name, given);
+    if (given.assumed === null) continue;
+    const resolved = resolveOption(target, version, name, given.assumed ? { ...given, text: given.assumed } : given);
     if (resolved === undefined) {
       context.reportSkipped(given.file, `${target.title} ${version} has no option ${name}`, daemon.lines.get(name));
       continue;

@@ -36,7 +36,8 @@ export async function importFiles(
   const { clusters, stoppedAt, inputs } = findPlainClusters(paths, disk, options.targets, "import");
   const [largest, ...others] = clusters;
   const countToExceed = refusal === undefined ? count : 0;
-  if (largest !== undefined && countDaemons(largest.hosts.map(({ node }) => node)) > countToExceed)
+  const plainCount = countDaemons(largest?.hosts.map(({ node }) => node) ?? []);
+  if (largest !== undefined && (plainCount > countToExceed || (plainCount === count && nodes.some(isComposeProject))))
     return importPlain([largest, ...others], disk, options);
   if (stoppedAt !== undefined && countToExceed === 0) throw searchLimit(operands);
   const unsupported = countToExceed === 0 ? inputs.find(startsContainers) : undefined;
@@ -58,4 +59,10 @@ function countDaemons(nodes: readonly ImportedNode[]): number {
 function isComplete({ isCompiled, platform, colocated, daemons }: ImportedNode): boolean {
   if (isCompiled === true) return true;
   return platform !== undefined && colocated.length === 0 && daemons.every(({ init }) => init !== undefined);
+}
+
+/** Whether the tree isn't a host's, and has volumes that only the plain reading can locate, such as `./data`. */
+function isComposeProject({ platform, unknownSystem, daemons }: ImportedNode): boolean {
+  const options = daemons.flatMap((daemon) => [...daemon.options.values()]);
+  return (platform ?? unknownSystem) === undefined && options.some(({ mountedFrom }) => mountedFrom !== undefined);
 }
