@@ -48,7 +48,7 @@ export function completeSource(
     return { text, linked: linkText(text) };
   };
   const hostName = (host: string): string => cluster.replacedHosts.get(host) ?? host;
-  const known = { versions: header.versions, hostName, files };
+  const known = { versions: header.versions, java: header.java, hostName, files };
 
   let draft = write();
   // The version and packaging determine which options exist and what mesosc derives.
@@ -87,7 +87,7 @@ function addSettings(
   find: FindSettings,
   cluster: ImportedCluster,
   draft: Draft,
-  known: Pick<SettingsContext, "versions" | "hostName" | "files">,
+  known: Pick<SettingsContext, "versions" | "java" | "hostName" | "files">,
 ): { readonly hasAdded: boolean; readonly skipped: readonly Skipped[] } {
   const ensembles = draft.linked?.ensembles ?? [];
   const skipped: Skipped[] = [];

@@ -3,12 +3,13 @@ import type { Version } from "../../compiler/catalog/version.ts";
 import { formatList } from "../../compiler/diagnostics/wording.ts";
 import { joinNames } from "../../compiler/link/names/collapse-ranges.ts";
 import type { SshSection } from "../../compiler/model/cluster.ts";
+import { supportedJava } from "../../compiler/model/java/java-runtime.ts";
 import type { Targets } from "../../compiler/targets/target.ts";
 import { groupBy } from "../../support/group-by.ts";
 import type { ImportedDaemon } from "./nodes/imported-node.ts";
 import type { ImportedMember } from "./roles/imported-role.ts";
 import type { ImportedCluster } from "./roles/infer-roles.ts";
-import { likelyPlatform, likelyVersion } from "./nodes/likely-version.ts";
+import { likelyPlatforms, likelyVersion } from "./nodes/likely-version.ts";
 import { nodeNames, type Question } from "./report/question.ts";
 import { questionsAbout } from "./report/questions.ts";
 import { unconfirmedNote } from "./report/evidence.ts";
@@ -19,30 +20,38 @@ export interface Header {
   /** The most common platform among the nodes. */
   readonly platform: string;
   readonly versions: ReadonlyMap<string, Version>;
+  /** By program, the Java version that is assumed because the platform's default can't run the assumed version. */
+  readonly java?: ReadonlyMap<string, number> | undefined;
   readonly ssh?: SshSection | undefined;
   readonly questions: readonly Question[];
   /** Says which nodes have settings that no running process confirms. */
   readonly unconfirmed: string | undefined;
 }
 
-/** `name` is the fallback if neither backups nor masters name the cluster. The `earlier` questions come first. */
-export function headerOf(
+/**
+ * Returns one header for each operating system or Java that the nodes may run, the most likely first. `name` is the fallback if neither
+ * backups nor masters name the cluster. The `earlier` questions come first.
+ */
+export function possibleHeaders(
   cluster: ImportedCluster,
   name: string,
   { platforms }: Targets,
   earlier: readonly Question[],
-): Header {
+): readonly [Header, ...Header[]] {
   const members = cluster.roles.flatMap((role) => role.members);
   const services = members.map(({ daemon }) => daemon);
-  const system = systemOf(cluster, services, platforms);
+  const [likeliest, ...others] = possibleSystems(cluster, services, platforms);
   const inferred = versionsOf(members);
-  return {
+  const later = [...inferred.questions, ...questionsAbout(cluster, members)];
+  const headerFor = ({ platform, java, questions }: System): Header => ({
     name: clusterName(services, name),
-    platform: system.platform,
+    platform,
     versions: inferred.versions,
-    questions: [...earlier, ...system.questions, ...inferred.questions, ...questionsAbout(cluster, members)],
+    java,
+    questions: [...earlier, ...questions, ...later],
     unconfirmed: unconfirmedNote(cluster),
-  };
+  });
+  return [headerFor(likeliest), ...[...others, ...withOtherJava(likeliest, members, inferred.versions)].map(headerFor)];
 }
 
 function clusterName(services: readonly ImportedDaemon[], otherwise: string): string {
@@ -57,11 +66,13 @@ export function nameFrom(text: string): string {
   return text.replaceAll(/[^A-Za-z\d_]+/g, "-").replaceAll(/^[^A-Za-z]+|-+$/g, "");
 }
 
-function systemOf(
+type System = Pick<Header, "platform" | "java" | "questions">;
+
+function possibleSystems(
   { nodes }: ImportedCluster,
   services: readonly ImportedDaemon[],
   platforms: Targets["platforms"],
-): Pick<Header, "platform" | "questions"> {
+): readonly [System, ...System[]] {
   const known = mostCommon(nodes.map(({ platform }) => platform?.name));
   if (known !== undefined) {
     const others = groupBy(nodes, ({ unknownSystem }) => unknownSystem);
@@ -69,16 +80,20 @@ function systemOf(
       text: `Which supported operating system is closest to ${system} on ${joinNames(own.map(({ name }) => name))}? Assumed ${known}.`,
       help: "If that is wrong, set `os` in the block of these nodes.",
     }));
-    return { platform: known, questions };
+    return [{ platform: known, questions }];
   }
   const system = mostCommon(nodes.map(({ unknownSystem }) => unknownSystem));
-  const platform = likelyPlatform(services, platforms, system);
+  const [first, ...others] = likelyPlatforms(services, platforms, system);
   const question =
     system === undefined
       ? "Which operating system do the nodes run?"
       : `Which supported operating system is closest to ${system}?`;
   const help = "If that is wrong, change `os` in the `cluster` block.";
-  return { platform, questions: [{ text: `${question} Assumed ${platform}.`, help }] };
+  const assume = (platform: string): System => ({
+    platform,
+    questions: [{ text: `${question} Assumed ${platform}.`, help }],
+  });
+  return [assume(first), ...others.map(assume)];
 }
 
 const changeVersions = "If that is wrong, change `versions` in the `cluster` block.";
@@ -106,10 +121,31 @@ function versionsOf(members: readonly ImportedMember[]): Pick<Header, "versions"
   }
   if (guessed.length > 0) {
     const subject = guessed.length === 1 ? "version" : "versions";
-    const text = `Which ${subject} of ${formatList(guessed)} does the cluster run? Assumed the newest compatible ${subject}.`;
+    const text = `Which ${subject} of ${formatList(guessed)} does the cluster run? Assumed ${guessed.length === 1 ? "one that fits" : "ones that fit"} the configuration.`;
     questions.push({ text, help: changeVersions });
   }
   return { versions, questions };
+}
+
+/** The system with the closest Java that runs each assumed version. Empty if the default Java does, or if the files show theirs. */
+function withOtherJava(
+  system: System,
+  members: readonly ImportedMember[],
+  versions: Header["versions"],
+): readonly System[] {
+  const java = new Map<string, number>();
+  for (const { node, daemon } of members) {
+    const { target, version, container, hostJava, environment } = daemon;
+    if ((version ?? container ?? hostJava ?? environment.get("JAVA_HOME")) !== undefined) continue;
+    const { oldest = 0, newest = Infinity } = supportedJava(target, versions.get(target.program) ?? "") ?? {};
+    const usual = Number(node.platform?.packages?.["java"]);
+    if (usual < oldest || usual > newest) java.set(target.program, usual < oldest ? oldest : newest);
+  }
+  const questions = [...java].map(([program, version]) => ({
+    text: `Which Java runs ${program}? The operating system's default can't run the assumed version. Assumed Java ${version}.`,
+    help: "If that is wrong, change `jvm { version }` in its role, or set `jvm { home }`.",
+  }));
+  return java.size === 0 ? [] : [{ ...system, java, questions: [...system.questions, ...questions] }];
 }
 
 /** `version` is the most common version among the services. */

@@ -23,15 +23,15 @@ import { recordOf } from "../../compiler/record/record-of.ts";
 import type { ClusterRecord } from "../../compiler/record/record.ts";
 import type { Targets } from "../../compiler/targets/target.ts";
 import type { PemReader } from "../../support/pem.ts";
-import { allowErrors } from "./allow-errors.ts";
+import { allowErrors, type AllowedSource } from "./allow-errors.ts";
 import { compareServices, type ServiceComparison } from "./report/compare-services.ts";
-import { completeSource } from "./complete-source.ts";
+import { completeSource, type CompleteSource } from "./complete-source.ts";
 import { withoutColocated } from "./roles/colocated-servers.ts";
 import { withSeparateHosts, type ArrangedNodes } from "./plain/shared-hosts.ts";
-import { headerOf } from "./header.ts";
+import { possibleHeaders, type Header } from "./header.ts";
 import { readNode, type ImportedNode, type NodeSource } from "./nodes/imported-node.ts";
 import { inferRoles, type ImportedCluster } from "./roles/infer-roles.ts";
-import { replacedNames, withRunningNames } from "./nodes/running-names.ts";
+import { replacedNames, withoutTrailingDots, withRunningNames, type NamedCluster } from "./nodes/running-names.ts";
 import { separateClusters } from "./roles/separate-clusters.ts";
 import { allSkipped, type Skipped } from "./report/skipped.ts";
 import { importedRecord, withoutIgnoredOptions } from "./imported-record.ts";
@@ -103,13 +103,23 @@ export function importNodes(
   { name, targets, pem, ssh }: ImportOptions,
 ): Imported {
   const running = withoutStopped(nodes);
-  const cluster = withRunningNames(oneCluster(running.nodes));
-  const header = { ...headerOf(cluster, name, targets, [...earlier, ...running.questions]), ssh };
-
-  const files = createExtractedFiles();
-  const clusterFile = (text: string): AnalysisInput => clusterFileOf(text, targets, files, pem);
-  const complete = completeSource(cluster, header, files, (text) => linkClusterFile(clusterFile(text)));
-  const { text, analysis, questions, invalidNames } = allowErrors(complete.text, (each) => analyze(clusterFile(each)));
+  const cluster = withoutTrailingDots(withRunningNames(oneCluster(running.nodes)));
+  const declared = withoutIdleNodes(cluster);
+  const write = (header: Header): Candidate => {
+    const files = createExtractedFiles();
+    const clusterFile = (text: string): AnalysisInput => clusterFileOf(text, targets, files, pem);
+    const complete = completeSource(declared, { ...header, ssh }, files, (text) => linkClusterFile(clusterFile(text)));
+    return { header, files, complete, ...allowErrors(complete.text, (each) => analyze(clusterFile(each))) };
+  };
+  // Among the guesses, the checks decide which one fits: Debian 12's Java rejects `-XX:+UseParNewGC`, for example.
+  const [likeliest, ...others] = possibleHeaders(cluster, name, targets, [...earlier, ...running.questions]);
+  let best = write(likeliest);
+  for (const other of others) {
+    if (countProblems(best).every((count) => count === 0)) break;
+    const candidate = write(other);
+    if (hasFewerProblems(candidate, best)) best = candidate;
+  }
+  const { header, files, complete, text, analysis, questions, invalidNames } = best;
 
   const { deployed, comparison } = compareWithHosts(cluster, analysis, targets);
   return {
@@ -127,6 +137,33 @@ export function importNodes(
     deployed: hasNewHosts ? undefined : deployed,
     comparison,
   };
+}
+
+/** A host whose daemons were all left out is reported, but not declared, because `check` warns about a node without a role. */
+function withoutIdleNodes(cluster: NamedCluster): NamedCluster {
+  const used = new Set(
+    cluster.roles.flatMap(({ members, servers }) => [...servers.keys(), ...members.map(({ node }) => node.name)]),
+  );
+  return { ...cluster, nodes: cluster.nodes.filter(({ name }) => used.has(name)) };
+}
+
+/** The cluster file for one choice of the operating system and Java. */
+interface Candidate extends AllowedSource {
+  readonly header: Header;
+  readonly files: ExtractedFiles;
+  readonly complete: CompleteSource;
+}
+
+/** From the most serious kind to the least. Errors come first, because an error can mask other diagnostics. */
+function countProblems({ analysis: { diagnostics, allowed }, invalidNames }: Candidate): readonly number[] {
+  const count = (severity: string): number => diagnostics.filter(({ code }) => code.severity === severity).length;
+  return [count("error"), invalidNames.size, allowed.length, count("warning")];
+}
+
+function hasFewerProblems(candidate: Candidate, other: Candidate): boolean {
+  const others = countProblems(other);
+  const differences = countProblems(candidate).map((count, index) => count - (others[index] ?? 0));
+  return (differences.find((difference) => difference !== 0) ?? 0) < 0;
 }
 
 /** Infers the roles. Of several independent Mesos clusters, it keeps the one with the most masters. */

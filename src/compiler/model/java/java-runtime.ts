@@ -62,7 +62,7 @@ const versionedName =
   /^(?:java|jdk|jre|(?:adopt)?openjdk|temurin|zulu|(?:amazon-)?corretto)-?(?:1\.([5-8])|([5-9]|[1-4]\d))(?:$|[-._+u])/;
 
 /** The major version in the name of a Java home, or of the JDK that contains it as `jre`. */
-function javaVersionInPath(home: string): JavaVersion | undefined {
+export function javaVersionInPath(home: string): JavaVersion | undefined {
   const directories = home.split("/").filter((name) => name !== "");
   const name = directories.at(directories.at(-1) === "jre" ? -2 : -1) ?? "";
   const [, legacy, major = legacy] = versionedName.exec(name) ?? [];

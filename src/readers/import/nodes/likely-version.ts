@@ -7,14 +7,33 @@ import type { GivenOption } from "../../hosts/daemon-arguments.ts";
 import { resolveOption } from "../../hosts/given-option.ts";
 import { traceBack } from "../../hosts/syntax/trace-back.ts";
 import { compareVersions, inVersionRange, type Version } from "../../../compiler/catalog/version.ts";
+import { currentVersion } from "../../../compiler/checks/versions/lifecycle.ts";
+import { isInJavaRange, javaVersionInPath, supportedJava } from "../../../compiler/model/java/java-runtime.ts";
 import { firstOfEach, groupBy } from "../../../support/group-by.ts";
 import { productVersions } from "../../../compiler/targets/facts/product-versions.ts";
 import { defaultPlatform } from "../../../compiler/targets/defaults.ts";
 import type { ImportedDaemon } from "./imported-node.ts";
 
-/** The newest of the plausible versions. `mastersVersion` is the Mesos version with which the daemons must be compatible. */
+/**
+ * The version that `init` would choose among the plausible ones that run on the daemons' Java, or else the newest of them.
+ * `mastersVersion` is the Mesos version with which the daemons must be compatible.
+ */
 export function likelyVersion(daemons: readonly ImportedDaemon[], mastersVersion?: Version): Version {
-  return plausibleVersions(daemons, mastersVersion).at(-1) ?? daemons[0]?.target.defaultRelease ?? "";
+  const target = daemons[0]?.target;
+  if (target === undefined) return "";
+  const javas = [...new Set(daemons.flatMap((daemon) => statedJava(daemon) ?? []))];
+  const releases = keepLowest(plausibleVersions(daemons, mastersVersion), (version) => {
+    const supported = supportedJava(target, version);
+    return javas.filter((java) => supported !== undefined && !isInJavaRange(supported, java)).length;
+  });
+  return currentVersion({ ...target, releases }) ?? releases.at(-1) ?? target.defaultRelease;
+}
+
+/** Undefined if the files don't show it. A container doesn't use the host's Java. */
+function statedJava({ container, environment, hostJava }: ImportedDaemon): number | undefined {
+  if (container !== undefined) return undefined;
+  const home = environment.get("JAVA_HOME");
+  return home === undefined ? hostJava : javaVersionInPath(home);
 }
 
 /**
@@ -79,24 +98,32 @@ function preferReadableServerLines(
 }
 
 /**
- * The name of the latest platform among those that fit the daemons best. `unsupportedSystem` is the hosts' operating system
- * if mesosc has no platform for it, such as `ubuntu 15.04`, for which the result is `ubuntu16.04` if the daemons fit.
+ * The names of the platforms that fit the daemons best, starting with the default one. `unsupportedSystem` is the hosts'
+ * operating system if mesosc has no platform for it, such as `ubuntu 15.04`, which yields `ubuntu16.04` if the daemons fit.
  */
-export function likelyPlatform(
+export function likelyPlatforms(
   daemons: readonly ImportedDaemon[],
   platforms: Targets["platforms"],
   unsupportedSystem = "",
-): string {
-  const compatible = [...platforms.values()].filter((platform) => daemons.every((daemon) => canRun(platform, daemon)));
+): readonly [string, ...string[]] {
+  const compatible = [...platforms.values()].filter((platform) =>
+    daemons.every(
+      (daemon) => canRun(platform, daemon) && platform.lacks?.[daemon.container?.packaging ?? ""] === undefined,
+    ),
+  );
   const options = listDistinctOptions(daemons.filter(isSystemPackage));
   const byOptions = keepLowest(compatible, ({ packages }) =>
     countUnknownOptions(options, (target) => packages?.[target.program]),
   );
   // Every Mesos version supports cgroups v1, so it is the safer guess.
   const withCgroupsV1 = byOptions.filter(({ cgroups }) => cgroups !== "v2");
-  const byCgroups = withCgroupsV1.length > 0 ? withCgroupsV1 : byOptions;
+  const usesCgroups = daemons.some(({ target }) => target.cgroups.length > 0);
+  const byCgroups = usesCgroups && withCgroupsV1.length > 0 ? withCgroupsV1 : byOptions;
   const closest = keepLowest(byCgroups, ({ name }) => measureVersionDistance(name, unsupportedSystem));
-  return (closest.at(-1) ?? defaultPlatform(platforms)).name;
+  const usual = defaultPlatform(platforms).name;
+  const names = closest.map(({ name }) => name).reverse();
+  const first = names.includes(usual) ? usual : (names[0] ?? usual);
+  return [first, ...names.filter((name) => name !== first)];
 }
 
 /** Whether the platform has the daemon's init system, its paths and, for a system package, its version. */

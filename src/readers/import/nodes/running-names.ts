@@ -47,6 +47,17 @@ export function withRunningNames(given: ImportedCluster): NamedCluster {
   return { ...cluster, replacedHosts, external: [...cluster.external, ...aliasesIn(cluster, replacedHosts)] };
 }
 
+/** A daemon accepts `zk1.example.com.`, but a cluster file doesn't, because a certificate can't have such a name. */
+export function withoutTrailingDots(cluster: NamedCluster): NamedCluster {
+  const strip = (host: string): string => host.replace(/\.$/, "");
+  const addresses = new Map<string, string>();
+  for (const { name, address } of cluster.nodes) if (address !== undefined) addresses.set(name, strip(address));
+  const replacedHosts = new Map<string, string>();
+  for (const { address = "" } of cluster.nodes) if (address.endsWith(".")) replacedHosts.set(address, strip(address));
+  for (const [host, address] of cluster.replacedHosts) replacedHosts.set(host, strip(address));
+  return { ...withAddresses(cluster, addresses), replacedHosts };
+}
+
 function membersOf({ roles }: ImportedCluster): readonly ImportedMember[] {
   return roles.flatMap(({ members }) => members);
 }
@@ -174,15 +185,14 @@ export function replacedNames(cluster: NamedCluster): readonly string[] {
 export function* aboutReplacedNames(cluster: ImportedCluster): Iterable<Question> {
   const nodes = new Map(cluster.nodes.map((node) => [node.name, node]));
   const hosts = new Set(replacedInServerLists(cluster).flatMap((each) => (existsOnHost(each) ? each.host : [])));
-  const isLoopback = (host: string): boolean => {
+  const reasonFor = (host: string): string => {
     const node = nodes.get(cluster.hostName(host));
-    return node !== undefined && loopbackNamesOf(node).has(host.toLowerCase());
+    if (host === `${node?.address ?? ""}.`) return "A node's address can't end with a dot";
+    return node !== undefined && loopbackNamesOf(node).has(host.toLowerCase())
+      ? "On the server's own host, /etc/hosts maps the name to a loopback address"
+      : "The server lists don't all use the same name";
   };
-  for (const [loopback, oldHosts] of groupBy(hosts, (host) => String(isLoopback(host)))) {
-    const reason =
-      loopback === "true"
-        ? "On the server's own host, /etc/hosts maps the name to a loopback address"
-        : "The server lists don't all use the same name";
+  for (const [reason, oldHosts] of groupBy(hosts, reasonFor)) {
     const newHosts = [...new Set(oldHosts.map(addressLookup(cluster)))];
     yield {
       text: `Can ZooKeeper's server list have ${joinNames(newHosts)} instead of ${joinNames(oldHosts)}? ${reason}. Assumed that it can.`,

@@ -37,6 +37,8 @@ import { toWordOrString } from "../../../formatter/write-value.ts";
 export interface SettingsContext extends OptionContext {
   /** The cluster-wide version of each daemon. */
   readonly versions: ReadonlyMap<string, Version>;
+  /** By program, the Java version to declare for hosts that don't show theirs. */
+  readonly java?: ReadonlyMap<string, number> | undefined;
 }
 
 /** Finds how a service is deployed and what it depends on. `member` comes from a draft without any settings. */
@@ -86,7 +88,7 @@ export function* settingsToWrite(
   yield* keptDefaults(daemon, member);
   yield* variableSettings(daemon, member, context.files);
   yield* jvmSettings(daemon, member, context.files);
-  yield* javaVersionSettings(daemon, member);
+  yield* javaVersionSettings(daemon, member, context);
   yield* limitSettings(daemon, member);
   const { settings = [], secretCommand } = daemon.backup ?? {};
   yield* settings;
@@ -157,7 +159,8 @@ function* jvmSettings(daemon: ImportedDaemon, { role }: Member, files: Extracted
 }
 
 /** Declares the version of the host's Java, if the service uses that Java and it isn't the operating system's default. */
-function* javaVersionSettings({ hostJava, target, container }: ImportedDaemon, member: Member): Iterable<Setting> {
+function* javaVersionSettings(daemon: ImportedDaemon, member: Member, { java }: SettingsContext): Iterable<Setting> {
+  const { target, container, hostJava = java?.get(target.program) } = daemon;
   if (hostJava === undefined || container !== undefined || !sectionsOf(target).includes("jvm")) return;
   const assumed = inferredJavaRuntime(member);
   if (assumed?.source === "platform" && assumed.version !== hostJava)

@@ -1,21 +1,23 @@
 // Golden tests of `mesosc import` on realistic configurations. `UPDATE=1` rewrites the expected output.
-import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
 import fastGlob from "fast-glob";
 import { describe, expect, test } from "vitest";
 import { inVersionRange } from "../../../../src/compiler/catalog/version.ts";
+import { currentVersion } from "../../../../src/compiler/checks/versions/lifecycle.ts";
 import { linkedBuiltinTargets } from "../../../../src/compiler/workspace/workspace.ts";
 import type { PlanJson } from "../../../../src/operations/plan/output/plan-json.ts";
 import { mesosc } from "../../../helpers/cli.ts";
 import { temporaryFolder } from "../../../helpers/folder.ts";
-import { readGoldenCase, type Part } from "../../../helpers/golden-case.ts";
+import { readGoldenCase } from "../../../helpers/golden-case.ts";
+import { inputTitle, writeInput } from "./hosts.ts";
 
 /**
  * A fixture has the hosts' files: `-- m1 m2 /etc/mesos/zk --`, or `-- m1 /etc/x -> /y --` for a link. `{node}` in a file is the
  * node's name, and a path that ends with a slash is an empty directory. The output is `-- cluster.mesos --`, and `-- terminal --`
- * with the exit code. A version that import must guess appears as `{newest mesos tarball}`: the latest one with that packaging.
+ * with the exit code. A version that import must guess appears as `{newest mesos tarball}`: the recommended or latest one
+ * with that packaging.
  */
-const input = /^([\w. -]+?) (\/[^>]*?)(?: -> (.+))?$/;
 const placeholder = /\{newest \S+ \w+\}/g;
 const folder = join(import.meta.dirname, "../../../../fixtures/imports");
 const cases = fastGlob.sync("*.golden", { cwd: folder }).sort();
@@ -34,7 +36,9 @@ describe.each(cases)("%s", (name) => {
       "cluster.mesos": readFileSync(join(home, "cluster.mesos"), "utf8"),
       terminal: `${messages}exit code ${String(exitCode)}\n`,
     };
-    const inputs = parts.filter(({ title }) => input.test(title)).map(({ title, text }) => `-- ${title} --\n${text}`);
+    const inputs = parts
+      .filter(({ title }) => inputTitle.test(title))
+      .map(({ title, text }) => `-- ${title} --\n${text}`);
     const output = Object.entries(outputs).map(([title, text]) => `-- ${title} --\n${text}`);
     const actual = [question, ...inputs, ...output].join("");
     if (process.env["UPDATE"] === "1") writeFileSync(path, withPlaceholders(actual, written));
@@ -46,7 +50,8 @@ function releaseFor(text: string): string {
   const [, program, packaging = ""] = text.slice(1, -1).split(" ");
   const target = [...linkedBuiltinTargets().daemons.values()].find((each) => each.program === program);
   const layouts = target?.packagings[packaging] ?? [];
-  return target?.releases.findLast((release) => layouts.some((layout) => inVersionRange(layout, release))) ?? text;
+  const releases = target?.releases.filter((release) => layouts.some((each) => inVersionRange(each, release))) ?? [];
+  return (target && currentVersion({ ...target, releases })) ?? releases.at(-1) ?? text;
 }
 
 /** Preserves a fixture's placeholders when it is rewritten. */
@@ -78,17 +83,5 @@ async function expectSafe(home: string, report: string): Promise<void> {
     // Expected blockers: agents move out of their containers, and two agents that shared a task location get separate ones.
     const known = /containers that are already running$|executors and their tasks stop with the agent's container/;
     expect(decisions.filter(({ message }) => !known.test(message))).toEqual([]);
-  }
-}
-
-function writeInput(folder: string, { title, text }: Part): void {
-  const [, names = "", path = "", target] = input.exec(title) ?? [];
-  for (const name of names.split(" ").filter((each) => each !== "")) {
-    const file = join(folder, name, path);
-    mkdirSync(dirname(file), { recursive: true });
-    if (path.endsWith("/")) mkdirSync(file);
-    else if (target === undefined)
-      writeFileSync(file, text.replaceAll("{node}", name).replaceAll("␍", "\r").replaceAll("␀", "\0"));
-    else symlinkSync(target, file);
   }
 }
