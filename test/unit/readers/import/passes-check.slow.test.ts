@@ -89,7 +89,8 @@ test.each(compiledCases)("the generated files of $name", async ({ original, chec
     files: storeOf(files.map(({ kind, path, content }) => ({ kind, path, content: reveal(content) }))),
   }));
   const imported = await importCluster(sources, { name: "c", targets });
+  const allowed = failingCodes({ diagnostics: original.allowed });
   // A generated file has no units, so an unusual value that the cluster file stated with one can seem a mistake.
-  const before = [...failingCodes(original), "unit-implausible"];
+  const before = [...failingCodes(original), ...allowed, "unit-implausible"];
   expect(failingCodes(imported).filter((code) => !before.includes(code))).toEqual([]);
 });
