@@ -51,7 +51,7 @@ export function weightedQuorumOf(members: readonly Member[]): Quorum | undefined
   if (settings.some(({ secret }) => secret !== undefined)) return undefined;
   const names = new Map(members.map(({ id, node }) => [String(id), node.name]));
   return weightedQuorum(settings.map(({ option, text }) => [option.name, text]))?.map((group) =>
-    Object.fromEntries(Object.entries(group).map(([id, weight]) => [names.get(id) ?? `server.${id}`, weight])),
+    Object.fromEntries(Object.entries(group).map(([id, weight]) => [names.get(id) ?? `ID ${id}`, weight])),
   );
 }
 
