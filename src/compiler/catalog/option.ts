@@ -303,6 +303,8 @@ export interface ClassFacts {
   readonly builtIn?: NonEmpty<WordFacts>;
   /** The consequence of naming a class that doesn't exist. */
   readonly otherwise: NonEmptyString;
+  /** Set if that consequence is that the daemon doesn't start. */
+  readonly isFatal?: true;
 }
 
 export interface SuggestionFacts extends WordFacts {

@@ -48,7 +48,7 @@ export interface InExistingFiles {
    * the diagnostic is at most a warning at its daemon. The number of `members` is reported at the server list or the quorum.
    */
   readonly about?: "setting" | "daemon" | "members";
-  /** Here, an error means that the daemon fails or that data is at risk. A function gets the underlined option. */
+  /** The harm, which src/readers/lint/severity.ts can lower. A function gets the underlined option. */
   readonly severity?: Severity | ((files: ExistingFiles, option: string) => Severity | undefined);
   /** Replaces help that only makes sense in a cluster file. `false` omits it. */
   readonly help?: string | false;

@@ -4,7 +4,14 @@
 export type Key = string | readonly [section: string, key: string];
 
 /** Something that a cluster file always states, but that existing files may leave open. */
-export type Fact = "version" | "all versions" | "operating system" | "packaging" | "all masters" | "JVM options";
+export type Fact =
+  | "version"
+  | "all versions"
+  | "operating system"
+  | "packaging"
+  | "all masters"
+  | "JVM options"
+  | "separate networks";
 
 /** The files of one daemon. Keys and values are passed in the syntax of cluster files. */
 export interface ExistingFiles {

@@ -7,13 +7,14 @@ import { memoizeText } from "../../support/memoize.ts";
 import type { Assumption, Assumptions } from "./assumptions.ts";
 import { judgeVersions, possibleVersionsOf } from "./failing-versions.ts";
 import type { Relocated } from "./relocate.ts";
+import { decideSeverity } from "./severity.ts";
 
 /** The findings under one assumption. Undefined if its versions can't be installed together, and so aren't plausible. */
 export type CheckUnder = (assumption: Assumption) => readonly Relocated[] | undefined;
 
 /**
  * The facts about a daemon are ranges of versions, so the newest and the oldest plausible assumption stand for those between
- * them. A finding has to hold under both. An error that doesn't is a warning, which names the versions that fail.
+ * them. A finding has to hold under both. An error that doesn't gets a reservation, and names the versions that fail.
  */
 export function acrossVersions(
   underNewest: readonly Relocated[],
@@ -29,38 +30,41 @@ export function acrossVersions(
   const rejected = new Set(underOldest.filter(isError).map(placeOf));
   const holds = (each: Relocated): boolean =>
     confirmed.has(keyOf(each)) || (each.severity === "warning" && rejected.has(placeOf(each)));
-  const notices = underNewest.filter((each) => !isError(each) && holds(each));
+  const lesser = underNewest.filter((each) => !isError(each) && holds(each));
 
-  // Old versions of Mesos reject so much that only ZooKeeper's are worth a warning.
+  // Old versions of Mesos reject so much that only ZooKeeper's are worth a notice.
   const oldErrors = underOldest.filter((each) => isError(each) && each.subject.daemon.target.role === "ensemble");
   const inNewest = new Set(underNewest.map(keyOf));
   const errors = [...underNewest.filter(isError), ...oldErrors.filter((each) => !inNewest.has(keyOf(each)))];
 
-  const errorKeys = (found: readonly Relocated[]): ReadonlySet<string> => new Set(found.filter(isError).map(keyOf));
-  // The errors if one program has a different version, as in "zookeeper 3.5.9", and everything else is the newest.
-  const errorsUnder = memoizeText((programAndVersion) => {
+  const identify = (finding: Relocated): string => `${finding.severity} ${keyOf(finding)}`;
+  // The findings if one program has a different version, as in "zookeeper 3.5.9", and everything else is the newest.
+  const foundUnder = memoizeText((programAndVersion) => {
     const [program = "", version = ""] = programAndVersion.split(" ");
     const isNewest = newest.versions.get(program) === version;
     const versions = new Map([...newest.versions, [program, version]]);
-    return errorKeys((isNewest ? undefined : checkUnder({ ...newest, versions })) ?? underNewest);
+    return new Set(((isNewest ? undefined : checkUnder({ ...newest, versions })) ?? underNewest).map(identify));
   });
-  const [oldKeys, newKeys] = [errorKeys(underOldest), errorKeys(underNewest)];
-  const certain = new Set([...newKeys].filter((key) => oldKeys.has(key)));
-  const judged = errors.flatMap((error) => {
-    const { daemon } = error.subject;
+  const oldKeys = new Set(underOldest.map(identify));
+  const certain = new Set([...underNewest.map(identify).filter((key) => oldKeys.has(key)), ...lesser.map(identify)]);
+  return [...errors, ...lesser].flatMap((found) => {
+    const { daemon } = found.subject;
+    const isCertain = certain.has(identify(found));
     const { likely, possible } = possibleVersionsOf(daemon, assumptions);
     // If the files only suggest a version, as the tag `dev` does, more versions are possible than the assumptions cover.
-    const isVersionGuessed = likely !== possible;
-    if (certain.has(keyOf(error)) && !isVersionGuessed) return error;
-    const fails = asRange(possible, (version) => errorsUnder(`${daemon.target.program} ${version}`).has(keyOf(error)));
+    const isVersionGuessed = possible.length > likely.length;
+    if (found.severity === "information" || (isCertain && !isVersionGuessed)) return found;
+    const fails = asRange(possible, (version) =>
+      foundUnder(`${daemon.target.program} ${version}`).has(identify(found)),
+    );
     const failure = judgeVersions(daemon, assumptions, (_traits, version) => fails(version));
     // Either no likely version fails, or every possible one does, so the message can't name versions. An error that holds under
     // only one assumption is then due to the operating system or to another daemon's version, and is dropped.
-    if (failure === undefined || failure.severity === "error") return certain.has(keyOf(error)) ? error : [];
+    if (failure?.reservation === undefined) return isCertain ? found : [];
     // `who` is a phrase such as "ZooKeeper 3.5.0 or later".
-    return { ...error, severity: "warning" as const, message: `${error.message}; this affects ${failure.who}` };
+    const message = `${found.message}; this affects ${failure.who}`;
+    return { ...found, severity: decideSeverity(found.severity, failure.reservation), message };
   });
-  return [...judged, ...notices];
 }
 
 function firstResult(assumptions: readonly Assumption[], checkUnder: CheckUnder): readonly Relocated[] | undefined {

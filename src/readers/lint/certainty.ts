@@ -73,7 +73,7 @@ export function certaintyOfImage({ doubts = [], container }: PlainHost): Certain
 }
 
 /**
- * The doubts that affect even the values that the user's files set, so that no finding about the host is an error. In the table
+ * The doubts that affect even the values that the user's files set, so that no finding about the host is certain. In the table
  * above, those are all but the first.
  */
 export function listGuesses({ doubts = [] }: PlainHost): readonly Doubt[] {

@@ -1,11 +1,11 @@
 // Merges the findings for the alternatives of a Compose project: the ways to start it, with different profiles or overlays. An
 // overlay is a file such as compose.prod.yaml, which is applied on top of a base file. Each alternative is checked separately.
 import type { Diagnostic } from "../../compiler/diagnostics/code.ts";
-import { isError } from "../../compiler/reporting.ts";
 import { groupBy } from "../../support/group-by.ts";
 import type { PlainCluster } from "../import/plain/plain-clusters.ts";
 import type { Overlay } from "../import/plain/read-host.ts";
 import type { Subject } from "./locate.ts";
+import { withReservation } from "./severity.ts";
 
 interface Checked {
   readonly cluster: PlainCluster;
@@ -45,7 +45,7 @@ function identify({ code, span }: Diagnostic): string {
 }
 
 /**
- * Turns an error into a warning with a note, if the user may never run this combination of files. That is so if the overlay could
+ * Adds a reservation and a note, if the user may never run this combination of files. That is so if the overlay could
  * also run alone or on a different base (`isGuess`). It is also so if the overlay has none of the finding's lines, because a
  * further overlay, such as compose.override.yaml, may correct them.
  */
@@ -62,6 +62,10 @@ function lowerIfUncertain(
     span: { source, start, end: start },
     message: `assumed to be an overlay of ${sourceOf(base.path).uri}`,
   };
-  const code = isError(diagnostic) ? { ...diagnostic.code, severity: "warning" as const } : diagnostic.code;
-  return { ...diagnostic, code, related: [...diagnostic.related, note] };
+  // A finding whose lines are all in the overlay doesn't depend on the choice of the base.
+  const needsBase = [diagnostic, ...diagnostic.related].some(({ span }) => span.source !== source);
+  return withReservation(
+    { ...diagnostic, related: [...diagnostic.related, note] },
+    isGuess && needsBase ? "guessed-grouping" : "unread-file",
+  );
 }

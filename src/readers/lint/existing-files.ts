@@ -73,6 +73,14 @@ function shows(fact: Fact, { daemon, host }: Subject, imported: Imported): boole
         : container.packaging !== undefined;
     case "all masters":
       return imported.hasAllMasters;
+    case "separate networks":
+      // The services of one file that all use the host's network reach each other at a loopback address.
+      return imported.cluster.roles.some(({ members }) =>
+        members.some((member) => {
+          const other = imported.subjectOf(member)?.host;
+          return other?.path !== host.path || other.container?.facts?.network?.mode !== "host";
+        }),
+      );
     case "JVM options":
       // A lone zoo.cfg doesn't show them. A container does, and so does a start file from which any were read.
       return !usesJavaProperties(target) || host.service !== undefined || jvm.length > 0;
@@ -152,7 +160,10 @@ function toleratesInvalid({ target, options }: ImportedDaemon, option: string, v
   if (!usesJavaProperties(target) || target.options.get(option)?.exitsIf === "below-minimum") return false;
   // A standalone server doesn't use these limits.
   const flag = findOption(target, version, "standaloneEnabled") && options.get("standaloneEnabled")?.text;
-  if (option === "initLimit" || option === "syncLimit") return linesIn(options).length < 2 && flag !== "false";
+  const isStandalone = linesIn(options).length < 2 && flag !== "false";
+  if (option === "initLimit" || option === "syncLimit") return isStandalone;
+  // If the admin server can't listen, a standalone server exits, and one of an ensemble logs a warning. Verified with 3.8.0.
+  if (option === "admin.serverPort") return !isStandalone || options.get("admin.enableServer")?.text === "false";
   // ZooKeeper raises a count below 3, and replaces most invalid system properties with their defaults.
   return option === "autopurge.snapRetainCount" || isSystemProperty(target, option);
 }

@@ -1,5 +1,6 @@
 // Decides how severe a mistake is if only some versions of a daemon fail on it, and names those versions.
 import { compareVersions, inVersionRange, type Version } from "../../compiler/catalog/version.ts";
+import type { Severity } from "../../compiler/diagnostics/code.ts";
 import type { ImageFacts, Traits } from "../../compiler/targets/target.ts";
 import {
   factsOfTag,
@@ -10,13 +11,16 @@ import {
 } from "../hosts/containers/container-images.ts";
 import type { ImportedDaemon } from "../import/nodes/imported-node.ts";
 import { namedVersions, type Assumptions } from "./assumptions.ts";
+import { decideSeverity, type Reservation } from "./severity.ts";
 
 /** Whether a version fails. `has` queries the traits of that version. */
 export type Fails = (has: (trait: keyof Traits) => boolean, version: Version) => boolean;
 
 export interface Failure {
-  /** An error only if every version that the daemon can have fails. */
-  readonly severity: "error" | "warning";
+  /** Undefined if every version that the daemon can have fails. */
+  readonly reservation: Reservation | undefined;
+  /** The severity if the failure stops the daemon. */
+  readonly severity: Severity;
   /** The singular subject of a message: `ZooKeeper`, `ZooKeeper 3.4.14` or `ZooKeeper 3.5.0 or later`. */
   readonly who: string;
 }
@@ -28,12 +32,15 @@ export function judgeVersions(daemon: ImportedDaemon, assumptions: Assumptions, 
     fails((trait) => traits[trait]?.some((range) => inVersionRange(range, version)) ?? false, version);
   const { likely, possible } = possibleVersionsOf(daemon, assumptions);
   if (!likely.some(failsIn)) return undefined;
-  const severity = possible.every(failsIn) ? "error" : "warning";
-  if (releases.every(failsIn)) return { severity, who: title };
-  return { severity, who: `${title} ${describeRanges(possible, failsIn, releases)}` };
+  // A pull of a tag such as `3.9` yields the newest version of its series.
+  const failsIfPulled = daemon.container !== undefined && !isVersionGuessed(daemon) && likely.slice(-1).every(failsIn);
+  const ifPartial = failsIfPulled ? "moving-tag" : "guessed-version";
+  const reservation = possible.every(failsIn) ? undefined : ifPartial;
+  const who = releases.every(failsIn) ? title : `${title} ${describeRanges(possible, failsIn, releases)}`;
+  return { reservation, severity: decideSeverity("error", reservation), who };
 }
 
-/** For a mistake that the assumed tag of a daemon's image has. It is a warning if the files leave a tag possible that lacks it. */
+/** For a mistake that the assumed tag of a daemon's image has. It is a guess if the files leave a tag possible that lacks it. */
 export function judgeTags(
   daemon: ImportedDaemon,
   assumptions: Assumptions,
@@ -46,8 +53,8 @@ export function judgeTags(
   };
   const isOpen = daemon.container !== undefined && isVersionGuessed(daemon);
   const failure = isOpen ? judgeVersions(daemon, assumptions, failsIn) : undefined;
-  if (failure?.severity !== "warning") return { severity: "error", affected: "" };
-  return { severity: "warning", affected: `; this affects the tags with ${failure.who}` };
+  if (failure?.reservation === undefined) return { severity: "error", affected: "" };
+  return { severity: failure.severity, affected: `; this affects the tags with ${failure.who}` };
 }
 
 interface PossibleVersions {

@@ -1,15 +1,17 @@
-// Keeps a guess from causing an error, whether it is about which hosts form a cluster, or about the settings of a host.
+// Finds out which findings rest on a guess, whether it is about which hosts form a cluster, or about the settings of a host.
 import type { Diagnostic } from "../../compiler/diagnostics/code.ts";
 import { messageOf } from "../../compiler/diagnostics/describe.ts";
-import { isError } from "../../compiler/reporting.ts";
+import { position } from "../../compiler/text/line-column.ts";
+import type { Span } from "../../compiler/text/source.ts";
 import type { PlainCluster } from "../import/plain/plain-clusters.ts";
 import type { ClusterFindings } from "./check-cluster.ts";
-import { locateDaemon, type Subject } from "./locate.ts";
+import { locateDaemon, locateText, type Subject } from "./locate.ts";
 import { listGuesses } from "./certainty.ts";
 import { findPlainEnsembles } from "../import/plain/ensembles.ts";
 import type { PlainHost } from "../import/plain/read-host.ts";
+import { judgeDoubt, withReservation } from "./severity.ts";
 
-/** Checks the cluster with and without its guesses. An error that only the guesses cause becomes a warning. */
+/** Checks the cluster with and without its guesses. A finding that only the guesses cause gets a reservation. */
 export function checkDespiteGuesses(
   cluster: PlainCluster,
   checkAll: (cluster: PlainCluster) => ClusterFindings,
@@ -25,10 +27,13 @@ export function checkDespiteGuesses(
 
   const [host] = withoutGuesses.toSorted((left, right) => right.hosts.length - left.hosts.length)[1]?.hosts ?? [];
   const note = noteAt(host, "assumed to be part of the same cluster", sourceOf);
-  return { ...whole, diagnostics: [...certain, ...added.map((each) => asWarning(each, note))] };
+  return {
+    ...whole,
+    diagnostics: [...certain, ...added.map((each) => withReservation(each, "guessed-grouping", note))],
+  };
 }
 
-/** An error stays an error only if it also occurs without the hosts whose settings are guessed. */
+/** A finding keeps its severity only if it also occurs without the hosts whose settings are guessed. */
 function checkDespiteDoubts(
   cluster: PlainCluster,
   check: (cluster: PlainCluster) => ClusterFindings,
@@ -37,12 +42,35 @@ function checkDespiteDoubts(
   const whole = check(cluster);
   const guessed = cluster.hosts.filter((host) => listGuesses(host).length > 0);
   const [first] = guessed;
-  if (first === undefined || !whole.diagnostics.some(isError)) return whole;
+  const [doubt] = first === undefined ? [] : listGuesses(first);
+  if (doubt === undefined || whole.diagnostics.every(({ code }) => code.severity === "information")) return whole;
   const certain = guessed.length === cluster.hosts.length ? [] : check(withoutGuessedHosts(cluster)).diagnostics;
-  const known = new Set(certain.filter(isError).flatMap(listIdentities));
-  const isCertain = (each: Diagnostic): boolean => listIdentities(each).some((identity) => known.has(identity));
-  const note = noteAt(first, `uncertain, because ${listGuesses(first)[0]?.reason ?? ""}`, sourceOf);
-  return { ...whole, diagnostics: whole.diagnostics.map((each) => (isCertain(each) ? each : asWarning(each, note))) };
+  const identify = (each: Diagnostic): readonly string[] =>
+    listIdentities(each).map((identity) => `${each.code.severity} ${identity}`);
+  const known = new Set(certain.flatMap(identify));
+  const note = noteAt(first, `uncertain, because ${doubt.reason}`, sourceOf);
+  const isInConfiguration = findConfigurations(guessed, sourceOf);
+  const diagnostics = whole.diagnostics.map((each) =>
+    identify(each).some((identity) => known.has(identity))
+      ? each
+      : withReservation(each, judgeDoubt(doubt.cause, each.code.code, isInConfiguration(each.span)), note),
+  );
+  return { ...whole, diagnostics };
+}
+
+/** Tests whether a place is on a line of a zoo.cfg that the user wrote, in a file of its own or in a ConfigMap. */
+function findConfigurations(hosts: readonly PlainHost[], sourceOf: Subject["sourceOf"]): (span: Span) => boolean {
+  const lineOf = ({ source, start }: Span): string => `${source.uri}:${position(source, start).line}`;
+  const places = hosts.flatMap((host) =>
+    host.node.daemons.flatMap((daemon) =>
+      daemon.written.propertyFiles
+        .filter(({ content: { origin } }) => origin?.kind === "file" || origin?.kind === "embedded")
+        .flatMap(({ settings }) => settings)
+        .flatMap(({ origin }) => locateText({ host, daemon, sourceOf }, origin.name) ?? []),
+    ),
+  );
+  const lines = new Set(places.map(lineOf));
+  return (span) => lines.has(lineOf(span));
 }
 
 function noteAt(host: PlainHost | undefined, message: string, sourceOf: Subject["sourceOf"]): Diagnostic["related"] {
@@ -50,13 +78,6 @@ function noteAt(host: PlainHost | undefined, message: string, sourceOf: Subject[
   return host === undefined || daemon === undefined
     ? []
     : [{ span: locateDaemon({ host, daemon, sourceOf }), message }];
-}
-
-/** Leaves anything other than an error as it is. */
-function asWarning(diagnostic: Diagnostic, note: Diagnostic["related"]): Diagnostic {
-  if (!isError(diagnostic)) return diagnostic;
-  const { code, related } = diagnostic;
-  return { ...diagnostic, code: { ...code, severity: "warning" }, related: [...related, ...note] };
 }
 
 function withoutGuessedHosts(cluster: PlainCluster): PlainCluster {

@@ -99,7 +99,8 @@ function* reportValue(subject: Subject, value: InvalidValue, assumptions: Assump
     label: describeMistake(value),
     help: trailingComment.test(text) ? "remove the comment, or move it to a line of its own" : help,
     fix,
-    severity: failure?.severity ?? "warning",
+    // The versions that don't exit ignore the value, unless they have the newer syntax.
+    severity: failure !== undefined && (hasNewerSyntax || failure.severity === "error") ? failure.severity : "warning",
   });
 }
 

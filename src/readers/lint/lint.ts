@@ -9,6 +9,7 @@
 //   ordinary-checks.ts    imports the cluster as a cluster file in memory, and runs the compiler's checks on it
 //   relocate.ts           moves their findings to the user's files
 //   locate.ts             traces `tickTime` back to `ZOO_TICK_TIME`, and spelling.ts writes advice in that syntax
+//   severity.ts           lowers a finding that rests on a guess, or that does no harm
 //
 //   plain             read from a user's own files, as in `PlainHost`. A container counts as a host.
 //   subject           one daemon, with its host and its files
@@ -24,6 +25,7 @@ import { applySeverities, type Settings } from "../../compiler/settings/settings
 import type { Targets } from "../../compiler/targets/target.ts";
 import { ExpansionError } from "../hosts/expansion-limit.ts";
 import { findPlainClusters, type PlainCluster, type PlainOperands } from "../import/plain/plain-clusters.ts";
+import { folderOf } from "../import/plain/paths.ts";
 import type { PlainFiles } from "../import/plain/plain-files.ts";
 import type { SkippedInput } from "../import/plain/skipped-input.ts";
 import type { Assumptions } from "./assumptions.ts";
@@ -38,6 +40,7 @@ import { checkProjects } from "./container/check-containers.ts";
 import { reportSplitEnsembles } from "./ensemble/split-ensembles.ts";
 import { checkDespiteGuesses } from "./guesses.ts";
 import { withRedactions } from "./redact.ts";
+import { judgeFile, withReservation } from "./severity.ts";
 import { reportExpansion, unreadableFiles, unusableFiles } from "./unusable-files.ts";
 
 export interface LintInput extends PlainOperands {
@@ -116,18 +119,21 @@ function checkFiles(input: LintInput): LintResult {
     const { diagnostics, allowed } = withAllows(findings);
     return [...hideInformationIfErrors(withSeverities(diagnostics)), ...withSeverities(allowed)];
   };
-  // Nobody has chosen the values in a stock file.
-  const lowerInStockFile = (each: Diagnostic): Diagnostic =>
-    found.stockFiles.has(pathOf(each.span.source) ?? "")
-      ? { ...each, code: { ...each.code, severity: "information" } }
-      : each;
+  const lowerIfHarmless = (each: Diagnostic): Diagnostic => {
+    const { source } = each.span;
+    const path = pathOf(source) ?? "";
+    return withReservation(
+      each,
+      judgeFile(pathInProject(path, source.uri, input), found.stockFiles.has(path), each.code.code),
+    );
+  };
 
   const unmerged = withRedactions(
     [
       ...unusableFiles(input.files, found, sourceOf),
       ...unreadableFiles(found.unreadable, sourceOf),
       ...applyUserChoices(betweenClusters),
-      ...checked.flatMap(({ diagnostics }) => applyUserChoices(diagnostics.map(lowerInStockFile))),
+      ...checked.flatMap(({ diagnostics }) => applyUserChoices(diagnostics.map(lowerIfHarmless))),
     ],
     found.clusters.flatMap((cluster) => listSubjects(cluster, sourceOf)),
   );
@@ -140,4 +146,10 @@ function checkFiles(input: LintInput): LintResult {
     relevantFiles: new Set([...found.inputs.map(({ path }) => path), ...found.composeFiles]),
     stoppedAt: found.stoppedAt,
   };
+}
+
+/** The path from the working directory, or else from the operand. The directories above those say nothing about the file. */
+function pathInProject(path: string, uri: string, { folders }: PlainOperands): string {
+  if (!/^(?:\/|\.\.\/|\w+:)/.test(uri)) return uri;
+  return path.slice((folders.find((folder) => path.startsWith(`${folder}/`)) ?? folderOf(path)).length);
 }

@@ -2,12 +2,13 @@
 import type { Diagnostic, Fix, Related } from "../../compiler/diagnostics/code.ts";
 import { describe, messageOf } from "../../compiler/diagnostics/describe.ts";
 import { sortDiagnostics } from "../../compiler/diagnostics/sort.ts";
-import type { Span } from "../../compiler/text/source.ts";
+import { spanText, type Span } from "../../compiler/text/source.ts";
 import { firstOfEach, groupBy, type Group } from "../../support/group-by.ts";
+import { addressNotLocal, connectionStringWrong, dataNotPersisted, endpointUnavailable } from "./codes.ts";
 
 /** `allow` comments and severities must be applied first, because they can differ between clusters. */
 export function mergeRepeated(diagnostics: readonly Diagnostic[]): readonly Diagnostic[] {
-  const identify = (each: Diagnostic): string => JSON.stringify([identifyMistake(each), each.allowed]);
+  const identify = (each: Diagnostic): string => JSON.stringify([identifyCause(each), each.allowed]);
   return Array.from(groupBy(sortDiagnostics(diagnostics), identify).values(), merge);
 }
 
@@ -15,6 +16,18 @@ export function mergeRepeated(diagnostics: readonly Diagnostic[]): readonly Diag
 export function identifyMistake(diagnostic: Diagnostic): string {
   const { code, severity, label, help } = describe(diagnostic);
   return JSON.stringify([code, severity, messageOf(diagnostic), label, help]);
+}
+
+/** The codes whose message names a service. Their label, help and underlined text describe the mistake without that name. */
+const namingService: ReadonlySet<string> = new Set(
+  [addressNotLocal, connectionStringWrong, dataNotPersisted, endpointUnavailable].map(({ code }) => code),
+);
+
+/** Also equal for `kafka1` and `kafka2`, if both connect to `zk:2182`. */
+function identifyCause(diagnostic: Diagnostic): string {
+  const { code, severity, label, help } = describe(diagnostic);
+  if (!namingService.has(code)) return identifyMistake(diagnostic);
+  return JSON.stringify([code, severity, spanText(diagnostic.span), label, help]);
 }
 
 function merge(group: Group<Diagnostic>): Diagnostic {

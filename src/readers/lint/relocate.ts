@@ -25,6 +25,7 @@ import { firstOfEach } from "../../support/group-by.ts";
 import { locateDaemon, type Subject } from "./locate.ts";
 import { originOf, type Imported, type Origin } from "./origin.ts";
 import { narrowTo, placeOfMembers, placeOfSetting } from "./setting-places.ts";
+import { decideSeverity, judgeOption } from "./severity.ts";
 import { unknownNames } from "./unread-options.ts";
 import { readOptionValue } from "./values.ts";
 
@@ -55,9 +56,14 @@ export function relocate(diagnostic: Diagnostic, file: FileSyntax, imported: Imp
     .flatMap((member) => imported.subjectOf(member) ?? [])
     .filter((subject) => hasKnownValue(subject, option));
   const places = placesOf(diagnostic.span, origin, subjects);
+  const reservation = judgeOption(
+    diagnostic.code.code,
+    origin.key === option ? option : undefined,
+    files.shows("version"),
+  );
   const words = {
     code: diagnostic.code,
-    severity: severityOf(diagnostic, rule, files, option, places.length > 0),
+    severity: decideSeverity(severityOf(diagnostic, rule, files, option, places.length > 0), reservation),
     message: messageOf(diagnostic),
     label: describe(diagnostic).label,
     // A code can replace its help for existing files, or omit it with `false`.
@@ -103,8 +109,8 @@ function severityOf(
   isLocated: boolean,
 ): Severity {
   const severity = (typeof declared === "function" ? declared(files, option) : declared) ?? code.severity;
-  const mayBeSetElsewhere = about === "setting" && !isLocated;
-  return severity === "error" && mayBeSetElsewhere ? "warning" : severity;
+  const mayBeSetElsewhere = about === "setting" && !isLocated ? "unread-file" : undefined;
+  return decideSeverity(severity, mayBeSetElsewhere);
 }
 
 function placesOf(span: Span, origin: Origin, subjects: readonly Subject[]): readonly Located[] {

@@ -71,17 +71,20 @@ export function reportUnknownOption(subject: Subject, name: string, span: Span, 
       ? `, and exits on any unknown variable that starts with \`${target.environmentPrefix ?? ""}\``
       : "";
   const consequence = isFatal ? exits : ", and ignores it";
-  // The script of somebody's own image can consume the variable.
-  const isOwnImage = subject.daemon.container?.isKnown === false;
-  const mayBeForScript = form === "variable" && isOwnImage;
-  return finding(optionUnknown, span, {
-    message: `${target.title} has no option \`${name}\`${consequence}`,
-    label: didYouMean(meant ?? near, "unknown option"),
-    help: name === "myid" ? "write the number into the file `myid` in the data directory" : rename,
-    nearest: meant,
-    // A directory whose daemon is a guess can have files for other purposes.
-    severity: isFatal ? (subject.host.guessedRole === undefined && !mayBeForScript ? "error" : "warning") : ifIgnored,
-  });
+  // A directory whose daemon is a guess can have files for other purposes.
+  const reservation = subject.host.guessedRole === undefined ? undefined : "guessed-grouping";
+  return finding(
+    optionUnknown,
+    span,
+    {
+      message: `${target.title} has no option \`${name}\`${consequence}`,
+      label: didYouMean(meant ?? near, "unknown option"),
+      help: name === "myid" ? "write the number into the file `myid` in the data directory" : rename,
+      nearest: meant,
+      severity: isFatal ? "error" : ifIgnored,
+    },
+    reservation,
+  );
 }
 
 /** The replacement for the written name: `MESOS_WORK_DIR` for the variable `MESOS_WORKDIR`. Undefined for any other spelling. */

@@ -167,6 +167,8 @@ const trailingColons = /(?<!:):+$/;
 function readZooKeeperString(text: string, { name, values }: Option): Reading | undefined {
   if (ignoresCase.test(name))
     return respell(text, values?.find((each) => each.toLowerCase() === text.toLowerCase()) ?? text);
+  // ZooKeeper compares the value with `yes`, so `false` has the intended effect, and `true` doesn't.
+  if (name === "skipACL" && /^(?:false|no|off|0)$/i.test(text)) return respell(text, "no");
   if (name === "electionAlg" && isJavaLong(text))
     return electionAlgorithms.includes(Number(text)) ? respell(text, String(Number(text))) : reject("`3`");
   if (name === providerClassOption && !qualifiedClassName.test(text)) return reject("the full name of a Java class");

@@ -664,6 +664,7 @@ options:
         - { name: server.NIOServerCnxnFactory }
         - { name: server.NettyServerCnxnFactory }
       otherwise: the server doesn't start
+      isFatal: true
     default:
       - { value: org.apache.zookeeper.server.NIOServerCnxnFactory }
       # The source is `ServerCnxnFactory.createFactory(boolean)` in zookeeper-3.10.0.jar.

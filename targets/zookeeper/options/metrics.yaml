@@ -60,6 +60,7 @@ options:
         - { name: audit.Log4jAuditLogger, until: 3.7.2 }
         - { name: audit.Slf4jAuditLogger, since: 3.8.0 }
       otherwise: the server doesn't start
+      isFatal: true
     since: 3.6.0
     default:
       - { value: org.apache.zookeeper.audit.Log4jAuditLogger }
@@ -155,6 +156,7 @@ options:
         - { name: metrics.impl.NullMetricsProvider }
         - { name: metrics.prometheus.PrometheusMetricsProvider }
       otherwise: the server doesn't start
+      isFatal: true
     since: 3.6.0
     default:
       - { value: org.apache.zookeeper.metrics.impl.DefaultMetricsProvider }

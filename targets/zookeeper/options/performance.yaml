@@ -241,6 +241,7 @@ options:
         - { name: server.watch.WatchManager }
         - { name: server.watch.WatchManagerOptimized }
       otherwise: the server doesn't start
+      isFatal: true
     since: 3.6.0
     default:
       - { value: org.apache.zookeeper.server.watch.WatchManager }

@@ -22,7 +22,7 @@ const listenOptions = new Set(["ip", "clientPortAddress", "LIBPROCESS_IP", ...fo
 export default declareCheck({
   code: "address-loopback",
   severity: "warning",
-  existingFiles: {},
+  existingFiles: { needs: ["separate networks"] },
   title: "address unreachable from other nodes",
   why: `127.0.0.1, ::1 and localhost always refer to the local host, so other nodes can't use them:
 

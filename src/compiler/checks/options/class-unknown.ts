@@ -3,6 +3,7 @@ import type { ClassFacts } from "../../catalog/option.ts";
 import { describeAvailability } from "../../catalog/shape.ts";
 import { inVersionRange, type Version } from "../../catalog/version.ts";
 import { nearest } from "../../diagnostics/nearest.ts";
+import { existingFilesAt } from "../../diagnostics/spell.ts";
 import { didYouMean, formatList } from "../../diagnostics/wording.ts";
 import { firstOfEach } from "../../../support/group-by.ts";
 import { isIneffective, settingsWith } from "../../model/option-relations.ts";
@@ -39,6 +40,7 @@ ensemble main on m[1..3] {
         const choices = meant === undefined && builtIn.length > 0 ? `; built in: ${formatList(builtIn)}` : "";
         yield {
           span,
+          severity: classes.isFatal === true && existingFilesAt(span) !== undefined ? "error" : undefined,
           message: `${daemonTitle(member)} has no class \`${setting.text}\` for ${spellWritten(setting)}`,
           label: availability ?? didYouMean(meant, "unknown class"),
           help: `without the class, ${classes.otherwise}${choices}`,

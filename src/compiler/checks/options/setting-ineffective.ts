@@ -49,6 +49,8 @@ framework chronos on m[1..2] { mail_server = "mail.example.com:25" }
     // A caution is an entry in the option data that says when a setting is ineffective, and why.
     const cautions = firstOfEach(cautionsOf(role, "ineffective"), ({ setting }) => setting);
     for (const { setting, member, caution, span } of cautions) {
+      // Import derives some options, such as `log_dir`, from settings that do have an effect.
+      if (existingFilesAt(span)?.sets(setting.option.name) === false) continue;
       const found = { ...noEffect(span, writtenKey(setting), member, caution.why), severity: caution.severity };
       // Existing files may not show the JVM flags. If such a flag could set a missing option, the warning becomes a notice.
       yield unlessSetByJvm(member, found, optionsRuledOut(caution));

@@ -57,7 +57,9 @@ masters on m[1..3] { log_auto_initialize = false }
       const isDefault = existingFilesAt(span)?.sets(setting.option.name) === false;
       const message = `${isDefault ? "the default " : ""}${spellWritten(setting, isAboutValue ? value : undefined)} ${caution.why}`;
       const isVolatile = own?.below !== undefined && existingFilesAt(span) !== undefined;
-      const found = { span: here, message, severity: caution.severity, help: isVolatile ? moveToPermanent : undefined };
+      // An image's default, such as a registry in memory, suits the single daemon of a trial.
+      const severity = isDefault && !isVolatile && role.members.length === 1 ? "information" : caution.severity;
+      const found = { span: here, message, severity, help: isVolatile ? moveToPermanent : undefined };
       // Existing files may not show the JVM flags. If such a flag could remove the risk, the warning becomes a notice.
       yield unlessSetByJvm(member, found, optionsRuledOut(caution));
     }

@@ -24,14 +24,20 @@ export function* checkClientImages(project: ContainerProject, { clients }: Targe
   for (const { client, list } of firstOfEach(toServers, (string) => string.client)) {
     const image = images.find((each) => includesImage(each, client.image));
     if (image === undefined || isGiven(image.requires, client)) continue;
-    const failsToStart = startsFromVariables(client) && !isKustomizeBase;
+    const mayBeConfigured = !startsFromVariables(client) || isKustomizeBase ? "unread-file" : undefined;
+    const reservation = isLatest(client.image) ? "moving-tag" : mayBeConfigured;
     const subject = isLatest(client.image) ? `the newest ${imageName(client.image)}` : client.image;
-    yield finding(clientIncompatible, locateOrDaemon(project.servers[0], list), {
-      message: `${client.name} ${failsToStart ? "doesn't start" : "can't use this server"}, because ${subject} doesn't support ZooKeeper`,
-      label: `no ZooKeeper support since ${image.since}`,
-      help: `use a tag of the ${image.last} series, or migrate the data out of ZooKeeper and set \`${image.requires}\``,
-      severity: failsToStart ? "error" : "warning",
-    });
+    yield finding(
+      clientIncompatible,
+      locateOrDaemon(project.servers[0], list),
+      {
+        // Without the service's name, all services of one image share a finding.
+        message: `${subject} doesn't support ZooKeeper, so it ${reservation === undefined ? "doesn't start" : "can't use this server"}`,
+        label: `no ZooKeeper support since ${image.since}`,
+        help: `use a tag of the ${image.last} series, or migrate the data out of ZooKeeper and set \`${image.requires}\``,
+      },
+      reservation,
+    );
   }
 }
 

@@ -202,7 +202,11 @@ function judgeUnknownHost({ written, host, name }: ResolvedAddress, context: Str
   if (mayBeOutside && (!isEnsembleComplete || isListed)) return undefined;
 
   const names = omitted.map(({ facts }) => facts.name);
-  const meant = nearestNode(name, names) ?? (names.length === 1 ? names[0] : undefined);
+  const near = nearestNode(name, names);
+  // A single word that resembles no server can be a dummy, such as `ignored` in a container that only runs tools.
+  if (near === undefined && resolved.length === 1 && written.text === host.text && !/zk|zoo/.test(name))
+    return undefined;
+  const meant = near ?? (names.length === 1 ? names[0] : undefined);
   const replacement = client.engine === "docker" ? meant : undefined;
   return {
     at: host,

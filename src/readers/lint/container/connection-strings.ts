@@ -67,5 +67,13 @@ function parse(text: Traced, client: ContainerFacts, isCertain: boolean): Connec
   );
   // The words of a computed value, such as `$(cat zk)`, aren't hosts.
   const isComputed = /[$`({<]/.test(list.text);
-  return { client, list, addresses: isComputed ? [] : addresses, chroot: slice(rest, end), isCertain };
+  // Pulsar has the same variable for its other stores, such as `rocksdb://data/metadata`.
+  const hasOtherScheme = /^["']?(?!zk:|zookeeper:)\w+:\/\//i.test(text.text);
+  return {
+    client,
+    list,
+    addresses: isComputed ? [] : addresses,
+    chroot: slice(rest, end),
+    isCertain: isCertain && !hasOtherScheme,
+  };
 }

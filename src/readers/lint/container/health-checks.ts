@@ -38,11 +38,14 @@ function listRequests(check: HealthCheck, { facts }: ContainedServer): readonly 
   if (check.kind !== "command") return [{ port: check.port, isHttp: check.kind === "http" }];
   const script = join(check.words, " ");
   // A script that reads the exit status can expect the request to fail.
-  const sendsHttp = /\b(?:curl|wget)\b/.test(script.text) && !/\$\?|\bnc\b|\/dev\/tcp/.test(script.text);
-  return [...matchAll(script, endpoint)].flatMap(([, scheme, host, port]) => {
-    const name = host?.text.toLowerCase() ?? "";
-    const isOwn = !isReachable(name) || facts.network?.names.includes(name) === true;
-    return isOwn && port !== undefined ? [{ host, port, isHttp: sendsHttp && scheme?.text !== "telnet" }] : [];
+  const mayExpectFailure = script.text.includes("$?");
+  return [...matchAll(script, /[^;&|\n]+/dg)].flatMap(([command]) => {
+    const sendsHttp = /\b(?:curl|wget)\b/.test(command.text) && !mayExpectFailure;
+    return [...matchAll(command, endpoint)].flatMap(([, scheme, host, port]) => {
+      const name = host?.text.toLowerCase() ?? "";
+      const isOwn = !isReachable(name) || facts.network?.names.includes(name) === true;
+      return isOwn && port !== undefined ? [{ host, port, isHttp: sendsHttp && scheme?.text !== "telnet" }] : [];
+    });
   });
 }
 
@@ -108,11 +111,16 @@ function* checkCommands(script: Traced, server: ContainedServer, assumptions: As
     const enabled = splitList(given ?? "srvr");
     const reason =
       given === undefined ? `${failure.who} enables only \`srvr\` by default` : `the whitelist is \`${given}\``;
-    yield finding(endpointUnavailable, locateOrDaemon(server, word), {
-      message: `the health check of ${server.facts.name} sends \`${word.text}\`, but ${reason}`,
-      label: "refused, even by a healthy server",
-      help: howToSet(server, whitelist, [...enabled, word.text].join(",")),
-    });
+    yield finding(
+      endpointUnavailable,
+      locateOrDaemon(server, word),
+      {
+        message: `the health check of ${server.facts.name} sends \`${word.text}\`, but ${reason}`,
+        label: "refused, even by a healthy server",
+        help: howToSet(server, whitelist, [...enabled, word.text].join(",")),
+      },
+      failure.reservation,
+    );
   }
 }
 

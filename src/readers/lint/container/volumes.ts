@@ -57,12 +57,17 @@ function* checkSharedDirectory(
   const isKnown =
     server.host.container !== undefined &&
     ["dataDir", "dataLogDir"].every((option) => certaintyOf(server, option) === "known");
-  yield finding(pathClash, locateOrDaemon(server, log.mount.target), {
-    message: `${snapshots.path} and ${log.path} of ${server.facts.name} are the same directory, so ${failure.who} exits at its second start`,
-    label: `mounts ${log.mount.source ?? ""} a second time`,
-    help: `set \`dataLogDir\` to ${snapshots.path} too, or give the transaction log its own volume and move the files \`version-2/log.*\` there`,
-    severity: isKnown ? failure.severity : "warning",
-  });
+  yield finding(
+    pathClash,
+    locateOrDaemon(server, log.mount.target),
+    {
+      message: `${snapshots.path} and ${log.path} of ${server.facts.name} are the same directory, so ${failure.who} exits at its second start`,
+      label: `mounts ${log.mount.source ?? ""} a second time`,
+      help: `set \`dataLogDir\` to ${snapshots.path} too, or give the transaction log its own volume and move the files \`version-2/log.*\` there`,
+      severity: failure.severity,
+    },
+    isKnown ? undefined : "unknown-image",
+  );
 }
 
 /** Reports the servers that keep their data in the same claim, or in the same volume or directory of a Compose project's host. */

@@ -112,7 +112,8 @@ function* checkValue(key: string, text: string, context: LineContext): Iterable<
     label,
     help,
     fix,
-    severity: overall?.severity ?? "warning",
+    // A fault with `harm` matters in the versions that start, too.
+    severity: overall !== undefined && (harm === "" || overall.severity === "error") ? overall.severity : "warning",
   });
 }
 

@@ -35,18 +35,22 @@ export function* checkPodIds(workload: ServerWorkload): Iterable<Diagnostic> {
   const { id } = server.daemon;
   const [variable] = variablesFor(server.daemon, "myid");
   const isIdKnown = server.host.container !== undefined && certaintyOf(server, "myid") === "known";
-  const severity = isIdKnown && hasKnownList ? "error" : "warning";
 
   if (id !== undefined) {
     // The ID is a literal, or the image's default.
-    if (count > 1) yield reportSharedId(workload, String(id), locateId(subject)?.value, severity);
+    if (count > 1) yield reportSharedId(workload, String(id), locateId(subject)?.value, isIdKnown);
   } else if (variable === undefined || mayScriptSetId(server, variable)) {
     // A script may set the ID. That is wrong if it sets a constant, as in `echo 1 > /data/myid`. If the image's variable for the
     // ID is unknown, the last argument makes the container's variables count as such statements too.
     const mentioned =
       count > 1 && container !== undefined ? findMentionedValue(container, "myid", variable !== undefined) : undefined;
     if (mentioned !== undefined)
-      yield reportSharedId(workload, mentioned.text, locateText(subject, mentioned), "warning");
+      yield reportSharedId(
+        workload,
+        mentioned.text,
+        locateText(subject, mentioned),
+        certaintyOfImage(server.host) === "known" && server.host.container?.mountsIdFile !== true,
+      );
   } else if (server.host.container?.variables.has(variable) === true) {
     // The variable is set, but not to a literal number.
     yield* checkIdsFromFields(workload, variable);
@@ -66,20 +70,19 @@ function mayScriptSetId({ host }: Server, variable: string): boolean {
   return isMentioned === true || host.container?.mountsIdFile === true || certaintyOfImage(host) === "unknown";
 }
 
-function reportSharedId(
-  workload: ServerWorkload,
-  id: string,
-  span: Span | undefined,
-  severity: "error" | "warning",
-): Diagnostic {
+function reportSharedId(workload: ServerWorkload, id: string, span: Span | undefined, isCertain: boolean): Diagnostic {
   const { name, count, subject, unit } = workload;
-  return finding(myidDuplicate, span ?? locateDaemon(subject), {
-    message: `the ${count} replicas of ${name} have the same ZooKeeper server ID, ${id}`,
-    label: span === undefined ? "the image's default ID" : `every ${unit} gets this value`,
-    help: suggestDistinctIds(workload),
-    related: [{ span: workload.span, message: "each replica is a server" }],
-    severity,
-  });
+  return finding(
+    myidDuplicate,
+    span ?? locateDaemon(subject),
+    {
+      message: `the ${count} replicas of ${name} have the same ZooKeeper server ID, ${id}`,
+      label: span === undefined ? "the image's default ID" : `every ${unit} gets this value`,
+      help: suggestDistinctIds(workload),
+      related: [{ span: workload.span, message: "each replica is a server" }],
+    },
+    isCertain ? undefined : "unknown-image",
+  );
 }
 
 /**
@@ -97,7 +100,9 @@ function* checkIdsFromFields(workload: ServerWorkload, variable: string): Iterab
     const problem = value && findIdProblem(value.text, pod, workload);
     if (value === undefined || problem === undefined) continue;
     const span = locateText(subject, value) ?? locateId(subject)?.value ?? locateDaemon(subject);
-    yield finding(myidWrong, span, { ...problem, severity: isCertain ? "error" : "warning" });
+    // An image of somebody's own can derive the ID from the name or the index.
+    const reservation = certaintyOfImage(server.host) === "known" ? "unread-file" : "guessed-image";
+    yield finding(myidWrong, span, problem, isCertain ? undefined : reservation);
     return;
   }
 }

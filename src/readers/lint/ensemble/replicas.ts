@@ -10,7 +10,7 @@ import { formatList, pluralize } from "../../../compiler/diagnostics/wording.ts"
 import { describeEvenCount, majority, toleratedFailures } from "../../../compiler/model/voters.ts";
 import { serverListMismatch } from "../codes.ts";
 import { serverKey } from "../../../compiler/record/server-line.ts";
-import { seemsToRunEnsemble } from "../../hosts/containers/kubernetes/mentions.ts";
+import { mentionsOtherPods, seemsToRunEnsemble } from "../../hosts/containers/kubernetes/mentions.ts";
 import { shortName } from "../../import/nodes/host-names.ts";
 import { finding } from "../finding.ts";
 import { replacePart } from "../line-fixes.ts";
@@ -38,7 +38,7 @@ export function* checkReplicas(workload: ServerWorkload): Iterable<Diagnostic> {
     if (isEven && !hasKnownList) yield reportEvenCount(workload);
   } else if (isCertain && count > 1) {
     yield reportStandalone(workload);
-  } else if (isOnlyWorkload && runsServers && count % 2 === 0) {
+  } else if (isOnlyWorkload && runsServers && count % 2 === 0 && !mentionsOtherPods(workload.container)) {
     // Without a list, the replicas are all the voters only if no other workload adds any.
     yield reportEvenCount(workload);
   }

@@ -73,13 +73,17 @@ function* sharedOption(option: string, context: EnsembleContext): Iterable<Diagn
       const [own, earlier] = [other, first].map((server) => locateOption(subjectOf(server), option)?.value);
       // One file for all servers is a template that a script adapts.
       if (own === undefined || earlier === undefined || own.source === earlier.source) continue;
-      yield finding(isPort ? portClash : pathClash, own, {
-        message: `${nameOf(first)} and ${nameOf(other)} run on the same host, and have the same \`${option}\``,
-        label: "already in use",
-        help: `give each server its own \`${option}\``,
-        related: [{ span: earlier, message: `used by ${nameOf(first)}` }],
-        severity: !hasOneHost && (guessedIds.has(first) || guessedIds.has(other)) ? "warning" : "error",
-      });
+      yield finding(
+        isPort ? portClash : pathClash,
+        own,
+        {
+          message: `${nameOf(first)} and ${nameOf(other)} run on the same host, and have the same \`${option}\``,
+          label: "already in use",
+          help: `give each server its own \`${option}\``,
+          related: [{ span: earlier, message: `used by ${nameOf(first)}` }],
+        },
+        !hasOneHost && (guessedIds.has(first) || guessedIds.has(other)) ? "guessed-grouping" : undefined,
+      );
     }
   }
 }

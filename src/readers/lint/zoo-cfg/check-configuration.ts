@@ -10,13 +10,14 @@
 //     rules   missing-options.ts   no `dataDir`               ZooKeeper requires `dataDir`
 //             rules.ts             settings that contradict each other
 //
-// A mistake is an error if every possible version fails on it. Otherwise, it is a warning that names the versions.
+// A mistake is an error if every possible version fails on it. Otherwise, its finding names the versions.
 import type { Diagnostic } from "../../../compiler/diagnostics/code.ts";
 import { groupBy } from "../../../support/group-by.ts";
 import { traceBack } from "../../hosts/syntax/trace-back.ts";
 import { slice, type Traced } from "../../hosts/syntax/traced.ts";
 import type { Assumptions } from "../assumptions.ts";
 import { locateText, type Subject } from "../locate.ts";
+import { isLessSevere } from "../severity.ts";
 import { configurationOf, type Configuration } from "./configuration.ts";
 import { dynamicFileMistakes } from "./dynamic-file.ts";
 import { invalidGroups } from "./groups.ts";
@@ -71,13 +72,13 @@ function* misreadEmbedded(configuration: Configuration, content: Traced, isDynam
   }
 }
 
-/** A warning never hides an error. */
+/** A finding never hides a more severe one. */
 function withCauses(causes: readonly Diagnostic[], others: readonly Diagnostic[]): readonly Diagnostic[] {
   const bySource = groupBy(causes, ({ span }) => span.source);
   const isExplained = ({ span, code }: Diagnostic): boolean =>
     (bySource.get(span.source) ?? []).some((cause) => {
       const touches = cause.span.start <= span.end && span.start <= cause.span.end;
-      return touches && (cause.code.severity === "error" || code.severity !== "error");
+      return touches && !isLessSevere(cause.code.severity, code.severity);
     });
   return [...causes, ...others.filter((each) => !isExplained(each))];
 }

@@ -17,14 +17,14 @@ export interface Configuration extends Subject, Server {
   readonly lacks: (option: string) => boolean;
   /**
    * Applies `fails` to the versions that the server may have, and returns who fails:
-   * `{ severity: "warning", who: "ZooKeeper 3.5.0 or later" }`. The severity is "error" if all do. Undefined if no likely version
+   * `{ severity: "information", who: "ZooKeeper 3.5.0 or later" }`. The severity is "error" if all do. Undefined if no likely version
    * fails. Likely versions are those that the user states or that the files suggest, or else all that fit the options
    * (`assumptions`).
    */
   readonly judge: (fails: (release: Release) => boolean) => Failure | undefined;
   /**
    * For a mistake that depends on the tag of a container's image. The result is `{ severity: "error", affected: "" }`, unless the
-   * tag has no version, and only some tags fail. It is then a warning, and `affected` is a clause that names them.
+   * tag has no version, and only some tags fail. It is then a notice, and `affected` is a clause that names them.
    */
   readonly judgeTags: (fails: (image: ImageFacts) => boolean) => ReturnType<typeof judgeTags>;
 }

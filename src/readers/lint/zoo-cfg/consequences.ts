@@ -23,7 +23,7 @@ export function ifKeyIsLost({ judge, lines, lacks }: Configuration, key: string)
   const isOnlyPort = key === "clientPort" && lacks("secureClientPort") && lines.every(({ client }) => !client);
   if (isOnlyPort && rejection?.severity !== "error")
     return { severity: "error", effect: "the server has no port for clients" };
-  return rejection ?? { severity: "warning", effect: "ZooKeeper ignores the setting" };
+  return atLeastWarning(rejection, "ZooKeeper ignores the setting");
 }
 
 export function ifValueIsWrong({ judge, daemon }: Configuration, key: string): Consequence {
@@ -31,5 +31,10 @@ export function ifValueIsWrong({ judge, daemon }: Configuration, key: string): C
   const rejection = toConsequence(judge(({ version }) => rejectsInvalid(daemon, key, version)));
   const isDirectory = daemon.target.stateDirectories.includes(key);
   const effect = isDirectory ? "the data lands in a different directory" : "ZooKeeper reads a different value";
-  return rejection ?? { severity: "warning", effect };
+  return atLeastWarning(rejection, effect);
+}
+
+/** The versions that start still misread the file, so the mistake doesn't rest on a version. */
+function atLeastWarning(rejection: Consequence | undefined, effect: string): Consequence {
+  return rejection?.severity === "error" ? rejection : { severity: "warning", effect: rejection?.effect ?? effect };
 }

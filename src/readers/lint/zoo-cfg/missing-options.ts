@@ -31,18 +31,23 @@ export function* missingOptions(configuration: Configuration): Iterable<Diagnost
   // A file without any of these is the dynamic part of a configuration, or a set of overrides.
   if (["tickTime", ...suggestions.keys()].every(lacks)) return;
   // A program that embeds a server, such as Solr, supplies `dataDir` and `clientPort`. It may supply any other option too, so all
-  // findings become warnings. Only a container has a `service`.
+  // findings become notices. Only a container has a `service`.
   const mayBeEmbedded = host.service === undefined && lines.length === 0 && lacks("dataDir") && lacks("clientPort");
   const isMissing = (option: string): boolean => lacks(option) && !isSwallowed(configuration, option);
   for (const [option, value] of suggestions) {
     const failure = isMissing(option) ? judge((release) => isRequired(option, release)) : undefined;
     if (failure === undefined) continue;
-    yield finding(optionRequired, locateDaemon(configuration), {
-      message: `${failure.who} requires \`${spellName(configuration, option)}\`, which isn't set`,
-      help: howToSet(configuration, option, value),
-      fix: addProperty(configuration, option, value),
-      severity: mayBeEmbedded ? "warning" : failure.severity,
-    });
+    yield finding(
+      optionRequired,
+      locateDaemon(configuration),
+      {
+        message: `${failure.who} requires \`${spellName(configuration, option)}\`, which isn't set`,
+        help: howToSet(configuration, option, value),
+        fix: addProperty(configuration, option, value),
+        severity: failure.severity,
+      },
+      mayBeEmbedded ? "completed-file" : undefined,
+    );
   }
   // Port 0 disables the port or selects a random one, depending on the version.
   if (isMissing("clientPort") || configuration.readOption("clientPort") === "0")
@@ -77,9 +82,9 @@ function* missingClientPort(configuration: Configuration, mayBeEmbedded: boolean
   // The port is 0. The versions that require `clientPort` also reject that value, so the check of its range reports it.
   if (!lacks("clientPort") && rejection?.severity === "error") return;
   // A script may append the port, or a server line with it, to the zoo.cfg of a standalone server outside a container. That case
-  // is only a warning, unless every possible version requires `clientPort`.
+  // is only a notice, unless every possible version requires `clientPort`.
   const isCertain = rejection?.severity === "error" || host.service !== undefined || lines.length > 0;
-  // Some tags of an image write a default port, unless zoo.cfg is mounted. If such a tag is possible, the finding is a warning,
+  // Some tags of an image write a default port, unless zoo.cfg is mounted. If such a tag is possible, the finding is a notice,
   // and `affected` names the others.
   const { severity, affected } = configuration.judgeTags(
     (image) => host.container?.mountsConfiguration === true || !writesClientPort(image),
@@ -87,16 +92,21 @@ function* missingClientPort(configuration: Configuration, mayBeEmbedded: boolean
   const [line] = own.length > 0 ? own : lines;
   const place = locateOption(configuration, "clientPort") ?? locateOption(configuration, line?.key ?? "");
   const inLine = line === undefined ? "" : "; from 3.5 on, the server's own line can end with `;2181` instead";
-  yield finding(optionRequired, place?.value ?? locateDaemon(configuration), {
-    message: `the server has no port for clients${affected}`,
-    // If the image has no variable for `clientPort`, changing the server line is easier than mounting a file.
-    help:
-      needsMount(configuration, "clientPort") && line !== undefined
-        ? "end the server's own line with `;2181`"
-        : howToSet(configuration, "clientPort", "2181") + inLine,
-    fix: lacks("clientPort") ? addProperty(configuration, "clientPort", "2181") : undefined,
-    severity: isCertain && !mayBeEmbedded ? severity : "warning",
-  });
+  yield finding(
+    optionRequired,
+    place?.value ?? locateDaemon(configuration),
+    {
+      message: `the server has no port for clients${affected}`,
+      // If the image has no variable for `clientPort`, changing the server line is easier than mounting a file.
+      help:
+        needsMount(configuration, "clientPort") && line !== undefined
+          ? "end the server's own line with `;2181`"
+          : howToSet(configuration, "clientPort", "2181") + inLine,
+      fix: lacks("clientPort") ? addProperty(configuration, "clientPort", "2181") : undefined,
+      severity,
+    },
+    isCertain && !mayBeEmbedded ? undefined : "completed-file",
+  );
 }
 
 function writesClientPort(image: ImageFacts): boolean {

@@ -47,6 +47,20 @@ test.each(bad)("$name is reported in the existing files of its example", async (
   expect(inLanguage(found)).toEqual([]);
 });
 
+const rank = (found: Found, name: string): number =>
+  Math.max(-1, ...found.filter(({ code }) => code === name).map(({ severity }) => levels.indexOf(severity)));
+const levels = ["information", "warning", "error"];
+
+test.each(bad.filter(({ example }) => example === undefined))(
+  "$name is no more severe with a guessed version, and a notice if it names only some versions",
+  async (entry) => {
+    const [stated, guessed] = [(await check(entry, true)).found, (await check(entry, false)).found];
+    expect.soft(rank(guessed, entry.name)).toBeLessThanOrEqual(rank(stated, entry.name));
+    const partial = guessed.filter(({ message }) => message.includes("; this affects"));
+    expect(partial.filter(({ severity }) => severity !== "information")).toEqual([]);
+  },
+);
+
 const others = examples.flatMap(({ code, kind, texts, given, checked }) => {
   const isOther = "run" in code && code.existingFiles === false && checked && given.previous === undefined;
   return isOther && kind === "bad" ? [{ name: code.code, files: texts, given }] : [];
@@ -67,18 +81,18 @@ test.each(misconfigurations)("no message about the files of $name has the langua
   expect(inLanguage(found)).toEqual([]);
 });
 
-function addedProblems(found: Found, codes: ReadonlySet<string>, severities = ["error", "warning"]): readonly string[] {
-  const added = found.filter(({ code, severity }) => severities.includes(severity) && !codes.has(code));
+function addedProblems(found: Found, codes: ReadonlySet<string>): readonly string[] {
+  const added = found.filter(({ code, severity }) => severity !== "information" && !codes.has(code));
   return added.map(({ code, message }) => `${code}: ${message}`);
 }
 
 test.each(good)(
-  "the files of the good example of $name have no problems in their version, and no errors in any",
+  "the files of the good example of $name have no problems, whether or not their version is stated",
   async (entry) => {
     const { found, codes } = await check(entry, false);
     expect.soft(addedProblems((await check(entry, true)).found, codes)).toEqual([]);
-    // A version that the files don't rule out can fail on them, which is a warning.
-    expect.soft(addedProblems(found, codes, ["error"])).toEqual([]);
+    // A version that the files don't rule out can fail on them, which is only a notice.
+    expect.soft(addedProblems(found, codes)).toEqual([]);
     expect(inLanguage(found)).toEqual([]);
   },
 );

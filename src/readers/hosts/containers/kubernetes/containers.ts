@@ -40,6 +40,8 @@ export interface PodContainer {
   readonly service: ServiceDefinition;
   /** The files of ConfigMaps, by the paths that the service mounts. */
   readonly files: ReadonlyMap<string, Traced>;
+  /** The files that only its init containers may mount. */
+  readonly initFiles: readonly Traced[];
   readonly sources: readonly ConfigMap[];
   /** One for each of the workload's pods. */
   readonly facts: readonly ContainerFacts[];
@@ -118,6 +120,7 @@ function readContainer(
     workload,
     service,
     files: volumes.files,
+    initFiles: prepared.files,
     sources: [...variables.sources, ...volumes.sources],
     facts,
     variablesIn: (each) => readVariables(container, workload, configMaps, each).values,

@@ -1,4 +1,5 @@
 // Finds the volumes into which the init containers of a pod can write a configuration file or `myid`.
+import type { Traced } from "../../syntax/traced.ts";
 import { findConfigurationChange, listMentions, readStartScript, type StartScript } from "../start-script.ts";
 import { listAt, textAt, type ConfigMaps } from "./resources.ts";
 import { readVolumes } from "./volumes.ts";
@@ -9,13 +10,17 @@ export interface Preparation {
   readonly volumes: ReadonlySet<string>;
   /** Whether a script mentions `myid`. */
   readonly writesId: boolean;
+  /** The files of the ConfigMaps that the init containers mount. */
+  readonly files: readonly Traced[];
 }
 
 export function readInitContainers(workload: Workload, configMaps: ConfigMaps): Preparation {
   const volumes = new Set<string>();
+  const files: Traced[] = [];
   let writesId = false;
   for (const container of listAt(workload.pod, "initContainers")) {
-    const { readFile } = readVolumes(container, workload, configMaps, new Set());
+    const { readFile, files: mounted } = readVolumes(container, workload, configMaps, new Set());
+    for (const file of mounted.values()) files.push(file);
     const words = [...listAt(container, "command"), ...listAt(container, "args")].map(String);
     const script = readStartScript(words, new Map(), readFile);
     writesId ||= listMentions(script).has("myid");
@@ -23,7 +28,7 @@ export function readInitContainers(workload: Workload, configMaps: ConfigMaps): 
     if (listAt(container, "command").length > 0 && writesNoSettings(script)) continue;
     for (const mount of listAt(container, "volumeMounts")) volumes.add(textAt(mount, "name"));
   }
-  return { volumes, writesId };
+  return { volumes, writesId, files };
 }
 
 /** Any other program belongs to the init container's own image, and can do anything. */

@@ -16,15 +16,25 @@ export interface MentionedServer {
   readonly isFullName: boolean;
 }
 
-/** Whether several replicas have the ports of an ensemble, or a server list that refers to them. */
+/** Whether the replicas have the ports of an ensemble, or a server list that refers to them. */
 export function seemsToRunEnsemble(container: PodContainer): boolean {
   const { replicas, pods, subdomain } = container.workload;
-  if ((replicas.count ?? 1) < 2) return false;
+  if ((replicas.count ?? 0) === 0) return false;
   const ports = new Set(container.facts[0]?.ports?.map(({ target }) => target.text));
   if (ports.has("2888") && ports.has("3888")) return true;
   const names = new Set([subdomain, ...pods.flatMap(({ ownNames }) => ownNames)].filter((name) => name !== ""));
   return findMentionedServers(container).some(
     ({ host, isFullName }) => isFullName && host.text.split(".").some((label) => names.has(label)),
+  );
+}
+
+/** Whether the StatefulSet `west` or one of its init containers has a line for `east-0`, so that its pods aren't all the servers. */
+export function mentionsOtherPods(container: PodContainer): boolean {
+  return [...listStatements(container), ...container.initFiles].some((text) =>
+    [...matchAll(text, serverAddress)].some(([, host]) => {
+      const [, workload] = /^([\w-]+)-\d+(?:\.|$)/.exec(host?.text ?? "") ?? [];
+      return workload !== undefined && workload !== container.workload.replicas.name;
+    }),
   );
 }
 

@@ -1,0 +1,106 @@
+// Decides the severity of a finding in existing files, from its harm and its certainty.
+//
+//   error     the files show that a daemon won't start, form a quorum or keep its data
+//   warning   the files show a real risk, or the mistake is certain but the image is unknown
+//   notice    the finding rests on a guess, or the setting does no harm
+//   nothing   the value isn't known to be what the check is about (certainty.ts)
+//
+// A check states only the harm: the severity that applies if the files mean what they seem to. Each reservation about the finding
+// then limits that severity. For example, `server.1=z1:2888:3888;2181` stops ZooKeeper 3.4, so it is an error with
+// `--as zookeeper=3.4.14`. In a lone zoo.cfg, it has the reservation `guessed-version`, and is a notice.
+import type { Diagnostic, Severity } from "../../compiler/diagnostics/code.ts";
+import type { DoubtCause } from "../hosts/containers/doubt.ts";
+
+const limits = {
+  /** The mistake is certain, but a file that wasn't read can correct it, such as a Kustomize overlay. */
+  "unread-file": "warning",
+  /** The mistake is certain, but the image is built, or only resembles a known one. */
+  "unknown-image": "warning",
+  /** The image that a tag such as `latest` yields today fails, but a host may have pulled an older one. */
+  "moving-tag": "warning",
+  /** Only some of the versions that the files leave possible have the problem. */
+  "guessed-version": "information",
+  /** The finding assumes that an unknown image reads a value as a known image does. */
+  "guessed-image": "information",
+  /** The finding assumes that some files belong together, or belong to a certain daemon. */
+  "guessed-grouping": "information",
+  /** A script or an embedding program may complete the configuration. */
+  "completed-file": "information",
+  /** Nothing that matters fails, as with temporary data in a test. */
+  harmless: "information",
+} as const satisfies Record<string, Severity>;
+
+export type Reservation = keyof typeof limits;
+
+const order: readonly Severity[] = ["information", "warning", "error"];
+
+export function isLessSevere(left: Severity, right: Severity): boolean {
+  return order.indexOf(left) < order.indexOf(right);
+}
+
+export function decideSeverity(harm: Severity, reservation: Reservation | undefined): Severity {
+  return reservation !== undefined && isLessSevere(limits[reservation], harm) ? limits[reservation] : harm;
+}
+
+/** Adds `note` if the reservation lowers the severity. */
+export function withReservation(
+  diagnostic: Diagnostic,
+  reservation: Reservation | undefined,
+  note: Diagnostic["related"] = [],
+): Diagnostic {
+  const { code, related } = diagnostic;
+  const severity = decideSeverity(code.severity, reservation);
+  if (severity === code.severity) return diagnostic;
+  return { ...diagnostic, code: { ...code, severity }, related: [...related, ...note] };
+}
+
+/** The codes that compare an option with one version. */
+const aboutVersion: ReadonlySet<string> = new Set(["option-too-new", "option-removed", "option-deprecated"]);
+
+/** The codes about which settings exist, and how they are written. An image or a script can have its own rules for both. */
+const aboutNotation: ReadonlySet<string> = new Set([
+  ...aboutVersion,
+  "class-unknown",
+  "empty-value",
+  "environment-unknown",
+  "not-in-enum",
+  "option-required",
+  "option-unknown",
+  "server-line-invalid",
+  "setting-ineffective",
+  "wrong-type",
+]);
+
+/** For a finding that depends on a host with this doubt. `isInConfiguration` is set if it is in a file such as zoo.cfg. */
+export function judgeDoubt(cause: DoubtCause, code: string, isInConfiguration: boolean): Reservation {
+  if (cause === "base" || cause === "unread-options") return "unread-file";
+  // The daemon itself reads its configuration file, whatever the image.
+  if (cause === "guessed-image")
+    return aboutNotation.has(code) && !isInConfiguration ? "guessed-image" : "unknown-image";
+  // A script replaces placeholders and adds lines, but a literal `dataDir=/tmp/zookeeper` is neither.
+  const mayChange = aboutNotation.has(code) || (isInConfiguration && code !== "setting-risky");
+  return mayChange ? "completed-file" : "unread-file";
+}
+
+/** The options that protect access, data or a quorum, or that limit a task. */
+const protection =
+  /acl|auth|sasl|ssl|tls|https|kerberos|credential|password|capabilit|disallow|cgroups|enforce|purge|^group\.|^weight\./i;
+
+/** For a finding of the ordinary checks. `option` is undefined if it is about something else, such as a JVM flag. */
+export function judgeOption(
+  code: string,
+  option: string | undefined,
+  isVersionKnown: boolean,
+): Reservation | undefined {
+  if (aboutVersion.has(code) && !isVersionKnown) return "guessed-version";
+  // A leftover such as `docker_stop_timeout` without the Docker containerizer changes nothing, unlike an ignored `acls`.
+  return code === "setting-ineffective" && option !== undefined && !protection.test(option) ? "harmless" : undefined;
+}
+
+/** `src/test/zoo.cfg`, `kafka-examples/compose.yaml` or `zoo_sample.cfg`, but not `latest/zoo.cfg`. */
+const sampleOrTest = /(?:^|[/._-])(?:tests?|e2e|fixtures?|samples?|examples?|demos?)[/._-]/i;
+
+/** `path` starts at the project's directory. Nobody has chosen the values in a stock file, which is an untouched sample. */
+export function judgeFile(path: string, isStock: boolean, code: string): Reservation | undefined {
+  return isStock || (code === "setting-risky" && sampleOrTest.test(path)) ? "harmless" : undefined;
+}

@@ -1,0 +1,193 @@
+// Certainty and harm decide the severity of a finding in existing files.
+import { expect, test } from "vitest";
+import {
+  basicSettings,
+  checkFiles,
+  composeFile,
+  problemsIn,
+  zooCfg,
+  type Files,
+} from "../../../helpers/plain-files.ts";
+
+const compose = (...services: readonly string[]): Files => ({
+  "compose.yaml": `services:\n${services.map((each) => `  ${each}\n`).join("")}`,
+});
+const server = "zk: { image: zookeeper:3.9.4 }";
+const kafka = (name: string, tag: string, address = "zk:2181"): string =>
+  `${name}: { image: "confluentinc/cp-kafka:${tag}", environment: { KAFKA_ZOOKEEPER_CONNECT: "${address}" } }`;
+
+function statefulSet(name: string, replicas: number, container: string, rest = ""): string {
+  const pod = `{ containers: [{ name: zk, ports: [{ containerPort: 2888 }, { containerPort: 3888 }], ${container} }]${rest} }`;
+  const spec = `{ serviceName: ${name}, replicas: ${replicas}, template: { spec: ${pod} } }`;
+  return `apiVersion: apps/v1\nkind: StatefulSet\nmetadata: { name: ${name} }\nspec: ${spec}\n---\n`;
+}
+
+const pods = (image: string, variables: string, command = ""): Files => ({
+  "zk.yaml": statefulSet("zk", 3, `image: "${image}", env: [${variables}]${command}`),
+});
+const hiddenList = "{ name: ZOO_SERVERS, valueFrom: { secretKeyRef: { name: zk, key: servers } } }";
+const oneId = `{ name: ZOO_MY_ID, value: "1" }, ${hiddenList}`;
+const nameAsId = `{ name: ZOO_MY_ID, valueFrom: { fieldRef: { fieldPath: metadata.name } } }, ${hiddenList}`;
+const [official, similar] = ["zookeeper:3.9.4", "registry.example/maker/zookeeper:3.9.4"];
+const inTmp = basicSettings.replace("/var/lib", "/tmp");
+const withClientPort = zooCfg(["z1:2888:3888;2181", "z2:2888:3888;2181", "z3:2888:3888;2181"]);
+const agent = (variables: Files): Files => ({
+  "compose.yaml": composeFile("mesosphere/mesos-slave:1.7.1", { a: { MESOS_MASTER: "m:5050", ...variables } }),
+});
+const mesos = (network: string): Files =>
+  compose(
+    `m: { image: "mesosphere/mesos-master:1.7.1", ${network} environment: { MESOS_IP: 127.0.0.1 } }`,
+    `a: { image: "mesosphere/mesos-slave:1.7.1", ${network} environment: { MESOS_MASTER: "m:5050" } }`,
+  );
+const mounted = (text: string): Files => ({
+  ...compose(`zk: { image: "${similar}", volumes: ["./zoo.cfg:/conf/zoo.cfg"] }`),
+  "zoo.cfg": text,
+});
+
+const split = (lines: string): Files => ({
+  "zk.yaml":
+    statefulSet(
+      "west",
+      2,
+      "image: example/server:2.5",
+      ", initContainers: [{ name: copy, image: busybox, volumeMounts: [{ name: c, mountPath: /c }] }], volumes: [{ name: c, configMap: { name: c } }]",
+    ) + `apiVersion: v1\nkind: ConfigMap\nmetadata: { name: c }\ndata: { servers: "${lines}" }\n`,
+});
+
+test.each<[string, string, readonly string[], Files]>([
+  ["one ID for all pods", "myid-duplicate", ["error"], pods(official, oneId)],
+  [
+    "one ID from a script",
+    "myid-duplicate",
+    ["error"],
+    pods(
+      official,
+      hiddenList,
+      ', command: [sh, -c, "export ZOO_MY_ID=1; exec /docker-entrypoint.sh zkServer.sh start-foreground"]',
+    ),
+  ],
+  ["one ID for the pods of a similar image", "myid-duplicate", ["warning"], pods(similar, oneId)],
+  ["a pod's name as the ID of a similar image", "myid-wrong", ["information"], pods(similar, nameAsId)],
+  [
+    "an invalid variable of a similar image",
+    "wrong-type",
+    ["information"],
+    { "compose.yaml": composeFile(similar, { zk: { ZOO_TICK_TIME: "2s" } }) },
+  ],
+  [
+    "an invalid line in the zoo.cfg of a similar image",
+    "wrong-type",
+    ["warning"],
+    mounted(basicSettings.replace("2000", "2s")),
+  ],
+  ["syntax that only old versions reject", "server-line-invalid", ["information"], { "zoo.cfg": withClientPort }],
+  [
+    "an option that is too new for a guessed version",
+    "option-too-new",
+    ["information"],
+    {
+      agent_environment: "MESOS_MASTER=127.0.0.1:5050\nMESOS_WORK_DIR=/var/lib/mesos\nMESOS_MODULES_DIR=/etc/modules\n",
+    },
+  ],
+  [
+    "a file that a program completes",
+    "option-required",
+    ["information", "information"],
+    { "zoo.cfg": "tickTime=2000\ninitLimit=10\nsyncLimit=5\n" },
+  ],
+  [
+    "a missing class",
+    "class-unknown",
+    ["error"],
+    { "zoo.cfg": `${basicSettings}serverCnxnFactory=NettyServerCnxnFactory\n` },
+  ],
+  [
+    "an invalid admin port of a standalone server",
+    "out-of-range",
+    ["error"],
+    { "zoo.cfg": `${basicSettings}admin.serverPort=80800\n` },
+  ],
+  [
+    "an invalid admin port in an ensemble",
+    "out-of-range",
+    ["warning"],
+    { "zoo.cfg": `${zooCfg()}admin.serverPort=80800\n` },
+  ],
+  ["data in /tmp", "setting-risky", ["warning"], { "latest/zoo.cfg": inTmp }],
+  ["data in /tmp in a test", "setting-risky", ["information"], { "src/test/zoo.cfg": inTmp }],
+  ["skipACL=false", "not-in-enum", [], { "zoo.cfg": `${basicSettings}skipACL=false\n` }],
+  ["skipACL=true", "not-in-enum", ["warning"], { "zoo.cfg": `${basicSettings}skipACL=true\n` }],
+  [
+    "an ignored timeout",
+    "setting-ineffective",
+    ["information"],
+    agent({ MESOS_CONTAINERIZERS: "mesos", MESOS_DOCKER_STOP_TIMEOUT: "5secs" }),
+  ],
+  ["an ignored limit", "setting-ineffective", ["warning"], agent({ MESOS_CGROUPS_ENABLE_CFS: '"true"' })],
+  [
+    "log files of a container",
+    "setting-ineffective",
+    [],
+    { "compose.yaml": composeFile(official, { zk: { ZOO_LOG4J_PROP: "INFO,ROLLINGFILE" } }) },
+  ],
+  ["loopback on one host", "address-loopback", [], mesos("network_mode: host,")],
+  ["loopback in a container's own network", "address-loopback", ["warning"], mesos("")],
+  ["the default registry of a single master", "setting-risky", ["information"], mesos("network_mode: host,")],
+  ["a dummy connection string", "connection-string-wrong", [], compose(server, kafka("k", "7.9.2", "ignored"))],
+  [
+    "the URL of another store",
+    "connection-string-wrong",
+    [],
+    compose(server, 'p: { image: apachepulsar/pulsar, environment: { metadataStoreUrl: "rocksdb://zookeeper/a" } }'),
+  ],
+  [
+    "a health check with two commands",
+    "endpoint-unavailable",
+    [],
+    compose(
+      `zk: { image: "${official}", healthcheck: { test: "curl localhost:8080/commands/ruok && zkCli.sh -server localhost:2181 ls /" } }`,
+    ),
+  ],
+  [
+    "two pods of a larger ensemble",
+    "ensemble-even",
+    [],
+    split("east-0.east:2888:3888 west-0.west:2888:3888 west-1.west:2888:3888"),
+  ],
+  ["two pods alone", "ensemble-even", ["warning"], split("west-0.west:2888:3888 west-1.west:2888:3888")],
+  [
+    "two brokers with `latest`",
+    "client-incompatible",
+    ["warning"],
+    compose(server, kafka("k1", "latest"), kafka("k2", "latest")),
+  ],
+  ["two brokers of 8.0", "client-incompatible", ["error"], compose(server, kafka("k1", "8.0.0"), kafka("k2", "8.0.0"))],
+  [
+    "two brokers with one wrong port",
+    "connection-string-wrong",
+    ["warning"],
+    compose(server, kafka("k1", "7.9.2", "zk:2182"), kafka("k2", "7.9.2", "zk:2182")),
+  ],
+  [
+    "two brokers with different wrong ports",
+    "connection-string-wrong",
+    ["warning", "warning"],
+    compose(server, kafka("k1", "7.9.2", "zk:2182"), kafka("k2", "7.9.2", "zk:2183")),
+  ],
+])("%s gives %s as %j", async (_name, code, expected, files) => {
+  const { diagnostics } = await checkFiles(files);
+  expect(diagnostics.filter((each) => each.code === code).map(({ severity }) => severity)).toEqual(expected);
+});
+
+test("a stated version turns a notice into an error", async () => {
+  const problems = await problemsIn({ "zoo.cfg": withClientPort }, ["--as", "zookeeper=3.4.14", "."]);
+  expect(problems).toEqual([
+    "error server-line-invalid zoo.cfg:7",
+    "error server-line-invalid zoo.cfg:8",
+    "error server-line-invalid zoo.cfg:9",
+  ]);
+});
+
+test("a single pod of an unknown image counts as checked", async () => {
+  expect(await problemsIn({ "zk.yaml": statefulSet("zk", 1, "image: example/server:2.5") })).toEqual([]);
+});
