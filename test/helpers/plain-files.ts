@@ -51,6 +51,19 @@ export async function checkFiles(files: Files, words: readonly string[] = ["."])
   return JSON.parse(results) as DiagnosticsJson;
 }
 
+/** False for the notices that correct files get too. */
+export function isMistake({ code }: { readonly code: string }): boolean {
+  return !/^(?:version-.*|default-recommended|(?:ensemble|masters)-single|tasks-unrestricted)$/.test(code);
+}
+
+/** Like `problemsIn`, but with the mistakes that are only notices. */
+export async function mistakesIn(files: Files, words?: readonly string[]): Promise<readonly string[]> {
+  const { diagnostics } = await checkFiles(files, words);
+  return diagnostics
+    .filter(isMistake)
+    .map(({ severity, code, file, range }) => `${severity} ${code} ${file}:${range.start.line}`);
+}
+
 /** The errors and warnings, each as `error ensemble-even zoo.cfg:10`. */
 export async function problemsIn(files: Files, words?: readonly string[]): Promise<readonly string[]> {
   const { diagnostics } = await checkFiles(files, words);

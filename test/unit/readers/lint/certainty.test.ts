@@ -1,6 +1,6 @@
 // A doubt about a container hides only the checks that it touches, and a guess causes no error.
 import { describe, expect, test } from "vitest";
-import { problemsIn, type Files } from "../../../helpers/plain-files.ts";
+import { mistakesIn, problemsIn, type Files } from "../../../helpers/plain-files.ts";
 
 interface Pod {
   readonly image?: string;
@@ -126,14 +126,17 @@ describe("a guess causes no error", () => {
 
   test("about a file that an unknown image mounts", async () => {
     const files = { "zoo.cfg": `dataDir=/data\ntickTime=soon\ninitLimit=5\nsyncLimit=2\n${lines.join("\n")}\n` };
-    expect(await check({ image: "acme/server:1", files })).toEqual(["warning wrong-type"]);
+    const found = await mistakesIn({ "zk.yaml": manifest({ image: "acme/server:1", files }) });
+    expect(found).toEqual([expect.stringMatching(/^information wrong-type/)]);
   });
 
   test.each([
     'image: acme/base, command: "mesos-master --work_dir=/data --port=high"',
     'image: "zookeeper:3.9.4", environment: [ZOO_TICK_TIME=soon], volumes: ["./own.sh:/docker-entrypoint.sh"]',
   ])("about the service { %s }", async (keys) => {
-    expect(await codesIn({ "compose.yaml": `services:\n  a: { ${keys} }\n` })).toEqual(["warning wrong-type"]);
+    expect(await mistakesIn({ "compose.yaml": `services:\n  a: { ${keys} }\n` })).toEqual([
+      "information wrong-type compose.yaml:2",
+    ]);
   });
 
   test.each([
@@ -158,7 +161,6 @@ describe("a guess causes no error", () => {
     const compose = `services:\n${server(1, known, "soon")}${server(2, known, "2000")}${server(3, guessed, "later")}`;
     expect((await problemsIn({ "compose.yaml": compose })).filter((each) => each.includes("wrong-type"))).toEqual([
       "error wrong-type compose.yaml:2",
-      "warning wrong-type compose.yaml:4",
     ]);
   });
 });

@@ -1,7 +1,7 @@
 // Which files and services of a Compose project `mesosc check` compares, and which of Compose's own errors it reports.
 import { expect, test } from "vitest";
 import { acceptedKeys, rejectedKeys, serviceWithKeys } from "../../../helpers/compose-keys.ts";
-import { checkFiles, problemsIn, type Files } from "../../../helpers/plain-files.ts";
+import { checkFiles, mistakesIn, problemsIn, type Files } from "../../../helpers/plain-files.ts";
 
 const servers = "server.1=z1:2888:3888;2181 server.2=z2:2888:3888;2181 server.3=z3:2888:3888;2181";
 
@@ -67,9 +67,10 @@ test("reads an overlay only if it is named, and then finds its base", async () =
     expect(await findProblems(files, words)).toEqual(["error myid-duplicate compose.prod.yaml:3"]);
 });
 
-test("only warns if an overlay fits several bases", async () => {
+test("gives only a notice if an overlay fits several bases", async () => {
   const files = { "a.yml": ensemble(), "b.yml": ensemble(), "prod.yml": setId(2) };
-  expect(await findProblems(files)).toEqual(["warning myid-duplicate prod.yml:3"]);
+  expect(await findProblems(files)).toEqual([]);
+  expect(await mistakesIn(files)).toContain("information myid-duplicate prod.yml:3");
 });
 
 test("prints a mistake of the base once", async () => {

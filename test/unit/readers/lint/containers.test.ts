@@ -206,8 +206,8 @@ describe("connection strings", () => {
     expect(await problemsIn({ "compose.yaml": toCompose(withPorts(2181, 2182)) })).toContain(
       "error zk-mismatch compose.yaml:4",
     );
-    // Correcting only the master's URL would cause that error.
-    expect(await findMarked(withPorts(2182, 2182))).toEqual(["zk:2182", "zk:2182 -> zk:2181"]);
+    // Correcting only the master's URL would cause that error, so one fix corrects both.
+    expect(await findMarked(withPorts(2182, 2182))).toEqual(["zk:2182 -> zk:2181 -> zk:2181"]);
   });
 
   test("a client needs a network in common with the server", async () => {

@@ -1,14 +1,22 @@
-// A guess about grouping or roles never causes an error, and a disagreement never splits an ensemble silently.
+// A guess about grouping or roles causes at most a notice, and a disagreement never splits an ensemble silently.
 import { describe, expect, test } from "vitest";
 import {
   basicSettings,
   checkFiles,
   composeFile,
   mastersUrl,
-  problemsIn,
+  mistakesIn,
   zooCfg,
   type Files,
 } from "../../../helpers/plain-files.ts";
+
+/** The errors and warnings, and the notices that a guess about the grouping can cause. */
+async function findProblems(files: Files, words?: readonly string[]): Promise<readonly string[]> {
+  const found = await mistakesIn(files, words);
+  return found.filter(
+    (each) => !each.startsWith("information") || /mismatch|myid|option-unknown|masters-even/.test(each),
+  );
+}
 
 const addresses = ["10.0.0.1", "10.0.0.2", "10.0.0.3"];
 const [right, wrong] = [zooCfg(addresses), zooCfg(addresses.with(2, "10.0.0.33"))];
@@ -40,17 +48,17 @@ describe("ZooKeeper servers", () => {
     [
       "a server without a list, which only its number connects",
       inDirectories({ host1: right, host2: basicSettings, host3: right }),
-      ["warning server-list-mismatch host2/zoo.cfg:4"],
+      ["information server-list-mismatch host2/zoo.cfg:4"],
     ],
     [
       "as many files as lines",
       inDirectories({ dev: wrong, prod: right, staging: right }, false),
-      ["warning server-list-mismatch dev/zoo.cfg:9"],
+      ["information server-list-mismatch dev/zoo.cfg:9"],
     ],
     [
       "environments with the same ID",
       { "dev/zoo.cfg": right, "dev/myid": "1", "prod/zoo.cfg": right, "prod/myid": "1" },
-      ["warning myid-duplicate prod/myid:1"],
+      ["information myid-duplicate prod/myid:1"],
     ],
     [
       "environments in different domains",
@@ -75,12 +83,12 @@ describe("ZooKeeper servers", () => {
       [],
     ],
   ])("%s", async (_, files, expected) => {
-    expect(await problemsIn(files)).toEqual(expected);
+    expect(await findProblems(files)).toEqual(expected);
   });
 
   test("files that are named together may be variants", async () => {
     const files = inDirectories({ dev: right, prod: wrong }, false);
-    expect(await problemsIn(files, Object.keys(files))).toEqual(["warning server-list-mismatch prod/zoo.cfg:9"]);
+    expect(await findProblems(files, Object.keys(files))).toEqual(["information server-list-mismatch prod/zoo.cfg:9"]);
   });
 
   test("a split is reported", async () => {
@@ -114,18 +122,26 @@ describe("Mesos daemons", () => {
     [
       "a file for another daemon in a role",
       role("mesos", { quorum: "2", cluster: "a", containerizers: "docker" }),
-      ["warning option-unknown roles/mesos/templates/containerizers.j2:1"],
+      ["information option-unknown roles/mesos/templates/containerizers.j2:1"],
     ],
     ["two environments", { ...master("dev", "zk://dev:2181/mesos", 1), ...master("prod") }, []],
     ["two clusters", { ...three, ...master("n1", otherUrl), ...master("n2", otherUrl), ...master("n3", otherUrl) }, []],
-    ["a master with a foreign URL", { ...three, ...master("m3", otherUrl) }, ["warning zk-mismatch m3/etc/mesos/zk:1"]],
-    ["an agent with a foreign URL", { ...three, "a/etc/mesos/zk": otherUrl }, ["warning zk-mismatch a/etc/mesos/zk:1"]],
+    [
+      "a master with a foreign URL",
+      { ...three, ...master("m3", otherUrl) },
+      ["information zk-mismatch m3/etc/mesos/zk:1"],
+    ],
+    [
+      "an agent with a foreign URL",
+      { ...three, "a/etc/mesos/zk": otherUrl },
+      ["information zk-mismatch a/etc/mesos/zk:1"],
+    ],
     [
       "two masters of possibly more",
       { ...master("m1", "zk://z:2181/mesos"), ...master("m2", "zk://z:2181/mesos") },
-      ["warning masters-even m2/etc/mesos-master/quorum:1"],
+      ["information masters-even m2/etc/mesos-master/quorum:1"],
     ],
   ])("%s", async (_, files, expected) => {
-    expect(await problemsIn(files)).toEqual(expected);
+    expect(await findProblems(files)).toEqual(expected);
   });
 });

@@ -1,15 +1,13 @@
 // Tests the findings about invalid `server.N` lines: the cause, the versions that fail, and the fix.
 import { expect, test } from "vitest";
-import { basicSettings, checkFiles, composeFile, problemsIn, zooCfg } from "../../../helpers/plain-files.ts";
+import { basicSettings, checkFiles, composeFile, isMistake, problemsIn, zooCfg } from "../../../helpers/plain-files.ts";
 
 const withSecond = (value: string): string => zooCfg().replace("z2:2888:3888", value);
 
 async function findMessages(cfg: string, version?: string): Promise<readonly string[]> {
   const stated = version === undefined ? [] : ["--as", `zookeeper=${version}`];
   const { diagnostics } = await checkFiles({ "zoo.cfg": cfg }, [...stated, "zoo.cfg"]);
-  const problems = diagnostics.filter(
-    ({ severity, code }) => severity !== "information" && !code.startsWith("version-"),
-  );
+  const problems = diagnostics.filter(isMistake);
   return problems.map(({ severity, message }) => `${severity}: ${message}`);
 }
 
@@ -44,7 +42,7 @@ test.each([
   ["z2:2888:3888:participant ", "ends with a blank, so ZooKeeper 3.5.0 to 3.5.10", "3.5.10", "3.6.4"],
   ["z2:2888:3888;", "ends with `;`, so ZooKeeper 3.4.14 or earlier", "3.4.14", "3.6.4"],
 ])("the versions disagree about `%s`", async (value, words, rejecting, accepting) => {
-  expect(await findMessages(withSecond(value))).toEqual([`warning: \`server.2\` ${words} doesn't start`]);
+  expect(await findMessages(withSecond(value))).toEqual([`information: \`server.2\` ${words} doesn't start`]);
   expect(await findMessages(withSecond(value), rejecting)).toEqual([expect.stringMatching(/^error: `server.2` ends/)]);
   expect(await findMessages(withSecond(value), accepting)).toEqual([]);
 });
@@ -100,7 +98,7 @@ test("several addresses require a JVM flag", async () => {
 
 test("a fix removes trailing blanks, and moves a comment above its line", async () => {
   const cfg = `${basicSettings}server.1=z1:2888:3888 \t\r\nserver.2=z2:2888:3888 # rack 2\r\nserver.3=z3:2888:3888\r\n`;
-  const { diagnostics } = await checkFiles({ "zoo.cfg": cfg });
+  const { diagnostics } = await checkFiles({ "zoo.cfg": cfg }, ["--as", "zookeeper=3.9.7", "."]);
   const edit = (line: number, start: number, end: number, text: string): object => ({
     range: { start: { line, column: start }, end: { line, column: end } },
     text,

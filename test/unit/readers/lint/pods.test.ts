@@ -81,7 +81,7 @@ describe("IDs", () => {
     [
       "a literal in a script",
       { container: { command: shell("export ZOO_MY_ID=1; exec /docker-entrypoint.sh zkServer.sh start-foreground") } },
-      "warning myid-duplicate",
+      "error myid-duplicate",
     ],
     [
       "a literal that a script can replace",

@@ -28,19 +28,21 @@ const pods = (image: string, variables: string, command = ""): Files => ({
 const hiddenList = "{ name: ZOO_SERVERS, valueFrom: { secretKeyRef: { name: zk, key: servers } } }";
 const oneId = `{ name: ZOO_MY_ID, value: "1" }, ${hiddenList}`;
 const nameAsId = `{ name: ZOO_MY_ID, valueFrom: { fieldRef: { fieldPath: metadata.name } } }, ${hiddenList}`;
-const [official, similar] = ["zookeeper:3.9.4", "registry.example/maker/zookeeper:3.9.4"];
+const [official, similar] = ["zookeeper:3.9.4", "acme/zookeeper:3.9.4"];
 const inTmp = basicSettings.replace("/var/lib", "/tmp");
-const withClientPort = zooCfg(["z1:2888:3888;2181", "z2:2888:3888;2181", "z3:2888:3888;2181"]);
+const withClientPort = zooCfg(["z1:2888:3888;2181"]);
 const agent = (variables: Files): Files => ({
-  "compose.yaml": composeFile("mesosphere/mesos-slave:1.7.1", { a: { MESOS_MASTER: "m:5050", ...variables } }),
+  "compose.yaml": composeFile("mesosphere/mesos-slave:1.7.1", {
+    a: { MESOS_MASTER: "m:5050", MESOS_WORK_DIR: "/data", ...variables },
+  }),
 });
 const mesos = (network: string): Files =>
   compose(
-    `m: { image: "mesosphere/mesos-master:1.7.1", ${network} environment: { MESOS_IP: 127.0.0.1 } }`,
-    `a: { image: "mesosphere/mesos-slave:1.7.1", ${network} environment: { MESOS_MASTER: "m:5050" } }`,
+    `m: { image: "mesosphere/mesos-master:1.7.1", ${network} environment: { MESOS_IP: 127.0.0.1, MESOS_WORK_DIR: /data } }`,
+    `a: { image: "mesosphere/mesos-slave:1.7.1", ${network} environment: { MESOS_MASTER: "m:5050", MESOS_WORK_DIR: /data } }`,
   );
 const mounted = (text: string): Files => ({
-  ...compose(`zk: { image: "${similar}", volumes: ["./zoo.cfg:/conf/zoo.cfg"] }`),
+  ...compose(`zk: { image: "${similar}", environment: [ZOO_MY_ID=1], volumes: ["./zoo.cfg:/conf/zoo.cfg"] }`),
   "zoo.cfg": text,
 });
 
@@ -72,7 +74,7 @@ test.each<[string, string, readonly string[], Files]>([
     "an invalid variable of a similar image",
     "wrong-type",
     ["information"],
-    { "compose.yaml": composeFile(similar, { zk: { ZOO_TICK_TIME: "2s" } }) },
+    { "compose.yaml": composeFile(similar, { zk: { ZOO_MY_ID: "1", ZOO_TICK_TIME: "2s" } }) },
   ],
   [
     "an invalid line in the zoo.cfg of a similar image",
@@ -181,11 +183,7 @@ test.each<[string, string, readonly string[], Files]>([
 
 test("a stated version turns a notice into an error", async () => {
   const problems = await problemsIn({ "zoo.cfg": withClientPort }, ["--as", "zookeeper=3.4.14", "."]);
-  expect(problems).toEqual([
-    "error server-line-invalid zoo.cfg:7",
-    "error server-line-invalid zoo.cfg:8",
-    "error server-line-invalid zoo.cfg:9",
-  ]);
+  expect(problems).toEqual(["error server-line-invalid zoo.cfg:7"]);
 });
 
 test("a single pod of an unknown image counts as checked", async () => {

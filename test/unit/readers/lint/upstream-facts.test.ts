@@ -112,12 +112,13 @@ describe("Kafka's login module", () => {
 describe("a broker without support for ZooKeeper", () => {
   const environment = { KAFKA_ZOOKEEPER_CONNECT: "zk:2181" };
   const image = "confluentinc/cp-kafka:8.0.0";
-  const fails = /^error client-incompatible: kafka doesn't start/;
+  const fails = /^error client-incompatible: \S+ doesn't support ZooKeeper, so it doesn't start/;
+  const mayFail = /^warning client-incompatible: the newest/;
   test.each<[Service, RegExp | undefined]>([
     [{ image, environment }, fails],
-    [{ image: "confluentinc/cp-server", environment }, fails],
+    [{ image: "confluentinc/cp-server", environment }, mayFail],
     [{ image: "mirror.example.com/hub/apache/kafka:4.1", environment }, fails],
-    [{ image: "bitnamilegacy/kafka:latest", environment: { KAFKA_CFG_ZOOKEEPER_CONNECT: "zk:2181" } }, fails],
+    [{ image: "bitnamilegacy/kafka:latest", environment: { KAFKA_CFG_ZOOKEEPER_CONNECT: "zk:2181" } }, mayFail],
     [{ image, environment, env_file: "kafka.env" }, /^warning client-incompatible/],
     [{ image, environment, command: "/start.sh" }, /^warning client-incompatible/],
     [{ image: "confluentinc/cp-kafka:7.9.2", environment }, undefined],

@@ -28,7 +28,8 @@ test.each([
   ["maxClientCnxns=", "error wrong-type"],
   ["autopurge.purgeInterval=1hour", "error wrong-type"],
   // Only 3.10 accepts this one.
-  ["autopurge.purgeInterval=1h", "warning wrong-type"],
+  // Only a notice, because the newest version accepts a unit.
+  ["autopurge.purgeInterval=1h", undefined],
   ["standaloneEnabled=no", "error wrong-type"],
   ["peerType=x", "error not-in-enum"],
   ["snapCount=10k", "warning wrong-type"],
