@@ -1,7 +1,7 @@
 // Derives the server ID of each replica of a workload or a Compose service, and compares the IDs with each other and with the server list.
 //
 // A StatefulSet with `replicas: 3` and `ZOO_MY_ID: "1"` gives every pod the same ID, which is reported as `myid-duplicate`.
-// An error requires that the files show what it rests on. Otherwise, the finding is a warning:
+// An error requires that the files show what it rests on. One ID for all pods is wrong with any server list:
 //
 //     server.isListKnown   no template or missing file can add a server line
 //     hasKnownList         in addition, no mistake in the list hides a server

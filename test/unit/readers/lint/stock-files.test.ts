@@ -35,7 +35,12 @@ const risky = (path: string): readonly string[] => [`warning setting-risky ${pat
 
 test.each<[string, Files, readonly string[]]>([
   ["an edited sample", { [kafkaPath]: temporary.replace("2181", "2182") }, risky(kafkaPath)],
-  ["an edited zoo_sample.cfg", { "zk/zoo_sample.cfg": temporary }, risky("zk/zoo_sample.cfg")],
+  ["temporary data in an edited zoo_sample.cfg", { "zk/zoo_sample.cfg": temporary }, []],
+  [
+    "a mistake in zoo_sample.cfg",
+    { "zk/zoo_sample.cfg": `${temporary}tickTime=soon\n` },
+    ["error wrong-type zk/zoo_sample.cfg:3"],
+  ],
   ["a sample that was copied to zoo.cfg", { "zk/zoo.cfg": temporary + limits }, risky("zk/zoo.cfg")],
   ["a sample that a unit uses", { ...kafka, "units/zookeeper.service": unit }, risky(kafkaPath)],
   ["a sample with its product's unit", { ...kafka, "product/lib/systemd/system/zookeeper.service": unit }, []],
@@ -46,11 +51,7 @@ test.each<[string, Files, readonly string[]]>([
     { ...solr, "home/zoo.cfg": `${limits}maxClientCnxns=many\n` },
     ["error wrong-type home/zoo.cfg:4"],
   ],
-  [
-    "the same settings without Solr",
-    { "home/zoo.cfg": limits },
-    ["warning option-required home/zoo.cfg:1", "warning option-required home/zoo.cfg:1"],
-  ],
+  ["the same settings without Solr, which another program may complete", { "home/zoo.cfg": limits }, []],
 ])("%s", async (_, files, expected) => {
   expect(await problemsIn({ ...files, ...ensemble })).toEqual(expected);
 });
