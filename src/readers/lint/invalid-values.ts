@@ -100,7 +100,8 @@ function* reportValue(subject: Subject, value: InvalidValue, assumptions: Assump
     help: trailingComment.test(text) ? "remove the comment, or move it to a line of its own" : help,
     fix,
     // The versions that don't exit ignore the value, unless they have the newer syntax.
-    severity: failure !== undefined && (hasNewerSyntax || failure.severity === "error") ? failure.severity : "warning",
+    severity:
+      failure !== undefined && (hours !== undefined || failure.severity === "error") ? failure.severity : "warning",
   });
 }
 

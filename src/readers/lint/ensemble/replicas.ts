@@ -38,7 +38,7 @@ export function* checkReplicas(workload: ServerWorkload): Iterable<Diagnostic> {
     if (isEven && !hasKnownList) yield reportEvenCount(workload);
   } else if (isCertain && count > 1) {
     yield reportStandalone(workload);
-  } else if (isOnlyWorkload && runsServers && count % 2 === 0 && !mentionsOtherPods(workload.container)) {
+  } else if (isOnlyWorkload && runsServers && count % 2 === 0 && !(container && mentionsOtherPods(container))) {
     // Without a list, the replicas are all the voters only if no other workload adds any.
     yield reportEvenCount(workload);
   }
