@@ -431,7 +431,7 @@ test.each<[string, ProbeResult["state"], Host, boolean]>([
 
 test("names a digest mismatch of a server that is down, but no damage that has been repaired", async () => {
   const mismatch = crashed("ERROR DataTree: First digest mismatch on txn: 7,0,9,1,1");
-  expect((await statusOf(mismatch)).text).toContain("cause   this server's data has diverged");
+  expect((await statusOf(mismatch)).text).toContain("cause   this server's data differs");
   expect((await statusOf(crashed("java.io.IOException: CRC check failed"))).text).toContain("cause   unknown");
 });
 

@@ -66,7 +66,11 @@ test.concurrent.for<[string, Counter[], RegExp]>([
   ["the leader", [zero, growing, growing], /^1 degraded: .* is serving.*z1 has diverged.*resync=z1:zookeeper/],
   ["no culprit", [zero, growing, absent], /^1 degraded: .*the servers have different data(?!.*resync=)/],
   ["an old count", [zero, constant, zero], /^1 warning: .* tolerates 1 failure.*may not clear the counter.*resync=z2/],
-  ["missing counters", [absent, absent, absent], /^0 .*Not checked: .*digests \(requires a newer version\)/],
+  [
+    "missing counters",
+    [absent, absent, absent],
+    /^0 .*Not checked: .*digests and log stalls \(requires a newer version\)/,
+  ],
 ])("the status names %s", async ([, counters, expected], context) => {
   const output = await statusOf(context, counters);
   context.expect(output).toMatch(expected);
