@@ -38,6 +38,8 @@ export const harmlessEdits: Readonly<Record<string, HarmlessEdit>> = {
     prepare: ensurePinnedIds,
     make(cluster, role, random) {
       const leaving = random.pick(role.hosts);
+      // If two ensembles lose their only common host, the second one becomes a first instance, and gets the other's directory.
+      if (sharesHosts(cluster, role)) return;
       addMember(cluster, role, leaving);
       removeHosts(role, [leaving]);
     },
