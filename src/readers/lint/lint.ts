@@ -132,7 +132,7 @@ function checkFiles(input: LintInput): LintResult {
     [
       ...unusableFiles(input.files, found, sourceOf),
       ...unreadableFiles(found.unreadable, sourceOf),
-      ...applyUserChoices(betweenClusters),
+      ...applyUserChoices(betweenClusters.map(lowerIfHarmless)),
       ...checked.flatMap(({ diagnostics }) => applyUserChoices(diagnostics.map(lowerIfHarmless))),
     ],
     found.clusters.flatMap((cluster) => listSubjects(cluster, sourceOf)),

@@ -100,7 +100,12 @@ export function judgeOption(
 /** `src/test/zoo.cfg`, `kafka-examples/compose.yaml` or `zoo_sample.cfg`, but not `latest/zoo.cfg`. */
 const sampleOrTest = /(?:^|[/._-])(?:tests?|e2e|fixtures?|samples?|examples?|demos?)[/._-]/i;
 
+/** A demo may run for weeks, but a test starts empty. */
+const testOnly = /(?:^|[/._-])(?:tests?|e2e|fixtures?)[/._-]/i;
+
 /** `path` starts at the project's directory. Nobody has chosen the values in a stock file, which is an untouched sample. */
 export function judgeFile(path: string, isStock: boolean, code: string): Reservation | undefined {
-  return isStock || (code === "setting-risky" && sampleOrTest.test(path)) ? "harmless" : undefined;
+  const isExpected =
+    (code === "setting-risky" && sampleOrTest.test(path)) || (code === "data-not-persisted" && testOnly.test(path));
+  return isStock || isExpected ? "harmless" : undefined;
 }

@@ -72,7 +72,8 @@ options:
           like: (^|,) *(?!(conf|cons|crst|dirs|dump|envi|gtmk|hash|isro|mntr|ruok|srst|srvr|stat|stmk|wchc|wchp|wchs|\*) *(,|$))[^, ]
           stated: true
         why: >-
-          needs commas between its commands, and ignores any other than `conf`, `cons`, `crst`, `dirs`, `dump`, `envi`,
+          has an entry that ZooKeeper ignores, because it accepts only these commands, separated by commas: `conf`,
+          `cons`, `crst`, `dirs`, `dump`, `envi`,
           `gtmk`, `hash`, `isro`, `mntr`, `ruok`, `srst`, `srvr`, `stat`, `stmk`, `wchc`, `wchp`, `wchs` and `*`
         sources:
           - >-

@@ -232,14 +232,14 @@ options:
           option: metricsProvider.className
           is: org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider
         unless: { option: metricsProvider.ssl.keyStore.location }
-        why: "prevents the server from starting without a keystore: set `metricsProvider.ssl.keyStore.location`"
+        why: "can prevent the server from starting without a keystore: set `metricsProvider.ssl.keyStore.location`"
         sources: *prometheus-provider-3-10
       - when: [*uses-prometheus, { option: metricsProvider.ssl.keyStore.location }]
         unless:
           - { option: metricsProvider.ssl.trustStore.location }
           - { option: metricsProvider.ssl.need.client.auth, is: "false" }
         why: >-
-          prevents the server from starting without a truststore: set `metricsProvider.ssl.trustStore.location` or
+          can prevent the server from starting without a truststore: set `metricsProvider.ssl.trustStore.location` or
           `metricsProvider.ssl.need.client.auth = false`
         sources: *prometheus-provider-3-10
 

@@ -77,6 +77,9 @@ function usesDeclaredNames({ member }: Login): boolean {
 }
 
 function locate({ member }: Login, isCertain = true): Pick<Finding, "span" | "severity"> {
+  // Existing files don't show the names at which clients reach a server.
+  const isGuess = !isCertain && existingFilesAt(member.role) !== undefined;
+  if (isGuess) return { span: kerberosSpan(member, "principal"), severity: "information" };
   const severity = isCertain && member.kerberos !== undefined ? "error" : "warning";
   return { span: kerberosSpan(member, "principal"), severity };
 }

@@ -58,7 +58,10 @@ export function knownService(
   if (replacesScript && isClient(command)) return withoutDaemon(written);
   const keptFiles = findKeptFiles(facts, container, files);
   const mountsConfiguration = keptFiles.mountsConfiguration === true;
-  const guess: Doubt = { cause: "guessed-image", reason: `the image is only assumed to work like ${image}` };
+  const guess: Doubt = {
+    cause: "guessed-image",
+    reason: `the image is only assumed to work like ${isKnown ? parseImage(image).name : image}`,
+  };
   const doubts = [
     ...(isKnown && !mayBeOwnBuild(container, facts) ? [] : [guess]),
     ...(replacesScript ? findScriptDoubts(container, facts, files, mountsConfiguration) : []),

@@ -30,6 +30,7 @@ const oneId = `{ name: ZOO_MY_ID, value: "1" }, ${hiddenList}`;
 const nameAsId = `{ name: ZOO_MY_ID, valueFrom: { fieldRef: { fieldPath: metadata.name } } }, ${hiddenList}`;
 const [official, similar] = ["zookeeper:3.9.4", "acme/zookeeper:3.9.4"];
 const inTmp = basicSettings.replace("/var/lib", "/tmp");
+const withoutLogVolume = `services:\n  zk: { image: "${official}", volumes: ["./data:/data"] }\n`;
 const withClientPort = zooCfg(["z1:2888:3888;2181"]);
 const agent = (variables: Files): Files => ({
   "compose.yaml": composeFile("mesosphere/mesos-slave:1.7.1", {
@@ -117,6 +118,8 @@ test.each<[string, string, readonly string[], Files]>([
   ],
   ["data in /tmp", "setting-risky", ["warning"], { "latest/zoo.cfg": inTmp }],
   ["data in /tmp in a test", "setting-risky", ["information"], { "src/test/zoo.cfg": inTmp }],
+  ["a missing volume in a demo", "data-not-persisted", ["warning"], { "demo/compose.yaml": withoutLogVolume }],
+  ["a missing volume in a test", "data-not-persisted", ["information"], { "test/compose.yaml": withoutLogVolume }],
   ["skipACL=false", "not-in-enum", [], { "zoo.cfg": `${basicSettings}skipACL=false\n` }],
   ["skipACL=true", "not-in-enum", ["warning"], { "zoo.cfg": `${basicSettings}skipACL=true\n` }],
   [
