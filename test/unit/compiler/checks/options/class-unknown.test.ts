@@ -50,6 +50,6 @@ test("every option that names a class declares its classes, including its defaul
   for (const { name, classes, default: defaults = [] } of named) {
     expect(classes, name).toBeDefined();
     const builtIn = classes?.builtIn?.map((each) => `${classes.package}.${each.name}`) ?? [];
-    expect(builtIn).toEqual(expect.arrayContaining(defaults.map(({ value }) => value)));
+    expect(builtIn).toEqual(expect.arrayContaining(defaults.flatMap(({ value }) => value ?? [])));
   }
 });
