@@ -51,7 +51,7 @@ from mesosc_rollout.inputs.plan import Step
 from mesosc_rollout.maintenance.maintenance_survey import _Survey
 
 def announced(leader, needs_count=2, by_standby=""):
-    group = Fake(members="abc", quorum=2, interrupts="marathon", interrupts_by_downtime="marathon", interrupts_by_standby=by_standby)
+    group = Fake(members="abc", majority=2, interrupts="marathon", interrupts_by_downtime="marathon", interrupts_by_standby=by_standby)
     report = lambda host, _: Report("leading" if host == leader else "working")
     survey = Fake(run=Fake(plan=Fake(group=lambda _: group)), cluster=Fake(report=report))
     return _Survey._interruption(survey, Step("halt", service="m", group="m", hosts=("a",), needs_count=needs_count))

@@ -58,7 +58,8 @@ describe.skipIf(lacks("python3"))("unknown health", () => {
     const decide = (data: string): string => `
     report = Report(report.status, data="${data}")
     from mesosc_rollout.decisions import gate
-    group = Fake(voters=["z1"], is_registrar=False, is_ensemble=True, service="zookeeper")
+    from mesosc_rollout.inputs.plan import Group
+    group = Group("main", voters=("z1",), service="zookeeper")
     turn = Fake(group=group, step=Fake(needs_of=()), joining=(), damaged=(), departed=(), present=None, report=lambda _: report)
     turn.all_copies = Fake(caught_up=())
     return "[[restore]]" in gate.refusal_by([lambda _: "No."], turn)`;

@@ -1,5 +1,6 @@
 // Compares the verdicts of mesosc with those of the real parsers, and formats the comparison as a table.
 import { inVersionRange } from "../../../../src/compiler/catalog/version.ts";
+import { knownCodes } from "../../../../src/compiler/codes.generated.ts";
 import type { DiagnosticsJson } from "../../../../src/compiler/diagnostics/formats/json.ts";
 import { findOption } from "../../../../src/compiler/link/roles/option-lookup.ts";
 import { findNewerSyntax, hasServerId, parseServerValue } from "../../../../src/compiler/record/server-line.ts";
@@ -23,6 +24,11 @@ export interface Comparison {
 
 export type Miss = "silent rejection" | "false error" | "false warning";
 
+/** The codes that are notices in any case, such as a recommended default. They don't report a rejection. */
+const commonNotices = new Set(
+  [...knownCodes].flatMap(([code, { severity }]) => (severity === "information" ? [code] : [])),
+);
+
 export function findMiss({ sample: { kind }, parsed, findings, fitsVersion }: Comparison): Miss | undefined {
   const severity = worstSeverity(findings);
   const rejections = parsed.filter((result) => result !== accepted).length;
@@ -31,8 +37,10 @@ export function findMiss({ sample: { kind }, parsed, findings, fitsVersion }: Co
   if (rejections === 0)
     return severity === "warning" && kind.isHarmless === true && fitsVersion ? "false warning" : undefined;
   if (kind.dependsOnHost !== undefined) return undefined;
-  const isWarningEnough = parsed.length > 1 && (!isAlwaysRejected || kind.acceptedBy !== undefined);
-  return severity === "warning" && isWarningEnough ? undefined : "silent rejection";
+  // If the rejection depends on a guessed version, its error or warning is lowered to a notice.
+  const dependsOnVersion = parsed.length > 1 && (!isAlwaysRejected || kind.acceptedBy !== undefined);
+  const isReported = severity === "warning" || findings.some(({ code }) => !commonNotices.has(code));
+  return isReported && dependsOnVersion ? undefined : "silent rejection";
 }
 
 function worstSeverity(findings: Findings): "error" | "warning" | "ok" {

@@ -2,7 +2,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { runs } from "../../../helpers/fuzz.ts";
-import { basicSettings, composeFile, problemsIn, type Files } from "../../../helpers/plain-files.ts";
+import { basicSettings, checkFiles, composeFile, problemsIn, type Files } from "../../../helpers/plain-files.ts";
 
 const layouts = ["numbered directories", "named directories", "data centers", "numbered files", "Compose"] as const;
 const words = ["ash", "birch", "cedar", "elm", "fir"];
@@ -107,7 +107,14 @@ test.each(layouts)("a corrupted list is reported in %s", async (layout) => {
       const servers = generateServers(shape, layout).map((server, index) =>
         index === own ? { ...server, lines: corrupt(server.lines, peer, own) } : server,
       );
-      expect((await problemsIn(writeServers(servers, layout))).join()).toContain("server-list-mismatch");
+      const { diagnostics } = await checkFiles(writeServers(servers, layout));
+      // The finding is a notice if the grouping is a guess. A missing line also makes the list even, and that error hides notices.
+      const reported = diagnostics.filter(
+        ({ code, severity }) =>
+          code === "server-list-mismatch" ||
+          (kind === "missing line" && code === "ensemble-even" && severity === "error"),
+      );
+      expect(reported).not.toEqual([]);
     },
   );
   await fc.assert(property, { ...runs(150), endOnFailure: true });
