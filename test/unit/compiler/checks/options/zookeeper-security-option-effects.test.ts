@@ -40,7 +40,7 @@ test.each([
     "doesn't use TLS without `admin.forceHttps = true`",
   ],
   ["3.9.5", "4lw.commands.whitelist = [srvr, ruok]", ""],
-  ["3.9.5", "4lw.commands.whitelist = [srvr, rouk]", "ignores any other than"],
+  ["3.9.5", "4lw.commands.whitelist = [srvr, rouk]", "has an entry that ZooKeeper ignores"],
   // Authentication and permissions.
   [
     "3.8.4",
