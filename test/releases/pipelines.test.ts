@@ -51,6 +51,20 @@ test.each(releasesWith("outputs.tar.gz"))("the unchanged outputs of %s pass `--c
   release.expectOnlyExceptions("pipelines", findings);
 });
 
+test.each(releasesWith("snapshots.json.gz"))("the up-to-date snapshots of %s aren't rewritten", async (_, release) => {
+  const { folder, call } = release.unpack();
+  let upToDate = 0;
+  for (const [file, text] of Object.entries(release.json("snapshots.json.gz") as Record<string, string>)) {
+    writeFileSync(join(folder, `${file}.snap`), text);
+    const command = ["compile", file, "-o", `${file}.snap`];
+    if (!(await call([...command, "--check"])).messages.includes("is up to date")) continue;
+    await call(command);
+    expect(readFileSync(join(folder, `${file}.snap`), "utf8"), file).toBe(text);
+    upToDate++;
+  }
+  expect(upToDate).toBeGreaterThan(0);
+});
+
 function edit(path: string, before: string, after: string): void {
   writeFileSync(path, readFileSync(path, "utf8").replace(before, after));
 }

@@ -1,4 +1,4 @@
-// Reads two snapshots to compare them node by node, because one setting on one node can move whole files to other sections.
+// Reads two snapshots to compare them node by node, because one setting on one node can add a second variant of a whole file.
 //
 // A snapshot has the files of all nodes as one text. Each section starts with `on`, and lists what its nodes have in common:
 //
@@ -17,7 +17,7 @@ import { visible } from "../diagnostics/visible.ts";
 import { expandPattern } from "../link/names/patterns.ts";
 import { printChanges } from "./snapshot-changes.ts";
 import { unescapeText, type Host } from "./snapshot-lines.ts";
-import { clusterOfSnapshot, printEntries, type Entry } from "./snapshot.ts";
+import { clusterOfSnapshot, isSameSnapshot, printEntries, type Entry } from "./snapshot.ts";
 import { textDifference } from "./unified.ts";
 
 /**
@@ -30,7 +30,7 @@ export function snapshotDifference(path: string, before: string, after: string):
   const oldCluster = clusterOfSnapshot(before) ?? cluster;
   const renamed = oldCluster === cluster ? "" : `renamed cluster\n- ${visible(oldCluster)}\n+ ${cluster}\n`;
   const changes = old === undefined ? "" : renamed + printChanges(old, readEntries(after));
-  if (changes !== "" || before === after) return changes;
+  if (changes !== "" || isSameSnapshot(before, after)) return changes;
   const problem = `${path} was edited or has a merge conflict, so its lines are compared instead of its nodes`;
   return `${problem}\n${textDifference(path, before, after, 0)}`;
 }
@@ -38,7 +38,7 @@ export function snapshotDifference(path: string, before: string, after: string):
 /** Undefined if the snapshot was edited in a way that makes its entries unreliable, as a merge conflict does. */
 export function readIntactEntries(snapshot: string): readonly Entry[] | undefined {
   const entries = readEntries(snapshot);
-  return printEntries(clusterOfSnapshot(snapshot) ?? "", entries) === snapshot ? entries : undefined;
+  return isSameSnapshot(printEntries(clusterOfSnapshot(snapshot) ?? "", entries), snapshot) ? entries : undefined;
 }
 
 /** The inverse of `printEntries`. Skips or misreads text that it didn't print. */

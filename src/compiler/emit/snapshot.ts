@@ -19,10 +19,15 @@ export interface Entry {
   /** The address of a node, the version of a service, or the mode and owner of a file. */
   readonly details: string;
   readonly content: string;
+  /** The service or bundle that the entry is listed under. Undefined if it has none or several, or was read from a snapshot. */
+  readonly service?: string | undefined;
 }
 
 /** The entries of several nodes, printed once. */
 interface Block {
+  /** Empty for the files that don't belong to exactly one service. */
+  readonly service: string;
+  /** Never depends on the nodes, so that a block stays in place when they change. */
   readonly order: string;
   readonly nodes: readonly string[];
   readonly lines: readonly string[];
@@ -47,13 +52,7 @@ export function printEntries(cluster: string, all: readonly Entry[]): string {
   const variants = [...groupBy(withCommonPaths(entries), headingOf).values()].flatMap((same) => [
     ...groupBy(same, ({ content }) => shape(content)).values(),
   ]);
-  // A section lists its nodes once, so that a new node changes one line for each section instead of one for each file.
-  const positions = new Map(hosts.map(({ name }, position) => [name, position]));
-  const start = ([{ nodes }]: readonly [Block, ...Block[]]): number => positions.get(nodes[0] ?? "") ?? 0;
-  const sections = [...groupBy(variants.map(blockOf), ({ nodes }) => nodes.join(" ")).entries()].sort(
-    ([leftKey, left], [rightKey, right]) =>
-      start(left) - start(right) || right[0].nodes.length - left[0].nodes.length || (leftKey < rightKey ? -1 : 1),
-  );
+  const blocks = variants.map(blockOf).sort((left, right) => (left.order < right.order ? -1 : 1));
   const rows = hosts.map(({ name, address }) => (address === undefined ? [name] : [name, address]));
   const lines = [
     `${title}${cluster}`,
@@ -61,13 +60,17 @@ export function printEntries(cluster: string, all: readonly Entry[]): string {
     ...[...groupBy(rows, (row) => row.length).values()]
       .flatMap(collapseRanges)
       .map((row) => `node ${row.join(" at ")}`),
-    ...sections.flatMap(([, blocks]) => [
-      "",
-      ...printNodes("on", blocks[0].nodes),
-      ...blocks.sort((left, right) => (left.order < right.order ? -1 : 1)).flatMap((block) => block.lines),
+    ...blocks.flatMap((block, index) => [
+      ...(isSameSection(block, blocks[index - 1]) ? [] : ["", ...printNodes("on", block.nodes)]),
+      ...block.lines,
     ]),
   ];
   return `${lines.join("\n")}\n`;
+}
+
+/** A section lists its nodes once, so that a new node changes one line for each section instead of one for each file. */
+function isSameSection(block: Block, previous: Block | undefined): boolean {
+  return block.service === previous?.service && block.nodes.join(" ") === previous.nodes.join(" ");
 }
 
 function collectEntries(
@@ -87,9 +90,11 @@ function collectEntries(
   return entries;
 }
 
-function entriesOf({ os, releases, files }: NodeTree, host: Host, shown: (file: TreeFile) => string): Entry[] {
-  const entry = (kind: Entry["kind"], name: string, details = "", content = ""): Entry => ({
+function entriesOf(tree: NodeTree, host: Host, shown: (file: TreeFile) => string): Entry[] {
+  const { os, releases, files } = tree;
+  const entry = (kind: Entry["kind"], name: string, details = "", content = "", service?: string): Entry => ({
     host,
+    service,
     kind,
     name: escapeText(name, "word"),
     details: escapeText(details),
@@ -98,10 +103,20 @@ function entriesOf({ os, releases, files }: NodeTree, host: Host, shown: (file: 
   const fileEntry = (file: TreeFile): Entry => {
     const { kind, path, mode, owner, group, isLibrary } = file;
     const details = kind === "link" ? "" : `${mode.toString(8).padStart(4, "0")} ${owner}:${group}`;
-    return isLibrary === true ? entry("library", path, details) : entry(kind, path, details, shown(file));
+    if (isLibrary === true) return entry("library", path, details);
+    return entry(kind, path, details, shown(file), serviceOf(file, tree));
   };
-  const services = Object.entries(releases).map(([name, version]) => entry("service", name, version));
+  const services = Object.entries(releases).map(([name, version]) => entry("service", name, version, "", name));
   return [entry("node", "", host.address), entry("os", os), ...services, ...files.map(fileEntry)];
+}
+
+/** The link that disables mesos-master on an agent is listed under mesos-agent, whose package installs both. */
+function serviceOf({ bundle, services }: TreeFile, tree: NodeTree): string | undefined {
+  const [name] = services;
+  if (name === undefined || services.length > 1) return bundle;
+  return Object.hasOwn(tree.releases, name)
+    ? name
+    : tree.services.find(({ switchedOff }) => switchedOff.includes(name))?.name;
 }
 
 /** A renewal doesn't change the configuration. */
@@ -127,16 +142,36 @@ function headingOf({ kind, name, details }: Entry): string {
 function blockOf(entries: readonly [Entry, ...Entry[]]): Block {
   const [first] = entries;
   const { kind, name, content } = first;
+  const service = entries.every((entry) => entry.service === first.service) ? (first.service ?? "") : "";
   const nodes = entries.map(({ host }) => host.name);
   const isFact = kind === "os" || kind === "service";
   const prefix = kind === "link" ? "  ->" : "  |";
   const body = mergeLines(entries).flatMap(({ text, values }) => [`${prefix} ${text}`.trimEnd(), ...values]);
   const ending = kind === "file" && content !== "" && !content.endsWith("\n") ? ["  \\ no final newline"] : [];
   return {
-    order: isFact ? `1 ${kind} ${name}` : `2 ${name}`,
+    service,
+    order: [service, isFact ? "" : name, headingOf(first), shapeOf(content)].join("\n"),
     nodes,
     lines: [...(isFact ? [] : [""]), headingOf(first), ...body, ...ending],
   };
+}
+
+/**
+ * Whether two snapshots have the same blocks on the same nodes. Their order is ignored, because mesosc 0.6 to 0.10 sort the blocks
+ * by their nodes, and because the entries that are read from a snapshot have no service to sort by.
+ */
+export function isSameSnapshot(left: string, right: string): boolean {
+  return left === right || withSortedBlocks(left) === withSortedBlocks(right);
+}
+
+function withSortedBlocks(snapshot: string): string {
+  const [head, ...sections] = snapshot.split(/(?<=\n)(?=\non )/);
+  const blocks = sections.flatMap((section) => {
+    // A block starts with its heading, or with the empty line before the heading.
+    const [nodes, ...own] = section.split(/(?<=[^\n]\n)(?! )/);
+    return own.length === 0 ? [nodes] : own.map((block) => nodes + block);
+  });
+  return JSON.stringify([head, blocks.sort()]);
 }
 
 /** Also recognizes a snapshot that starts with a merge conflict. */

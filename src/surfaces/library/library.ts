@@ -7,7 +7,7 @@ import { plain } from "../../compiler/diagnostics/palette.ts";
 import type { CheckedCluster } from "../../compiler/model/cluster.ts";
 import type { Disk } from "../../support/disk.ts";
 import { generate } from "../../compiler/generate/generate.ts";
-import { isSnapshot, printSnapshot } from "../../compiler/emit/snapshot.ts";
+import { isSameSnapshot, isSnapshot, printSnapshot } from "../../compiler/emit/snapshot.ts";
 import { snapshotDifference } from "../../compiler/emit/snapshot-diff.ts";
 import { maskAsVersion07 } from "../../compiler/compat/emit/snapshot-masks.ts";
 import { withUnixLines } from "../../compiler/text/decode.ts";
@@ -163,7 +163,8 @@ export async function differenceFrom(saved: string, input: CompleteInput, disk: 
   const cluster = requireChecked(analyze(request));
   const trees = generate(cluster);
   const [before, after] = [withUnixLines(saved), printSnapshot(trees)];
-  if (before === after || before === printSnapshot(trees, undefined, maskAsVersion07)) return "";
+  if (isSameSnapshot(before, after) || isSameSnapshot(before, printSnapshot(trees, undefined, maskAsVersion07)))
+    return "";
   const difference = snapshotDifference("snapshot", before, after);
   if (!isSnapshot(before)) return difference;
   const { checkAgainstSnapshot } = await import("../../readers/hosts/stores/snapshot-state.ts");

@@ -6,7 +6,7 @@ import { formatList } from "../../../compiler/diagnostics/wording.ts";
 import type { History } from "../../../compiler/checks/history.ts";
 import { hideInformationIfErrors, isError } from "../../../compiler/reporting.ts";
 import { visible } from "../../../compiler/diagnostics/visible.ts";
-import { clusterOfSnapshot, isSnapshot, printSnapshot } from "../../../compiler/emit/snapshot.ts";
+import { clusterOfSnapshot, isSameSnapshot, isSnapshot, printSnapshot } from "../../../compiler/emit/snapshot.ts";
 import { snapshotDifference } from "../../../compiler/emit/snapshot-diff.ts";
 import { maskAsVersion07 } from "../../../compiler/compat/emit/snapshot-masks.ts";
 import { createOwnDirectory } from "../../../compiler/emit/own-files.ts";
@@ -53,12 +53,12 @@ export async function compileSnapshot(shell: Shell, file: string, flags: Flags):
     return 0;
   }
   const [name, path] = [visible(output), resolve(shell.folder, output)];
-  if (text === existing) {
+  if (isSameSnapshot(text, existing ?? "")) {
     printFindings(shell, analysis);
     shell.messages.write(`${name} is up to date\n`);
     return 0;
   }
-  if (isCheck && existing === printSnapshot(trees, selected, maskAsVersion07)) {
+  if (isCheck && isSameSnapshot(printSnapshot(trees, selected, maskAsVersion07), existing ?? "")) {
     printFindings(shell, analysis);
     const problem = "mesosc 0.6 or 0.7 wrote it, and the values that it masks as passwords weren't compared";
     shell.messages.write(`${name} matches, but ${problem}; to update it, repeat the command without --check\n`);

@@ -16,7 +16,7 @@ import { changedLines } from "../../../helpers/changed-lines.ts";
 type Node = Pick<NodeTree, "node" | "address"> & { readonly files: readonly Partial<TreeFile>[] };
 
 function treesOf(nodes: readonly Node[]): ClusterTrees {
-  const defaults = { kind: "file", path: "/f", mode: 0o644, owner: "root", group: "root" };
+  const defaults = { kind: "file", path: "/f", mode: 0o644, owner: "root", group: "root", services: [] };
   const trees = nodes.map((node) => ({
     ...node,
     os: "debian12",
@@ -224,6 +224,51 @@ test("a new agent changes only the lists of nodes", async () => {
   expect(changed.length).toBeLessThanOrEqual(8);
 });
 
+describe("the order of a snapshot", () => {
+  const example = `cluster c { os = debian12  versions { mesos = 1.11.0-0.9.0  marathon = 1.9.109 } }
+node m[1..3] at 10.0.0.[11..13]
+node a[1..20] at 10.0.0.[21..40]
+ensemble main on m*
+masters on m*
+agents on a*
+framework marathon on m[1..2]`;
+  const printed = (text: string): Promise<string> => snapshot({ source: { text } });
+  const withoutNodes = (text: string): string => text.replaceAll(/^(?:node .*|on .*| {4}.*|)\n/gm, "");
+
+  test.each([
+    ["renamed agents", example.replace("a[1..20]", "w[1..20]").replace("on a*", "on w*"), 6],
+    ["a third Marathon", example.replace("on m[1..2]", "on m*"), 2],
+    ["one more agent", example.replace("1..20", "1..21").replace("21..40", "21..41"), 6],
+    ["masters that sort first", example.replaceAll("m[", "_[").replaceAll("m*", "_*").replaceAll("_", "Ctl"), 14],
+  ])("stays the same with %s", async (_, changed, lines) => {
+    const [before, after] = [await printed(example), await printed(changed)];
+    expect(withoutNodes(after)).toBe(withoutNodes(before));
+    expect(changedLines(before, after).length).toBeLessThanOrEqual(lines);
+  });
+
+  test("is by service, and then by path", async () => {
+    const sections = (await printed(example)).split(/^on /m).slice(1);
+    const services = sections.map((section) => /^service (\S+)/m.exec(section)?.[1]);
+    expect(services).toEqual([undefined, "marathon", "mesos-agent", "mesos-master", "zookeeper"]);
+    for (const section of sections) {
+      const paths: readonly string[] = section.match(/(?<=^(?:file|link|library) )\S+/gm) ?? [];
+      expect(paths).toEqual(paths.toSorted());
+    }
+  });
+
+  test("is ignored in a comparison, unlike the nodes of each file", async () => {
+    const text = await printed(example);
+    const [head, ...sections] = text.split(/(?=\non )/);
+    const reversed = head + sections.toReversed().join("");
+    expect(snapshotDifference("s", reversed, text)).toBe("");
+    expect(snapshotDifference("s", reversed, await printed(example.replace("on m[1..2]", "on m*")))).toMatch(
+      /^marathon: added on m3/,
+    );
+    const [file] = /\nfile \/etc\/default\/marathon .*\n(?: .*\n)*/.exec(text) ?? [""];
+    expect(snapshotDifference("s", text.replace(file, "") + file, text)).toContain("m3: removed file");
+  });
+});
+
 describe("the difference between two snapshots", () => {
   const zoo = "file /etc/zookeeper/conf/zoo.cfg";
   const servers = (settings: string, nodes = "zk[1..3] at 10.0.0.[1..3]"): Promise<string> =>
@@ -233,7 +278,6 @@ describe("the difference between two snapshots", () => {
 
   test("has three lines for a setting on one node", async () => {
     const [before, after] = [await servers(""), await servers("on zk3 { maxClientCnxns = 100 }")];
-    expect(changedLines(before, after).length).toBeGreaterThan(20);
     expect(snapshotDifference("c.snap", before, after)).toMatch(
       /^zk3: .*\n@@ -\d+,0 \+\d+ @@\n\+ maxClientCnxns=100\n$/,
     );

@@ -89,6 +89,7 @@ test("--node limits the snapshot", async () => {
   expect((await run(project(), "--node", "zk[2..3]")).results.match(/^(?:node|on) .*/gm)).toEqual([
     "node zk[2..3] at 10.0.0.[2..3]",
     "on zk[2..3]",
+    "on zk[2..3]",
   ]);
 });
 
