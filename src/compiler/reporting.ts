@@ -118,7 +118,8 @@ function missingSecrets(linked: Linked, { needsSecrets, settings, host }: Option
 
 /** Notices would distract from the errors. */
 export function hideInformationIfErrors(diagnostics: readonly Diagnostic[]): readonly Diagnostic[] {
-  return diagnostics.some(isError) ? diagnostics.filter(({ code }) => code.severity !== "information") : diagnostics;
+  if (!diagnostics.some(isError)) return diagnostics;
+  return diagnostics.filter(({ code, mayCauseErrors }) => code.severity !== "information" || mayCauseErrors === true);
 }
 
 export function isError({ code }: Diagnostic): boolean {

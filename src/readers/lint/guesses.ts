@@ -1,6 +1,7 @@
 // Finds out which findings rest on a guess, whether it is about which hosts form a cluster, or about the settings of a host.
 import type { Diagnostic } from "../../compiler/diagnostics/code.ts";
 import { messageOf } from "../../compiler/diagnostics/describe.ts";
+import { isError } from "../../compiler/reporting.ts";
 import { position } from "../../compiler/text/line-column.ts";
 import type { Span } from "../../compiler/text/source.ts";
 import type { PlainCluster } from "../import/plain/plain-clusters.ts";
@@ -27,10 +28,10 @@ export function checkDespiteGuesses(
 
   const [host] = withoutGuesses.toSorted((left, right) => right.hosts.length - left.hosts.length)[1]?.hosts ?? [];
   const note = noteAt(host, "assumed to be part of the same cluster", sourceOf);
-  return {
-    ...whole,
-    diagnostics: [...certain, ...added.map((each) => withReservation(each, "guessed-grouping", note))],
-  };
+  // If one server's list lacks a line, only the comparison with the others explains why that list has an even length.
+  const lower = (each: Diagnostic): Diagnostic =>
+    withReservation(isError(each) ? { ...each, mayCauseErrors: true } : each, "guessed-grouping", note);
+  return { ...whole, diagnostics: [...certain, ...added.map(lower)] };
 }
 
 /** A finding keeps its severity only if it also occurs without the hosts whose settings are guessed. */

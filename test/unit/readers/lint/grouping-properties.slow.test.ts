@@ -108,13 +108,11 @@ test.each(layouts)("a corrupted list is reported in %s", async (layout) => {
         index === own ? { ...server, lines: corrupt(server.lines, peer, own) } : server,
       );
       const { diagnostics } = await checkFiles(writeServers(servers, layout));
-      // The finding is a notice if the grouping is a guess. A missing line also makes the list even, and that error hides notices.
-      const reported = diagnostics.filter(
-        ({ code, severity }) =>
-          code === "server-list-mismatch" ||
-          (kind === "missing line" && code === "ensemble-even" && severity === "error"),
-      );
-      expect(reported).not.toEqual([]);
+      const found = diagnostics.filter(({ code }) => code === "server-list-mismatch");
+      expect(found).not.toEqual([]);
+      // The finding is a notice only if the grouping is a guess.
+      for (const each of found.filter(({ severity }) => severity === "information"))
+        expect(JSON.stringify(each)).toContain("assumed to be part of the same cluster");
     },
   );
   await fc.assert(property, { ...runs(150), endOnFailure: true });
