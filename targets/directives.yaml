@@ -314,25 +314,39 @@ names:
     EXFULL
 
 # The directives that mesosc sets or relies on, with the advice for each.
+# Editors offer a quick fix that removes the directive (`remove`), or renames it to a setting of the same section (`use`).
 reserved:
   - { names: [User, DynamicUser], advice: "write `user = …` in the role" }
   - { names: [Group], advice: "the service has its user's group; add others with `SupplementaryGroups`" }
   - { names: [Environment, EnvironmentFile, UnsetEnvironment], advice: "write `environment { NAME = … }` in the role" }
-  - { names: [LimitNOFILE], advice: "write `open_files = …` in the role's `service` section" }
-  - { names: [Restart], advice: "write `restart = …` in the role's `service` section" }
-  - { names: [RestartSec], advice: "write `restart_delay = …` in the role's `service` section" }
-  - { names: [TimeoutSec, TimeoutStopSec], advice: "write `stop_timeout = …` in the role's `service` section" }
+  - names: [LimitNOFILE]
+    advice: "write `open_files = …` in the role's `service` section"
+    use: open_files
+  - names: [Restart]
+    advice: "write `restart = …` in the role's `service` section"
+    use: restart
+  - names: [RestartSec]
+    advice: "write `restart_delay = …` in the role's `service` section"
+    use: restart_delay
+  - names: [TimeoutSec, TimeoutStopSec]
+    advice: "write `stop_timeout = …` in the role's `service` section"
+    use: stop_timeout
   - names: [ExecStart, WorkingDirectory]
     advice: "mesosc derives the command from `packaging` and `prefix`; for a different one, use `packaging = custom`"
   - names: [Type, PIDFile, RemainAfterExit, GuessMainPID, NotifyAccess, WatchdogSec]
     advice: "remove it: the daemon runs in the foreground, and doesn't notify systemd"
+    remove: true
   - names: [KillMode, KillSignal, SendSIGKILL, Delegate]
     advice: "remove it: rollouts rely on how the service stops, so that tasks survive and the data is closed"
+    remove: true
   - names: [StartLimitInterval, StartLimitIntervalSec, StartLimitBurst, StartLimitAction]
     advice: "mesosc disables the start limit, because daemons exit while they have no quorum; use `restart_delay`"
   - names: [PermissionsStartOnly, RootDirectory, RootImage, BindPaths, BindReadOnlyPaths, TemporaryFileSystem]
     advice: "remove it: the guard must run as root, and check the same directories that the daemon uses"
+    remove: true
   - names: [PrivateNetwork, NetworkNamespacePath, PrivateUsers]
     advice: "remove it: the daemon must use the host's network and users"
+    remove: true
   - names: [RefuseManualStart, RefuseManualStop, StopWhenUnneeded, DefaultDependencies, ExecCondition, Alias, Also]
     advice: "remove it: rollouts start and stop the service by its name"
+    remove: true

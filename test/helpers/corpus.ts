@@ -6,6 +6,7 @@ import { firstOfEach } from "../../src/support/group-by.ts";
 import { type Given } from "./analyze.ts";
 import { examples } from "./examples.ts";
 import { goldenCaseInput } from "./golden-case.ts";
+import { readMarked } from "./marked.ts";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
 
@@ -42,6 +43,25 @@ function filesOf(source: string): Readonly<Record<string, string>> {
 export function goldenCaseInputs(): readonly CorpusEntry[] {
   const names = fastGlob.sync("fixtures/golden/**/*.golden", { cwd: root }).sort();
   return names.map((name) => ({ name, ...goldenCaseInput(`${root}/${name}`) }));
+}
+
+/** The clusters of fixtures/misconfigurations, without their marks. */
+export function misconfigurations(): readonly CorpusEntry[] {
+  const cwd = `${root}/fixtures/misconfigurations`;
+  return fastGlob
+    .sync("*.marked", { cwd })
+    .sort()
+    .map((name) => {
+      const text = readFileSync(`${cwd}/${name}`, "utf8");
+      const variables = [...text.matchAll(/^# env (\w+) = (.*)$/gm)].map(
+        ([, key = "", value = ""]) => [key, value] as const,
+      );
+      return {
+        name,
+        files: { "cluster.mesos": readMarked(text).clusterFile },
+        given: { environment: Object.fromEntries(variables) },
+      };
+    });
 }
 
 /** Has no duplicates, although several codes have the same corrected example. */

@@ -1,4 +1,5 @@
 // The diagnostics about allow comments, skipped comparisons, and differences between environments.
+import { removeUnderlined } from "../diagnostics/advice.ts";
 import { declare, declareError, fromWords } from "../diagnostics/code.ts";
 
 export const allowMalformed = declareError({
@@ -28,7 +29,10 @@ masters on m[1..3]  # mesosc: allow masters-single a laptop
       ? `\`${code}\` cannot be allowed, because the cluster would not run`
       : `there is no \`${code}\` here to allow`,
   label: () => "unused",
-  help: ({ why }) => (why === "not-allowable" ? "fix the error, and remove the comment" : "remove the comment"),
+  help: ({ why }) =>
+    why === "not-allowable"
+      ? "fix the error, and remove the comment"
+      : removeUnderlined("comment", "remove the comment"),
 });
 
 export const clusterOverlap = declare({

@@ -33,7 +33,12 @@ export interface Advice {
   readonly text: string | undefined;
   /** Alternatives, each of which is sufficient. */
   readonly remedies: readonly Remedy[];
+  /** Set by `removeUnderlined`. Combined advice omits it, because the diagnostic may have moved, as to an amendment. */
+  readonly removes?: Removable;
 }
+
+/** The construct that contains a diagnostic's span. A section counts as a setting. */
+export type Removable = "setting" | "list item" | "declaration" | "comment";
 
 /** What to do. A string is for advice that isn't a change of settings, or that needs a value that only the user has. */
 export type Help = string | Advice;
@@ -82,6 +87,16 @@ export function removal(owner: Owner, key: Key, name?: string): Advice {
   return { text, remedies: [[changeOf(owner, key, undefined)]] };
 }
 
+/** Removes the construct that the diagnostic underlines. Editors derive the edit when a quick fix is requested. */
+export function removeUnderlined(removes: Removable, text = "remove it"): Advice {
+  return { text, remedies: [], removes };
+}
+
+/** Changes that are all required, with a sentence that doesn't quote them. */
+export function describedAs(text: string, parts: readonly Advice[]): Advice {
+  return { text, remedies: combine(parts) };
+}
+
 /** A sentence whose changes are all required: advise`set ${assignment(role, "user", "root")} first`. */
 export function advise(strings: TemplateStringsArray, ...parts: readonly (Help | undefined)[]): Advice {
   const text = strings.map((string, index) => string + (helpText(parts[index]) ?? "")).join("");
@@ -108,6 +123,10 @@ export function helpText(help: Help | undefined): string | undefined {
 
 export function remediesOf(help: Help | undefined): readonly Remedy[] {
   return typeof help === "object" ? help.remedies : [];
+}
+
+export function removedBy(help: Help | undefined): Removable | undefined {
+  return typeof help === "object" ? help.removes : undefined;
 }
 
 /** Every combination of one remedy from each part that has any. */

@@ -1,4 +1,5 @@
 // The diagnostics about names, settings, nodes and roles that cannot be resolved.
+import type { Help } from "../diagnostics/advice.ts";
 import { declare, declareError, fromWords, type Severity, type Words } from "../diagnostics/code.ts";
 import { agentWith } from "../diagnostics/examples.ts";
 import type { ExistingFiles } from "../text/existing-files.ts";
@@ -938,7 +939,7 @@ export const unknownSetting = declareError<{
   readonly place: string;
   readonly nearest: string | undefined;
   /** The fix, if there is a better one than the most similar name. */
-  readonly advice?: string | undefined;
+  readonly advice?: Help | undefined;
   /** What the block accepts, for a key that belongs nowhere else. */
   readonly accepted?: string;
   /** Set if the key is known, but was written as a section. */

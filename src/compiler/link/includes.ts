@@ -1,4 +1,5 @@
 // Follows includes from the main file. Each file is parsed once, and cycles are errors. The caller does the I/O.
+import { removeUnderlined } from "../diagnostics/advice.ts";
 import { diagnose, type Diagnostic } from "../diagnostics/code.ts";
 import { parse } from "../syntax/parse.ts";
 import type { FileSyntax, StringSyntax } from "../syntax/syntax.ts";
@@ -126,7 +127,7 @@ function diagnoseCycle(file: FoundFile, { path, chain }: Include): Diagnostic | 
   return diagnose(includeCycle, path.span, {
     message: via.length === 0 ? `${name} includes itself` : `${name} includes itself through ${via.join(" and ")}`,
     label: `includes ${name} again`,
-    help: "remove this include: declarations in included files are visible everywhere",
+    help: removeUnderlined("declaration", "remove this include: declarations in included files are visible everywhere"),
   });
 }
 

@@ -9,11 +9,9 @@ export const invalidEscape = declareError<{ readonly text: string; readonly faul
   title: "invalid escape sequence or interpolation",
   why: `In a string, a backslash starts an escape sequence and \`\${\` starts an interpolation. mesosc rejects invalid sequences. Passing them through could deploy a path or pattern that differs from the intended one by a single, easily overlooked character.`,
   bad: `
-cluster demo {
-  os = "\\debian12"
-        ^^ unknown escape
-}`,
-  good: ["\\debian12", "debian12"],
+masters on m[1..3] { cluster = "corp\\main" }
+                                    ^^ unknown escape`,
+  good: ["\\main", "\\\\main"],
   message: ({ text, fault }) => {
     switch (fault) {
       case "unknown":

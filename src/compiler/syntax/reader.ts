@@ -186,6 +186,15 @@ export abstract class Reader extends GrammarParser<Parts> {
     this.report(this.spanAfter(span.end), problems.expected(what, spanText(span)), fix);
   }
 
+  /** Reports a missing keyword or separator. The fix inserts it after `after`, if `isFollowed` by the part that it introduces. */
+  missingToken(token: "on" | "at" | "=" | ":", after: Token | Syntax | undefined, isFollowed: boolean): void {
+    if (after === undefined) return;
+    const span = "span" in after ? after.span : this.spanOf(after);
+    const text = token === ":" ? token : ` ${token}`;
+    const fix = { title: `Add \`${token}\``, edits: [{ span: { ...span, start: span.end }, text }] };
+    this.missing(`\`${token}\``, after, isFollowed ? fix : undefined);
+  }
+
   /** Reports an unexpected construct. Underlines only the opening bracket of a block or list, which may be long. */
   misplaced(span: Span, place: problems.ParsingContext): void {
     const shown = /^[[({]/.test(spanText(span)) ? partOf(span, 0, 1) : span;
@@ -293,7 +302,12 @@ export abstract class Reader extends GrammarParser<Parts> {
     const { token, closer } = (isAtEnd || this.startsDeclaration() ? this.suspect : undefined) ?? innermost;
     const related = [{ span: this.spanOf(token), message: "opened here" }];
     const problem = problems.unclosed(closer, token.startLine ?? 1);
-    this.corrected.push(diagnose(syntaxError, this.spanAfter(endOf(last)), problem, { related }));
+    // The end of a bracket that is merely suspected is unknown.
+    const fix =
+      token === innermost.token
+        ? addCloser(closer, this.spanOf(token), this.spanOf(last), this.indentation(token))
+        : undefined;
+    this.corrected.push(diagnose(syntaxError, this.spanAfter(endOf(last)), problem, { related, fix }));
   }
 
   /** The column of the first token on the line of a token. */
@@ -308,6 +322,16 @@ export abstract class Reader extends GrammarParser<Parts> {
     this.SKIP_TOKEN();
     return token;
   }
+}
+
+/** Closes a bracket after the token `last`. If the bracket spans several lines, the closer gets its own line, at `column`. */
+function addCloser(closer: problems.Closer, opener: Span, last: Span, column: number): Fix {
+  const { source } = last;
+  const [lineBreak] = /\r?\n/.exec(source.text.slice(opener.end, last.start)) ?? [];
+  const [comment = ""] = lineBreak === undefined ? [] : (/^[ \t]*(?:#|\/\/).*/.exec(source.text.slice(last.end)) ?? []);
+  const before = lineBreak === undefined ? (closer === "}" ? " " : "") : lineBreak + " ".repeat(column - 1);
+  const end = last.end + comment.length;
+  return { title: `Add \`${closer}\``, edits: [{ span: { source, start: end, end }, text: before + closer }] };
 }
 
 /** A fix that replaces a span, or undefined if there is no replacement. */

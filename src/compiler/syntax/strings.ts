@@ -101,7 +101,10 @@ function decodeEscape(decoder: Decoder, span: Span): string {
     return "";
   }
   const character = simpleEscapes[escaped];
-  if (character === undefined) report(decoder, span, "unknown");
+  if (character === undefined) {
+    const edits = [{ span: partOf(span, 0, 0), text: "\\" }];
+    report(decoder, span, "unknown", { title: "Escape the backslash", edits });
+  }
   return character ?? escaped;
 }
 

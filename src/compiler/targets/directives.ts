@@ -65,6 +65,11 @@ export const reservedDirectives: ReadonlyMap<string, string> = new Map(
   table.reserved.flatMap(({ names, advice }) => names.map((name) => [name, advice] as const)),
 );
 
+/** The edit that the advice for a reserved directive names, if it names only one. */
+export function correctionOf(name: string): { readonly remove?: boolean; readonly use?: string } {
+  return table.reserved.find(({ names }) => names.includes(name)) ?? {};
+}
+
 export function knownNames(kind: NameKind): readonly string[] {
   return table.names[kind].split(" ");
 }

@@ -26,13 +26,17 @@ export function keepVerifiedFixes(analysis: Analysis): readonly Diagnostic[] {
 }
 
 /** Without a diagnostic, as for a refactoring or for another cluster that shares the file, the edits must only add no error. */
-export function verifyFix(analysis: Analysis, diagnostic: Diagnostic | undefined, { edits }: Fix): boolean {
+export function verifyFix(
+  analysis: Analysis,
+  diagnostic: Diagnostic | undefined,
+  { edits, hasPlaceholder }: Fix,
+): boolean {
   const byFile = groupBy(edits, ({ span }) => span.source.uri);
   const after = analyzeThrough(analysis.input, (file) => {
     const own = byFile.get(file.source.uri);
     return own === undefined ? file : { ...file, source: { ...file.source, text: applyEdits(file.source, own) } };
   });
-  const attempt = { diagnostic, edits };
+  const attempt = { diagnostic, edits, hasPlaceholder };
   return findFailures(listDiagnostics(analysis), listDiagnostics(after), [attempt]).length === 0;
 }
 
@@ -53,6 +57,7 @@ export function listDiagnostics({ diagnostics, allowed }: Analysis): readonly Di
 export interface Attempt {
   readonly diagnostic: Diagnostic | undefined;
   readonly edits: readonly Edit[];
+  readonly hasPlaceholder?: true | undefined;
 }
 
 /** The attempts that failed, given the diagnostics before and after all of them were applied. */
@@ -82,6 +87,7 @@ export function findFailures<Each extends Attempt>(
     if (hasOnlyMoved || !matters) continue;
     // Text that a fix wrote can't have been hidden.
     const author = [found, ...found.related].map(({ span }) => findAuthor(span, changes.after)).find(Boolean);
+    if (author?.hasPlaceholder === true) continue;
     if (author !== undefined) failed.add(author);
     else if (findStage(found) < firstHidden) return attempts;
   }

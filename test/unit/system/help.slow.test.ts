@@ -1,8 +1,5 @@
 // Help works when it is followed: on every operating system, the diagnostic disappears, and no error appears.
-import { readFileSync } from "node:fs";
 import { setImmediate } from "node:timers/promises";
-import { fileURLToPath } from "node:url";
-import fastGlob from "fast-glob";
 import { expect, test } from "vitest";
 import { firstOfEach } from "../../../src/support/group-by.ts";
 import { codes } from "../../../src/surfaces/explain/codes.generated.ts";
@@ -10,30 +7,11 @@ import { assignment, clusterOwner } from "../../../src/compiler/diagnostics/advi
 import { linkedBuiltinTargets } from "../../../src/compiler/workspace/workspace.ts";
 import { diagnosticsOf, offByDefault } from "../../helpers/analyze.ts";
 import { applyRemedy } from "../../helpers/apply-remedy.ts";
-import { corpus, type CorpusEntry } from "../../helpers/corpus.ts";
+import { corpus, misconfigurations, type CorpusEntry } from "../../helpers/corpus.ts";
 import { shownClusters } from "../../helpers/doc-pages.ts";
 import { followHelp, type Outcome } from "../../helpers/follow-help.ts";
 import { changedHelpClusters, helpClusters } from "../../helpers/help-clusters.ts";
 import { proseHelp } from "../../helpers/prose-help.ts";
-import { readMarked } from "../../helpers/marked.ts";
-
-function misconfigurations(): readonly CorpusEntry[] {
-  const cwd = fileURLToPath(new URL("../../../fixtures/misconfigurations", import.meta.url));
-  return fastGlob
-    .sync("*.marked", { cwd })
-    .sort()
-    .map((name) => {
-      const text = readFileSync(`${cwd}/${name}`, "utf8");
-      const variables = [...text.matchAll(/^# env (\w+) = (.*)$/gm)].map(
-        ([, key = "", value = ""]) => [key, value] as const,
-      );
-      return {
-        name,
-        files: { "cluster.mesos": readMarked(text).clusterFile },
-        given: { environment: Object.fromEntries(variables) },
-      };
-    });
-}
 
 /** Smallest first, so that each kind of help is repeated with a small cluster. */
 const clusters: readonly CorpusEntry[] = [

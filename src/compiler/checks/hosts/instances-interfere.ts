@@ -1,15 +1,16 @@
 // instances-interfere: an instance of a daemon that removes resources of other instances on the same host.
-import { formatCondition } from "../../catalog/condition.ts";
+import { formatCondition, listOf, type Condition } from "../../catalog/condition.ts";
 import { inVersionRange } from "../../catalog/version.ts";
 import { advise } from "../../diagnostics/advice.ts";
+import type { Fix } from "../../diagnostics/code.ts";
 import { formatList } from "../../diagnostics/wording.ts";
 import { type Member, membersOn, settingOf } from "../../model/cluster.ts";
 import { conditionAdvice } from "../member-advice.ts";
 import { roleTitle } from "../../model/role-title.ts";
 import { meets } from "../../model/conditions.ts";
 import { declareCheck, mergeNodes } from "../check.ts";
-import { addSetting } from "../fixes.ts";
-import { settingSpan } from "../../model/spans.ts";
+import { addSetting, changeSetting } from "../fixes.ts";
+import { isWritten, settingSpan } from "../../model/spans.ts";
 import { spellMarked } from "../../diagnostics/spell.ts";
 
 export default declareCheck({
@@ -45,7 +46,6 @@ agents preprod on a* {
       ({ member, other, facts }) => `${member.role.name} ${other.role.name} ${formatCondition(facts.when)}`,
     );
     for (const { member, other, facts, nodes } of merged) {
-      const instead = facts.unless && formatCondition(facts.unless);
       const removes = `${facts.removes} of ${roleTitle(other.role)}`;
       yield {
         span: settingSpan(settingOf(member, facts.when.option), member.role),
@@ -56,11 +56,19 @@ agents preprod on a* {
           facts.unless === undefined
             ? `only one of them can have ${spellMarked(member.role, `\`${formatCondition(facts.when)}\``)}`
             : advise`add ${conditionAdvice(member, facts.unless)}`,
-        fix: instead === undefined ? undefined : addSetting(member.role, instead),
+        fix: facts.unless && meetCondition(member, facts.unless),
       };
     }
   },
 });
+
+/** Changes the option if it is set, because a second setting would be a duplicate. */
+function meetCondition(member: Member, condition: Condition): Fix | undefined {
+  const setting = settingOf(member, condition.option ?? "");
+  const [value] = listOf(condition.is);
+  if (!isWritten(setting)) return addSetting(member.role, formatCondition(condition));
+  return value === undefined ? undefined : changeSetting(setting, value);
+}
 
 /** If no option prevents the interference, it is mutual, but only the additional instance is reported. */
 function interferencesIn(members: readonly Member[]) {

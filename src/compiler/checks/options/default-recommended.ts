@@ -1,6 +1,6 @@
 // default-recommended: a setting that keeps a daemon's own default where mesosc has a safer one.
 import { inVersionRange } from "../../catalog/version.ts";
-import { advise, removal } from "../../diagnostics/advice.ts";
+import { advise, assignment, describedAs, removal } from "../../diagnostics/advice.ts";
 import type { Member, Role, Setting } from "../../model/cluster.ts";
 import { optionOf } from "../../model/member-settings.ts";
 import { isWritten } from "../../model/spans.ts";
@@ -41,7 +41,7 @@ function* findings(role: Role, name: string, derivation: DerivationConditions): 
     seen.add(entry.valueSpan);
     const files = existingFilesAt(entry.valueSpan);
     if (files !== undefined) {
-      yield* inExistingFiles(files, entry, derivation);
+      yield* inExistingFiles(role, files, entry, derivation);
       continue;
     }
     yield {
@@ -58,6 +58,7 @@ function* findings(role: Role, name: string, derivation: DerivationConditions): 
 const fillsDisk = "autopurge.purgeInterval";
 
 function* inExistingFiles(
+  role: Role,
   files: ExistingFiles,
   { option: { name }, valueSpan: span }: Pick<Setting, "option" | "valueSpan">,
   derivation: DerivationConditions,
@@ -68,7 +69,10 @@ function* inExistingFiles(
   yield {
     span,
     message: `${cause}, ${derivation.otherwise ?? ""}`,
-    help: value === undefined ? `set ${spell(span, name)}` : files.instruction(name, value),
+    help:
+      value === undefined
+        ? `set ${spell(span, name)}`
+        : describedAs(files.instruction(name, value), [assignment(role, name, value)]),
   };
 }
 

@@ -1,4 +1,5 @@
 // environment-reserved: an environment variable that is reserved by the daemon or its start script.
+import { removeUnderlined } from "../../diagnostics/advice.ts";
 import { inVersionRange } from "../../catalog/version.ts";
 import { nearest } from "../../diagnostics/nearest.ts";
 import type { EnvironmentVariable, Member } from "../../model/cluster.ts";
@@ -55,7 +56,11 @@ function problemWith({ name, text }: EnvironmentVariable, member: Member): Probl
     return { message, label: "reserved" };
   }
   if (name === "JAVA_HOME" && member.jvm.has("home"))
-    return { message: "`JAVA_HOME` is already set by `jvm { home = … }`", label: "set twice", help: "remove it" };
+    return {
+      message: "`JAVA_HOME` is already set by `jvm { home = … }`",
+      label: "set twice",
+      help: removeUnderlined("setting"),
+    };
   const layout = layoutOf(member);
   const own = layout?.reservedVariables?.find((reserved) => reserved.name === name);
   const isOwn = own !== undefined && applies(own, member);

@@ -25,7 +25,7 @@ import type { ExistingFiles } from "../../text/existing-files.ts";
 import type { Span } from "../../text/source.ts";
 import { spanKey } from "../../model/spans.ts";
 import { existingFilesAt, spell } from "../../diagnostics/spell.ts";
-import { forClusterFiles } from "../../diagnostics/advice.ts";
+import { forClusterFiles, removeUnderlined } from "../../diagnostics/advice.ts";
 
 export default declareCheck({
   code: "environment-unknown",
@@ -168,10 +168,12 @@ function placeOf(name: string, member: Member): Pick<Finding, "label" | "help"> 
   // Existing files may not show their packaging, in which case it is unknown which start script runs.
   const files = existingFilesAt(member.role);
   if (files !== undefined)
-    return files.shows("packaging") ? { label: "read by another start script", help: "remove it" } : undefined;
+    return files.shows("packaging")
+      ? { label: "read by another start script", help: removeUnderlined("setting") }
+      : undefined;
   return {
     label: `only read with \`packaging = ${other}\``,
-    help: "remove it; Java's settings belong in `jvm { heap = …  options = […] }`",
+    help: removeUnderlined("setting", "remove it; Java's settings belong in `jvm { heap = …  options = […] }`"),
   };
 }
 

@@ -1,5 +1,5 @@
 // setting-ineffective: a setting that the daemon accepts but ignores.
-import { advise, assignment } from "../../diagnostics/advice.ts";
+import { advise, assignment, removeUnderlined } from "../../diagnostics/advice.ts";
 import {
   assignmentsIn,
   describeSource,
@@ -85,7 +85,9 @@ function* ignoredLaunchSettings(role: Role): Generator<Finding> {
         span: settingSpan(setting, role),
         message: `${name} has no effect on ${role.target.title}${wouldApply ? ` with packaging ${member.packaging}` : ""}`,
         label: "no effect",
-        help: wouldApply ? advise`remove it, or set ${assignment(role, "packaging", generic ?? "")}` : "remove it",
+        help: wouldApply
+          ? advise`remove it, or set ${assignment(role, "packaging", generic ?? "")}`
+          : removeUnderlined("setting"),
       };
     }
   }

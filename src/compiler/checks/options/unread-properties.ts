@@ -2,6 +2,7 @@
 //
 // For `-Dzookeeper.tickTime=3`, the reason is "ZooKeeper doesn't read this system property", and the help is "set
 // `tickTime = …` instead".
+import { removeUnderlined, type Help } from "../../diagnostics/advice.ts";
 import { familyOf, optionIn, type Option } from "../../catalog/option.ts";
 import { nearest, nearestByWords } from "../../diagnostics/nearest.ts";
 import type { Member } from "../../model/cluster.ts";
@@ -31,7 +32,7 @@ export function noEffect(span: Span, subject: string, member: Member, reason: st
 
 interface Cause {
   readonly reason: string;
-  readonly help: string;
+  readonly help: Help;
 }
 
 function causeOf({ property, value }: WrittenProperty, member: Member): Cause | undefined {
@@ -47,7 +48,8 @@ function causeOf({ property, value }: WrittenProperty, member: Member): Cause | 
     return { reason: `${daemonTitle(member)} doesn't have this option`, help };
   }
   // Users can't set a `managed` option, because mesosc does, or because the service wouldn't run with it.
-  const instead = facts.managed === undefined ? `set ${spell(member.role, key, "…")} instead` : "remove it";
+  const instead =
+    facts.managed === undefined ? `set ${spell(member.role, key, "…")} instead` : removeUnderlined("list item");
   if (read === undefined) return { reason: `${target.title} doesn't read this system property`, help: instead };
   // A setting for the same option overrides the property, unless the generated files omit it (`isPassed`). Usually, the
   // property then isn't among the `writtenProperties`, and setting-ineffective.ts reports it. This finds the remaining
@@ -61,7 +63,7 @@ function causeOf({ property, value }: WrittenProperty, member: Member): Cause | 
       reason: existingFilesAt(member.role)
         ? `${spell(member.role, other.option.name)} takes precedence`
         : `mesosc passes its own value for \`${other.option.name}\`, which takes precedence`,
-      help: "remove it",
+      help: removeUnderlined("list item"),
     };
   const expected = expectedInstead(value, option);
   return expected === undefined ? undefined : { reason: `its value isn't ${expected}`, help: instead };
@@ -77,9 +79,10 @@ function unknownProperty(property: string, { role, release, version }: Member): 
     near === undefined
       ? `remove it; \`mesosc explain ${target.name}\` lists the options`
       : `set ${spell(role, near, "…")} if you mean that option`;
+  const exception = "; if a plugin reads it, allow this warning";
   return {
     reason: `${target.title} has no such system property`,
-    help: `${help}; if a plugin reads it, allow this warning`,
+    help: near === undefined ? removeUnderlined("list item", help + exception) : help + exception,
   };
 }
 

@@ -1,7 +1,8 @@
 // value-doubtful: an address or a path that is valid, but looks like a typo.
+import { replaceText } from "../../diagnostics/code.ts";
 import { settingsIn } from "../../model/transport.ts";
 import { directives } from "../../targets/directives.ts";
-import type { Span } from "../../text/source.ts";
+import { spanText, type Span } from "../../text/source.ts";
 import { declareCheck, type Finding } from "../check.ts";
 
 export default declareCheck({
@@ -51,7 +52,8 @@ function* checkAddress({ text, span }: { readonly text: string; readonly span: S
 function* checkPath(text: string, span: Span): Generator<Finding> {
   if (!text.startsWith("/") || !/\/ | \//.test(text)) return;
   const help = "remove the space; the setting takes a single path";
-  yield { span, message: `the path "${text}" has a space next to a slash`, label: "contains a space", help };
+  const otherFix = replaceText(span, spanText(span).replaceAll(/ *\/ */g, "/"));
+  yield { span, message: `the path "${text}" has a space next to a slash`, label: "contains a space", help, otherFix };
 }
 
 function* checkPathList(name: string, text: string, span: Span): Generator<Finding> {

@@ -1,4 +1,5 @@
 // ensemble-groups: groups or weights that make one server or one group a single point of failure.
+import { describedAs, removal } from "../../diagnostics/advice.ts";
 import { formatList } from "../../diagnostics/wording.ts";
 import type { Ensemble, Setting } from "../../model/cluster.ts";
 import { describeEvenCount, nameOf, votersOf } from "../../model/voters.ts";
@@ -38,7 +39,10 @@ function* checkRule(
   const isWeight = ({ option }: Setting): boolean => needed.some((id) => option.name === `weight.${id}`);
   const span = settingSpan(settings.find(isWeight) ?? settings[0], ensemble);
   const title = roleTitle(ensemble);
-  const help = "remove the groups, so that any majority of the servers is a quorum";
+  const help = describedAs(
+    "remove the groups, so that any majority of the servers is a quorum",
+    settings.map(({ option }) => removal(ensemble, option.name)),
+  );
   const essential = votersOf(ensemble).filter(({ id }) => needed.includes(String(id)));
   const names = essential.map(nameOf);
   if (names.length > 0 && isSecret) {

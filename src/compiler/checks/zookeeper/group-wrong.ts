@@ -1,4 +1,5 @@
 // group-wrong: in an ensemble with groups, a voter that is not in exactly one group, or a group with a non-voter.
+import { describedAs, removal, assignment, type Advice } from "../../diagnostics/advice.ts";
 import { type Ensemble, type Member, type Setting, settingsOf } from "../../model/cluster.ts";
 import { existingFilesAt } from "../../diagnostics/spell.ts";
 import { hasTrait } from "../../model/abilities.ts";
@@ -85,9 +86,22 @@ function* checkEachVoterHasOneGroup(ensemble: Ensemble, groups: readonly Setting
       yield { span: selectorSpan(ensemble), nodes, message, label, help: `add ${id} to one of the groups` };
     } else {
       const message = `${name} is in several groups: ${ownGroups.map(({ option }) => option.name).join(" and ")}`;
-      yield { span: settingSpan(ownGroups[1], ensemble), nodes, message, label, help: `remove ${id} from the group` };
+      yield {
+        span: settingSpan(ownGroups[1], ensemble),
+        nodes,
+        message,
+        label,
+        help: ownGroups[1] && removeFromGroup(id, ownGroups[1], ensemble),
+      };
     }
   }
+}
+
+function removeFromGroup(id: string, group: Setting, ensemble: Ensemble): Advice {
+  const rest = parseIds(group).filter((each) => each !== id);
+  const { name } = group.option;
+  const change = rest.length === 0 ? removal(ensemble, name) : assignment(ensemble, name, `"${rest.join(":")}"`);
+  return describedAs(`remove ${id} from the group`, [change]);
 }
 
 function* checkGroupsHaveOnlyVoters(ensemble: Ensemble, groups: readonly Setting[], member: Member): Iterable<Finding> {
@@ -98,7 +112,7 @@ function* checkGroupsHaveOnlyVoters(ensemble: Ensemble, groups: readonly Setting
       const server = serversById.get(id);
       // ZooKeeper tolerates the ID of a non-voter if that ID has a weight.
       const isTolerated = member.settings.has(`weight.${id}`) && !countsGroupMembers(ensemble, member);
-      const help = `remove ${id} from the group`;
+      const help = removeFromGroup(id, group, ensemble);
       if (server === undefined) {
         const message = `${group.option.name} contains ${id}, but no server has this ID`;
         const finding = { span, message, label: "unknown ID", help };

@@ -1,4 +1,5 @@
 // zk-session-timeouts: session timeout limits with which ZooKeeper refuses to start.
+import { describedAs, assignment } from "../../diagnostics/advice.ts";
 import { type Ensemble, settingOf } from "../../model/cluster.ts";
 import { daemonTitle } from "../../model/role-title.ts";
 import { hasTrait } from "../../model/abilities.ts";
@@ -33,7 +34,9 @@ function* checkMinimum(ensemble: Ensemble): Generator<Finding> {
         span,
         message: `${daemonTitle(member)} does not start if ${minimum} is set without ${maximum}`,
         label: `requires ${maximum}`,
-        help: `set both; ${maximum} is usually 20 ticks`,
+        help: describedAs(`set both; ${maximum} is usually 20 ticks`, [
+          assignment(ensemble, "maxSessionTimeout", `${timing.longest}ms`),
+        ]),
       };
     } else if (timing.shortest > timing.longest) {
       yield {

@@ -6,6 +6,7 @@
 // block's keyword, and `target` is the daemon of a role's block. `owner` is the declaration, if this cluster has one. `meaning`
 // is what the key is there, such as a daemon's "option". A destination is related if it is the key's declaration, or a role on
 // its nodes.
+import { advise } from "../../diagnostics/advice.ts";
 import { memoize, memoizeText } from "../../../support/memoize.ts";
 import type { Fix, Words } from "../../diagnostics/code.ts";
 import { failureDomains } from "../../model/failure-domains.ts";
@@ -50,7 +51,7 @@ export function explainFreeFormKey(
 
   let help = adviseMove(meant, destinations);
   if (canReferToLabel(meant, first))
-    help += `, or refer to the label there: \`${formOf(setting, first, `"\${node.${written.key}}"`)}\``;
+    help = advise`${help}, or refer to the label there: \`${formOf(setting, first, `"\${node.${written.key}}"`)}\``;
   return { ...describeMistake(written, setting, first), help, fix: moveIfUnambiguous(meant, destinations), isCertain };
 }
 

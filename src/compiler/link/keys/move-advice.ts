@@ -2,6 +2,7 @@
 //
 // A destination is a block that the key was probably meant for. Its `meaning` is what the key is there: for example, a daemon's
 // "option", or a whole "section" such as `jvm { … }`. `written.owner` is the declaration that the key is in now.
+import { removeUnderlined, type Help } from "../../diagnostics/advice.ts";
 import { groupBy } from "../../../support/group-by.ts";
 import type { Fix } from "../../diagnostics/code.ts";
 import { featureLimit } from "../../model/conditions.ts";
@@ -12,13 +13,14 @@ import { eitherBlock, formOf } from "./homes.ts";
 import { isCompound, type WrittenKey } from "./written-keys.ts";
 
 /** For example, "remove it, or write `tickTime = …` in the block of ensemble main". */
-export function adviseMove(written: WrittenKey, destinations: readonly Destination[]): string {
+export function adviseMove(written: WrittenKey, destinations: readonly Destination[]): Help {
   const unavailable = destinations.find((each) => !isAvailable(written, each));
   if (unavailable === undefined) return describeMove(written, destinations);
   const available = destinations.filter((each) => isAvailable(written, each));
   const advice = available.length === 0 ? "remove it" : describeMove(written, available);
   const reason = explainUnavailable(written, unavailable);
-  return `${advice}; ${unavailable.title} can't have it, because ${reason} (see \`mesosc explain feature-unavailable\`)`;
+  const text = `${advice}; ${unavailable.title} can't have it, because ${reason} (see \`mesosc explain feature-unavailable\`)`;
+  return available.length === 0 ? removeUnderlined("setting", text) : text;
 }
 
 /**

@@ -10,12 +10,12 @@ import { rejectValue } from "../../catalog/types/text.ts";
 import type { Report } from "../../catalog/value-type.ts";
 import { maxNodes } from "../../../support/limits.ts";
 import { memoize } from "../../../support/memoize.ts";
-import { diagnose, replaceText, type Diagnostic } from "../../diagnostics/code.ts";
+import { diagnose, replaceText, type Diagnostic, type Fix } from "../../diagnostics/code.ts";
 import { existingFilesAt } from "../../diagnostics/spell.ts";
 import { formatList } from "../../diagnostics/wording.ts";
 import { excerpt } from "../../syntax/problem.ts";
 import type { NodeSyntax } from "../../syntax/syntax.ts";
-import { partOf, spanText, type Span } from "../../text/source.ts";
+import { isWithin, partOf, spanText, type Span } from "../../text/source.ts";
 import type { Address } from "../../model/cluster.ts";
 import { addressCount, addressUnmapped, unusedDeclaration } from "../codes.ts";
 import { bracketRange, diagnosePattern, expandPattern, resizeRange } from "../names/patterns.ts";
@@ -165,12 +165,27 @@ function reportCount(syntax: NodeSyntax, nodes: number, texts: readonly AddressT
     isFromJson: listed !== undefined,
   };
   const related = listed && [{ span: listed.span, message: "the list starts here" }];
-  // Only missing brackets get a fix. `resized` is merely shown in the help, because either end of the range may be the mistake.
+  // `resized` is merely shown in the help, because either end of the range may be the mistake.
   const [wrong, right] = nameRange === undefined ? [span, addressRange] : [syntax.pattern?.span, nameRange];
   const fix =
     listed !== undefined || wrong === undefined || right === undefined ? undefined : replaceText(wrong, right);
-  report(diagnose(addressCount, span, data, { related, fix }));
+  const isWritten = listed === undefined && fix === undefined && texts.every((text) => isWithin(text.span, span));
+  const otherFix = isWritten ? addPlaceholders(span, nodes - addresses) : undefined;
+  report(diagnose(addressCount, span, data, { related, fix, otherFix }));
   return invalid;
+}
+
+const maxPlaceholders = 20;
+
+/** Adds a `""` for each missing address. A longer range would compile with addresses that nobody chose. */
+function addPlaceholders(span: Span, missing: number): Fix | undefined {
+  if (missing < 1 || missing > maxPlaceholders) return undefined;
+  return {
+    title:
+      missing === 1 ? "Add a placeholder for the missing address" : `Add placeholders for ${missing} missing addresses`,
+    edits: [{ span: { ...span, start: span.end }, text: ', ""'.repeat(missing) }],
+    hasPlaceholder: true,
+  };
 }
 
 /** Undefined if the resized range would contain an invalid address, such as 10.0.0.256. */
@@ -219,7 +234,10 @@ export function readAddress(address: AddressText, report: Report): Address | typ
   const hint = hints[reading.fault];
   const found = text === "" ? "an empty string" : `\`${text}\``;
   const data = { key: "at", expected: "an IP address or host name", found, ...(hint === undefined ? {} : { hint }) };
-  report(diagnose(wrongType, span, data));
+  // Without its prefix length, the network `10.0.0.0/24` would compile as the address of a host.
+  const hasSuffix = reading.fault === "port" || (reading.fault === "prefix-length" && /\/(?:32|128)$/.test(text));
+  const otherFix = hasSuffix ? replaceText(span, spanText(span).replace(/[:/]\d+(?="?$)/, "")) : undefined;
+  report(diagnose(wrongType, span, data, { otherFix }));
   return invalid;
 }
 

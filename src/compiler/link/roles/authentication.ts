@@ -3,7 +3,7 @@ import { joinTexts, mapText, type Text } from "../../../support/secret.ts";
 import { optionIn } from "../../catalog/option.ts";
 import { digestModule } from "../../catalog/types/users.ts";
 import { inVersionRange } from "../../catalog/version.ts";
-import { advise, assignment, either, removal } from "../../diagnostics/advice.ts";
+import { advise, assignment, either, removal, removeUnderlined } from "../../diagnostics/advice.ts";
 import { diagnose, type Words } from "../../diagnostics/code.ts";
 import type { Member, Origin, Setting } from "../../model/cluster.ts";
 import {
@@ -106,7 +106,11 @@ function* incomplete({ kerberos, clientKerberos, peerKerberos }: Sources): Itera
       };
   }
   if (clientKerberos === undefined && peerKerberos === undefined)
-    yield { span, message: "`kerberos` applies to neither clients nor servers", help: "remove the section" };
+    yield {
+      span,
+      message: "`kerberos` applies to neither clients nor servers",
+      help: removeUnderlined("setting", "remove the section"),
+    };
 }
 
 function* conflicts(member: Member, { peerUsers, kerberos, clientKerberos, peerKerberos }: Sources): Iterable<Problem> {

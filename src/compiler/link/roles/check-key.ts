@@ -1,4 +1,5 @@
 // Checks a key in a role's block against the daemon's version: unknown, too new, removed or deprecated.
+import { removeUnderlined, type Help } from "../../diagnostics/advice.ts";
 import type { Option } from "../../catalog/option.ts";
 import { absenceOf, formatVersions, inVersions, type Absence } from "../../catalog/availability.ts";
 import { inVersionRange, type Version } from "../../catalog/version.ts";
@@ -79,7 +80,10 @@ function diagnoseAbsent(
     const words = {
       message: `${spell(keySpan, key)} is not available ${before === undefined ? "yet " : ""}in ${daemon}`,
       label: before === undefined ? `available since ${after}` : `available in ${before} and ${after}`,
-      help: `remove it, or use a version that supports it (${formatVersions(ranges, target.releases)})`,
+      help: removeUnderlined(
+        "setting",
+        `remove it, or use a version that supports it (${formatVersions(ranges, target.releases)})`,
+      ),
     };
     return diagnose(optionTooNew, keySpan, words, {
       fix: previousName === undefined ? undefined : renameFix(entry, previousName),
@@ -89,7 +93,7 @@ function diagnoseAbsent(
   const words = {
     message: `${spell(keySpan, key)} is no longer available in ${daemon}: it was removed in ${removedIn ?? version}`,
     label: successor === undefined ? `last available in ${before ?? ""}` : `use ${spell(keySpan, successor)}`,
-    help: facts?.deprecated?.note ?? (successor === undefined ? "remove it" : undefined),
+    help: facts?.deprecated?.note ?? (successor === undefined ? removeUnderlined("setting") : undefined),
   };
   return diagnose(optionRemoved, keySpan, words, { fix: successorFix(entry, successor, facts?.renamedTo) });
 }
@@ -149,14 +153,17 @@ function isReserved(target: DaemonTarget, key: string): boolean {
 }
 
 /** Advice for keys that have a different name here, or no equivalent. */
-function foreignAdvice(target: DaemonTarget, key: string): string | undefined {
+function foreignAdvice(target: DaemonTarget, key: string): Help | undefined {
   const { role, packagings } = target;
   if (key === "backup" && role === "ensemble") return "`backup` is a section: write `backup { to = … }`";
   const image = Object.keys(packagings).find((name) => packagings[name]?.some(({ isImage }) => isImage));
   if (image !== undefined && /^(?:docker|container|image)$/.test(key)) return `write \`packaging = ${image}\``;
   if (key === "ssl" && Object.hasOwn(target.features, "tls")) return "write `tls = true`";
   if (role === "ensemble" && key === "quorum")
-    return "remove it: ZooKeeper's quorum is always a majority of its voters; `quorum` is an option of `masters`";
+    return removeUnderlined(
+      "setting",
+      "remove it: ZooKeeper's quorum is always a majority of its voters; `quorum` is an option of `masters`",
+    );
   if (role === "agents" && key === "zk") return "use `master = …` to set where agents find the masters";
   return role === "ensemble" && key === "myid"
     ? "mesosc generates the `myid` files; to change a server's ID, use `ids = { NODE: ID }`"

@@ -1,4 +1,5 @@
 // Reads the sections `service`, `jvm`, `backup`, `kerberos`, `software` and `environment` of a role.
+import { removeUnderlined } from "../../diagnostics/advice.ts";
 import { wrongType } from "../../catalog/codes.ts";
 import { isPrintable, printableText, rejectValue } from "../../catalog/types/text.ts";
 import type { Datum } from "../../catalog/datum.ts";
@@ -7,8 +8,8 @@ import { printValue, readValue } from "../../catalog/types.ts";
 import type { Report } from "../../catalog/value-type.ts";
 import type { Value } from "../../catalog/value.ts";
 import { revealOutline, type Secret } from "../../../support/secret.ts";
-import { directives, readDirective, reservedDirectives } from "../../targets/directives.ts";
-import { diagnose, type Diagnostic } from "../../diagnostics/code.ts";
+import { correctionOf, directives, readDirective, reservedDirectives } from "../../targets/directives.ts";
+import { diagnose, replaceText, type Diagnostic } from "../../diagnostics/code.ts";
 import { nearest } from "../../diagnostics/nearest.ts";
 import type { Entry, SectionArea } from "../values/blocks.ts";
 import type { EnvironmentVariable, Member, Setting } from "../../model/cluster.ts";
@@ -135,10 +136,14 @@ function readEntry(
 function unknownKey({ key, keySpan }: Entry, area: BuiltInSection): Diagnostic {
   // A key that starts in lowercase is more likely a setting of mesosc.
   const isDirective = area === "service" && /^[A-Z]/.test(key);
-  const [name, help] = [...reservedDirectives].find(([each]) => each.toLowerCase() === key.toLowerCase()) ?? [];
+  const [name, advice] = [...reservedDirectives].find(([each]) => each.toLowerCase() === key.toLowerCase()) ?? [];
   if (isDirective && name !== undefined) {
+    const { remove, use } = correctionOf(name);
+    const help = remove === true ? removeUnderlined("setting", advice) : advice;
     const words = { message: `mesosc manages \`${name}\` in the unit`, label: "reserved", help };
-    return diagnose(directiveReserved, keySpan, words);
+    return diagnose(directiveReserved, keySpan, words, {
+      otherFix: use === undefined ? undefined : replaceText(keySpan, use),
+    });
   }
   const known = [...sectionOptions[area].keys()];
   const own = known.filter((each) => !directives.has(each)).join(", ");

@@ -1,4 +1,5 @@
 // Parses JVM arguments, and finds those that make Java exit at startup.
+import { removeUnderlined, type Help } from "../../diagnostics/advice.ts";
 import java from "../../targets/java.generated.json" with { type: "json" };
 import { mistyped } from "../../diagnostics/nearest.ts";
 import { inVersionRange, type VersionRange, type Version } from "../../catalog/version.ts";
@@ -25,12 +26,12 @@ export function findStrayArgument(words: readonly string[]): string | undefined 
 export function findRejectedArgument(
   words: readonly string[],
   version: Version,
-): { readonly word: string; readonly help: string } | undefined {
+): { readonly word: string; readonly help: Help } | undefined {
   const isIn = (lists: readonly RejectedOptions[], word: string): boolean =>
     lists.some((list) => inVersionRange(list, version) && list.names.includes(javaOptionName(word)));
   if (!words.includes("-XX:+IgnoreUnrecognizedVMOptions")) {
     const word = words.find((each) => isIn(removed, each));
-    if (word !== undefined) return { word, help: "remove it" };
+    if (word !== undefined) return { word, help: removeUnderlined("list item") };
   }
   const word = words.includes(unlock) ? undefined : words.find((each) => isIn(experimental, each));
   return word === undefined ? undefined : { word, help: `remove it, or put \`${unlock}\` before it` };

@@ -56,7 +56,8 @@ function reportMissingSeparator(reader: Reader, parts: Parts, expected: Separato
   if (!hasValue && commandLineFlag.test(spanText(key.span))) {
     reader.report(key.span, problems.flagAsSetting(spanText(key.span)));
   } else if (getModifier(parts) !== "drop") {
-    reader.missing(expected === "=" && !hasValue ? "`=` and a value" : `\`${expected}\``, key);
+    if (expected === "=" && !hasValue) reader.missing("`=` and a value", key);
+    else reader.missingToken(expected, key, hasValue);
   }
 }
 

@@ -70,7 +70,20 @@ export function expectPlacement(
   return {
     missing(parts) {
       // An amendment needs no placement, unless something like a selector follows.
-      if (getModifier(parts) === undefined || reader.isWordInHeader()) reader.missing("`on`", getPrevious(parts));
+      const isFollowed = reader.isWordInHeader();
+      if (getModifier(parts) !== undefined && !isFollowed) return;
+      const name = isOf(parts.first, t.Agents) ? parts.NAME : undefined;
+      // In `agents a*` and `agents a* except a1`, the selector was read as the name.
+      if (name !== undefined && (!isFollowed || reader.peek(1).image === "except")) {
+        const edits = [{ span: { ...name.span, end: name.span.start }, text: "on " }];
+        reader.missing("`on`", name, {
+          title: `Add \`on\` before \`${problems.excerpt(spanText(name.span))}\``,
+          edits,
+        });
+      } else {
+        // An address isn't a node, so `on` would be wrong too.
+        reader.missingToken("on", getPrevious(parts), isFollowed && !/^\d+\.\d/.test(reader.peek(1).image));
+      }
     },
     after: () => void skipRestOfHeader(reader),
   };
@@ -116,7 +129,7 @@ export function reportWordAfterClient(reader: Reader, name: WordSyntax | undefin
   if (!reader.isWordInHeader()) return;
   const next = reader.peek(1);
   if (versionNumber.test(next.image)) reader.report(reader.spanOf(next), problems.versionInHeader(next.image));
-  else reader.missing("`at`", name);
+  else reader.missingToken("at", name, true);
 }
 
 /** Reports `as` or `except` after a client's addresses. */

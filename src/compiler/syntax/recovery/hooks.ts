@@ -61,7 +61,7 @@ function recoverDeclarations(reader: Reader): Recovery {
         NAME: name,
         "=": {
           missing(parts) {
-            if (getModifier(parts) !== "drop") reader.missing("`=`", parts.NAME);
+            if (getModifier(parts) !== "drop") reader.missingToken("=", parts.NAME, reader.sameLine());
           },
         },
         selector: { after: endHeader },
@@ -77,7 +77,7 @@ function recoverDeclarations(reader: Reader): Recovery {
         },
         addresses: {
           missing({ NAME }) {
-            if (reader.isWordInHeader()) reader.missing("`at`", NAME);
+            if (reader.isWordInHeader()) reader.missingToken("at", NAME, true);
           },
           after: endHeader,
         },

@@ -4,9 +4,11 @@ import type { Change, Owner, Remedy } from "../../../compiler/diagnostics/advice
 import type { Edit, Fix } from "../../../compiler/diagnostics/code.ts";
 import { subjectOf } from "../../../compiler/link/amend/heads.ts";
 import { keyOf } from "../../../compiler/link/amend/merge.ts";
+import { expandPattern } from "../../../compiler/link/names/patterns.ts";
 import { appendItems, removeItem } from "../../../compiler/syntax/edits.ts";
 import type { BlockItemSyntax, DeclarationSyntax } from "../../../compiler/syntax/syntax.ts";
 import { groupBy } from "../../../support/group-by.ts";
+import { memoize } from "../../../support/memoize.ts";
 import { roleTitle } from "../../../compiler/model/role-title.ts";
 import { historyOf, itemsIn } from "../amended-items.ts";
 import { isInherited } from "../session.ts";
@@ -22,12 +24,18 @@ export function fixFor(remedy: Remedy, analysis: Analysis, at: DeclarationSyntax
   if (remedy.some(({ owner }) => declarationOf(owner, analysis) === undefined)) return undefined;
   const edits: Edit[] = [];
   const titles: string[] = [];
-  for (const [declaration, changes] of groupBy(remedy, ({ owner }) => declarationOf(owner, analysis))) {
+  for (const [declaration, all] of groupBy(remedy, ({ owner }) => declarationOf(owner, analysis))) {
+    // The block of `node z[1..3]` applies to all three nodes, so each of them must need each change.
+    const byText = [...groupBy(all, describeChange).values()];
+    if (declaration.kind === "node" && byText.some(({ length }) => length < namesOf(declaration).length))
+      return undefined;
+    const changes = byText.map(([first]) => first);
     const own = editsIn(declaration, changes);
     if (own === undefined) return undefined;
     edits.push(...own);
-    const [{ owner }] = changes;
-    const place = owner.kind === "cluster" ? "the cluster block" : roleTitle(owner);
+    const [{ owner }] = all;
+    const name = owner.kind === "node" ? (subjectOf(declaration)?.text ?? owner.name) : owner.name;
+    const place = owner.kind === "cluster" ? "the cluster block" : roleTitle({ ...owner, name });
     titles.push(changes.map(describeChange).join(", ") + (declaration === at ? "" : ` in ${place}`));
   }
   const title = titles.join(", and ");
@@ -42,14 +50,19 @@ function describeChange({ section, key, value }: Change): string {
 /** The owner's latest declaration or amendment. */
 function declarationOf({ kind, name }: Owner, analysis: Analysis): DeclarationSyntax | undefined {
   const own = analysis.files.filter(({ span: { source } }) => !isInherited({ analysis, source }));
-  // The subject is the name as written, so `node z[1..3]` doesn't match z1. A role without a name, like `masters`, goes by its
-  // kind.
   const found = own
     .flatMap(({ declarations }) => declarations)
-    .find((each) => each.kind === kind && (kind === "cluster" || (subjectOf(each)?.text ?? kind) === name));
+    .find((each) => each.kind === kind && (kind === "cluster" || namesOf(each).includes(name)));
   const latest = found && (historyOf(analysis, found).at(-1) ?? found);
   return latest?.modifier?.text === "drop" ? undefined : latest;
 }
+
+/** `node z[1..3]` declares three names. A role without a name, like `masters`, goes by its kind. */
+const namesOf = memoize((declaration: DeclarationSyntax): readonly string[] => {
+  const subject = subjectOf(declaration)?.text ?? declaration.kind;
+  const expansion = declaration.kind === "node" ? expandPattern(subject) : undefined;
+  return expansion !== undefined && "names" in expansion ? expansion.names : [subject];
+});
 
 type Holder = DeclarationSyntax | BlockItemSyntax;
 

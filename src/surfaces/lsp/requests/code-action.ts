@@ -14,7 +14,7 @@ import { formatList } from "../../../compiler/diagnostics/wording.ts";
 import { lastBefore, type Source, type Span } from "../../../compiler/text/source.ts";
 import { fixAll } from "../../../compiler/workspace/fix-all.ts";
 import { maxVerifications, verifyFix } from "../../../compiler/workspace/verify-fixes.ts";
-import { firstOfEach, groupBy } from "../../../support/group-by.ts";
+import { groupBy } from "../../../support/group-by.ts";
 import { roleOf } from "../block-context.ts";
 import { commandNames } from "../commands.ts";
 import { editorDiagnostic } from "../diagnostics.ts";
@@ -22,6 +22,7 @@ import { declareVariable, removeUnused } from "../fixes/declarations.ts";
 import { extractVariable, useSecret } from "../fixes/extract.ts";
 import { proposeSettings } from "../fixes/missing-settings.ts";
 import { fixFor } from "../fixes/remedies.ts";
+import { removalFix } from "../fixes/removals.ts";
 import { spanOf } from "../positions.ts";
 import { declareRequest } from "../request.ts";
 import { type AnalyzedFile, type Session, workspaceEdit } from "../session.ts";
@@ -66,9 +67,9 @@ function quickFixes(
   file: AnalyzedFile,
   session: Session,
 ): readonly CodeAction[] {
-  const actions = (diagnostic: Diagnostic, fix: Fix | undefined, isPreferred = false): CodeAction[] => {
+  const actions = (fixed: readonly Diagnostic[], fix: Fix | undefined, isPreferred = false): CodeAction[] => {
     if (fix === undefined) return [];
-    const diagnostics = [editorDiagnostic(diagnostic, session)];
+    const diagnostics = [...new Set(fixed)].map((each) => editorDiagnostic(each, session));
     const edit = workspaceEdit(fix.edits, session);
     const preference = isPreferred ? { isPreferred } : {};
     return [{ title: fix.title, kind: CodeActionKind.QuickFix, diagnostics, ...preference, edit }];
@@ -79,11 +80,18 @@ function quickFixes(
       .filter((fix) => fix !== undefined)
       .map((fix) => ({ diagnostic, fix })),
   );
-  const fixes = firstOfEach(candidates, ({ fix }) => JSON.stringify(workspaceEdit(fix.edits, session)))
+  // One edit can resolve several diagnostics, as an upgrade does for an outdated and vulnerable version.
+  const fixes = [...groupBy(candidates, ({ fix }) => JSON.stringify(workspaceEdit(fix.edits, session))).values()]
     .slice(0, maxVerifications)
-    .filter(({ diagnostic, fix }) => verifyInClusters(fix, files, diagnostic))
-    .flatMap(({ diagnostic, fix }) => actions(diagnostic, fix, fix.safe));
-  const suppressions = here.flatMap((each) => actions(each, allowFix(each)));
+    .filter(([{ diagnostic, fix }]) => verifyInClusters(fix, files, diagnostic))
+    .flatMap((same) =>
+      actions(
+        same.map(({ diagnostic }) => diagnostic),
+        same[0].fix,
+        same[0].fix.safe,
+      ),
+    );
+  const suppressions = here.flatMap((each) => actions([each], allowFix(each)));
   const explained = session.client.opens === "nothing" ? [] : groupBy(here, ({ code }) => code.code);
   const pages = [...explained].map(([code, same]): CodeAction => ({
     title: `Explain ${code}`,
@@ -130,6 +138,7 @@ function editorFixes(diagnostic: Diagnostic, files: readonly AnalyzedFile[]): re
   return [
     required && { ...required, title: `Add required ${missing.length === 1 ? "setting" : "settings"} ${keys}` },
     ...alternatives.map((remedy) => fixFor(remedy, analysis, declaration)),
+    removalFix(diagnostic, file),
     removeUnused(diagnostic, files),
     declareVariable(diagnostic, own),
   ];

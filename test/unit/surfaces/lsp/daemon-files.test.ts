@@ -4,6 +4,7 @@ import type { CodeAction, CompletionItem, Hover, MarkupContent } from "vscode-la
 import { realDisk } from "../../../../src/compiler/workspace/real-disk.ts";
 import { createRouter, type DaemonFilesContext } from "../../../../src/surfaces/lsp/daemon-files/router.ts";
 import { basicSettings, checkFiles, zooCfg, type Files } from "../../../helpers/plain-files.ts";
+import { applyAction } from "../../../helpers/quick-fixes.ts";
 import { invalidCluster } from "../cli/cluster-files.ts";
 import { startEditorInProcess, type Editor } from "./editor.ts";
 import { placeAt, placeOf } from "./in-memory.ts";
@@ -123,6 +124,20 @@ test.each([
   expect(actions[0]?.edit?.documentChanges).toMatchObject([
     { textDocument: { uri, version: 0 }, edits: [{ newText, range: { start: { line: start.line, character: 0 } } }] },
   ]);
+});
+
+test.each([
+  ["group.1=1:2:3:4", "group.1=1:2:3\n", ":4"],
+  ["autopurge.purgeInterval=0", "autopurge.purgeInterval=24\n", "0\nserver"],
+])("a quick fix follows the help for %s, but is not preferred", async (line, fixed, word) => {
+  const settings = basicSettings.replace("autopurge.purgeInterval=24\n", "");
+  const text = zooCfg(undefined, `${settings}${line}\n`);
+  const editor = await open("zoo.cfg", text);
+  const [uri, start] = [editor.uri("zoo.cfg"), placeOf(text, word)];
+  const params = { textDocument: { uri }, range: { start, end: start }, context: { diagnostics: [] } };
+  const [action = { title: "" }] = await editor.request<CodeAction[]>("textDocument/codeAction", params);
+  expect(applyAction(action, uri, text)).toBe(zooCfg(undefined, settings + fixed));
+  expect(action.isPreferred).toBeUndefined();
 });
 
 test.each([

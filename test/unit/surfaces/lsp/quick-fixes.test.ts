@@ -57,6 +57,59 @@ test.each([
   expect(await fix(body, /^(?:Add|Set|Declare) /)).toBeUndefined();
 });
 
+test.each([
+  ["ensemble main z*", "ensemble main on z*"],
+  ["ensemble main z1, z2, z3 { tickTime = 2s }", "ensemble main on z1, z2, z3 { tickTime = 2s }"],
+  ["ensemble main on z*\nmasters z*", "ensemble main on z*\nmasters on z*"],
+  [`${mesos}agents z*`, `${mesos}agents on z*`],
+  [`${mesos}agents z1, z2`, `${mesos}agents on z1, z2`],
+  [`${mesos}agents z* except z1`, `${mesos}agents on z* except z1`],
+  [`${mesos}agents gpu z1`, `${mesos}agents gpu on z1`],
+  [`${mesos}framework marathon z[1..2]`, `${mesos}framework marathon on z[1..2]`],
+  [`${mesos}node a1 10.0.1.1`, `${mesos}node a1 at 10.0.1.1`],
+  [`${mesos}client app 10.30.0.0/24 { zk = main/app }`, `${mesos}client app at 10.30.0.0/24 { zk = main/app }`],
+  [`${mesos}let tick 2s`, `${mesos}let tick = 2s`],
+  [`${mesos}let map = { a 1 }`, `${mesos}let map = { a: 1 }`],
+  [`${mesos}let list = [a, b`, `${mesos}let list = [a, b]`],
+  ["ensemble main on z* { tickTime 2s }", "ensemble main on z* { tickTime = 2s }"],
+  ["ensemble main on z* { tickTime = 2s", "ensemble main on z* { tickTime = 2s }"],
+  ["ensemble main on z* {\n  tickTime = 2s # usual\n", "ensemble main on z* {\n  tickTime = 2s # usual\n}\n"],
+])("the missing token is added to %s", async (body, text) => {
+  expect(await fix(body, /^Add `/)).toEqual({ text, errors: [] });
+});
+
+test.each(["masters", "masters 10.0.0.1", "framework marathon { }"])("`on` is not added to %s", async (body) => {
+  expect(await fix(`ensemble main on z*\n${body}`, /^Add `on`/)).toBeUndefined();
+});
+
+test.each([
+  ["10.0.1.[1..2]", '10.0.1.[1..2], ""', ["wrong-type"]],
+  ["10.0.1.1", '10.0.1.1, "", ""', ["wrong-type", "wrong-type"]],
+  ['"a[1..2].example.com" { rack = r1 }', '"a[1..2].example.com", "" { rack = r1 }', ["wrong-type"]],
+  ["10.0.1.1, 10.0.1.2, 10.0.1.3:5051", "10.0.1.1, 10.0.1.2, 10.0.1.3", []],
+])("the fix for three nodes at %s invents no address that compiles", async (addresses, fixed, errors) => {
+  const start = `${mesos}agents on a*\nnode a[1..3] at `;
+  expect(await fix(start + addresses, /^(?:Add|Write|Remove)/)).toEqual({ text: start + fixed, errors });
+});
+
+const property = '"-Dzookeeper.noSuchThing=1"';
+
+test.each([
+  ["quorum = 2  tickTime = 2s", "tickTime = 2s"],
+  ["service { KillMode = process  Nice = 1 }", "service { Nice = 1 }"],
+  ["service { LimitNOFILE = 65536 }", "service { open_files = 65536 }"],
+  ['group.1 = "1:2:3:4"', 'group.1 = "1:2:3"'],
+  ['dataDir = "/srv/ zookeeper"', 'dataDir = "/srv/zookeeper"'],
+  [`jvm { options = [${property}, "-Da=1"] }`, 'jvm { options = ["-Da=1"] }'],
+  [`jvm { options = ["-Da=1", ${property}] }`, 'jvm { options = ["-Da=1"] }'],
+  [`jvm { options = [\n  ${property},\n  "-Da=1", # needed\n] }`, 'jvm { options = [\n  "-Da=1", # needed\n] }'],
+])("the edit that the help names is made in %s", async (settings, fixed) => {
+  expect(await fix(`ensemble main on z* { ${settings} }`, /^(?:Remove|Write|Set `group)/)).toEqual({
+    text: `ensemble main on z* { ${fixed} }`,
+    errors: [],
+  });
+});
+
 test("an allow comment is an error until it has a reason", async () => {
   expect(await fix("ensemble main on z1", /^Allow ensemble-single/)).toEqual({
     text: "# mesosc: allow ensemble-single \nensemble main on z1",
