@@ -30,7 +30,7 @@ declarations:
   node:
     form: node PATTERN at ADDRESSES { … }
     summary: Declares one or more hosts with their addresses. A pattern such as `m[1..3]` declares several.
-    snippet: node ${1:name[1..3]} at ${2:10.0.0.[1..3]}$0
+    snippet: node ${1:name[1..3]} at $0
   ensemble:
     form: ensemble NAME on SELECTOR { … }
     summary: Declares a ZooKeeper ensemble. Its settings are the keys of `zoo.cfg`.

@@ -129,7 +129,10 @@ const clientOptions: LanguageClientOptions = {
     async provideCompletionItem(document, position, context, token, next) {
       const found = await next(document, position, context, token);
       for (const item of Array.isArray(found) ? found : []) {
-        if (item.insertText instanceof vscode.SnippetString && /(?:[=:] ?| on )\$0$/.test(item.insertText.value))
+        if (
+          item.insertText instanceof vscode.SnippetString &&
+          /(?:[=:] ?| on )\$0(?:\s*\\?\}|$)/.test(item.insertText.value)
+        )
           item.command = { title: "Suggest", command: "editor.action.triggerSuggest" };
       }
       return found;

@@ -3,6 +3,7 @@ import {
   CompletionItemKind,
   CompletionItemTag,
   InsertTextFormat,
+  InsertTextMode,
   type CompletionItem,
   type Range,
 } from "vscode-languageserver";
@@ -16,12 +17,18 @@ export interface Suggestion {
   readonly detail?: string | undefined;
   /** Markdown. */
   readonly documentation?: string | undefined;
-  /** An option whose documentation is loaded on demand, because there are hundreds of options. */
-  readonly option?: { readonly target: string; readonly version: string; readonly name: string };
+  /** A daemon's option or a section's setting. Its documentation is loaded on demand, because there are hundreds. */
+  readonly option?:
+    | { readonly target: string; readonly version: string; readonly name: string }
+    | { readonly section: string; readonly offset: number; readonly name: string };
   /** Inserted instead of the label. Can have placeholders (`$1`, `$0`); escape other text with `literal`. */
   readonly snippet?: string;
   /** The text to replace, if it differs from that of the other suggestions. */
   readonly span?: Span;
+  /** The cursor's word, if the snippet needs its line breaks even in an editor without snippet support. */
+  readonly linesAt?: Span;
+  /** Other text to remove, which the snippet repeats. */
+  readonly removes?: Span;
   readonly deprecated?: boolean;
   /** Whether it is a function (`secret`, `file`), which is followed by parentheses. */
   readonly isCall?: boolean;
@@ -33,9 +40,9 @@ export type Suggestions = readonly Suggestion[];
 
 const labels = new Intl.Collator("en", { numeric: true });
 
-/** Sorts by rank, then by label. Keywords and versions keep their order. */
+/** Sorts by rank, then by label. Keywords, starters and versions keep their order. */
 export function inOrder(suggestions: Suggestions): Suggestions {
-  const isOrdered = ({ kind }: Suggestion): boolean => kind === "keyword" || kind === "version";
+  const isOrdered = ({ kind }: Suggestion): boolean => kind === "keyword" || kind === "starter" || kind === "version";
   return [...suggestions].sort((left, right) => {
     const byRank = rankOf(left) - rankOf(right);
     return byRank !== 0 || (isOrdered(left) && isOrdered(right)) ? byRank : labels.compare(left.label, right.label);
@@ -58,6 +65,7 @@ function rankOf({ rank = 1, deprecated }: Suggestion): number {
 
 const kinds = {
   keyword: CompletionItemKind.Keyword,
+  starter: CompletionItemKind.Snippet,
   option: CompletionItemKind.Property,
   section: CompletionItemKind.Module,
   value: CompletionItemKind.EnumMember,
@@ -80,6 +88,7 @@ export function completionItem(
   session: Session,
 ): CompletionItem {
   const { kind, label, detail, documentation, option, snippet = literal(label), deprecated } = suggestion;
+  const { linesAt, removes } = suggestion;
   const isSnippet = session.client.snippets && /(?<!\\)\$/.test(snippet);
   const shown = documentation === undefined ? undefined : session.markup(documentation);
   return {
@@ -92,17 +101,33 @@ export function completionItem(
     sortText: String(index).padStart(5, "0"),
     filterText: label,
     insertTextFormat: isSnippet ? InsertTextFormat.Snippet : InsertTextFormat.PlainText,
-    textEdit: { range, newText: isSnippet ? snippet : withoutPlaceholders(snippet) },
+    ...(isSnippet && linesAt !== undefined ? { insertTextMode: InsertTextMode.adjustIndentation } : {}),
+    textEdit: {
+      range,
+      newText: isSnippet ? snippet : withoutPlaceholders(linesAt ? indented(snippet, linesAt) : onOneLine(snippet)),
+    },
+    ...(removes === undefined ? {} : { additionalTextEdits: [{ range: session.range(removes), newText: "" }] }),
   };
 }
 
-/** For editors without snippet support. A block stays on one line, because Vim's menu can't insert line breaks. */
+/** A block stays on one line, because Vim's menu can't insert line breaks. */
+function onOneLine(snippet: string): string {
+  return snippet.replace(/\{\n[^]*\n\}/, (block) => block.replace(/\n */g, " "));
+}
+
+/** Editors adapt a snippet to the indentation and the line endings of the file, but insert plain text as it is. */
+function indented(snippet: string, at: Span): string {
+  return snippet.replaceAll("\n", (at.source.text.includes("\r\n") ? "\r\n" : "\n") + indentationAt(at));
+}
+
+/** The indentation of the line in which a span starts. */
+export function indentationAt({ source: { text }, start }: Span): string {
+  return /^[ \t]*/.exec(text.slice(text.lastIndexOf("\n", start - 1) + 1, start))?.[0] ?? "";
+}
+
+/** For editors without snippet support. */
 function withoutPlaceholders(snippet: string): string {
-  return snippet
-    .replace(/\{\n[^]*\n\}/, (block) => block.replace(/\n */g, " "))
-    .replace(/\$\{\d+:([^}]*)\}/g, "$1")
-    .replace(/\$\d+/g, "")
-    .replace(/\\([$}\\])/g, "$1");
+  return snippet.replace(/\\([$}\\])|\$\{\d+:([^}]*)\}|\$\d+/g, "$1$2");
 }
 
 /** Escapes a string for use in a snippet. */

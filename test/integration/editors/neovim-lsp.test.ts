@@ -263,6 +263,53 @@ EOF`;
     });
   });
 
+  test.skipIf(!isInstalled)("a starter and a quick fix lead from an empty file to a valid cluster", () => {
+    const script = `lua << EOF
+${prelude}
+vim.cmd("edit cluster.mesos")
+vim.bo.omnifunc = "v:lua.vim.lsp.omnifunc"
+local function wait_for(code)
+  local function is_first()
+    local error = vim.diagnostic.get(0, { severity = 1 })[1]
+    return (error and (error.code or error.user_data.lsp.code)) == code
+  end
+  if not vim.wait(${waitTimeout}, is_first, 20) then error(vim.inspect({ code, vim.fn.getline(1, "$") })) end
+end
+local function press(keys, mode) vim.api.nvim_feedkeys(vim.api.nvim_replace_termcodes(keys, true, true, true), mode, false) end
+wait_for("missing-cluster")
+-- The menu opens when the server has responded.
+vim.o.completeopt = "menuone,noinsert"
+local timer
+timer = vim.fn.timer_start(50, function()
+  if vim.fn.pumvisible() == 0 then return end
+  vim.fn.timer_stop(timer)
+  press("<C-y><Esc><Esc>", "t")
+end, { ["repeat"] = -1 })
+press("icluster<C-x><C-o>", "tx!")
+wait_for("syntax-error")
+if vim.snippet then vim.snippet.stop() end
+vim.cmd("2normal! A10.0.0.[1..3]")
+wait_for(nil)
+vim.cmd("normal! Gomasters on m*")
+wait_for("empty-selector")
+vim.ui.select = function(actions, options, choose)
+  choose(vim.tbl_filter(function(each) return options.format_item(each):find("^Declare") end, actions)[1])
+end
+vim.lsp.buf.code_action()
+wait_for("syntax-error")
+vim.cmd("3normal! A10.0.1.[1..3]")
+wait_for(nil)
+vim.g.found = vim.fn.getline(1, "$")
+EOF`;
+    expect(runVim(program, temporaryFolder(), script)).toEqual([
+      "cluster zk { os = debian13 }",
+      "node zk[1..3] at 10.0.0.[1..3]",
+      "node m[1..3] at 10.0.1.[1..3]",
+      "ensemble main on zk*",
+      "masters on m*",
+    ]);
+  });
+
   test.skipIf(!isInstalled)("the configuration for Neovim 0.11 starts the same server", () => {
     const script = `lua << EOF
 local config = dofile(vim.api.nvim_get_runtime_file("lsp/mesosc.lua", false)[1])

@@ -24,6 +24,7 @@ const clusters = {
   "options.mesos": walkthrough,
   // With one more option, only the masters have 13 files.
   "files.mesos": walkthrough.replace("  work_dir", "  registry_fetch_timeout = 2m\n  work_dir"),
+  "empty.mesos": "",
   "typing.mesos": walkthrough,
   "picture.mesos": walkthrough,
   "zoo.cfg": `${zooCfg()}maxClientCnxn=10\n`,
@@ -225,6 +226,46 @@ describe.skipIf(!isInstalled)("VS Code", () => {
     await suggestions.getByText("acls").waitFor({ state: "hidden" });
     await press("Enter");
     await expectVisible(suggestions.getByText("WARNING"));
+  });
+
+  it("gets from an empty file to a valid cluster, with completions and a quick fix", async () => {
+    await openCluster("empty.mesos");
+    async function complete(typed: string, label: string): Promise<void> {
+      await page.keyboard.type(typed);
+      await until(page.locator(".suggest-widget .focused", { hasText: label }), () => press("Control+Space"));
+      const pictures = process.env["SCREENSHOTS"];
+      if (pictures !== undefined) await page.screenshot({ path: join(pictures, `completion of ${typed}.png`) });
+      await press("Enter");
+    }
+    await page.locator(".view-lines").first().click();
+    await complete("zoo", "cluster with a ZooKeeper ensemble");
+    await press("Tab", "Tab", "Tab", "Tab");
+    await page.keyboard.insertText("10.0.0.[1..3]");
+    await press("Escape", "Control+End");
+    await page.keyboard.insertText(" { ");
+    await page.keyboard.insertText(" }");
+    await press("ArrowLeft", "ArrowLeft");
+    await complete("open_fi", "open_files");
+    await page.keyboard.insertText("4096");
+    await press("Escape", "End", "ArrowLeft", "ArrowLeft", "Space");
+    await complete("MemoryMa", "MemoryMax");
+    await page.keyboard.insertText("8GB");
+    await press("Escape", "End", "Enter");
+    await page.keyboard.insertText("masters on m*");
+    await until(page.locator(".action-widget", { hasText: "Declare `node m" }), () => press("Escape", "Control+."));
+    await until(page.locator(".action-widget .focused", { hasText: "Declare" }), () => press("ArrowDown"));
+    await press("Enter");
+    await expectVisible(page.locator(".view-line", { hasText: /node\sm\[1/ }));
+    await press("Control+Home", "ArrowDown", "ArrowDown", "End");
+    await page.keyboard.insertText("10.0.1.[1..3]");
+    await press("Control+s");
+    await expect.poll(() => readFileSync(join(folder, "empty.mesos"), "utf8"), { timeout: 30_000 })
+      .toBe(`cluster zk { os = debian13 }
+node zk[1..3] at 10.0.0.[1..3]
+node m[1..3] at 10.0.1.[1..3]
+ensemble main on zk* { service { open_files = 4096  MemoryMax = 8GB } }
+masters on m*`);
+    await page.locator(".squiggly-error").waitFor({ state: "detached" });
   });
 
   it("shows the files of a role, and where each line came from", async () => {

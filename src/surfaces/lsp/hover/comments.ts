@@ -5,7 +5,10 @@ import { maskPasswords } from "../../../support/plain-passwords.ts";
 import { historyOf } from "../amended-items.ts";
 
 /** The comments on the lines directly above a declaration, and the one after it on the same line. */
-export function commentsAround({ span }: DeclarationSyntax, { files }: Analysis): readonly CommentSyntax[] {
+export function commentsAround(
+  { span }: Pick<DeclarationSyntax, "span">,
+  { files }: Analysis,
+): readonly CommentSyntax[] {
   const { text } = span.source;
   const comments = files.find((file) => file.span.source === span.source)?.comments ?? [];
   const after = comments.find((each) => each.span.start >= span.end);

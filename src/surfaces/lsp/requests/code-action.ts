@@ -20,6 +20,7 @@ import { commandNames } from "../commands.ts";
 import { editorDiagnostic } from "../diagnostics.ts";
 import { declareVariable, removeUnused } from "../fixes/declarations.ts";
 import { extractVariable, useSecret } from "../fixes/extract.ts";
+import { declareMissing, isUnfinished } from "../fixes/missing-declarations.ts";
 import { proposeSettings } from "../fixes/missing-settings.ts";
 import { fixFor } from "../fixes/remedies.ts";
 import { removalFix } from "../fixes/removals.ts";
@@ -141,6 +142,7 @@ function editorFixes(diagnostic: Diagnostic, files: readonly AnalyzedFile[]): re
     removalFix(diagnostic, file),
     removeUnused(diagnostic, files),
     declareVariable(diagnostic, own),
+    ...declareMissing(diagnostic, own, files.length > 1),
   ];
 }
 

@@ -31,6 +31,8 @@ import { suggestKinds, suggestSelector } from "../suggest/declared-names.ts";
 import { fitClauses, fitDeclarations, fitInPlace, fitKeys, fitMapKeys, withSpace } from "../suggest/fit.ts";
 import { suggestMapKeys } from "../suggest/nested-values.ts";
 import { suggestKeys } from "../suggest/keys.ts";
+import { documentSectionKey, suggestSectionKeys } from "../suggest/section-keys.ts";
+import { suggestStarters } from "../suggest/starters.ts";
 import { suggestIncludes, suggestInString } from "../suggest/strings.ts";
 import { findCursorOption } from "../suggest/cursor-option.ts";
 import { suggestAddresses, suggestValues } from "../suggest/values.ts";
@@ -59,9 +61,21 @@ export const completion = declareRequest(
 );
 
 export const completionResolve = declareRequest(CompletionResolveRequest.type, {}, (item, session): CompletionItem => {
-  const { uri, target: daemon, version, name } = (item.data ?? {}) as Readonly<Record<string, unknown>>;
-  if (typeof uri !== "string" || typeof daemon !== "string" || typeof name !== "string") return item;
-  const target = session.analyzedFile(uri)?.analysis.targets.daemons.get(daemon);
+  const {
+    uri,
+    target: daemon,
+    version,
+    section,
+    offset,
+    name,
+  } = (item.data ?? {}) as Readonly<Record<string, unknown>>;
+  const file = typeof uri === "string" ? session.analyzedFile(uri) : undefined;
+  if (file === undefined || typeof name !== "string") return item;
+  if (typeof section === "string" && typeof offset === "number") {
+    const card = documentSectionKey({ ...file, offset }, section, name);
+    return card === undefined ? item : { ...item, documentation: session.markup(card) };
+  }
+  const target = typeof daemon === "string" ? file.analysis.targets.daemons.get(daemon) : undefined;
   const facts = target?.options.get(name);
   if (target === undefined || facts === undefined || typeof version !== "string") return item;
   return { ...item, documentation: session.markup(optionCard(facts, target, version)) };
@@ -83,10 +97,8 @@ function complete(position: FilePosition): Completions {
         cursor,
       );
       const isNext = expected === "declaration" || cursor.startsLine;
-      return {
-        suggestions: [...clauses, ...(isNext ? fitDeclarations(suggestDeclarations(position), cursor) : [])],
-        span,
-      };
+      const declarations = isNext ? [...suggestStarters(position, cursor), ...suggestDeclarations(position)] : [];
+      return { suggestions: [...clauses, ...fitDeclarations(declarations, cursor)], span };
     }
     case "path":
       return { suggestions: suggestIncludes(position, cursor), span };
@@ -104,7 +116,8 @@ function complete(position: FilePosition): Completions {
         cursor.setting === undefined
           ? suggestKeys(position, cursor)
           : suggestMapKeys(position, cursor, findCursorOption(position, cursor));
-      return { suggestions: fitKeys([...keys, ...suggestRemoval(position, cursor)], cursor), span };
+      const own = fitKeys([...keys, ...suggestRemoval(position, cursor)], cursor);
+      return { suggestions: [...own, ...suggestSectionKeys(position, cursor)], span };
     }
     case "inherited-key":
       return fitInPlace(suggestInheritedKeys(position, cursor), cursor);

@@ -60,7 +60,7 @@ export function suggestKeys(position: FilePosition, cursor: Cursor): Suggestions
  * The items that an override or an amendment can change, by key. They are in the declarations that an `amend` changes
  * (`changedBy`), and for an `on` block (a narrowing) also in its own role. `counterparts` selects the same section in each.
  */
-function inheritedItems(
+export function inheritedItems(
   { analysis }: FilePosition,
   { declaration, narrowing, section }: Cursor,
 ): ReadonlyMap<string, BlockItemSyntax> {
@@ -122,12 +122,12 @@ function keysOfBlock(position: FilePosition, { declaration, narrowing: outer }: 
     return [{ ...brief, documentation: settingCard(option, { words, takes: setting.takes }), rank: beforeOptions }];
   });
   const active = daemonOf(analysis, declaration);
-  const sections = (active === undefined ? sectionsIn[at] : sectionsOf(active.target)).map((area): Suggestion => ({
+  const sections = sectionsAt(position, { declaration }).map((area): Suggestion => ({
     kind: "section",
     label: area,
     detail: `${area} { … }`,
     documentation: sectionDocs[area],
-    snippet: `${area} {\n  ${requiredSnippet(area)}$0\n}`,
+    snippet: `${area} {\n  ${requiredSnippets(area).join("\n  ")}$0\n}`,
     rank: beforeOptions,
   }));
   const ownNames = new Set([...own, ...sections].map(({ label }) => label));
@@ -145,11 +145,21 @@ function keysOfBlock(position: FilePosition, { declaration, narrowing: outer }: 
 /** mesosc's own settings come after the likely keys, and before the hundreds of other options. */
 const beforeOptions = 0.999;
 
+/** The sections that a declaration's block accepts. */
+export function sectionsAt(
+  { analysis }: FilePosition,
+  { declaration }: Pick<Surroundings, "declaration">,
+): readonly SectionArea[] {
+  const at = settingScopeOf(declaration);
+  const active = daemonOf(analysis, declaration);
+  return active !== undefined ? sectionsOf(active.target) : at === undefined ? [] : sectionsIn[at];
+}
+
 /** The required settings of a section, with their examples as placeholders. */
-function requiredSnippet(area: SectionArea): string {
+export function requiredSnippets(area: SectionArea, except?: string): readonly string[] {
   return Object.entries(requiredSettings[area] ?? {})
-    .map(([key, example], index) => `${key} = "\${${index + 1}:${literal(example)}}"`)
-    .join("\n  ");
+    .filter(([key]) => key !== except)
+    .map(([key, example], index) => `${key} = "\${${index + 1}:${literal(example)}}"`);
 }
 
 function narrowingBlock(position: FilePosition): Suggestion {
@@ -202,10 +212,12 @@ function suggestKey(label: string, detail: string, documentation?: string): Sugg
   return { kind: "option", label, detail, documentation, snippet };
 }
 
-function keysOfSection(
+/** Without `hasCards`, the documentation is omitted. */
+export function keysOfSection(
   area: SectionArea | undefined,
   { analysis }: FilePosition,
   { declaration, narrowing }: Surroundings,
+  hasCards = true,
 ): Suggestions {
   if (isBuiltInSection(area)) {
     const member = daemonOf(analysis, declaration, narrowing)?.member;
@@ -214,7 +226,7 @@ function keysOfSection(
     const launch = member && (launchOf(member) ?? {});
     return [...sectionOptions[area].values()]
       .filter(({ name }) => launch === undefined || !isLaunchName(name) || name in launch)
-      .map((option) => ({ ...suggestOption(option), documentation: settingCard(option) }));
+      .map((option) => ({ ...suggestOption(option), documentation: hasCards ? settingCard(option) : undefined }));
   }
   switch (area) {
     case "environment": {
@@ -222,13 +234,13 @@ function keysOfSection(
       const variables = active === undefined ? [] : variablesOf(analysis, active);
       return variables.map(({ option, program }) => ({
         ...suggestOption(option),
-        documentation: settingCard(option, { where: program }),
+        documentation: hasCards ? settingCard(option, { where: program }) : undefined,
       }));
     }
     case "versions": {
       const daemons = new Map([...analysis.targets.daemons.values()].map((target) => [target.program, target]));
       return [...daemons].map(([daemon, { defaultRelease }]) =>
-        suggestKey(daemon, `default ${defaultRelease}`, daemonCard(analysis, daemon)),
+        suggestKey(daemon, `default ${defaultRelease}`, hasCards ? daemonCard(analysis, daemon) : undefined),
       );
     }
     case "resources":

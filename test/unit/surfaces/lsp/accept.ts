@@ -1,5 +1,5 @@
 // Requests completions and applies them like an editor.
-import type { CompletionItem, TextEdit } from "vscode-languageserver";
+import type { CompletionItem, Position, TextEdit } from "vscode-languageserver";
 import { completion } from "../../../../src/surfaces/lsp/requests/completion.ts";
 import { openTexts, placeAt, type Opened } from "./in-memory.ts";
 
@@ -29,13 +29,36 @@ export async function accept(marked: string, label: string): Promise<string> {
 }
 
 /** Inserts a completion, with its placeholders filled in. */
-export function accepted(text: string, { textEdit, insertTextFormat }: CompletionItem): string {
+export function accepted(
+  text: string,
+  { textEdit, insertTextFormat, additionalTextEdits = [] }: CompletionItem,
+): string {
   const { range, newText } = textEdit as TextEdit;
-  const lines = text.split("\n");
-  const offsetOf = ({ line, character }: TextEdit["range"]["start"]): number =>
-    lines.slice(0, line).reduce((sum, each) => sum + each.length + 1, 0) + character;
-  const inserted = insertTextFormat === 2 ? filledIn(newText) : newText;
-  return text.slice(0, offsetOf(range.start)) + inserted + text.slice(offsetOf(range.end));
+  return edited(text, [
+    { range, newText: insertTextFormat === 2 ? filledIn(newText) : newText },
+    ...additionalTextEdits,
+  ]);
+}
+
+/** Applies edits that don't overlap. */
+export function edited(text: string, edits: readonly TextEdit[]): string {
+  // Editors don't count a byte-order mark.
+  const offsetOf = ({ line, character }: Position): number =>
+    text.split("\n", line).reduce((sum, each) => sum + each.length + 1, 0) +
+    character +
+    Number(line === 0 && text.startsWith("\uFEFF"));
+  const spans = edits.map(({ range, newText }) => ({
+    start: offsetOf(range.start),
+    end: offsetOf(range.end),
+    newText,
+  }));
+  let [result, done] = ["", 0];
+  for (const { start, end, newText } of spans.sort((left, right) => left.start - right.start || left.end - right.end)) {
+    if (start < done) throw new Error("the edits overlap");
+    result += text.slice(done, start) + newText;
+    done = end;
+  }
+  return result + text.slice(done);
 }
 
 function filledIn(snippet: string): string {

@@ -46,7 +46,7 @@ async function errorsAfter(marked: string, isSample = false): Promise<readonly s
     const { textEdit } = item;
     // The user has to supply the argument of a function.
     if (textEdit === undefined || /^(?:secret|file|json)\(/.test(textEdit.newText)) continue;
-    if (/[=:] \$0$/.test(textEdit.newText)) {
+    if (/[=:] \$0(?: \\?\})?$/.test(textEdit.newText)) {
       const key = accepted(text, { ...item, textEdit: { ...textEdit, newText: textEdit.newText.replace("$0", "|") } });
       errors.push(...(await errorsAfter(key, true)));
       continue;

@@ -140,7 +140,9 @@ test.each([
 });
 
 test("the most common options come first, and deprecated ones last", async () => {
-  const labels = await labelsAt("cluster c { versions { chronos = 3.0.2 } }\nframework chronos { | }\n");
+  const items = await offered("cluster c { versions { chronos = 3.0.2 } }\nframework chronos { | }\n");
+  // Omits the settings of sections, such as `jvm { heap = … }`.
+  const labels = items.filter(({ detail = "" }) => !detail.endsWith(" = … }")).map(({ label }) => label);
   const common = ["http_port", "jvm", "service", "http_credentials"];
   expect(labels.slice(0, common.length)).toEqual(common);
   expect(labels.at(-1)).toBe("assets_path");

@@ -1,0 +1,104 @@
+// From an empty file to the README's examples, with completions and quick fixes alone. `UPDATE=1` rewrites the recordings.
+import { readFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import { tokenize } from "../../../../grammar/tokens.ts";
+import { expectGolden } from "../../../helpers/golden.ts";
+import { createWriter } from "./writer.ts";
+
+type Writer = ReturnType<typeof createWriter>;
+
+const readme = readFileSync(new URL("../../../../README.md", import.meta.url), "utf8");
+const [ensemble = "", mesos = ""] = [...readme.matchAll(/```mesos\n([^`]*)```/g)].map(([, text]) => text);
+
+const [ensembleStarter, mesosStarter] = ["cluster with a ZooKeeper ensemble", "cluster with Mesos and Marathon"];
+
+const steps: Readonly<Record<string, readonly [example: string, write: (writer: Writer) => Promise<unknown>]>> = {
+  "ensemble-starter": [ensemble, (writer) => writer.complete(ensembleStarter, { 5: "10.0.0.[11..13]" })],
+  "mesos-starter": [
+    mesos,
+    (writer) => writer.complete(mesosStarter, { 7: "10.0.0.[11..13]", 9: "1..20", 10: "10.0.0.[21..40]" }),
+  ],
+  "ensemble-steps": [
+    ensemble,
+    async (writer) => {
+      await writer.complete("ensemble", { 0: "zk*" });
+      await writer.fix("Declare `cluster zk {}`");
+      await writer.fix("Declare `node zk[1..3] at …`");
+      writer.fill("10.0.0.[11..13]");
+      writer.moveTo(/\{/);
+      await writer.complete("os");
+      await writer.complete("debian13");
+    },
+  ],
+  "mesos-steps": [
+    mesos,
+    async (writer) => {
+      await writer.complete("cluster", { 1: "prod" });
+      await writer.complete("os", { 0: "debian12" });
+      writer.moveTo(/debian12/, "\n  ");
+      await writer.complete("mesos", { 0: "1.11.0-0.9.0" });
+      writer.moveTo(/0\.9\.0 \}/, "\n  ");
+      await writer.complete("marathon", { 0: "1.9.109" });
+      writer.moveTo(/$/, "\n");
+      await writer.complete("masters", { 0: "m*" });
+      await writer.fix("Declare `node m[1..3] at …`");
+      writer.fill("10.0.0.[11..13]");
+      await writer.fix("Declare `ensemble main on m*`");
+      writer.moveTo(/node m.*/, "\n");
+      await writer.complete("node", { 1: "a[1..20]", 0: "10.0.0.[21..40]" });
+      writer.moveTo(/$/, "\n");
+      await writer.complete("agents", { 0: "a*" });
+      writer.moveTo(/$/, "\n");
+      await writer.complete("framework", { 0: "m[1..2]" });
+    },
+  ],
+};
+
+test.each(Object.entries(steps))("%s", async (name, [example, write]) => {
+  const tokensOf = (text: string): readonly string[] => tokenize(text).tokens.map(({ image }) => image);
+  const writer = createWriter("|", { name: "zk.mesos" });
+  await write(writer);
+  expect(tokensOf(writer.text())).toEqual(tokensOf(example));
+  expect(writer.errors()).toEqual([]);
+  expectGolden(`editor/from-empty-file/${name}.txt`, writer.log.join("\n"));
+});
+
+async function startersOf(writer: Writer): Promise<readonly string[]> {
+  return (await writer.completions()).filter(({ detail }) => detail === "starter").map(({ label }) => label);
+}
+
+test.each([
+  "|",
+  " \n\t|\n",
+  "# Production.\n|",
+  "|\n/* Later. */\n",
+  "\uFEFF|",
+  "\uFEFFclu|",
+  "cl|u",
+  "cluster|",
+  "ens|",
+])("%j gets the starters", async (text) => {
+  expect(await startersOf(createWriter(text))).toEqual([ensembleStarter, mesosStarter]);
+});
+
+test.each(["# |", "let a = 1\n|", "|\nnode m1", "cluster |", "clu| prod"])("%j gets no starter", async (text) => {
+  expect(await startersOf(createWriter(text))).toEqual([]);
+});
+
+test("an included file gets no starter", async () => {
+  const others = { "cluster.mesos": 'cluster c\ninclude "nodes.mesos"\n' };
+  expect(await startersOf(createWriter("|", { name: "nodes.mesos", others }))).toEqual([]);
+});
+
+test.each([ensembleStarter, mesosStarter])("without snippets, `%s` lacks only its addresses", async (label) => {
+  const writer = createWriter("# Ours.\r\n|", { capabilities: {} });
+  expect(await writer.complete(label)).not.toMatch(/\$|[^\r]\n/);
+  expect(new Set(writer.errors())).toEqual(new Set(["syntax-error"]));
+  writer.fill("10.0.0.[1..3]");
+  writer.fill("10.0.1.[1..3]");
+  expect(writer.errors()).toEqual([]);
+});
+
+test("the keyword `node` invents no address", async () => {
+  expect(await createWriter("cluster c\n|").complete("node")).toBe("cluster c\nnode name[1..3] at |");
+});
