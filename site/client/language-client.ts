@@ -1,16 +1,17 @@
 // The connection between the editors of the page and the language server in the worker.
+import { autocompletion } from "@codemirror/autocomplete";
 import {
   findReferencesKeymap,
   formatKeymap,
   hoverTooltips,
   jumpToDefinitionKeymap,
-  LSPClient,
   renameKeymap,
-  serverCompletion,
+  type LSPClient,
 } from "@codemirror/lsp-client";
 import { lintKeymap } from "@codemirror/lint";
 import { keymap } from "@codemirror/view";
 import type * as lsp from "vscode-languageserver-protocol";
+import { complete, CompletingClient } from "./completion.ts";
 
 export type Published = (uri: string, diagnostics: readonly lsp.Diagnostic[]) => void;
 
@@ -18,11 +19,11 @@ export type Published = (uri: string, diagnostics: readonly lsp.Diagnostic[]) =>
 const never = 2 ** 31 - 1;
 
 export function connect(worker: Worker, published: Published): LSPClient {
-  const client = new LSPClient({
+  const client = new CompletingClient({
     rootUri: "file:///",
     timeout: never,
     extensions: [
-      serverCompletion(),
+      autocompletion({ override: [complete] }),
       hoverTooltips(),
       keymap.of([...formatKeymap, ...renameKeymap, ...jumpToDefinitionKeymap, ...findReferencesKeymap, ...lintKeymap]),
     ],

@@ -62,6 +62,32 @@ describe.skipIf(lacks("chromium"))("the website", () => {
     expect(await textIn(page)).not.toContain("quorum = 1");
   });
 
+  it("completes a starter, and extends a section", async () => {
+    const page = await openPlayground();
+    async function complete(typed: string, label: string): Promise<void> {
+      await page.keyboard.type(typed, { delay: 100 });
+      await page.locator(".cm-tooltip-autocomplete").getByText(label).first().click();
+    }
+    await page.locator(".cm-content").click();
+    await page.keyboard.press("Control+a");
+    await complete("clu", "cluster with a ZooKeeper ensemble");
+    for (let field = 1; field < 5; field++) await page.keyboard.press("Tab");
+    await page.keyboard.insertText("10.0.0.[1..3]");
+    await page.keyboard.press("Tab");
+    await page.keyboard.insertText(' {\n  \n  jvm {\n    options = ["-Dn=${node.name}"]\n  }\n}');
+    await page.locator(".cm-line").nth(3).click();
+    await complete("hea", "jvm { heap = … }");
+    await page.keyboard.insertText("1GB");
+    expect(await textIn(page)).toContain(" at 10.0.0.[1..3]");
+    expect((await page.locator(".cm-line").allInnerTexts()).slice(3)).toEqual([
+      "  jvm {",
+      '    options = ["-Dn=${node.name}"]',
+      "    heap = 1GB",
+      "  }",
+      "}",
+    ]);
+  });
+
   it("lists errors before warnings, and formats the code in their messages", async () => {
     const page = await openPlayground();
     await page.locator(".cm-line", { hasText: "masters on" }).click();
