@@ -4,14 +4,6 @@
 export type FixException = string | readonly [code: string, text: RegExp];
 
 export const fixExceptions: Readonly<Record<string, readonly FixException[]>> = {
-  // PENDING: delete this group once the fixes that declare a cluster, node or ensemble exist.
-  "the fix has to add a declaration": [
-    "ensemble-missing",
-    "masters-missing",
-    "missing-cluster",
-    ["empty-selector", /no node matches/],
-  ],
-
   "the help names several alternatives": [
     "address-unmapped",
     "certificates-invalid",

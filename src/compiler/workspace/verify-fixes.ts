@@ -29,15 +29,15 @@ export function keepVerifiedFixes(analysis: Analysis): readonly Diagnostic[] {
 export function verifyFix(
   analysis: Analysis,
   diagnostic: Diagnostic | undefined,
-  { edits, hasPlaceholder }: Fix,
+  { edits, isUnfinished }: Fix,
 ): boolean {
+  if (isUnfinished === true) return true;
   const byFile = groupBy(edits, ({ span }) => span.source.uri);
   const after = analyzeThrough(analysis.input, (file) => {
     const own = byFile.get(file.source.uri);
     return own === undefined ? file : { ...file, source: { ...file.source, text: applyEdits(file.source, own) } };
   });
-  const attempt = { diagnostic, edits, hasPlaceholder };
-  return findFailures(listDiagnostics(analysis), listDiagnostics(after), [attempt]).length === 0;
+  return findFailures(listDiagnostics(analysis), listDiagnostics(after), [{ diagnostic, edits }]).length === 0;
 }
 
 /** Analyzes a cluster, and passes each of its files through `edit` first. */
@@ -57,7 +57,6 @@ export function listDiagnostics({ diagnostics, allowed }: Analysis): readonly Di
 export interface Attempt {
   readonly diagnostic: Diagnostic | undefined;
   readonly edits: readonly Edit[];
-  readonly hasPlaceholder?: true | undefined;
 }
 
 /** The attempts that failed, given the diagnostics before and after all of them were applied. */
@@ -87,7 +86,6 @@ export function findFailures<Each extends Attempt>(
     if (hasOnlyMoved || !matters) continue;
     // Text that a fix wrote can't have been hidden.
     const author = [found, ...found.related].map(({ span }) => findAuthor(span, changes.after)).find(Boolean);
-    if (author?.hasPlaceholder === true) continue;
     if (author !== undefined) failed.add(author);
     else if (findStage(found) < firstHidden) return attempts;
   }

@@ -184,7 +184,7 @@ function addPlaceholders(span: Span, missing: number): Fix | undefined {
     title:
       missing === 1 ? "Add a placeholder for the missing address" : `Add placeholders for ${missing} missing addresses`,
     edits: [{ span: { ...span, start: span.end }, text: ', ""'.repeat(missing) }],
-    hasPlaceholder: true,
+    isUnfinished: true,
   };
 }
 

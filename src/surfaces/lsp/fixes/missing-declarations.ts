@@ -40,20 +40,11 @@ interface Missing {
   readonly otherEdit?: Edit;
 }
 
-/** A fix that leaves a syntax error where the user has to continue, so it can't be verified. */
-interface UnfinishedFix extends Fix {
-  readonly isUnfinished: true;
-}
-
-export function isUnfinished(fix: Fix): fix is UnfinishedFix {
-  return "isUnfinished" in fix;
-}
-
 /** If several clusters share the file, the declaration goes into the main file of the cluster that lacks it. */
 export function declareMissing(diagnostic: Diagnostic, own: AnalyzedFile, isShared: boolean): readonly Fix[] {
   const { analysis } = own;
   const file = (isShared ? analysis.files[0] : undefined) ?? own.file;
-  return findMissing(diagnostic, own).map(({ kind, lines, otherEdit }): Fix | UnfinishedFix => ({
+  return findMissing(diagnostic, own).map(({ kind, lines, otherEdit }): Fix => ({
     title: `Declare ${lines.map((line) => `\`${line.replace(/ $/, " …")}\``).join(", ")}`,
     edits: [insert(kind, lines, file, analysis), ...(otherEdit === undefined ? [] : [otherEdit])],
     ...(lines.some((line) => line.endsWith(" ")) && { isUnfinished: true }),

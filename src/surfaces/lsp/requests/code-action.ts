@@ -20,7 +20,7 @@ import { commandNames } from "../commands.ts";
 import { editorDiagnostic } from "../diagnostics.ts";
 import { declareVariable, removeUnused } from "../fixes/declarations.ts";
 import { extractVariable, useSecret } from "../fixes/extract.ts";
-import { declareMissing, isUnfinished } from "../fixes/missing-declarations.ts";
+import { declareMissing } from "../fixes/missing-declarations.ts";
 import { proposeSettings } from "../fixes/missing-settings.ts";
 import { fixFor } from "../fixes/remedies.ts";
 import { removalFix } from "../fixes/removals.ts";
