@@ -349,6 +349,8 @@ export interface OptionFacts extends VersionRange, TypeFacts {
   readonly words?: NonEmpty<WordFacts>;
   /** Values, or items of a list, that editors suggest. Unlike `words`, they don't restrict the option. */
   readonly suggestions?: NonEmpty<SuggestionFacts>;
+  /** A short description of each allowed value, or item of a list, that editors show. */
+  readonly valueSummaries?: Readonly<Record<string, NonEmptyString>>;
   /** The duration option whose periods this option or its default counts, such as `tickTime`. Editors show the product. */
   readonly period?: OptionName;
   readonly classes?: ClassFacts;
@@ -476,6 +478,12 @@ export interface DefaultFacts {
 /** The name of the option that covers a numbered or named key: `authProvider.N` for `authProvider.1`. */
 export function familyOf(key: string): string {
   return key.includes(".") ? key.replace(/\.[^.]+$/, ".N") : key;
+}
+
+/** The description of one value of an option, or of one item of its list. */
+export function summaryOfValue({ valueSummaries = {}, suggestions }: OptionFacts, value: string): string | undefined {
+  if (Object.hasOwn(valueSummaries, value)) return valueSummaries[value];
+  return suggestions?.find(({ name }) => name === value)?.summary;
 }
 
 /** An option resolved for one version. */

@@ -15,6 +15,10 @@ options:
     summary: "Resources accepted by services that specify no roles: reserved, unreserved or any"
     type: string
     values: [any, reserved, unreserved]
+    valueSummaries:
+      any: Accepts reserved and unreserved resources
+      reserved: Accepts only resources that are reserved for the service's role
+      unreserved: Accepts only unreserved resources
     since: 1.9.64
     default:
       - { value: any }
@@ -91,6 +95,15 @@ options:
     summary: Deprecated features to keep enabled
     type: list
     values: [sync_proxy]
+    valueSummaries:
+      api_heavy_events: Keeps whole app and group definitions in deployment events
+      app_c: Keeps support for appc images
+      json_schemas_resource: Keeps the `/v2/schemas` endpoint
+      kamon_metrics: Keeps the former metrics, which are based on Kamon
+      proxy_events: Lets standbys proxy `/v2/events` instead of redirecting to the leader
+      sanitize_accepted_resource_roles: Removes invalid roles from `acceptedResourceRoles` instead of rejecting the service
+      sync_proxy: Forwards requests to the leader with the former, blocking proxy
+      text_plain_tasks: Keeps the former `text/plain` output of `/v2/tasks`
     since: 1.6.490
     default:
       - { value: "" }
@@ -146,6 +159,13 @@ options:
     summary: Optional features to enable
     type: list
     values: [external_volumes, task_killing, vips]
+    valueSummaries:
+      external_volumes: Lets apps use volumes of external storage
+      gpu_resources: Lets apps request GPUs
+      maintenance_mode: Declines offers from agents that are in a maintenance window
+      secrets: Lets apps refer to secrets, which a plugin must provide
+      task_killing: Enables the `TASK_KILLING` state of Mesos
+      vips: Enables the virtual IP settings in the web UI
     since: 1.1.0
     default:
       - { value: null }
@@ -198,6 +218,10 @@ options:
     summary: Whether tasks that don't need GPUs may run on agents with GPUs
     type: string
     values: [restricted, undefined, unrestricted]
+    valueSummaries:
+      restricted: Keeps tasks that need no GPUs off agents with GPUs
+      undefined: Behaves like `unrestricted`, but logs a warning
+      unrestricted: Lets any task run on agents with GPUs
     since: 1.5.7
     absentIn: [1.6.322]
     default:

@@ -11,6 +11,15 @@ options:
     summary: Capabilities that the agent reports to the master, as JSON
     type: json
     shape: agent-features
+    valueSummaries:
+      MULTI_ROLE: Runs tasks of frameworks that have several roles
+      HIERARCHICAL_ROLE: Supports nested roles, such as `eng/web`
+      RESERVATION_REFINEMENT: Lets a reservation be narrowed to a nested role
+      RESOURCE_PROVIDER: Supports local resource providers, such as CSI storage
+      RESIZE_VOLUME: Lets persistent volumes grow and shrink
+      AGENT_OPERATION_FEEDBACK: Reports the status of operations on the agent's own resources
+      AGENT_DRAINING: Lets operators drain the agent's tasks
+      TASK_RESOURCE_LIMITS: Lets tasks have limits above their resource requests
     since: 1.5.0
     notes:
       - text: The agent reports only the capabilities that are listed.
@@ -206,6 +215,9 @@ options:
     summary: Configuration changes allowed across restarts without losing running tasks
     type: string
     values: [additive, equal]
+    valueSummaries:
+      additive: Lets the agent restart with more resources, more attributes, or a first domain
+      equal: Lets the agent restart only with the same resources, attributes and domain
     since: 1.5.0
     default:
       - { value: equal }

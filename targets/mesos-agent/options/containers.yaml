@@ -246,6 +246,10 @@ options:
       - { name: docker }
       - { name: mesos }
       - { name: external, until: 1.0.4 }
+    valueSummaries:
+      docker: Runs containers through the Docker daemon
+      mesos: Runs containers with the isolators in `isolation`, without a Docker daemon
+      external: Delegates containers to the program in `containerizer_path`
     unique: true
     since: 0.20.0
     default:
@@ -617,6 +621,49 @@ options:
       - { name: volume/sandbox_path, since: 1.1.0 }
       - { name: volume/secret, since: 1.4.0 }
       - { name: external, until: 1.0.4 }
+    valueSummaries:
+      process: Deprecated name for `posix/cpu` and `posix/mem`
+      cgroups: Deprecated name for `cgroups/cpu` and `cgroups/mem`
+      appc/runtime: Applies the command, environment and working directory of an appc image
+      cgroups/all: Enables every cgroups subsystem that both the host and Mesos support
+      cgroups/blkio: Reports the block I/O statistics of each container
+      cgroups/cpu: Divides CPU time by each container's `cpus`, with a hard limit if `cgroups_enable_cfs` is set
+      cgroups/cpuset: Gives each container a cpuset cgroup, without pinning it to any CPUs
+      cgroups/devices: Restricts the devices that a container can access
+      cgroups/hugetlb: Gives each container a hugetlb cgroup, without limiting its huge pages
+      cgroups/mem: Limits the memory of each container, and kills a container that exceeds its limit
+      cgroups/net_cls: Tags each container's network packets with a class ID for firewalls and traffic shaping
+      cgroups/net_prio: Gives each container a net_prio cgroup, without setting any priorities
+      cgroups/perf_event: Samples the events in `perf_events` for each container
+      cgroups/pids: Gives each container a pids cgroup, without limiting its processes
+      disk/du: Measures sandboxes with `du`, and enforces their quotas if `enforce_container_disk_quota` is set
+      disk/xfs: Tracks and limits disk usage with XFS project quotas
+      docker/runtime: Applies the entry point, command, environment and working directory of a Docker image
+      docker/volume: Mounts external volumes through Docker volume plugins
+      environment_secret: Resolves secrets into the environment variables of a container
+      filesystem/linux: Gives each container its own mount namespace, which images and most volumes require
+      filesystem/posix: Shares the host's file system with containers, and links persistent volumes into sandboxes
+      filesystem/shared: Gives containers private versions of host directories such as /tmp; superseded by `filesystem/linux`
+      gpu/nvidia: Gives each container access to only the Nvidia GPUs that are allocated to it
+      linux/capabilities: Controls the Linux capabilities of a container's processes
+      linux/devices: Makes the devices in `allowed_devices` visible in containers
+      linux/nnp: Sets `no_new_privs`, so that setuid programs can't raise a container's privileges
+      linux/seccomp: Filters a container's system calls with a Seccomp profile
+      namespaces/ipc: Isolates the shared memory, semaphores and message queues of containers
+      namespaces/pid: Gives each container its own PID namespace, which hides other processes
+      network/cni: Attaches containers to networks through CNI plugins
+      network/port_mapping: Gives each container a network namespace with a range of the host's ports; requires a special build
+      network/ports: Detects containers that listen on ports that aren't allocated to them
+      posix/cpu: Reports CPU usage without limiting it
+      posix/disk: The name of `disk/du` before Mesos 1.0
+      posix/mem: Reports memory usage without limiting it
+      posix/rlimits: Applies the resource limits that a task requests, such as the number of open files
+      volume/csi: Mounts external volumes through CSI plugins
+      volume/host_path: Mounts files and directories of the host into containers
+      volume/image: Mounts container images as volumes
+      volume/sandbox_path: Makes a directory in a container's sandbox, or in its parent's, available as a volume
+      volume/secret: Mounts secrets into containers as files
+      external: Deprecated way to select the external containerizer
     modules: true
     unique: true
     default:
@@ -750,6 +797,9 @@ options:
     summary: Launcher that starts containers
     type: string
     values: [linux, posix]
+    valueSummaries:
+      linux: Tracks a container's processes with cgroups, and supports namespaces; requires root
+      posix: Tracks a container's processes by their session, without namespaces
     since: 0.25.0
     default:
       - { value: null }

@@ -302,6 +302,11 @@ options:
     summary: Image formats that containers can use
     type: list
     values: [appc, docker, APPC, DOCKER]
+    valueSummaries:
+      appc: Provides images in the App Container format
+      docker: Provides Docker images, without a Docker daemon
+      APPC: Same as `appc`
+      DOCKER: Same as `docker`
     unique: true
     since: 0.25.0
     renamedFrom: provisioners
@@ -334,6 +339,11 @@ options:
       - { name: copy }
       - { name: overlay, since: 0.28.0 }
       - { name: aufs, since: 1.0.0 }
+    valueSummaries:
+      bind: Mounts an image with a single layer read-only
+      copy: Copies all layers for each container, which works everywhere but takes time and space
+      overlay: Stacks the layers with OverlayFS
+      aufs: Stacks the layers with AUFS
     since: 0.25.0
     default:
       - { value: copy }

@@ -4,6 +4,9 @@ options:
     summary: What a restarted agent does with executors that are still running
     type: string
     values: [cleanup, reconnect]
+    valueSummaries:
+      cleanup: Kills the executors of the previous run, and exits
+      reconnect: Reconnects to the executors of the previous run
     default:
       - { value: reconnect }
     risky:

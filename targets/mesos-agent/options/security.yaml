@@ -258,6 +258,9 @@ options:
     words:
       - { name: basic }
       - { name: jwt, since: 1.3.0 }
+    valueSummaries:
+      basic: Checks a user name and password
+      jwt: Checks the JSON Web Tokens of executors
 
   - name: http_credentials
     summary: Principals and secrets that users of the HTTP endpoints authenticate with

@@ -99,6 +99,9 @@ options:
     summary: Policy for distributing resources among the frameworks of a role
     type: string
     values: [drf, random]
+    valueSummaries:
+      drf: Offers resources first to the framework with the lowest dominant share
+      random: Offers resources to frameworks in random order
     default:
       - { value: drf }
     notes:
@@ -281,6 +284,9 @@ options:
     summary: Policy for distributing resources among roles
     type: string
     values: [drf, random]
+    valueSummaries:
+      drf: Offers resources first to the role with the lowest weighted dominant share
+      random: Offers resources to roles in a weighted random order
     since: 1.4.2
     absentIn: [1.5.0, 1.5.1, 1.6.0]
     default:

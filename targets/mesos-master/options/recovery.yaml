@@ -69,6 +69,10 @@ options:
     summary: Where to store the registry, the list of agents
     type: string
     values: [in_memory, log_storage, replicated_log]
+    valueSummaries:
+      in_memory: Keeps the registry in memory, so it is lost at a restart
+      log_storage: Former name of `replicated_log`
+      replicated_log: Stores the registry on disk, replicated among the masters
     default:
       - { value: replicated_log }
     risky:

@@ -137,6 +137,11 @@ options:
     summary: Leader election algorithm
     type: string
     values: ["0", "1", "2", "3"]
+    valueSummaries:
+      "0": The original election, over UDP
+      "1": Fast leader election over UDP, without authentication
+      "2": Fast leader election over UDP, with authentication
+      "3": Fast leader election over TCP
     default:
       - { value: "3" }
     types:
@@ -540,6 +545,9 @@ options:
     summary: Whether the server votes (participant) or not (observer)
     type: string
     values: [participant, observer]
+    valueSummaries:
+      participant: Votes in elections and on writes
+      observer: Serves clients, but doesn't vote
     default:
       - { value: participant }
     managed:

@@ -390,6 +390,10 @@ options:
     summary: Whether clients must present a certificate
     type: string
     values: [none, want, need]
+    valueSummaries:
+      none: Doesn't request a certificate
+      want: Requests a certificate, but accepts a connection without one
+      need: Requires a certificate
     since: 3.5.5
     default:
       - { value: need }

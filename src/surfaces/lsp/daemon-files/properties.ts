@@ -14,6 +14,7 @@ import { optionBrief } from "../hover/option-card.ts";
 import { offsetOf } from "../positions.ts";
 import { suggestedIn } from "../suggest/nested-values.ts";
 import { nativeOptionCard, unitOf } from "./option-card.ts";
+import { hoverItem } from "../hover/item-card.ts";
 
 export interface PropertiesFile {
   readonly source: Source;
@@ -56,7 +57,12 @@ export function hoverProperty(file: PropertiesFile, position: Position): HoverTe
   if (property === undefined) return undefined;
   const { key, value = key } = property;
   const text = documentOption(file, spanText(key));
-  return text === undefined ? undefined : { text, span: offsetOf(file.source, position) <= key.end ? key : value };
+  if (text === undefined) return undefined;
+  const offset = offsetOf(file.source, position);
+  if (offset <= key.end) return { text, span: key };
+  const option = findOption(file.target, newestOf(file), spanText(key));
+  const item = option && hoverItem(option, value, offset);
+  return item === undefined ? { text, span: value } : { ...item, text: `${item.text}\n\n---\n\n${text}` };
 }
 
 export function completeProperty(file: PropertiesFile, position: Position): Completions | undefined {

@@ -1,5 +1,5 @@
 // Hovers for settings: their keys, the fields of structured values, and how a value is passed to the daemon.
-import { optionIn } from "../../../compiler/catalog/option.ts";
+import { optionIn, type Option } from "../../../compiler/catalog/option.ts";
 import { partAt } from "../value-parts.ts";
 import { formatVersions, versionIntervals } from "../../../compiler/catalog/availability.ts";
 import { withoutQuotes } from "../../../compiler/link/names/findings.ts";
@@ -17,6 +17,8 @@ import type { FilePosition } from "../session.ts";
 import { keysIn, resourceCard } from "../suggest/keys.ts";
 import { suggestLanguageValues } from "../suggest/language-values.ts";
 import { sectionDocs } from "../../explain/language-docs.ts";
+import { findCursorOption } from "../suggest/cursor-option.ts";
+import { hoverItem } from "./item-card.ts";
 
 export function hoverKey(position: FilePosition, context: BlockContext): HoverText | undefined {
   const { section, setting, leaf } = context;
@@ -87,7 +89,9 @@ export function hoverField({ analysis, offset }: FilePosition, context: BlockCon
     return then !== undefined && partAt(then, steps)?.fields.some((other) => other.name === name) === true;
   });
   const owner = [setting.key.text, ...steps.flatMap((step) => (step.kind === "entry" ? [step.key] : []))].join(".");
+  const item = offset > entry.key.span.end ? itemAt(option, leaf, offset) : undefined;
   const text = [
+    ...(item === undefined ? [] : [item.text, "---"]),
     `**\`${name}\`** · field of \`${owner}\` in ${target.title} ${version}`,
     [
       `- takes ${field.brief}`,
@@ -102,15 +106,15 @@ export function hoverValue(position: FilePosition, context: BlockContext): Hover
   const { setting, leaf } = context;
   if (setting?.value === undefined || leaf.span.start < setting.value.span.start) return undefined;
   const card = valueCard(position, context);
-  const { suggestions } = settingAt(position, context)?.setting.option.facts ?? {};
-  const item = suggestions?.find(({ name }) => name === spanText(withoutQuotes(leaf.span)));
-  const text = paragraphs(
-    item && `**\`${item.name}\`** · ${item.summary}`,
-    card?.text,
-    connectionText(position, context),
-    meaningOf(position, context),
-  );
-  return text === "" ? undefined : { text, span: card?.span ?? setting.value.span };
+  const option = findCursorOption(position, context);
+  const item = option && itemAt(option, leaf, position.offset);
+  const text = paragraphs(item?.text, card?.text, connectionText(position, context), meaningOf(position, context));
+  return text === "" ? undefined : { text, span: item?.span ?? card?.span ?? setting.value.span };
+}
+
+function itemAt(option: Option, { kind, span }: BlockContext["leaf"], offset: number): HoverText | undefined {
+  const isLiteral = kind === "word" || kind === "string" || kind === "text";
+  return isLiteral ? hoverItem(option, withoutQuotes(span), offset) : undefined;
 }
 
 /** Describes a version or another known word, or shows the value in the daemon's syntax. */

@@ -15,7 +15,7 @@ import type { FilePosition } from "../session.ts";
 
 export function findCursorOption(
   { analysis }: FilePosition,
-  { setting, section, declaration }: Cursor,
+  { setting, section, declaration }: Pick<Cursor, "setting" | "section" | "declaration">,
 ): Option | undefined {
   const key = setting?.key.text;
   if (key === undefined) return undefined;

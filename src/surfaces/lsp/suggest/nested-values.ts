@@ -1,5 +1,5 @@
 // Completions inside structured values: map keys and list items.
-import type { Option } from "../../../compiler/catalog/option.ts";
+import { summaryOfValue, type Option } from "../../../compiler/catalog/option.ts";
 import { partAt, type Step } from "../value-parts.ts";
 import { inVersionRange } from "../../../compiler/catalog/version.ts";
 import { withoutQuotes } from "../../../compiler/link/names/findings.ts";
@@ -26,7 +26,10 @@ export function wordsInside(
   const others = (option.type === "list" ? (list?.items ?? []) : []).filter(({ span }) => !isIn(span, word));
   const used = new Set(others.map(({ span }) => spanText(span).replace(/^"|"$/g, "")));
   const words = partAt(option, steps)?.words ?? [];
-  const known: Suggestions = [...words.map((label) => ({ kind: "value", label }) as const), ...suggestedIn(option)];
+  const known: Suggestions = [
+    ...words.map((label) => ({ kind: "value", label, detail: summaryOfValue(option.facts, label) }) as const),
+    ...suggestedIn(option),
+  ];
   return known.filter(({ label }) => !used.has(label));
 }
 

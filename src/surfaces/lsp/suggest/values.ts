@@ -1,6 +1,6 @@
 // Suggests values for a setting: known words, amounts, `unset`, references to a `let`, and calls such as `secret(…)`.
 import { plainText, type Datum } from "../../../compiler/catalog/datum.ts";
-import type { Option } from "../../../compiler/catalog/option.ts";
+import { summaryOfValue, type Option } from "../../../compiler/catalog/option.ts";
 import { functionNames } from "../../../compiler/link/values/functions.ts";
 import { canUnsetOption, canUnsetVariable } from "../../../compiler/link/values/unset.ts";
 import { areaOf, daemonOf, scopeAt, type Surroundings } from "../block-context.ts";
@@ -124,7 +124,7 @@ function suggestOptionValues(option: Option, defaultText: string | undefined): S
   const enumerated = values.map((value): Suggestion => ({
     kind: "value",
     label: value || '""',
-    detail: value === defaultText ? "default" : undefined,
+    detail: value === defaultText ? "default" : summaryOfValue(option.facts, value),
     rank: isBoolean && value === likelyBoolean ? ranks.likely : ranks.normal,
   }));
   const known = [...enumerated, ...suggestedIn(option)];

@@ -236,3 +236,28 @@ test.each([
   expect(shown).toContain(expected);
   expect(shown).not.toContain("hunter22");
 });
+
+test.each([
+  ["isolation = [cgroups/c|pu, cgroups/mem]", "**`cgroups/cpu`** · Divides CPU time"],
+  ['isolation = ["cgroups/cpu", "cgroups/m|em"]', "**`cgroups/mem`** · Limits the memory"],
+  ['isolation = "cgroups/cpu, cgroups/m|em"', "**`cgroups/mem`** · Limits the memory"],
+  ['isolation = "cgroups/c|pu,misspelled"', "**`cgroups/cpu`** · Divides CPU time"],
+  ["on s1 { containerizers = [|docker] }", "**`docker`** · Runs containers through"],
+  ["recover = clean|up", "**`cleanup`** · Kills the executors"],
+  ["agent_features = { capabilities: [{ type: MULTI|_ROLE }] }", "**`MULTI_ROLE`** · Runs tasks"],
+])("the item at the cursor is described: %s", async (setting, expected) => {
+  expect(await hoverAt(`${around(setting, "agents on s*")}masters on m[1..3]`)).toContain(expected);
+});
+
+test("a four-letter word is described inside a string", async () => {
+  expect(await hoverAt(around('4lw.commands.whitelist = "srvr, ru|ok"', ensemble))).toContain("**`ruok`** · ");
+});
+
+test("an option that describes its values describes exactly those that some version accepts", () => {
+  const options = [...linkedBuiltinTargets().daemons.values()].flatMap((target) => [...target.options.values()]);
+  for (const { name, valueSummaries, shape, values = [], words = [], types = [] } of options) {
+    if (valueSummaries === undefined || shape !== undefined) continue;
+    const accepted = [...values, ...words.map((word) => word.name), ...types.flatMap((type) => type.values ?? [])];
+    expect(new Set(Object.keys(valueSummaries)), name).toEqual(new Set(accepted));
+  }
+});
