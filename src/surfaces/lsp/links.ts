@@ -1,38 +1,68 @@
-// Links in a file: its includes, and the files that `file(…)`, `json(…)` and `secret(…)` read.
+// The paths in a file: its includes, the files that `file(…)`, `json(…)` and `secret(…)` read, and settings with a local path.
 import { dirname, resolve } from "node:path";
-import type { StringSyntax } from "../../compiler/syntax/syntax.ts";
-import { plainText } from "../../compiler/syntax/literal-value.ts";
+import type { FileSyntax, StringSyntax, Syntax } from "../../compiler/syntax/syntax.ts";
 import { visit } from "../../compiler/syntax/walk.ts";
-import type { Span } from "../../compiler/text/source.ts";
+import { partOf, spanText, type Span } from "../../compiler/text/source.ts";
 import type { AnalyzedFile } from "./session.ts";
 import { pathOf, uriOf } from "./documents.ts";
 
-/** Each path's span without quotes, and its target URIs. A glob can have several targets. */
-export function linksIn({ file, clusterFile, source }: AnalyzedFile) {
-  const links: { readonly span: Span; readonly targets: readonly string[] }[] = [];
-  const own = pathOf(source.uri);
-  visit(file, (syntax) => {
-    if (syntax.kind === "include" && syntax.path !== undefined) {
-      const found = clusterFile.find(plainText(syntax.path) ?? "", { identity: own, source });
-      if ("reason" in found) return "skip";
-      links.push({ span: inner(syntax.path, ""), targets: found.map((each) => each.source.uri) });
-      return "skip";
-    }
-    if (syntax.kind !== "call" || syntax.argument?.kind !== "string") return undefined;
-    const [first] = syntax.argument.parts;
-    // Only the keys after `#` can be interpolated.
-    const jsonPath =
-      syntax.callee.text === "json" && first?.kind === "text" ? /^(.*?)#/.exec(first.text)?.[1] : undefined;
-    const text = jsonPath ?? plainText(syntax.argument);
-    const prefix = syntax.callee.text === "secret" ? "file:" : "";
-    if (text === undefined || text === prefix || !text.startsWith(prefix)) return undefined;
-    const path = resolve(dirname(own), text.slice(prefix.length));
-    links.push({ span: inner(syntax.argument, prefix), targets: [uriOf(path)] });
-    return undefined;
-  });
-  return links;
+/** A path that is relative to the file that contains it, or absolute. */
+export interface WrittenPath {
+  readonly kind: "include" | "call" | "setting";
+  /** Without `file:`, the keys after `#`, and everything from the first `${…}`. */
+  readonly text: string;
+  readonly span: Span;
+  /** False if the path continues with `${…}`. */
+  readonly isComplete: boolean;
+  readonly string: StringSyntax;
 }
 
-function inner({ span }: StringSyntax, prefix: string): Span {
-  return { source: span.source, start: span.start + 1 + prefix.length, end: Math.max(span.start + 1, span.end - 1) };
+/** The key in each section whose value is a path on the computer that runs mesosc. */
+const localPaths: ReadonlyMap<string, string> = new Map([
+  ["certificates", "directory"],
+  ["software", "tarball"],
+]);
+
+export function pathsIn(file: FileSyntax): readonly WrittenPath[] {
+  const paths: WrittenPath[] = [];
+  visit(file, (syntax) => void paths.push(...pathsOf(syntax)));
+  return paths;
+}
+
+function pathsOf(syntax: Syntax): readonly WrittenPath[] {
+  if (syntax.kind === "include") return readPath("include", syntax.path);
+  if (syntax.kind === "call") return readPath("call", syntax.argument, syntax.callee.text);
+  if (syntax.kind !== "section") return [];
+  return (syntax.block?.items ?? []).flatMap((item) =>
+    item.kind === "setting" && item.key.text === localPaths.get(syntax.key.text) ? readPath("setting", item.value) : [],
+  );
+}
+
+function readPath(kind: WrittenPath["kind"], string: Syntax | undefined, callee?: string): readonly WrittenPath[] {
+  if (string?.kind !== "string" || string.hasError === true) return [];
+  const [first, ...others] = string.parts;
+  if (first === undefined) return [];
+  const prefix = callee === "secret" ? "file:" : "";
+  const literal = first.kind === "text" ? first : { text: "", span: partOf(first.span, 0, 0) };
+  if (!literal.text.startsWith(prefix)) return [];
+  const hasKeys = callee === "json" && literal.text.includes("#");
+  const endOf = (text: string): number => (hasKeys ? text.indexOf("#") : text.length);
+  const text = literal.text.slice(prefix.length, endOf(literal.text));
+  const next = first.kind === "text" ? others[0] : first;
+  // A variable at the start could hold an absolute path. A node's name can't.
+  if (text === "" && (next?.kind !== "interpolation" || next.path !== "node.name")) return [];
+  const span = partOf(literal.span, prefix.length, endOf(spanText(literal.span)));
+  return [{ kind, text, span, isComplete: hasKeys || next === undefined, string }];
+}
+
+/** Each path's span without quotes, and its target URIs. A glob can have several targets. */
+export function linksIn({ file, clusterFile, source }: AnalyzedFile) {
+  const own = pathOf(source.uri);
+  return pathsIn(file).flatMap(({ kind, text, span: { start }, isComplete, string }) => {
+    if (!isComplete || kind === "setting") return [];
+    const span: Span = { source, start, end: string.span.end - 1 };
+    if (kind === "call") return [{ span, targets: [uriOf(resolve(dirname(own), text))] }];
+    const found = clusterFile.find(text, { identity: own, source });
+    return "reason" in found ? [] : [{ span, targets: found.map((each) => each.source.uri) }];
+  });
 }

@@ -17,4 +17,5 @@ export { selectionRange } from "./requests/selection-range.ts";
 export { semanticTokens, semanticTokensRange } from "./requests/semantic-tokens.ts";
 export { signatureHelp } from "./requests/signature-help.ts";
 export { textDocumentContent, executeCommand } from "./requests/text-document-content.ts";
+export { willRenameFiles } from "./requests/will-rename-files.ts";
 export { workspaceSymbol } from "./requests/workspace-symbol.ts";

@@ -80,7 +80,11 @@ function capabilitiesFor(client: Client): ServerCapabilities {
       ...(client.virtualDocuments ? { textDocumentContent: { schemes: [scheme] } } : {}),
     },
   };
-  return Object.assign(capabilities, ...requests.map((request) => request.capabilities(client))) as ServerCapabilities;
+  for (const request of requests) {
+    const added = request.capabilities(client);
+    Object.assign(capabilities, added, { workspace: { ...capabilities.workspace, ...added.workspace } });
+  }
+  return capabilities;
 }
 
 function start(

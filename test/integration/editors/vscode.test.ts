@@ -27,6 +27,7 @@ const clusters = {
   "empty.mesos": "",
   "typing.mesos": walkthrough,
   "picture.mesos": walkthrough,
+  "including.mesos": 'include "part.mesos"\n',
   "zoo.cfg": `${zooCfg()}maxClientCnxn=10\n`,
   myid: "1 \n",
   "compose.yaml": composeFile("zookeeper:3.9.2", { main: { ZOO_TICK_TIM: "2000" } }),
@@ -168,6 +169,22 @@ describe.skipIf(!isInstalled)("VS Code", () => {
     await press("ArrowDown", "Enter");
     await expectVisible(line("quorum = 2"));
     await page.locator(".squiggly-error").waitFor({ state: "detached" });
+  });
+
+  it("updates an include when its file is renamed", async () => {
+    writeFileSync(join(folder, "part.mesos"), "node unused\n");
+    await openCluster("including.mesos");
+    const input = page.locator(".explorer-folders-view input");
+    await until(input, async () => {
+      await item("part.mesos").click({ button: "right" });
+      await choose(page.getByRole("menuitem", { name: "Rename" }));
+    });
+    await input.fill("renamed.mesos");
+    await press("Enter");
+    // VS Code asks whether the extension may edit files.
+    await choose(page.getByRole("button", { name: "OK" }));
+    await page.getByRole("tab", { name: "including.mesos" }).click();
+    await expectVisible(line('include "renamed.mesos"'));
   });
 
   it("checks a zoo.cfg, and documents and completes its options", async () => {
