@@ -40,6 +40,7 @@ async function sendAllRequests(session: Opened, text: string, offset: number, me
     range,
     context: { diagnostics: [], includeDeclaration: true, triggerKind: 1 },
     options: { tabSize: 2, insertSpaces: true },
+    files: [{ oldUri: session.uri(), newUri: session.uri("moved/cluster.mesos") }],
     newName: "other[1..3]",
     query: text.slice(Math.max(0, offset - 2), offset),
     uri: `mesosc:/node/m1?${encodeURIComponent(session.uri())}`,

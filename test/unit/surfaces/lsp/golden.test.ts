@@ -34,7 +34,7 @@ test("every request has a golden case", () => {
     "workspace/executeCommand": "showFile",
     "workspace/textDocumentContent": "explain",
   };
-  // Tested in test/unit/surfaces/lsp/server.test.ts and signature-help.test.ts.
+  // Tested in test/unit/surfaces/lsp/server.test.ts, signature-help.test.ts and rename-files.test.ts.
   const elsewhere = [
     "semanticTokens/range",
     "signatureHelp",
@@ -42,6 +42,7 @@ test("every request has a golden case", () => {
     "mesosc/nodeFiles",
     "mesosc/nodes",
     "mesosc/programs",
+    "workspace/willRenameFiles",
   ];
   const uncovered = Object.values(requests)
     .map(({ method }) => method.replace(/^textDocument\//, ""))
