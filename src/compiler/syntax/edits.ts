@@ -45,11 +45,14 @@ export function moveToOverride(role: RoleSyntax, into: RoleSyntax): Fix | undefi
   const { selector, block } = role;
   if (selector === undefined || block === undefined || role.span.source !== into.span.source) return undefined;
   const head = `on ${spanText(selector.span)}`;
-  const body = spanText(block.span);
-  // Indentation would change a string of several lines.
-  const override = `${head} ${body.includes('"""') ? body : body.replaceAll(/\n(?=[^\r\n])/g, "\n  ")}`;
+  const override = `${head} ${indentLines(spanText(block.span))}`;
   return {
     title: `Move the settings into \`${head} { … }\``,
     edits: [appendItems(into, [override]), removeItem(role)],
   };
+}
+
+/** Indents all lines but the first, unless that could change a string of several lines. */
+export function indentLines(text: string): string {
+  return text.includes('"""') ? text : text.replaceAll(/\n(?=[^\r\n])/g, "\n  ");
 }

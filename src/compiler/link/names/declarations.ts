@@ -21,6 +21,7 @@ import { partOf, type Span } from "../../text/source.ts";
 import { duplicateName, nameMalformed } from "../codes.ts";
 import { nameFault } from "./legal-name.ts";
 import { diagnoseUnknownKeyword } from "./unknown-keywords.ts";
+import { diagnoseLooseOverride } from "./loose-overrides.ts";
 
 export interface Declarations {
   readonly cluster: ClusterSyntax | undefined;
@@ -67,7 +68,7 @@ function checkDeclarations(
     const { kind } = declaration;
     if (kind === "include" || kind === "node") continue;
     if (kind === "unknown-declaration") {
-      report(diagnoseUnknownKeyword(declaration, targets));
+      report(diagnoseLooseOverride(declaration, declarations, targets) ?? diagnoseUnknownKeyword(declaration, targets));
       continue;
     }
     const identity = identify(declaration);

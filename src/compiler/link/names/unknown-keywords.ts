@@ -11,7 +11,9 @@ import { whereToWrite } from "../keys/homes.ts";
 export function diagnoseUnknownKeyword(declaration: UnknownDeclarationSyntax, targets: Targets): Diagnostic {
   const { text: keyword, span } = declaration.keyword;
   if (modifierWords.some((word) => word === keyword)) {
-    const help = `repeat the keyword of the included declaration, as in \`${keyword} ensemble main\``;
+    const help = /^\w+\s+on\s/.test(spanText(declaration.span))
+      ? "an override belongs to a role: write `amend ensemble main { on NODES { … } }`, or `drop on NODES` in that block"
+      : `repeat the keyword of the included declaration, as in \`${keyword} ensemble main\``;
     return diagnose(amendInvalid, span, { message: `expected a declaration after \`${keyword}\``, help });
   }
   const replacement = suggestReplacement(declaration, targets);

@@ -57,6 +57,13 @@ export function assignAddresses(
     if (datum?.kind === "map" && second === undefined) return assignByName(datum, syntax, names, maps, report);
     const expanded = expandAddresses(datum, report);
     if (expanded === undefined) return () => invalid;
+    // A network stands for an unknown number of addresses, so this precedes the count.
+    const prefixed = expanded.find(({ text }) => hasPrefixLength.test(text));
+    if (prefixed !== undefined) {
+      const isOnlyAddress = second === undefined && expanded.length === 1;
+      reportPrefixLength(prefixed, isOnlyAddress ? names.length : 1, report);
+      return () => invalid;
+    }
     const isOverridden = datum?.kind === "list" && resolver.origin(term).kind === "command-line";
     const matchedBy = expanded.length > 1 ? "position" : "name";
     for (const text of expanded) texts.push(isOverridden || isFromJson(text) ? { ...text, matchedBy } : text);
@@ -70,6 +77,36 @@ export function assignAddresses(
     const text = texts[index];
     return text === undefined ? invalid : readAddress(text, report);
   };
+}
+
+const hasPrefixLength = /^[^/]*\/\d+$/;
+
+/** Reports `10.0.1.5/24`, as `ip address` prints a host's address, or a network that is meant for `count` nodes. */
+function reportPrefixLength({ text, span }: AddressText, count: number, report: Report): void {
+  const [address = "", length = ""] = text.split("/");
+  const octets = isIPv4(address) ? address.split(".").map(Number) : [];
+  const size = 2 ** (32 - Number(length));
+  const isNetwork = isIPv6(address)
+    ? address.endsWith("::")
+    : size > 2 && octets.length > 0 && octets.reduce((sum, octet) => sum * 256 + octet) % size === 0;
+  const data = { key: "at", expected: "an IP address or host name", found: `\`${text}\`` };
+  if (isNetwork || count > 1) {
+    const start = (octets[3] ?? 0) + Number(isNetwork);
+    const last = count === 1 ? String(start) : `[${start}..${start + count - 1}]`;
+    const fits = octets.length > 0 && start + count <= 255 && count <= size - 2;
+    const example = fits ? `, as in \`${[...octets.slice(0, 3), last].join(".")}\`` : "";
+    // There is no fix, because only the user has the addresses.
+    const hint = `write the address of each node${example}: mesosc doesn't assign addresses from a network`;
+    report(diagnose(wrongType, span, { ...data, found: `the CIDR block ${data.found}`, hint }));
+    return;
+  }
+  const written = spanText(span);
+  const without = written.replace(/\/\d+(?="?$)/, "");
+  const isFixable = without !== written && span.source.readBy === undefined;
+  const fix = isFixable ? replaceText(span, without) : undefined;
+  report(
+    diagnose(wrongType, span, { ...data, hint: "remove the prefix length: a node has a single address" }, { fix }),
+  );
 }
 
 function isFromJson({ span }: AddressText): boolean {
@@ -248,7 +285,7 @@ export type AddressReading = { readonly kind: Address["kind"] } | { readonly fau
 /** Accepts an IPv4 address, an IPv6 address (without brackets or zone) or a DNS name. */
 export function classifyAddress(text: string): AddressReading {
   if (text === "") return { fault: "empty" };
-  if (/^[^/]*\/\d+$/.test(text)) return { fault: "prefix-length" };
+  if (hasPrefixLength.test(text)) return { fault: "prefix-length" };
   if (/^[^:]*:\d+$/.test(text) || /^\[.*\]:\d+$/.test(text)) return { fault: "port" };
   // A zone (`fe80::1%eth0`) is only valid on one host.
   if (text.includes(":")) return isIPv6(text) && !text.includes("%") ? { kind: "ipv6" } : { fault: "ipv6" };
