@@ -21,6 +21,7 @@ import { noSettings, type Settings } from "./settings/settings.ts";
 import type { FileSyntax } from "./syntax/syntax.ts";
 import type { Targets } from "./targets/target.ts";
 import type { Source } from "./text/source.ts";
+import { withVersionForOption } from "./checks/missing-options.ts";
 
 /** A cluster file and everything that it can refer to. */
 export interface AnalysisInput {
@@ -161,8 +162,9 @@ function collectSourceDiagnostics(
   linked: Linked,
   { host, targets }: AnalysisInput,
 ): readonly Diagnostic[] {
+  const advised = linked.diagnostics.map((each) => withVersionForOption(each, linked.cluster, parsed.files));
   // A fix inside a `let` would change every use of the variable, so it is only suggested.
-  const fromLinking = withSuggestionsInLets(linked.diagnostics.map(withJsonLocation), parsed.files);
+  const fromLinking = withSuggestionsInLets(advised.map(withJsonLocation), parsed.files);
   // A comment marker inside an unquoted value cuts the value short, which can cause errors in either stage.
   return withCutValues([...parsed.diagnostics, ...fromLinking], parsed.files, host.definitions, targets);
 }

@@ -48,7 +48,7 @@ function clear(declaration: DeclarationSyntax, { owner, section, key }: Change):
   if (!("block" in declaration)) return [];
   if (declares(declaration, owner) || (owner.kind === "cluster" && declaration.kind === "node"))
     return itemsNamed(declaration, section, key).map(removeItem);
-  const runsMesos = declaration.kind === "masters" || declaration.kind === "agents";
+  const runsMesos = key === "mesos" && (declaration.kind === "masters" || declaration.kind === "agents");
   return section === "versions" && runsMesos ? itemsNamed(declaration, undefined, "version").map(removeItem) : [];
 }
 

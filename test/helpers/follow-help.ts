@@ -19,6 +19,16 @@ export interface Outcome {
 const namesChange =
   /`(?:[\w-]+ \{ )?[\w.-]+ = [^`…]+`|\b(?:remove|set|add) `[\w.-]+`|\b(?:use|upgrade to) (?:\w+ ){0,2}\d+\.\d+/g;
 
+/** A request for a different version that doesn't say which. */
+const unnamedVersion =
+  /\b(?:use|keep|set|or|to) (?:an?|one of the) (?:(?:older|newer|later|earlier) (?:version|`os`|`version`)|versions? (?:that|with))|\bupgrade (?:first|[A-Z]\w+$)/;
+
+/** Examples with a second mistake, in a setting that only the recommended version reads. No version would avoid it. */
+const secondMistakes: Readonly<Record<string, RegExp>> = {
+  "option-too-new": /^advertise_ip is \S+ on m1, m2 and m3$/,
+  "authentication-invalid": /both Kerberos and passwords from its peers/,
+};
+
 const placeholder = / = .*\b(?:ENSEMBLE|HOST|ID|NAME|NODES?|PATH|VALUE|VERSION|DURATION|SIZE)\b/;
 
 /** `hidden` are the codes of errors that the files are known to have, but that aren't reported until they link. */
@@ -53,9 +63,9 @@ export function followHelp(
       results.push({ ...files, ...Object.fromEntries([...applyFix(fix)].map(([{ uri }, text]) => [uri, text])) });
 
     const faults = results.flatMap((edited) => {
-      const left = problemsAfter(diagnostic, before, analysisOf(edited, given).diagnostics).filter(
-        (each) => each.code.code === code || !hidden.has(each.code.code),
-      );
+      const left = problemsAfter(diagnostic, before, analysisOf(edited, given).diagnostics)
+        .filter((each) => each.code.code === code || !hidden.has(each.code.code))
+        .filter((each) => secondMistakes[code]?.test(messageOf(each)) !== true || !help.includes("use version"));
       return left.length === 0
         ? []
         : `leads to ${left.map(summary).join("\n  and ")}\n${Object.values(edited).join("\n")}`;
@@ -63,6 +73,7 @@ export function followHelp(
     const prose = isFixed ? [] : unexplained.map(([phrase]) => phrase);
     if (prose.length > 0 && proseHelp[code]?.help.test(help) !== true)
       faults.push(`has no data for: ${prose.join(", ")}\n${Object.values(files).join("\n")}`);
+    if (unnamedVersion.test(help)) faults.push(`names no version\n${Object.values(files).join("\n")}`);
     return {
       code,
       help,

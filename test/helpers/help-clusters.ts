@@ -48,6 +48,20 @@ export const changedHelpClusters: readonly CorpusEntry[] = [
 ];
 
 export const helpClusters: Readonly<Record<string, Texts>> = {
+  "the default Marathon with Mesos 0.23": file(
+    `cluster c { versions { mesos = 0.23.0 } }\n${mesos}masters on m*\nframework marathon on m1, m2`,
+  ),
+  "TLS for a Marathon that is too old": file(
+    `cluster c { versions { marathon = 0.8.2 } }\nnode m[1..3] at 10.0.0.[1..3]\nensemble main on m*\nframework marathon on m1, m2 { tls = true  master = "zk://10.9.0.1:2181/mesos" }`,
+  ),
+  "a TLS client of ZooKeeper 3.4": ensemble("", "client kafka at 10.3.0.0/24 { tls = true }", "os = debian11"),
+  "a client port in the server lines of ZooKeeper 3.4": ensemble("advertiseClientPort = true", "", "os = debian11"),
+  "several addresses with ZooKeeper 3.4": ensemble('otherPeerAddresses = ["${node.name}.b"]', "", "os = debian11"),
+  "peer authentication with ZooKeeper 3.4.5": ensemble('peer_users { q = secret("env:PASSWORD") }', "", "os = debian8"),
+  "peer authentication with ZooKeeper 3.5.3": ensemble(
+    'version = 3.5.3  packaging = tarball  peer_users { q = secret("env:PASSWORD") }',
+  ),
+  "a boolean for Docker's executable": agents("docker = true"),
   "a kernel without nftables": file(`cluster c { os = centos6 }\n${mesos}masters on m*`),
   "partial authentication": file(`cluster c { versions { mesos = 1.11.0 } }\n${mesos}masters on m* {
   authenticate_frameworks = true

@@ -429,6 +429,8 @@ export interface OptionFacts extends VersionRange, TypeFacts {
   readonly sensitive?: boolean;
   /** For paths: the option names a file, whose content can be given with `file(…)` or `secret(…)`. */
   readonly file?: boolean;
+  /** For strings: the value is a program or a command that the daemon runs. */
+  readonly executable?: true;
   /** For other paths: the daemon reads this file or directory, so it has to exist on the host. */
   readonly input?: true;
   /**

@@ -13,11 +13,14 @@ import {
   type Advice,
   type Help,
 } from "../diagnostics/advice.ts";
-import { membersOf, type Cluster, type Member, type Role } from "../model/cluster.ts";
+import { membersOf, membersOn, type Cluster, type Member, type Role } from "../model/cluster.ts";
 import { effectiveValue, optionOf, withRelease, wordsOf } from "../model/member-settings.ts";
 import { recommendedVersion } from "../model/recommended-version.ts";
 import { versionConflicts } from "./mesos/version-conflicts.ts";
 import { existingFilesAt, settingsIn, spell } from "../diagnostics/spell.ts";
+import { formatList } from "../diagnostics/wording.ts";
+import { roleTitle } from "../model/role-title.ts";
+import type { Platform } from "../targets/target.ts";
 
 interface Wording {
   /** Follows the number, such as " or newer". */
@@ -27,8 +30,8 @@ interface Wording {
 }
 
 /**
- * Reads as `3.9.3`, followed by what that version requires: another packaging, or another version of Mesos. `members`
- * run the same program.
+ * Reads as `3.9.3`, followed by where to set it, and by what that version requires: another packaging, or another version
+ * of Mesos. `members` run the same program.
  */
 export function versionAdvice(
   cluster: Cluster,
@@ -43,15 +46,25 @@ export function versionAdvice(
   const affected = isMesos
     ? membersOf(cluster.roles.filter((role) => role.target.program === target.program))
     : members;
-  const setVersion = isMesos
+  const roles = listRoles(affected);
+  const isShared = cluster.roles.some((role) => role.target.program === target.program && !roles.includes(role));
+  const isInCluster = isMesos || (!isShared && affected.every(({ versionLevel }) => versionLevel === "cluster"));
+  const setVersion = isInCluster
     ? newValue(clusterOwner, ["versions", target.program], version)
-    : onEach(listRoles(affected), (role) => newValue(role, "version", version));
+    : onEach(roles, (role) => newValue(role, "version", version));
+  const isOverridden = affected.some(({ versionLevel = "cluster" }) => versionLevel !== "cluster");
+  const place = isInCluster
+    ? `\`versions { ${target.program} = ${version} }\` in the cluster block${isOverridden ? ", and remove its overrides" : ""}`
+    : `\`version = ${version}\` in ${formatList(roles.map(roleTitle))}`;
+  // Existing files have no such setting, and `--as` overrides it.
+  const canSet = existingFilesAt(first.role) === undefined && first.versionOrigin.kind !== "derived";
+  const where = canSet ? ` (set ${place})` : "";
 
   const requirements = [
     suggestPackaging(first.role, affected, version),
     suggestMesosVersion(cluster, first, version),
   ].filter((each) => each !== undefined);
-  return advise`${setVersion}${qualifier}${requirements.length === 0 ? "" : " with "}${together(requirements)}${remark}`;
+  return advise`${setVersion}${qualifier}${where}${requirements.length === 0 ? "" : " with "}${together(requirements)}${remark}`;
 }
 
 function listRoles(members: readonly Member[]): readonly Role[] {
@@ -114,6 +127,31 @@ export function suggestVersion(
   if (best === undefined) return undefined;
   const allWork = newer !== undefined && later.slice(later.indexOf(newer.version)).every(isWorking);
   return versionAdvice(cluster, [member], best.version, { qualifier: allWork ? " or newer" : "", remark: best.remark });
+}
+
+/**
+ * Reads as "Debian 13", followed by where to set it: the newest system of the same family for which `works` is true,
+ * preferably of the same distribution. Undefined if the nodes also run a different program, which might
+ * not support that system.
+ */
+export function suggestSystem(
+  cluster: Cluster,
+  members: readonly [Member, ...Member[]],
+  works: (platform: Platform) => boolean,
+): Advice | undefined {
+  const [{ node, role }] = members;
+  const nodes = [...new Set(members.map((member) => member.node))];
+  const onNodes = nodes.flatMap((each) => membersOn(cluster, each));
+  if (existingFilesAt(role) !== undefined || onNodes.some((each) => each.role.target.program !== role.target.program))
+    return undefined;
+  const distributionOf = ({ name }: Platform): string => name.replace(/[\d.]+$/, "");
+  const systems = [...(cluster.platforms?.values() ?? [])]
+    .filter((each) => each.family === node.platform.family && works(each))
+    .sort((left, right) => right.name.localeCompare(left.name, "en", { numeric: true }));
+  const system = systems.find((each) => distributionOf(each) === distributionOf(node.platform)) ?? systems[0];
+  if (system === undefined) return undefined;
+  const setting = onEach(nodes, ({ name }) => assignment({ kind: "node", name }, "os", system.name));
+  return advise`${system.title} (set ${setting} in the block of these nodes)`;
 }
 
 /** Whether the version has every option that the user has set for the member. */

@@ -146,7 +146,7 @@ export function link(
   validateRemaining(input, names, infrastructure, workloads);
 
   // 6. Build the model, and add the settings that depend on other roles or on clients.
-  const cluster = buildCluster(infrastructure, workloads);
+  const cluster = { ...buildCluster(infrastructure, workloads), platforms: targets.platforms };
   deriveDependentSettings(cluster, infrastructure.context);
 
   // 7. Improve the diagnostics and list the secrets. This comes last, because step 6 still reads values and certificates.

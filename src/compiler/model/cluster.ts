@@ -12,7 +12,7 @@
 import type { Option } from "../catalog/option.ts";
 import type { Version } from "../catalog/version.ts";
 import type { Value } from "../catalog/value.ts";
-import type { Cgroups, InitTarget, DaemonTarget } from "../targets/target.ts";
+import type { Cgroups, InitTarget, DaemonTarget, Targets } from "../targets/target.ts";
 import type { AgentsSyntax, EnsembleSyntax, FrameworkSyntax, MastersSyntax } from "../syntax/syntax.ts";
 import type { Secret, Text } from "../../support/secret.ts";
 import type { Source, Span } from "../text/source.ts";
@@ -41,6 +41,8 @@ export interface Cluster {
   readonly ssh?: SshSection | undefined;
   /** Whether a rollout installs missing software. */
   readonly install?: boolean;
+  /** All known operating systems, for advice that names a different one. */
+  readonly platforms?: Targets["platforms"];
 }
 
 /** The cluster's `ssh { … }`. No value contains anything that `ssh`, a shell or Ansible would expand. */
@@ -185,6 +187,8 @@ export interface Deployment {
   /** The version to look up in the target data. Equals `release`, unless that is newer than the data. */
   readonly version: Version;
   readonly versionOrigin: Origin;
+  /** The innermost block that sets the version, if any does. */
+  readonly versionLevel?: "override" | "role" | "node" | "cluster" | undefined;
   readonly packaging: string;
   readonly packagingOrigin: Origin;
   readonly init: InitTarget;

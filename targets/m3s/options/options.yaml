@@ -383,6 +383,7 @@ options:
   - name: K3S_AGENT_STRING
     summary: Command that starts a K3s agent
     type: string
+    executable: true
     environment: K3S_AGENT_STRING
     default:
       - { value: /usr/local/bin/k3s agent --snapshotter=native --cgroup-driver=cgroupfs }
@@ -547,6 +548,7 @@ options:
   - name: K3S_SERVER_STRING
     summary: Command that starts a K3s server
     type: string
+    executable: true
     environment: K3S_SERVER_STRING
     default:
       - value: >-

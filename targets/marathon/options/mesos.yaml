@@ -57,6 +57,7 @@ options:
   - name: executor
     summary: Default executor for apps
     type: string
+    executable: true
     default:
       - { value: //cmd }
 

@@ -87,6 +87,7 @@ options:
   - name: ip6_discovery_command
     summary: Command that prints the IPv6 address to advertise
     type: string
+    executable: true
     since: 1.4.0
     conflicts:
       - { option: ip6 }
@@ -94,6 +95,7 @@ options:
   - name: ip_discovery_command
     summary: Command that prints the IP address to listen on
     type: string
+    executable: true
     since: 0.24.0
     conflicts:
       - { option: ip }

@@ -53,6 +53,7 @@ options:
   - name: docker
     summary: Name or path of the Docker executable
     type: string
+    executable: true
     since: 0.20.0
     default:
       - { value: docker }

@@ -86,6 +86,7 @@ options:
   - name: ip_discovery_command
     summary: Command that prints the IP address to listen on
     type: string
+    executable: true
     since: 0.24.0
     conflicts:
       - { option: ip }

@@ -50,7 +50,7 @@ framework marathon on m[1..2]
           help:
             between === undefined
               ? "stop all old instances before you start the first new one"
-              : advise`upgrade to ${versionAdvice(cluster, [member], between.version, between)} first`,
+              : advise`upgrade to ${versionAdvice(cluster, [member], between.version, { ...between, qualifier: " first" })}`,
         };
         break;
       }

@@ -7,6 +7,7 @@ import type { ClientAbilities, ClientLimitation } from "../../targets/target.ts"
 import { declareCheck, type Finding } from "../check.ts";
 import { suggestVersion } from "../member-advice.ts";
 import { sessionsOf, upgradeAdvice, type Session } from "./client-sessions.ts";
+import { existingFilesAt } from "../../diagnostics/spell.ts";
 
 export default declareCheck({
   code: "client-incompatible",
@@ -42,7 +43,9 @@ client kafka at 10.31.0.0/24 { version = 4.0 }
 function findProblem({ client, abilities, ensemble, product }: Session, cluster: Cluster): Finding | undefined {
   const span = client.version?.span ?? client.span;
   if (abilities.usesZooKeeper === false) {
-    const help = "keep an older version until you have migrated its data out of ZooKeeper, then remove this client";
+    const first = client.product?.versions?.find(({ usesZooKeeper }) => usesZooKeeper === false)?.since;
+    const where = existingFilesAt(client) === undefined ? ` (\`version\` in client ${client.name})` : "";
+    const help = `keep a version before ${first ?? "this one"}${where} until you have migrated its data out of ZooKeeper, then remove this client`;
     return { span, message: `${product} doesn't support ZooKeeper`, label: "no ZooKeeper support", help };
   }
   const voters = ensemble.members.filter(({ observer }) => !observer);

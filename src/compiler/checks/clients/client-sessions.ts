@@ -11,6 +11,7 @@ import type { Cluster, Ensemble } from "../../model/cluster.ts";
 import { writtenSettings } from "../../model/member-settings.ts";
 import type { ClientAbilities } from "../../targets/target.ts";
 import type { Finding } from "../check.ts";
+import { existingFilesAt } from "../../diagnostics/spell.ts";
 
 export interface Session {
   readonly client: Client;
@@ -64,7 +65,11 @@ export function upgradeAdvice(client: Client, works: (abilities: ClientAbilities
     return abilities.usesZooKeeper !== false && works(abilities);
   });
   if (first === undefined) return undefined;
-  return advise`upgrade to ${product.title} ${newValue(ownerOf(client), "version", first)} or newer`;
+  return advise`upgrade to ${product.title} ${newValue(ownerOf(client), "version", first)} or newer${whereToSet(client, first)}`;
+}
+
+function whereToSet(client: Client, version: string): string {
+  return existingFilesAt(client) === undefined ? ` (set \`version = ${version}\` in client ${client.name})` : "";
 }
 
 export function ownerOf({ name }: Client): Owner {

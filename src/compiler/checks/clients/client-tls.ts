@@ -3,10 +3,11 @@ import { advise, assignment, either, removal } from "../../diagnostics/advice.ts
 import { formatList } from "../../diagnostics/wording.ts";
 import { findClientEndpoint } from "../../model/clients/client-endpoint.ts";
 import { tlsVersionsOf } from "../../model/clients/client-tls.ts";
-import type { Ensemble, Member } from "../../model/cluster.ts";
+import type { Cluster, Ensemble, Member } from "../../model/cluster.ts";
 import { featureLimit } from "../../model/conditions.ts";
 import { declareCheck, type Problem } from "../check.ts";
 import { inEachSession, ownerOf, relatedSetting, upgradeAdvice, type Session } from "./client-sessions.ts";
+import { suggestVersion } from "../member-advice.ts";
 
 export default declareCheck({
   code: "client-tls",
@@ -23,9 +24,9 @@ Allow this error if a proxy, such as stunnel, adds or removes the encryption.`,
 client kafka at 10.31.0.0/24 { tls = true }
                                      ^^^^ requires a TLS port`,
   good: [" { tls = true }", ""],
-  run: inEachSession((session) => {
+  run: inEachSession((session, cluster) => {
     const finding = session.access.tls
-      ? (unsupported(session) ?? notOffered(session) ?? noCommonVersion(session))
+      ? (unsupported(session) ?? notOffered(session, cluster) ?? noCommonVersion(session))
       : plaintextRejected(session);
     return finding === undefined ? [] : [{ span: session.zk.tls?.span ?? session.client.span, ...finding }];
   }),
@@ -82,16 +83,17 @@ function unsupported(session: Session): Problem | undefined {
   };
 }
 
-function notOffered({ client, zk, ensemble }: Session): Problem | undefined {
+function notOffered({ client, zk, ensemble }: Session, cluster: Cluster): Problem | undefined {
   const plain = withoutPort(ensemble, true);
   if (plain.length === 0) return undefined;
+  const enable = advise`set ${assignment(ensemble, "tls", "true")} in the ensemble and run \`mesosc certs\``;
+  const limited = plain.find((member) => featureLimit(member, "tls") !== undefined);
+  const version = limited && suggestVersion(cluster, limited, (member) => featureLimit(member, "tls") === undefined);
   return {
     message: `client ${client.name} uses TLS, but ensemble ${ensemble.name} has no TLS port${onNodes(plain, ensemble)}`,
     label: "requires a TLS port",
     help: either([
-      plain.every((member) => featureLimit(member, "tls") === undefined)
-        ? advise`set ${assignment(ensemble, "tls", "true")} in the ensemble and run \`mesosc certs\``
-        : "upgrade the ensemble to a version with TLS",
+      limited === undefined ? enable : version && advise`use ZooKeeper ${version}, then ${enable}`,
       zk.tls && advise`${removal(ownerOf(client), "tls", "it")} from the client`,
     ]),
   };

@@ -19,7 +19,7 @@ import { groupBy } from "../../../support/group-by.ts";
 import { applies } from "../../model/conditions.ts";
 import { wordOf } from "../../model/option-values.ts";
 import { keyInSource, settingSpan, spanKey, wordSpan } from "../../model/spans.ts";
-import { suggestVersion } from "../member-advice.ts";
+import { suggestSystem, suggestVersion } from "../member-advice.ts";
 import { existingFilesAt, spell } from "../../diagnostics/spell.ts";
 
 export default declareRoleCheck({
@@ -132,9 +132,10 @@ function remedies(
   const declare =
     boot && !existingFilesAt(member.role) ? advise` and set ${assignment(clusterOwner, "cgroups", boot.cgroups)}` : "";
   const needsNewerSystem = boot === undefined && works(limit, { ...member, node: { ...member.node, cgroups: "v2" } });
+  const system = needsNewerSystem ? suggestSystem(cluster, [member], ({ cgroups }) => cgroups === "v2") : undefined;
   return either([
     version && advise`use version ${version}`,
-    needsNewerSystem && "move to an operating system with cgroups v2",
+    needsNewerSystem && advise`move to an operating system with cgroups v2${system && advise`, such as ${system}`}`,
     boot && advise`boot with the kernel options \`${boot.kernelOptions}\`${declare}`,
     remove,
   ]);

@@ -9,9 +9,10 @@ import {
   type JavaRuntime,
 } from "../../model/java/java-runtime.ts";
 import { layoutOf } from "../../model/layout-of.ts";
-import { daemonTitle } from "../../model/role-title.ts";
+import { daemonTitle, roleTitle } from "../../model/role-title.ts";
 import { selectorSpan, settingSpan } from "../../model/spans.ts";
 import { declareRoleCheck, type Finding } from "../check.ts";
+import { existingFilesAt } from "../../diagnostics/spell.ts";
 
 export default declareRoleCheck({
   code: "java-unsupported",
@@ -54,7 +55,8 @@ function versionOutOfRange(member: Member): Finding | undefined {
   // An operating system's own package runs on its default Java.
   if (runtime.source === "platform" && layoutOf(member)?.ofPlatform === true) return undefined;
   const range = formatJavaRange(supported);
-  const install = `install ${range} and set \`jvm { home = … }\` to its directory`;
+  const where = existingFilesAt(member.role) ? "" : `, in ${roleTitle(member.role)},`;
+  const install = `install ${range} and${where} set \`jvm { home = … }\` to its directory`;
   const example = assignment(member.role, ["jvm", "version"], String(supported.newest ?? supported.oldest));
   const alternative = {
     platform: advise`; if the host's \`java\` is already a supported version, declare it: ${example}`,

@@ -2,6 +2,7 @@
 import { roleTitle } from "../../model/role-title.ts";
 import { versionConflicts } from "./version-conflicts.ts";
 import { declareCheck } from "../check.ts";
+import { advise, assignment, either, forClusterFiles } from "../../diagnostics/advice.ts";
 
 export default declareCheck({
   code: "agents-outdated",
@@ -22,11 +23,12 @@ agents on a[1..2] { version = 0.28.3 }
     if (masters === undefined) return;
     for (const role of agents) {
       for (const { member, other, needs, otherwise } of versionConflicts(masters, role).slice(0, 1)) {
+        const upgrade = advise`set ${assignment(role, "version", member.release)} in ${roleTitle(role)}`;
         yield {
           span: role.span,
           message: `${roleTitle(role)} run Mesos ${other.version}, but masters with ${member.version} require ${needs.version} or newer${needs.remark}`,
           label: `masters require ${needs.version}`,
-          help: `otherwise ${otherwise}`,
+          help: either([`otherwise ${otherwise}`, forClusterFiles(role, upgrade)], "; "),
         };
       }
     }

@@ -1,10 +1,10 @@
 // framework-incompatible: a framework version that is incompatible with the masters or with its other instances.
 import { compareVersions } from "../../catalog/version.ts";
-import { advise, newValue } from "../../diagnostics/advice.ts";
+import { advise, assignment, either } from "../../diagnostics/advice.ts";
 import { formatList } from "../../diagnostics/wording.ts";
 import type { Cluster, Framework, Member } from "../../model/cluster.ts";
 import { libraryOf } from "../../model/libraries.ts";
-import { versionAdvice } from "../member-advice.ts";
+import { suggestVersion, versionAdvice } from "../member-advice.ts";
 import { roleTitle } from "../../model/role-title.ts";
 import { libraryConflict, versionConflicts, type VersionConflict } from "./version-conflicts.ts";
 import { declareCheck, mergeNodes, type Finding } from "../check.ts";
@@ -59,17 +59,28 @@ function* checkMesos(framework: Framework, cluster: Cluster): Generator<Finding>
 
 function describeConflict(cluster: Cluster, conflict: VersionConflict, found: string): Finding {
   const { member, other, accepts, needs, otherwise, severity } = conflict;
-  const [than, own] = accepts.since === undefined ? ["older", "a newer"] : ["newer", "an older"];
+  const than = accepts.since === undefined ? "older" : "newer";
+  const own = suggestVersion(cluster, member, (each) => fitsMesos(cluster, each));
+  const mesos = versionAdvice(cluster, [other], needs.version);
+  const versions = either([advise`Mesos ${mesos}`, own && advise`${member.role.target.title} ${own}`]);
   return {
     span: member.role.span,
     severity,
     message: `${roleTitle(member.role)} ${member.version} requires Mesos ${needs.version} or ${than}${needs.remark}, but ${found}`,
     label: `requires Mesos ${needs.version}`,
-    help: advise`otherwise ${spellMarked(member.role, otherwise)}; use Mesos ${versionAdvice(cluster, [other], needs.version)}, or ${own} version of the framework`,
+    help: advise`otherwise ${spellMarked(member.role, otherwise)}; use ${versions}`,
     related: [member, other].flatMap(({ versionOrigin }) =>
       versionOrigin.kind === "written" ? [{ span: versionOrigin.span, message: "version set here" }] : [],
     ),
   };
+}
+
+/** Whether a framework accepts the masters, and the libmesos of its node. */
+function fitsMesos(cluster: Cluster, member: Member): boolean {
+  const provider = libraryOf(cluster, member);
+  if (provider !== undefined && libraryConflict(member, provider) !== undefined) return false;
+  const role = { ...member.role, members: [member] };
+  return cluster.masters === undefined || versionConflicts(role, cluster.masters).length === 0;
 }
 
 function* checkElection(framework: Framework): Generator<Finding> {
@@ -80,10 +91,13 @@ function* checkElection(framework: Framework): Generator<Finding> {
   const older = framework.members.filter((member) => !isNew(member)).map(name);
   const newer = framework.members.filter(isNew).map(name);
   if (older.length === 0 || newer.length === 0) return;
+  const versions = [framework.members.find(isNew), framework.members.find((member) => !isNew(member))].map(
+    (member) => member && assignment(framework, "version", member.release),
+  );
   yield {
     span: framework.span,
     message: `${roleTitle(framework)} would elect two leaders, because ${formatList(older)} cannot see ${formatList(newer)}`,
     label: `mixes versions before and after ${since}`,
-    help: advise`use ${newValue(framework, "version", since)} or newer on all instances, or an older version on all of them`,
+    help: advise`use one version on all instances: set ${either(versions, " or ")} in ${roleTitle(framework)}, and remove its overrides`,
   };
 }

@@ -1,7 +1,7 @@
 // feature-unavailable: a feature such as `metrics = true` that the daemon's version or packaging lacks.
 import { featureLimit } from "../../model/conditions.ts";
 import { advise, type Help } from "../../diagnostics/advice.ts";
-import { targetAdvice, versionAdvice } from "../member-advice.ts";
+import { suggestVersion, targetAdvice, versionAdvice } from "../member-advice.ts";
 import type { Cluster, Member } from "../../model/cluster.ts";
 import { withRelease } from "../../model/member-settings.ts";
 import { currentVersion } from "../versions/lifecycle.ts";
@@ -42,6 +42,10 @@ ensemble main on m[1..3] { metrics = true }
 
 /** Undefined if no maintained version has the feature. */
 function upgradeAdvice(cluster: Cluster, member: Member, feature: string): Help | undefined {
+  if (member.role.kind === "framework") {
+    const nearest = suggestVersion(cluster, member, (each) => featureLimit(each, feature) === undefined);
+    return nearest && advise`upgrade to ${nearest}`;
+  }
   const version = member.role.kind === "ensemble" ? currentVersion(member.role.target) : undefined;
   if (version === undefined) return undefined;
   const advice = versionAdvice(cluster, [member], version);

@@ -4,6 +4,7 @@ import { settingsIn } from "../../model/transport.ts";
 import { directives } from "../../targets/directives.ts";
 import { spanText, type Span } from "../../text/source.ts";
 import { declareCheck, type Finding } from "../check.ts";
+import { booleanPrograms } from "./boolean-programs.ts";
 
 export default declareCheck({
   code: "value-doubtful",
@@ -12,7 +13,9 @@ export default declareCheck({
   title: "address or path that looks mistyped",
   why: `An IP address with a letter in it, such as 10.0.0.l2, is a valid host name, so the mistake only shows when the name doesn't resolve. No host has an address that starts with 0, or a name with two dots in a row.
 
-A path can contain spaces, but one next to a slash is usually a typo, or separates two paths in a setting that takes one. In a list of paths such as \`ReadWritePaths\`, systemd splits at every space that isn't in quotes of its own. It ignores the part that isn't absolute, and fails to start the service if the other part doesn't exist.`,
+A path can contain spaces, but one next to a slash is usually a typo, or separates two paths in a setting that takes one. In a list of paths such as \`ReadWritePaths\`, systemd splits at every space that isn't in quotes of its own. It ignores the part that isn't absolute, and fails to start the service if the other part doesn't exist.
+
+An option that names a program isn't a switch. With \`docker = true\`, the agent runs a program called \`true\` instead of Docker.`,
   bad: `
 cluster c { os = debian12 }
 node z[1..3] at 10.0.0.1, 10.0.0.l2, 10.0.0.3
@@ -25,6 +28,7 @@ ensemble main on z[1..3]`,
       if (address !== undefined) yield* checkAddress(address);
       for (const source of sourceAddresses ?? []) yield* checkAddress(source);
     }
+    for (const role of cluster.roles) yield* booleanPrograms(role, cluster);
     for (const { addresses } of cluster.clients) for (const address of addresses) yield* checkAddress(address);
     for (const { option, text, secret, valueSpan: span } of settingsIn(cluster)) {
       if (span === undefined || secret !== undefined) continue;

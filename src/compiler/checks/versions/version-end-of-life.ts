@@ -1,10 +1,11 @@
 // version-end-of-life: a version that its maintainers no longer fix.
-import { advise, type Help } from "../../diagnostics/advice.ts";
+import { advise, either, type Help } from "../../diagnostics/advice.ts";
 import { type Cluster } from "../../model/cluster.ts";
-import { versionAdvice } from "../member-advice.ts";
+import { suggestSystem, versionAdvice } from "../member-advice.ts";
 import { declareCheck } from "../check.ts";
 import { currentVersion, endOfLifeOf, upgradeOfExisting, versionsInUse, type VersionInUse } from "./lifecycle.ts";
 import { existingFilesAt } from "../../diagnostics/spell.ts";
+import type { Platform } from "../../targets/target.ts";
 
 export default declareCheck({
   code: "version-end-of-life",
@@ -36,13 +37,18 @@ ensemble main on z[1..3] { packaging = tarball  user = zookeeper  version = 3.7.
       const upgrade = current === undefined ? undefined : upgradeAdvice(cluster, members, current, end.successor);
       const system = member.node.platform.title;
       // The version of a distribution's package (`ofPlatform`) follows from `os`, a setting that only a cluster file has.
-      const canChangeSystem = layout.ofPlatform === true && upgrade !== undefined && !existingFilesAt(span);
+      const followsSystem = layout.ofPlatform === true && member.versionOrigin.kind === "default";
+      const isMaintained = ({ packages }: Platform): boolean => {
+        const packaged = packages?.[target.program];
+        return packaged !== undefined && endOfLifeOf(target, packaged) === undefined;
+      };
+      const newerSystem = followsSystem ? suggestSystem(cluster, members, isMaintained) : undefined;
       yield {
         span,
         brief: { subject: title, remark: "end of life" },
         message: `${title} reached its end of life in ${end.date}`,
         label: layout.ofPlatform === true ? `gets only the fixes that ${system} backports` : "no longer maintained",
-        help: canChangeSystem ? advise`use a newer \`os\`, or ${upgrade}` : upgrade,
+        help: either([newerSystem && advise`move to ${newerSystem}`, upgrade]),
       };
     }
   },

@@ -1,6 +1,6 @@
 // peer-authentication: a ZooKeeper server that can't authenticate to the other servers.
 import { firstOfEach } from "../../../support/group-by.ts";
-import type { Member } from "../../model/cluster.ts";
+import type { Cluster, Member } from "../../model/cluster.ts";
 import { authenticatesPeers, jaasOption, kerberosLogin } from "../../model/java/jaas.ts";
 import { effectiveText } from "../../model/member-settings.ts";
 import { daemonTitle } from "../../model/role-title.ts";
@@ -9,6 +9,8 @@ import { rejectedLearner } from "../../record/peer-credentials.ts";
 import { declareRoleCheck, type Finding } from "../check.ts";
 import { hasTrait } from "../../model/abilities.ts";
 import { existingFilesAt } from "../../diagnostics/spell.ts";
+import { advise, either } from "../../diagnostics/advice.ts";
+import { suggestVersion } from "../member-advice.ts";
 
 export default declareRoleCheck({
   code: "peer-authentication",
@@ -25,10 +27,10 @@ ensemble main on m[1..3] {
 }`,
   good: ["${node.name}", "m1"],
   context: { otherFiles: { "m1.password": "first", "m2.password": "second", "m3.password": "third" } },
-  checkRole({ kind, members }) {
+  checkRole({ kind, members }, cluster) {
     if (kind !== "ensemble" || !members.some(authenticatesPeers)) return [];
     if (members.some(({ invalidOptions }) => invalidOptions.size > 0)) return [];
-    return firstOfEach([...mismatches(members), ...lowObservers(members)], ({ span }) => spanKey(span));
+    return firstOfEach([...mismatches(members), ...lowObservers(members, cluster)], ({ span }) => spanKey(span));
   },
 });
 
@@ -75,16 +77,21 @@ function* mismatches(members: readonly Member[]): Iterable<Finding> {
     );
 }
 
-function* lowObservers(members: readonly Member[]): Iterable<Finding> {
+function* lowObservers(members: readonly Member[], cluster: Cluster): Iterable<Finding> {
   const highest = members.reduce((most, { observer, id = 0 }) => (observer ? most : Math.max(most, id)), 0);
   for (const member of members) {
     if (!member.observer || (member.id ?? highest) >= highest) continue;
     if (effectiveText(member, "quorum.auth.serverRequireSasl") !== "true") continue;
-    if (!hasTrait(member, "authenticates-only-observers-with-higher-ids")) continue;
+    const isAffected = (each: Member): boolean => hasTrait(each, "authenticates-only-observers-with-higher-ids");
+    if (!isAffected(member)) continue;
+    const version = suggestVersion(cluster, member, (each) => !isAffected(each));
     yield {
       ...locate(member),
       message: `in ${daemonTitle(member)}, the observer ${member.node.name} can't authenticate to voters that have higher IDs`,
-      help: `give ${member.node.name} an ID above ${highest}${existingFilesAt(member.role) ? "" : " in `ids`"}, or upgrade ZooKeeper`,
+      help: either([
+        `give ${member.node.name} an ID above ${highest}${existingFilesAt(member.role) ? "" : " in `ids`"}`,
+        version && advise`use ZooKeeper ${version}`,
+      ]),
     };
   }
 }

@@ -1,7 +1,7 @@
 // server-line-invalid: a `server.N` line that ZooKeeper rejects.
-import { advise, assignment } from "../../diagnostics/advice.ts";
+import { advise, assignment, either } from "../../diagnostics/advice.ts";
 import { hasTrait } from "../../model/abilities.ts";
-import type { EnsembleServer, Member } from "../../model/cluster.ts";
+import type { Cluster, EnsembleServer, Member } from "../../model/cluster.ts";
 import { optionsMissingFrom } from "../../model/java/java-environment.ts";
 import { optionOf } from "../../model/member-settings.ts";
 import { daemonTitle } from "../../model/role-title.ts";
@@ -10,6 +10,7 @@ import { jvmWords } from "../../model/option-values.ts";
 import { jvmArguments } from "../../model/service-settings.ts";
 import { declareEnsembleCheck, type Finding } from "../check.ts";
 import { addSetting } from "../fixes.ts";
+import { suggestVersion } from "../member-advice.ts";
 
 export default declareEnsembleCheck({
   code: "server-line-invalid",
@@ -28,21 +29,28 @@ ensemble main on m[1..3] {
   ^^^^^^^^^^^^^^^^^^ requires a JVM option
 }`,
   good: ["otherPeerAddresses", 'jvm { options = ["-Dzookeeper.multiAddress.enabled=true"] }\n  otherPeerAddresses'],
-  *checkEnsemble({ servers, members }) {
+  *checkEnsemble({ servers, members }, cluster) {
     for (const server of servers) {
-      yield* clientPortProblems(server, members);
-      yield* addressProblems(server, members);
+      yield* clientPortProblems(server, members, cluster);
+      yield* addressProblems(server, members, cluster);
     }
   },
 });
 
-function* clientPortProblems({ advertised, member }: EnsembleServer, members: readonly Member[]): Iterable<Finding> {
+function* clientPortProblems(
+  { advertised, member }: EnsembleServer,
+  members: readonly Member[],
+  cluster: Cluster,
+): Iterable<Finding> {
   if (advertised === undefined) return;
   const { span } = advertised;
-  const old = members.find((each) => hasTrait(each, "has-no-client-port-in-server-lines"));
+  const hasPort = (each: Member): boolean => !hasTrait(each, "has-no-client-port-in-server-lines");
+  const old = members.find((each) => !hasPort(each));
   if (old !== undefined) {
     const message = `${daemonTitle(old)} does not start with a client port in its server lines`;
-    yield { span, message, label: "requires a newer version", help: "remove it, or upgrade first" };
+    const version = suggestVersion(cluster, old, hasPort);
+    const help = either(["remove it", version && advise`use version ${version}`]);
+    yield { span, message, label: "requires a newer version", help };
   } else if (member?.settings.get("clientPort")?.text === "0") {
     const message = "`advertiseClientPort` requires a plaintext port, but `clientPort` is 0";
     yield { span, message, label: "no port to advertise", help: "remove one of the two settings" };
@@ -52,14 +60,22 @@ function* clientPortProblems({ advertised, member }: EnsembleServer, members: re
 const enabling = "multiAddress.enabled";
 
 /** ZooKeeper 3.8.0 parses the lines before it applies `multiAddress.enabled` from zoo.cfg, so only the system property counts. */
-function* addressProblems({ otherAddresses }: EnsembleServer, members: readonly Member[]): Iterable<Finding> {
+function* addressProblems(
+  { otherAddresses }: EnsembleServer,
+  members: readonly Member[],
+  cluster: Cluster,
+): Iterable<Finding> {
   if (otherAddresses === undefined) return;
   const { span } = otherAddresses;
   for (const member of members) {
     const property = `-D${member.role.target.propertyPrefix ?? ""}${enabling}=true`;
     const message = `${daemonTitle(member)} does not start with multiple addresses for a server`;
-    if (optionOf(member, enabling) === undefined) {
-      yield { span, message, label: "requires a newer version", help: "remove it, or upgrade first" };
+    const hasOption = (each: Member): boolean => optionOf(each, enabling) !== undefined;
+    if (!hasOption(member)) {
+      const version = suggestVersion(cluster, member, hasOption);
+      const enable = assignment(member.role, ["jvm", "options"], `["${property}"]`);
+      const help = either(["remove it", version && advise`use version ${version}, and add ${enable}`]);
+      yield { span, message, label: "requires a newer version", help };
     } else if (!passesToJava(member, property)) {
       const section = `jvm { options = ["${property}"] }`;
       yield {

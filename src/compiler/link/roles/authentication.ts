@@ -147,7 +147,7 @@ function* unsupported(member: Member, { peerUsers, clientKerberos, peerKerberos 
   for (const [section, option, ability] of needs) {
     if (section === undefined || optionOf(member, option) !== undefined) continue;
     const help = `upgrade to one of the versions that \`mesosc explain ${option}\` lists`;
-    yield { span: section.keySpan, message: `${daemon} can't ${ability}`, help };
+    yield { span: section.keySpan, message: `${daemon} can't ${ability}`, help, missingOption: option };
   }
   const fips = member.settings.get("fips-mode");
   const span = fips?.valueSpan ?? member.unsetOptions.get("fips-mode")?.valueSpan;

@@ -84,6 +84,7 @@ function diagnoseAbsent(
         "setting",
         `remove it, or use a version that supports it (${formatVersions(ranges, target.releases)})`,
       ),
+      missingOption: key,
     };
     return diagnose(optionTooNew, keySpan, words, {
       fix: previousName === undefined ? undefined : renameFix(entry, previousName),

@@ -36,6 +36,7 @@ import { recordPrecedence } from "./overridden.ts";
 import { memoize, memoizeByText } from "../../../support/memoize.ts";
 import { dataVersion, knownVersion } from "../../catalog/newer-version.ts";
 import { productVersions } from "../../targets/facts/product-versions.ts";
+import type { Level } from "../context.ts";
 
 /** The service whose deployment is being resolved. */
 interface Service {
@@ -98,6 +99,7 @@ function readDeployment(service: Service): Deployment {
     release: version.value,
     version: dataVersion(service.target, version.value),
     versionOrigin: version.origin,
+    versionLevel: chosen.level,
     packaging: packaging.value,
     packagingOrigin: packaging.origin,
     ...init,
@@ -109,6 +111,7 @@ function readDeployment(service: Service): Deployment {
 
 interface ExplicitValue extends Found<string> {
   readonly entry: Entry;
+  readonly level?: Level;
 }
 
 /** The innermost value of a key. Outside the role, skips values that only other daemons support (see `supports`). */
@@ -127,7 +130,7 @@ function explicitValue(
     if (isForAll && !isSupportedBy(target) && [...context.targets.daemons.values()].some(isSupportedBy)) continue;
     // This lets overridden.ts report an outer value that no service uses.
     recordPrecedence(entries.slice(index), context.precedence);
-    return found;
+    return found && { ...found, level };
   }
   return undefined;
 }
@@ -152,7 +155,7 @@ function unknownValue(key: string, text: string, values: readonly string[], span
 }
 
 /** Replaces an unknown version with the closest known one, to avoid cascading errors about options. */
-function versionOf(service: Service): Found<Version> {
+function versionOf(service: Service): Found<Version> & Pick<ExplicitValue, "level"> {
   const { target, context } = service;
   const requested = context.versions.get(target.program);
   if (requested !== undefined)

@@ -44,7 +44,9 @@ test("the intermediate version of Marathon has a package", () => {
   const withMarathon = (release: string): string =>
     cluster("os = ubuntu14.04", `mesos = 1.8.1  marathon = ${release}`, marathon);
   const { decisions } = planBetween(withMarathon("1.4.9"), withMarathon("1.8.222"));
-  expect(decisions.map((each) => inWords(each).help)).toContain("upgrade to 1.7.216 first");
+  expect(decisions.map((each) => inWords(each).help)).toContain(
+    "upgrade to 1.7.216 first (set `versions { marathon = 1.7.216 }` in the cluster block)",
+  );
 });
 
 test("libmesos comes from a Mesos package", () => {
@@ -56,6 +58,6 @@ test("libmesos comes from a Mesos package", () => {
 
 test("a distribution has only one version of its own package", () => {
   expect(found(cluster("os = ubuntu24.04", "mesos = 1.11.0"))).toContain(
-    "use ZooKeeper 3.9.3 or newer with `packaging = tarball` (no package for Ubuntu 24.04)",
+    "use ZooKeeper 3.9.3 or newer (set `version = 3.9.3` in ensemble main) with `packaging = tarball` (no package for Ubuntu 24.04)",
   );
 });

@@ -18,7 +18,9 @@ test.each([
 test("the help names an intermediate version that can read the old state", () => {
   const previous = marathon("1.4.9");
   expect(messages(code, marathon("1.11.24"), { previous })).toEqual(["Marathon 1.11.24 can't read the state of 1.4.9"]);
-  expect(help(code, marathon("1.11.24"), { previous })).toBe("upgrade to 1.7.236 first");
+  expect(help(code, marathon("1.11.24"), { previous })).toBe(
+    "upgrade to 1.7.236 first (set `versions { marathon = 1.7.236 }` in the cluster block)",
+  );
 });
 
 test("versions with incompatible leader elections can't run side by side", () => {

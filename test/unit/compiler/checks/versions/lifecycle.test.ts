@@ -41,7 +41,11 @@ test.each([
 
 test.each([
   ["", "debian12", []],
-  ["", "ubuntu22.04", [/^ZooKeeper 3.4.13 reached its end of life in 2020-06 \| use a newer `os`/]],
+  [
+    "",
+    "ubuntu22.04",
+    [/^ZooKeeper 3.4.13 reached its end of life in 2020-06 \| move to Ubuntu 26.04 \(set `os = ubuntu26.04`/],
+  ],
   ["packaging = bigtop", "rhel9", []],
   ["packaging = kafka  version = 3.8.4", "rhel9", [new RegExp(`advisories: .* upgrade to ${newest38} `)]],
   ["", "rhel9", [/^the tarball has no version/, /^ZooKeeper 3.8.0 has critical/]],

@@ -1,0 +1,52 @@
+// Finds a boolean in an option that names a program: `docker = true` makes the agent run `true` instead of Docker.
+import { listOf, type Condition } from "../../catalog/condition.ts";
+import { advise, removal, type Advice } from "../../diagnostics/advice.ts";
+import { spell } from "../../diagnostics/spell.ts";
+import type { Cluster, Member, Role, Setting } from "../../model/cluster.ts";
+import { applies } from "../../model/conditions.ts";
+import { optionOf, settingGroups } from "../../model/member-settings.ts";
+import { keysWith } from "../../model/option-relations.ts";
+import { writtenKey } from "../../model/spans.ts";
+import type { Finding } from "../check.ts";
+import { conditionAdvice } from "../member-advice.ts";
+import { cgroupsAdvice } from "../hosts/cgroups-unsupported.ts";
+
+const enabling = /^(?:true|yes|on|enabled?|1)$/i;
+const disabling = /^(?:false|no|off|disabled?|0)$/i;
+
+export function isBooleanProgram({ option, text, secret }: Setting): boolean {
+  return option.facts.executable === true && secret === undefined && (enabling.test(text) || disabling.test(text));
+}
+
+export function* booleanPrograms(role: Role, cluster: Cluster): Generator<Finding> {
+  for (const key of keysWith(role, "executable")) {
+    for (const { setting, members, span } of settingGroups(role.members, key, "written")) {
+      const [member] = members;
+      if (!isBooleanProgram(setting)) continue;
+      // What makes the option effective is what the user meant to enable: `docker` in `containerizers`.
+      const unmet = setting.option.facts.ineffective?.find((each) => applies(each, member, setting));
+      const [condition] = enabling.test(setting.text) ? listOf(unmet?.unless) : [];
+      const remove = removal(role, writtenKey(setting), "it");
+      yield {
+        span,
+        message: `${spell(role, writtenKey(setting))} names a program to run, but \`${setting.text}\` looks like a boolean`,
+        label: "read as the name of a program",
+        help:
+          condition === undefined
+            ? advise`${remove}, or write the path of the program`
+            : advise`${remove}, and ${enableAdvice(cluster, member, setting, condition)}`,
+      };
+    }
+  }
+}
+
+/** Sets the option of the condition. Docker's containerizer also depends on the cgroups of the host. */
+function enableAdvice(cluster: Cluster, member: Member, written: Setting, condition: Condition): Advice {
+  const set = advise`set ${conditionAdvice(member, condition)}`;
+  const option = optionOf(member, condition.option ?? "");
+  if (option?.type !== "list") return set;
+  const items = listOf(condition.is);
+  const setting: Setting = { ...written, option, text: items.join(), value: { kind: "list", items } };
+  const cgroups = cgroupsAdvice(cluster, { ...member, settings: new Map(member.settings).set(option.name, setting) });
+  return cgroups === undefined ? set : advise`${set}; with these cgroups, also ${cgroups}`;
+}
