@@ -23,5 +23,6 @@ export function withVersionForOption(
   const member = role?.members.find((each) => !hasOption(each));
   const version = member && suggestVersion(cluster, member, hasOption);
   if (version === undefined) return diagnostic;
-  return reword(diagnostic, { help: advise`remove it, or use version ${version}` }, diagnostic.fix);
+  const help = advise`remove it, or use version ${version}`;
+  return reword(diagnostic, { help: { ...help, removes: "setting" } }, diagnostic.fix);
 }

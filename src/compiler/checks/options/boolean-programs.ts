@@ -18,13 +18,15 @@ export function isBooleanProgram({ option, text, secret }: Setting): boolean {
   return option.facts.executable === true && secret === undefined && (enabling.test(text) || disabling.test(text));
 }
 
-export function* booleanPrograms(role: Role, cluster: Cluster): Generator<Finding> {
+/** `setting-ineffective` reports a program that never runs, so that its `allow` comments apply. `value-doubtful` reports the others. */
+export function* booleanPrograms(role: Role, cluster: Cluster, kind: "run" | "never run"): Generator<Finding> {
   for (const key of keysWith(role, "executable")) {
     for (const { setting, members, span } of settingGroups(role.members, key, "written")) {
       const [member] = members;
       if (!isBooleanProgram(setting)) continue;
       // What makes the option effective is what the user meant to enable: `docker` in `containerizers`.
       const unmet = setting.option.facts.ineffective?.find((each) => applies(each, member, setting));
+      if ((unmet === undefined) !== (kind === "run")) continue;
       const [condition] = enabling.test(setting.text) ? listOf(unmet?.unless) : [];
       const remove = removal(role, writtenKey(setting), "it");
       yield {

@@ -25,7 +25,7 @@ import { removal } from "../../diagnostics/advice.ts";
 import { settingSpan, wordSpan, writtenKey } from "../../model/spans.ts";
 import { existingFilesAt, spell } from "../../diagnostics/spell.ts";
 import { unlessSetByJvm } from "../unseen-jvm-flags.ts";
-import { isBooleanProgram } from "./boolean-programs.ts";
+import { booleanPrograms, isBooleanProgram } from "./boolean-programs.ts";
 
 export default declareRoleCheck({
   code: "setting-ineffective",
@@ -46,11 +46,11 @@ cluster c { os = centos7 }
 framework chronos on m[1..2] { mail_server = "mail.example.com:25" }
                                              ^^^^^^^^^^^^^^^^^^^^^ no effect`,
   good: [':25"', ':25"  mail_from = "chronos@example.com"'],
-  *checkRole(role) {
+  *checkRole(role, cluster) {
+    yield* booleanPrograms(role, cluster, "never run");
     // A caution is an entry in the option data that says when a setting is ineffective, and why.
     const cautions = firstOfEach(cautionsOf(role, "ineffective"), ({ setting }) => setting);
     for (const { setting, member, caution, span } of cautions) {
-      // `value-doubtful` reports the cause.
       if (isBooleanProgram(setting)) continue;
       // Import derives some options, such as `log_dir`, from settings that do have an effect.
       if (existingFilesAt(span)?.sets(setting.option.name) === false) continue;

@@ -28,7 +28,7 @@ ensemble main on z[1..3]`,
       if (address !== undefined) yield* checkAddress(address);
       for (const source of sourceAddresses ?? []) yield* checkAddress(source);
     }
-    for (const role of cluster.roles) yield* booleanPrograms(role, cluster);
+    for (const role of cluster.roles) yield* booleanPrograms(role, cluster, "run");
     for (const { addresses } of cluster.clients) for (const address of addresses) yield* checkAddress(address);
     for (const { option, text, secret, valueSpan: span } of settingsIn(cluster)) {
       if (span === undefined || secret !== undefined) continue;

@@ -48,15 +48,16 @@ test("an override that fits several roles has no fix", () => {
 });
 
 test.each([
-  ["docker = true", "remove it, and set `containerizers = [mesos, docker]`"],
-  ["docker = false", "remove it, or write the path of the program"],
+  ["docker = true", "setting-ineffective", "remove it, and set `containerizers = [mesos, docker]`"],
+  ["docker = false", "setting-ineffective", "remove it, or write the path of the program"],
   [
     "docker = yes  containerizers = [docker]  executor_registration_timeout = 5min",
+    "value-doubtful",
     "remove it, or write the path of the program",
   ],
-])("a boolean isn't a program: %s", (settings, help) => {
+])("a boolean isn't a program: %s", (settings, code, help) => {
   expect(problemIn(`agents on a* { ${settings} }`)).toMatchObject({
-    code: "value-doubtful",
+    code,
     severity: "warning",
     help,
   });
