@@ -1,4 +1,5 @@
-// Every edit that is offered removes its diagnostic, adds no error, and leaves no placeholder.
+// Every edit that is offered removes its diagnostic, adds no error, and leaves no placeholder. An edit that needs an address or a
+// selector from the user leaves a gap instead, which must be an error.
 import { expect, test } from "vitest";
 import type { CodeAction, TextDocumentEdit, TextEdit } from "vscode-languageserver";
 import { codes } from "../../../src/surfaces/explain/codes.generated.ts";
@@ -14,6 +15,8 @@ import { isFull, seed } from "../../helpers/fuzz.ts";
 import { openTexts, placeAt } from "../surfaces/lsp/in-memory.ts";
 
 const placeholder = /\b(?:CHANGE_ME|REASON|NAME|VALUE|HOST|PATH|NODES?|EXAMPLE)\b|…/;
+
+const gap = / (?:at|on) $|^, ""/m;
 
 const count = (diagnostics: readonly Diagnostic[], code: string): number =>
   diagnostics.filter((each) => each.code.code === code).length;
@@ -41,7 +44,9 @@ test("the editor's fixes work for the examples of the diagnostics", async () => 
       // An example has one mistake, so no other error was hidden.
       const added = after.filter(({ code: each }) => each.severity === "error" && count(before, each.code) === 0);
       if (count(after, code) >= count(before, code)) faults.push(`${code}: ${title}: remains`);
-      for (const error of added) faults.push(`${code}: ${title}: adds ${error.code.code}`);
+      if (!edits.some((each) => gap.test(each.text)))
+        for (const error of added) faults.push(`${code}: ${title}: adds ${error.code.code}`);
+      else if (added.length === 0) faults.push(`${code}: ${title}: compiles without the user's value`);
       // A fix can copy the example's own text, such as the realm EXAMPLE.COM.
       const words = edits.flatMap((each) => each.text.match(new RegExp(placeholder, "g")) ?? []);
       if (words.some((word) => !text.includes(word))) faults.push(`${code}: ${title}: has a placeholder`);
