@@ -168,7 +168,7 @@ function withSortedBlocks(snapshot: string): string {
   const [head, ...sections] = snapshot.split(/(?<=\n)(?=\non )/);
   const blocks = sections.flatMap((section) => {
     // A block starts with its heading, or with the empty line before the heading.
-    const [nodes, ...own] = section.split(/(?<=[^\n]\n)(?! )/);
+    const [nodes = "", ...own] = section.split(/(?<=[^\n]\n)(?! )/);
     return own.length === 0 ? [nodes] : own.map((block) => nodes + block);
   });
   return JSON.stringify([head, blocks.sort()]);
