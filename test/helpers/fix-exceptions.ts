@@ -130,7 +130,6 @@ export const fixExceptions: Readonly<Record<string, readonly FixException[]>> = 
   "the help recommends allowing the diagnostic": ["myid-range", "myid-zero"],
 
   "the help names no edit": [
-    "agents-outdated",
     ["field-unknown", /available up to/],
     ["module-missing", /available since/],
     "option-deprecated",
