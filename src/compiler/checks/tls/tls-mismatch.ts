@@ -7,6 +7,8 @@ import { findKnownEnabled, tlsVariablesOf } from "../../model/tls/libprocess-tls
 import { nodeNames, roleTitle } from "../../model/role-title.ts";
 import type { Span } from "../../text/source.ts";
 import { declareCheck } from "../check.ts";
+import { suggestVersion } from "../member-advice.ts";
+import { featureLimit } from "../../model/conditions.ts";
 import { hasValue } from "../../model/option-values.ts";
 import { memoize } from "../../../support/memoize.ts";
 
@@ -57,7 +59,9 @@ agents on a[1..2]`,
             ? removal(strict, required.name)
             : advise`set ${assignment(strict, ["environment", required.optional], "true")} to also allow unencrypted connections`;
         const hasFeature = strict.members.some((member) => featureOf(member, "tls")) && "tls" in other.target.features;
-        const setting = hasFeature ? assignment(other, "tls", "true") : ownTls(lacking, cluster);
+        const enable = hasFeature
+          ? featureAdvice(lacking, cluster)
+          : advise`set ${ownTls(lacking, cluster)} for ${roleTitle(other)} too`;
         yield {
           // A framework with its own TLS option may connect to a proxy in front of the masters.
           severity: required.optional === undefined ? "warning" : "error",
@@ -65,7 +69,7 @@ agents on a[1..2]`,
           nodes,
           message: `${roleTitle(strict)} ${strict.kind === "framework" ? "opens only" : "only accept"} TLS connections, but TLS is not enabled for ${roleTitle(other)}${nodes.length === 0 ? "" : ` on ${formatList(nodes)}`}`,
           label: `not set for ${roleTitle(other)}`,
-          help: either([advise`set ${setting} for ${roleTitle(other)} too`, otherwise]),
+          help: either([enable, otherwise]),
         };
       }
     }
@@ -80,6 +84,18 @@ interface Tls {
   /** The variable with which a member also accepts and opens unencrypted connections. */
   readonly optional: string | undefined;
   readonly isOptional: boolean;
+}
+
+/** Marathon 0.8.2 has no `tls = true`, so it needs an upgrade first, or only an upgrade if the setting is already there. */
+function featureAdvice(member: Member, cluster: Cluster): Help | undefined {
+  const { role } = member;
+  const set = advise`set ${assignment(role, "tls", "true")} for ${roleTitle(role)} too`;
+  const isAvailable = (each: Member): boolean => featureLimit(each, "tls") === undefined;
+  if (isAvailable(member)) return set;
+  const version = suggestVersion(cluster, member, isAvailable);
+  if (version === undefined) return undefined;
+  const upgrade = advise`upgrade ${roleTitle(role)} to ${version}`;
+  return featureOf(member, "tls") === undefined ? advise`${upgrade} and ${set}` : upgrade;
 }
 
 /** The variable is only named, because it requires a certificate and a key. */

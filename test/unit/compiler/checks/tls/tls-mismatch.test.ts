@@ -1,5 +1,7 @@
 // TLS for masters, agents and frameworks.
 import { expect, test } from "vitest";
+import { describe } from "../../../../../src/compiler/diagnostics/describe.ts";
+import { diagnosticsOf } from "../../../../helpers/analyze.ts";
 import { messages } from "../../../../helpers/findings.ts";
 
 const tls = 'SSL_ENABLED = true  LIBPROCESS_SSL_KEY_FILE = "/k"  LIBPROCESS_SSL_CERT_FILE = "/c"';
@@ -64,4 +66,19 @@ test("a secret as the flag doesn't make the executors' variables a secret", () =
 masters on m[1..3] { ${on} }
 agents on a[1..2] { ${on.replace("true", 'secret("env:TLS")')} }`;
   expect(messages("secret-exposed", text, { environment: { TLS: "true" } })).toEqual([]);
+});
+
+test.each([
+  ["tls = true", ", or set"],
+  ["", " and set `tls = true` for framework marathon too, or set"],
+])("Marathon 0.8.2 with { %s } needs an upgrade for TLS", (settings, rest) => {
+  const text = `cluster c { versions { mesos = 1.0.1  marathon = 0.8.2 } }
+node m[1..3] at 10.0.0.[1..3]
+ensemble main on m*
+masters on m* { tls = true }
+framework marathon on m1 { ${settings} }`;
+  const mismatch = diagnosticsOf({ "cluster.mesos": text }).find(({ code }) => code.code === "tls-mismatch");
+  expect(mismatch && describe(mismatch).help).toContain(
+    `upgrade framework marathon to 0.9.0 or newer (set \`versions { marathon = 0.9.0 }\` in the cluster block)${rest}`,
+  );
 });
