@@ -66,7 +66,8 @@ function create(area: SectionArea, isInherited: boolean): Insert {
 /** Keeps the form and the layout of the section. One that is a variable or a string, as in `jvm = $common`, can't be extended. */
 function extend(section: BlockItemSyntax, { source, analysis }: FilePosition, cursor: Cursor): Insert {
   const body = section.kind === "section" ? section.block : section.kind === "setting" ? section.value : undefined;
-  if ((body?.kind !== "block" && body?.kind !== "map") || !spanText(body.span).endsWith("}")) return () => undefined;
+  if ((body?.kind !== "block" && body?.kind !== "map") || source.text[body.span.end - 1] !== "}")
+    return () => undefined;
   const entries = body.kind === "map" ? body.entries : body.items;
   const present = new Set(entries.map((each) => "key" in each && each.key && spanText(withoutQuotes(each.key.span))));
 
@@ -122,7 +123,10 @@ function itemsAround({ file, source }: FilePosition, { declaration, word }: Curs
   if (!sectionWords.some((area) => before.includes(area) || after.includes(area))) return [];
   // Spaces keep the offsets, and line breaks keep the indentation of each line.
   const text = source.text.slice(0, start).replace(/\S/g, " ") + before + " ".repeat(word.end - word.start) + after;
-  const blocks = syntaxAt(parse({ ...source, text }).file, word.start).filter((syntax) => syntax.kind === "block");
+  // A block that isn't closed yet would end before the cursor. After a closed block, the parser skips the extra brace.
+  const blocks = syntaxAt(parse({ ...source, text: `${text}\n}` }).file, word.start).filter(
+    (syntax) => syntax.kind === "block",
+  );
   // In `jvm { … }|`, the cursor touches a block that it isn't in.
   const isClosed = ({ end }: Span): boolean => end <= word.start && text[end - 1] === "}";
   return blocks.findLast(({ span }, index) => index === 0 || !isClosed(span))?.items ?? [];

@@ -11,6 +11,8 @@ const blocks = [
   ["{ hea| }", "{ jvm { heap = | } }"],
   ["{\n  hea|\n  tickTime = 2s\n}", "{\n  jvm { heap = | }\n  tickTime = 2s\n}"],
   ["{ jvm { heap = 1GB }  on m1 { hea| } }", "{ jvm { heap = 1GB }  on m1 { jvm { heap = | } } }"],
+  ["{\n  jvm { options = [] }\n  hea|", "{\n  jvm { options = []  heap = | }"],
+  ["{\n  jvm {}\n  hea|\nmasters on m*", "{\n  jvm { heap = | }\nmasters on m*"],
   ["{ jvm {}  hea| }", "{  jvm { heap = | } }"],
   ["{ jvm { options = [] }| }", "{ jvm { options = []  heap = | } }"],
   ["{ initLimit = 5 jvm {}tickTime = 2s | }", "{ initLimit = 5 tickTime = 2s jvm { heap = | } }"],
