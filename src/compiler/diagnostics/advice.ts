@@ -92,6 +92,11 @@ export function removeUnderlined(removes: Removable, text = "remove it"): Advice
   return { text, remedies: [], removes };
 }
 
+/** Appends a remark after a semicolon, and keeps the changes that the help names. */
+export function withRemark(help: Help, remark: string): Help {
+  return typeof help === "string" ? `${help}; ${remark}` : { ...help, text: help.text && `${help.text}; ${remark}` };
+}
+
 /** Changes that are all required, with a sentence that doesn't quote them. */
 export function describedAs(text: string, parts: readonly Advice[]): Advice {
   return { text, remedies: combine(parts) };

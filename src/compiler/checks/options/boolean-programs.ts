@@ -1,6 +1,6 @@
 // Finds a boolean in an option that names a program: `docker = true` makes the agent run `true` instead of Docker.
 import { listOf, type Condition } from "../../catalog/condition.ts";
-import { advise, removal, type Advice } from "../../diagnostics/advice.ts";
+import { advise, helpText, removal, type Advice } from "../../diagnostics/advice.ts";
 import { spell } from "../../diagnostics/spell.ts";
 import type { Cluster, Member, Role, Setting } from "../../model/cluster.ts";
 import { applies } from "../../model/conditions.ts";
@@ -21,7 +21,10 @@ export function isBooleanProgram({ option, text, secret }: Setting): boolean {
 /** `setting-ineffective` reports a program that never runs, so that its `allow` comments apply. `value-doubtful` reports the others. */
 export function* booleanPrograms(role: Role, cluster: Cluster, kind: "run" | "never run"): Generator<Finding> {
   for (const key of keysWith(role, "executable")) {
-    for (const { setting, members, span } of settingGroups(role.members, key, "written")) {
+    const groups = [...settingGroups(role.members, key, "written")];
+    // A removal applies to the whole role, so it would also delete a real path in an `on` block.
+    const isRemovable = groups.every(({ setting }) => isBooleanProgram(setting));
+    for (const { setting, members, span } of groups) {
       const [member] = members;
       if (!isBooleanProgram(setting)) continue;
       // What makes the option effective is what the user meant to enable: `docker` in `containerizers`.
@@ -29,14 +32,15 @@ export function* booleanPrograms(role: Role, cluster: Cluster, kind: "run" | "ne
       if ((unmet === undefined) !== (kind === "run")) continue;
       const [condition] = enabling.test(setting.text) ? listOf(unmet?.unless) : [];
       const remove = removal(role, writtenKey(setting), "it");
+      const help =
+        condition === undefined
+          ? advise`${remove}, or write the path of the program`
+          : advise`${remove}, and ${enableAdvice(cluster, member, setting, condition)}`;
       yield {
         span,
         message: `${spell(role, writtenKey(setting))} names a program to run, but \`${setting.text}\` looks like a boolean`,
         label: "read as the name of a program",
-        help:
-          condition === undefined
-            ? advise`${remove}, or write the path of the program`
-            : advise`${remove}, and ${enableAdvice(cluster, member, setting, condition)}`,
+        help: isRemovable ? help : helpText(help),
       };
     }
   }

@@ -88,7 +88,15 @@ function editsIn(holder: Holder, changes: readonly Change[]): readonly Edit[] | 
     for (const item of items) edits.push(value === undefined ? removeItem(item) : replaceValue(item, key, value));
     if (value !== undefined && !itemsIn(holder).some((item) => keyOf(item) === key)) added.push(`${key} = ${value}`);
   }
-  return added.length === 0 ? edits : [...edits, appendItems(holder, added)];
+  return added.length === 0 ? edits : [...edits, afterRemovals(appendItems(holder, added), edits)];
+}
+
+/** New lines are appended before the last line break of a block. If a removal includes that line break, they follow the removal. */
+function afterRemovals(addition: Edit, edits: readonly Edit[]): Edit {
+  const { start } = addition.span;
+  const removed = edits.find(({ span }) => span.start < start && start < span.end)?.span;
+  if (removed === undefined) return addition;
+  return { span: { ...removed, start: removed.end }, text: addition.text.replace(/^(\r?\n)(.*)/s, "$2$1") };
 }
 
 /** Includes the items in overrides. */

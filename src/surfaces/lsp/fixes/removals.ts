@@ -2,15 +2,31 @@
 import { removedBy, type Removable } from "../../../compiler/diagnostics/advice.ts";
 import type { Diagnostic, Edit, Fix } from "../../../compiler/diagnostics/code.ts";
 import { helpOf } from "../../../compiler/diagnostics/describe.ts";
+import { duplicateSetting } from "../../../compiler/link/codes.ts";
+import { withoutQuotes } from "../../../compiler/link/names/findings.ts";
 import { removeItem } from "../../../compiler/syntax/edits.ts";
-import type { FileSyntax, ListSyntax, Syntax } from "../../../compiler/syntax/syntax.ts";
-import { syntaxAt } from "../../../compiler/syntax/walk.ts";
+import type { FileSyntax, ListSyntax, MapSyntax, Syntax } from "../../../compiler/syntax/syntax.ts";
+import { childrenOf, syntaxAt } from "../../../compiler/syntax/walk.ts";
 import { isWithin, spanText, type Span } from "../../../compiler/text/source.ts";
 
 /** Undefined if the diagnostic isn't in the construct that its help names, such as a setting's value that is in a `let`. */
 export function removalFix(diagnostic: Diagnostic, file: FileSyntax): Fix | undefined {
-  const removable = removedBy(helpOf(diagnostic));
+  const removable = isExactDuplicate(diagnostic, file) ? "setting" : removedBy(helpOf(diagnostic));
   return removable && remove(removable, diagnostic.span, file);
+}
+
+/** "Remove one of them" is a single edit if one block or map has the same text twice. Otherwise, the user has to choose. */
+function isExactDuplicate({ code, span, related: [first] }: Diagnostic, file: FileSyntax): boolean {
+  if (code.code !== duplicateSetting.code || first?.span.source.uri !== span.source.uri) return false;
+  const path = syntaxAt(file, span.start);
+  const item = path.findLast(hasKey);
+  if (item === undefined) return false;
+  const siblings = childrenOf(path[path.indexOf(item) - 1] ?? file).filter((each) => each !== item);
+  return siblings.some((each) => isWithin(first.span, each.span) && spanText(each.span) === spanText(item.span));
+}
+
+function hasKey(syntax: Syntax): syntax is Extract<Syntax, { kind: "setting" | "section" | "entry" }> {
+  return syntax.kind === "setting" || syntax.kind === "section" || syntax.kind === "entry";
 }
 
 function remove(removable: Removable, span: Span, file: FileSyntax): Fix | undefined {
@@ -23,26 +39,33 @@ function remove(removable: Removable, span: Span, file: FileSyntax): Fix | undef
       return declaration && { title: `Remove the \`${declaration.kind}\``, edits: [removeItem(declaration)] };
     }
     case "setting": {
-      const item = path.findLast((each) => each.kind === "setting" || each.kind === "section");
+      const item = path.findLast(hasKey);
       // The diagnostic may be in a section's block without being about the section, as at the head of an override.
       if (item === undefined || (item.kind === "section" && !isWithin(span, item.key.span))) return undefined;
-      return { title: `Remove \`${item.key.text}\``, edits: [removeWithSpaces(item.span)] };
+      // Other roles may need an entry of a variable.
+      if (path.some((each) => each.kind === "let")) return undefined;
+      // In `service = { KillMode: process, Nice: 1 }`, only the entry is removed.
+      const parent = path[path.indexOf(item) - 1];
+      const edit = parent?.kind === "map" ? removeWithComma(item, parent) : removeWithSpaces(item.span);
+      return { title: `Remove \`${spanText(withoutQuotes(item.key.span))}\``, edits: [edit] };
     }
     case "list item": {
       const list = path.findLast((each) => each.kind === "list");
       const item = list?.items.find((each) => isWithin(span, each.span));
       // A string with spaces can have further options, which must stay.
       if (list === undefined || item === undefined || /\s/.test(spanText(item.span))) return undefined;
+      // An empty list is an error.
+      if (list.items.length === 1) return remove("setting", span, file);
       return {
         title: `Remove \`${spanText(span).replaceAll('"', "").replace(/=.*/, "")}\``,
-        edits: [removeFromList(item, list)],
+        edits: [removeWithComma(item, list)],
       };
     }
   }
 }
 
-/** Removes an item with one comma. The comments in the list stay. */
-function removeFromList({ span }: Syntax, list: ListSyntax): Edit {
+/** Removes an item with one comma. The comments in the list or map stay. */
+function removeWithComma({ span }: Syntax, list: ListSyntax | MapSyntax): Edit {
   const { source, start, end } = span;
   const [after = ""] = /^[ \t]*,/.exec(source.text.slice(end, list.span.end)) ?? [];
   const [before = ""] = after === "" ? (/,[ \t]*$/.exec(source.text.slice(list.span.start, start)) ?? []) : [];

@@ -97,6 +97,12 @@ const property = '"-Dzookeeper.noSuchThing=1"';
 test.each([
   ["quorum = 2  tickTime = 2s", "tickTime = 2s"],
   ["service { KillMode = process  Nice = 1 }", "service { Nice = 1 }"],
+  ["service = { KillMode: process, Nice: 1 }", "service = { Nice: 1 }"],
+  ['service = { Nice: 1, "KillMode": process }', "service = { Nice: 1 }"],
+  ["tickTime = 2s  initLimit = 9  tickTime = 2s", "tickTime = 2s  initLimit = 9"],
+  ["service = { Nice: 1, Nice: 1 }", "service = { Nice: 1 }"],
+  ['jvm { options = ["-Da=1", "-XX:+UseConcMarkSweepGC"] }', 'jvm { options = ["-Da=1"] }'],
+  [`jvm { options = [${property}]  heap = 1GB }`, "jvm { heap = 1GB }"],
   ["service { LimitNOFILE = 65536 }", "service { open_files = 65536 }"],
   ['group.1 = "1:2:3:4"', 'group.1 = "1:2:3"'],
   ['dataDir = "/srv/ zookeeper"', 'dataDir = "/srv/zookeeper"'],
@@ -108,6 +114,21 @@ test.each([
     text: `ensemble main on z* { ${fixed} }`,
     errors: [],
   });
+});
+
+test.each([
+  "let unit = { KillMode: process }\nensemble main on z* { service = $unit }",
+  'ensemble main on z* { dataDir = "/a"  dataDir = "/b" }',
+  "ensemble main on z* { on z[1..2] { maxClientCnxns = 9 }  on z[2..3] { maxClientCnxns = 9 } }",
+  `${mesos}agents on z* { on z1 { docker = true }  on z2 { docker = "/opt/docker" } }`,
+])("no fix removes a setting that may be the intended one: %s", async (body) => {
+  expect(await fix(body, /^Remove/)).toBeUndefined();
+});
+
+test.each(["\n", "\r\n"])("a fix removes the last line of a block and adds another, with %j", async (lineBreak) => {
+  const agents = (setting: string): string =>
+    `${mesos}${["agents on z* {", "  version = 1.11.0-0.9.0", `  ${setting}`, "}"].join(lineBreak)}`;
+  expect((await fix(agents("docker = true"), /^Remove/))?.text).toBe(agents("containerizers = [mesos, docker]"));
 });
 
 test("an allow comment is an error until it has a reason", async () => {
