@@ -7,6 +7,7 @@ import {
   scanUnterminatedString,
   scanUrl,
 } from "../../../grammar/scan.ts";
+import { memoizeText } from "../../support/memoize.ts";
 import { harmless, passwordName } from "../../support/password-patterns.ts";
 import { findPasswords, looksRandom } from "../../support/plain-passwords.ts";
 import { lineAt, lineStart, position } from "../text/line-column.ts";
@@ -26,19 +27,14 @@ export function findSourcePasswords(
   sources: readonly Source[],
   { isSensitive, syntaxErrors = [] }: Hints = {},
 ): readonly Span[] {
-  const tokens = sources.map((source) => ({ source, own: tokenize(source.text) }));
   // With `users { kafka = $a }`, the value of `let a` is a password too, so the search is repeated with that name.
   const variables = new Set<string>();
-  const takesPassword = (name: string): boolean =>
-    variables.has(name) || isPasswordKey(name) || isSensitive?.(name) === true;
+  const isSecretHere = (name: string): boolean => variables.has(name) || isSensitive?.(name) === true;
+  const takesPassword = (name: string): boolean => isPasswordKey(name) || isSecretHere(name);
   for (let round = 1; ; round++) {
     const known = variables.size;
-    const spans = tokens.flatMap(({ source, own }) =>
-      [
-        ...findAssigned(own, takesPassword, /^-D (.*)/s.exec(source.uri)?.[1]),
-        ...findEmbedded(own),
-        ...findLogins(source.text),
-      ]
+    const spans = sources.flatMap((source) =>
+      searchSource(source, isSecretHere)
         .flatMap((range) => withoutVariables(range, source.text, variables))
         .map(({ start, end }) => ({ source, start, end })),
     );
@@ -48,6 +44,33 @@ export function findSourcePasswords(
 }
 
 const maxRounds = 5;
+
+interface Search {
+  /** The results of `isSecretHere` that the search relied on. */
+  readonly keys: ReadonlyMap<string, boolean>;
+  readonly found: readonly Range[];
+}
+
+const lastSearches = new WeakMap<Source, Search>();
+
+/**
+ * `isSecretHere` recognizes the keys that take a password only in this cluster. After a keystroke, an unchanged file is searched
+ * again only if that has changed for one of its keys.
+ */
+function searchSource(source: Source, isSecretHere: KeyTest): readonly Range[] {
+  const last = lastSearches.get(source);
+  if (last !== undefined && [...last.keys].every(([name, result]) => isSecretHere(name) === result)) return last.found;
+  const keys = new Map<string, boolean>();
+  const takesPassword = memoizeText((name) => {
+    keys.set(name, isSecretHere(name));
+    return isSecretHere(name) || isPasswordKey(name);
+  });
+  const tokens = tokenize(source.text);
+  const flag = /^-D (.*)/s.exec(source.uri)?.[1];
+  const found = [...findAssigned(tokens, takesPassword, flag), ...findEmbedded(tokens), ...findLogins(source.text)];
+  lastSearches.set(source, { keys, found });
+  return found;
+}
 
 /** Includes misspelled names, such as `ssl.keyStore.pasword`. */
 export function isPasswordKey(name: string): boolean {
