@@ -1,5 +1,6 @@
 // `.ci/full` runs its parts, and ends with a table of their results.
 import { spawn, spawnSync } from "node:child_process";
+import { randomInt } from "node:crypto";
 import { once } from "node:events";
 import { closeSync, mkdirSync, openSync, rmSync } from "node:fs";
 import { cpus } from "node:os";
@@ -8,7 +9,7 @@ import { Command, Option } from "commander";
 import glob from "fast-glob";
 import { Slots } from "../src/support/slots.ts";
 import { isPassed, readResult, summaryOf, type PartResult } from "./helpers/part-results.ts";
-import { parts, recordedSeed, releaseCheck, type Part } from "./levels.ts";
+import { parts, releaseCheck, type Part } from "./levels.ts";
 
 const root = join(import.meta.dirname, "..");
 const output = join(root, "out/full");
@@ -112,7 +113,8 @@ async function main(): Promise<number> {
     console.log(listParts(selected) || `No part's area has changed since ${options.since}.`);
     return 0;
   }
-  const seed = process.env["FUZZ"] || recordedSeed;
+  // A fixed seed would try the same inputs before every release.
+  const seed = process.env["FUZZ"] || String(randomInt(2, 1_000_000));
   const setting = `Seed ${seed}, on ${cpus().length} cores of ${cpus()[0]?.model}. To repeat a part: FUZZ=${seed} .ci/full PART`;
   console.log(setting);
   prepare();

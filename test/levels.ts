@@ -59,9 +59,6 @@ export const ciRun: Selection = {
   exclude: [...slowIntegrationTests, ...revertedFixes],
 };
 
-/** The seed of `.ci/full`, unless `FUZZ` has another. */
-export const recordedSeed = "1034";
-
 /** What `.ci/full` runs by default. The longest parts come first, so that parallel jobs end at about the same time. */
 export const releaseCheck: readonly Part[] = [
   {

@@ -84,12 +84,22 @@ test("with --jobs, each part has a log, and a failure fails the run after all pa
 
 const started = (events: readonly string[]): string[] => events.flatMap((each) => /^start (.*)/.exec(each)?.[1] ?? []);
 
-test("the default is the release check, with the recorded seed and three jobs", async () => {
-  const { status, events, read } = await runFull([], { together: 3, seed: "" });
+test("the default is the release check, with three jobs", async () => {
+  const { status, events } = await runFull([], { together: 3 });
   expect(started(events).sort()).toEqual(releaseCheck.map(({ name }) => name).sort());
   expect(started(events.slice(0, 3))).toHaveLength(3);
-  expect(read("out/full/simulation/output.log")).toContain("with seed '1034'");
   expect(status).toBe(0);
+});
+
+test("without FUZZ, each run has a new seed, and prints it", async () => {
+  const seeds = new Set<string | undefined>();
+  for (let attempt = 0; attempt < 3 && seeds.size < 2; attempt++) {
+    const { stdout } = await runFull(["sweeps"], { seed: "" });
+    const seed = /^Seed (\d+),/.exec(stdout)?.[1];
+    expect(stdout).toContain(`output of sweeps, with seed '${seed}'`);
+    seeds.add(seed);
+  }
+  expect(seeds.size).toBe(2);
 });
 
 test("--all runs every part", async () => {
