@@ -27,7 +27,7 @@ export const checkContracts: Readonly<Record<string, readonly ContractRow[]>> = 
       others: "frameworks",
       need: "GPU support, if all agents have GPUs",
     },
-    { option: "whitelist", of: "masters", others: "agents", need: "a `hostname` that is on the list" },
+    { option: "whitelist", of: "masters", others: "agents", need: "a `hostname` that is in `whitelist`" },
     {
       option: "domain",
       of: "masters",
@@ -38,13 +38,13 @@ export const checkContracts: Readonly<Record<string, readonly ContractRow[]>> = 
       option: "default_role",
       of: "agents",
       others: "frameworks",
-      need: "the same role, if no resources are unreserved",
+      need: "the same resource role, if all resources are reserved",
     },
     {
       option: "resources",
       of: "agents",
       others: "frameworks",
-      need: "the role that the resources are reserved for, if none are unreserved",
+      need: "the resource role of the reservation, if all resources are reserved",
     },
   ],
   "limits-disagree": [
@@ -82,13 +82,13 @@ export const checkContracts: Readonly<Record<string, readonly ContractRow[]>> = 
       option: "LIBPROCESS_SSL_ENABLED",
       of: "masters",
       others: "agents, frameworks",
-      need: "the same, unless LIBPROCESS_SSL_SUPPORT_DOWNGRADE is set",
+      need: "the same value, unless `LIBPROCESS_SSL_SUPPORT_DOWNGRADE` is set",
     },
     {
       option: "LIBPROCESS_SSL_ENABLED",
       of: "agents, frameworks",
       others: "masters",
-      need: "the same, unless LIBPROCESS_SSL_SUPPORT_DOWNGRADE is set",
+      need: "the same value, unless `LIBPROCESS_SSL_SUPPORT_DOWNGRADE` is set",
     },
   ],
   "zk-timing": [
@@ -96,13 +96,13 @@ export const checkContracts: Readonly<Record<string, readonly ContractRow[]>> = 
       option: "minSessionTimeout",
       of: "ensemble",
       others: "masters, agents, frameworks",
-      need: "a session timeout that is not shorter",
+      need: "a session timeout of at least `minSessionTimeout`",
     },
     {
       option: "maxSessionTimeout",
       of: "ensemble",
       others: "masters, agents, frameworks",
-      need: "a session timeout that is not longer",
+      need: "a session timeout of at most `maxSessionTimeout`",
     },
   ],
 };

@@ -39,7 +39,7 @@ export function contractsTable(daemons: readonly DaemonTarget[]): string {
   }
   const lines = [...settings].map(([requirement, options]) => `| ${[...options].sort().join("; ")} | ${requirement} |`);
   return [
-    "| setting | role | affected role | requirement | code |",
+    "| setting or version | role | affected role | requirement | code |",
     "| --- | --- | --- | --- | --- |",
     ...lines.sort(),
   ].join("\n");
@@ -55,18 +55,22 @@ export function uniformOptions(daemons: readonly DaemonTarget[]): string {
 
 function demands({ role, title: own, contracts }: DaemonTarget, daemons: readonly DaemonTarget[]): Row[] {
   return (contracts.demands ?? []).flatMap((demand) =>
-    (demand.if?.map((condition) => `\`${formatCondition(condition)}\``) ?? [`always, for ${own}`]).map((option) => ({
-      option,
-      of: titles[role],
-      others: titles[demand.of],
-      need: daemons
-        .filter((daemon) => daemon.role === demand.of)
-        .filter(({ contracts: { abilities } }) => demand.ifListed !== true || abilities?.[demand.ability] !== undefined)
-        .map((daemon) => [daemon.title, abilityWords(daemon.contracts, demand.ability)])
-        .flatMap(([title, words]) => (words === "" ? [] : `${title}: ${words}`))
-        .join("; "),
-      code: "requirement-unmet",
-    })),
+    (demand.if?.map((condition) => `\`${formatCondition(condition)}\``) ?? [`${own}, with any settings`]).map(
+      (option) => ({
+        option,
+        of: titles[role],
+        others: titles[demand.of],
+        need: daemons
+          .filter((daemon) => daemon.role === demand.of)
+          .filter(
+            ({ contracts: { abilities } }) => demand.ifListed !== true || abilities?.[demand.ability] !== undefined,
+          )
+          .map((daemon) => [daemon.title, abilityWords(daemon.contracts, demand.ability)])
+          .flatMap(([title, words]) => (words === "" ? [] : `${title}: ${words}`))
+          .join("; "),
+        code: "requirement-unmet",
+      }),
+    ),
   );
 }
 
@@ -119,12 +123,12 @@ function comparisons({ options, role }: DaemonTarget): Row[] {
   );
 }
 
-function comparisonWords({ must }: Comparison): string {
+function comparisonWords({ must, option }: Comparison): string {
   return {
-    equal: "with the same value",
-    "be-among": "with one of its values",
-    exceed: "greater than it",
-    "not-exceed": "not greater than it",
+    equal: `must equal \`${option}\``,
+    "be-among": `must use a value from \`${option}\``,
+    exceed: `must exceed \`${option}\``,
+    "not-exceed": `must not exceed \`${option}\``,
   }[must];
 }
 
@@ -141,7 +145,7 @@ function versions({ title, role, contracts }: DaemonTarget): Row[] {
 
 function acceptedWords({ since, until, absentIn = [] }: VersionRange): string {
   if (since !== undefined) return `Mesos ${since} or newer`;
-  return until === undefined ? `not ${absentIn.join(", ")}` : `Mesos ${until} or older`;
+  return until === undefined ? `any version except ${absentIn.join(", ")}` : `Mesos ${until} or older`;
 }
 
 function rangeWords(since: string | undefined, until: string | undefined): string {
