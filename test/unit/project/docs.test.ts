@@ -12,7 +12,7 @@ import { contractsTable, uniformOptions } from "../../helpers/contracts-table.ts
 import { anchorOf } from "../../helpers/manual.ts";
 import { readmeFigures } from "../../helpers/readme-figures.ts";
 import { settingsTable } from "../../helpers/settings-table.ts";
-import { transitionsTable, upgradesTable } from "../../helpers/transition-tables.ts";
+import { transitionRules, upgradeNotes } from "../../helpers/transition-pages.ts";
 import { variablesTable } from "../../helpers/variables-table.ts";
 import { javaDefaultsTable, javaRangesTable } from "../../helpers/java-tables.ts";
 import { linkedBuiltinTargets } from "../../../src/compiler/workspace/workspace.ts";
@@ -27,8 +27,8 @@ const tables = {
   variables: variablesTable(),
   contracts: contractsTable(daemons),
   uniform: uniformOptions(daemons),
-  transitions: transitionsTable(daemons),
-  upgrades: upgradesTable(daemons),
+  transitions: transitionRules(daemons),
+  upgrades: upgradeNotes(daemons),
   "java-ranges": javaRangesTable(daemons),
   "java-defaults": javaDefaultsTable([...linkedBuiltinTargets().platforms.values()]),
 };
