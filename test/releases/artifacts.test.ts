@@ -46,8 +46,7 @@ test.each(releasesWith("version"))("%s has every artifact", (_, release) => {
 });
 
 test("exceptions name recorded releases, and the migration guide has their announcements", () => {
-  const pages = ["docs/migration.md", "docs/reference/earlier-releases.md"];
-  const guide = pages.map((page) => readFileSync(join(root, page), "utf8").replaceAll(/\s+/g, " ")).join("\n");
+  const guide = readFileSync(join(root, "docs/migration.md"), "utf8").replaceAll(/\s+/g, " ");
   expect(exceptions.flatMap((each) => each.versions).filter((each) => !versions.includes(each))).toEqual([]);
   const announcements = exceptions.flatMap(({ announcement }) => announcement ?? []);
   expect(announcements.filter((text) => !guide.includes(text))).toEqual([]);

@@ -18,7 +18,7 @@ export interface Exception {
   /** Each must occur for each of the versions. */
   readonly findings: readonly (string | RegExp)[];
   readonly reason: string;
-  /** A quotation from docs/migration.md or docs/reference/earlier-releases.md. */
+  /** A quotation from docs/migration.md. */
   readonly announcement?: string;
 }
 
@@ -129,14 +129,14 @@ export const exceptions: readonly Exception[] = [
     versions: before05,
     findings: [/ is new$/],
     reason: "These schemas forbid unknown keys, so they reject every addition. Later ones allow them.",
-    announcement: "Refresh them. They reject the keys and the plan actions that were added later.",
+    announcement: "refresh them. Old copies reject the keys and the plan actions that were added later.",
   },
   {
     rule: "schemas",
     versions: ["0.2.0", "0.3.0", "0.4.0"],
     findings: [/^plan\.json \.steps\[\]\.action can be "(pause|backup|open|close)"$/],
     reason: "A plan without these steps would be unsafe to follow.",
-    announcement: "Refresh them. They reject the keys and the plan actions that were added later.",
+    announcement: "refresh them. Old copies reject the keys and the plan actions that were added later.",
   },
   {
     rule: "schemas",

@@ -30,7 +30,7 @@ const exceptions: Readonly<Record<string, Readonly<Record<string, readonly strin
     "docs/backup.md": ["delete any other archives"],
     "docs/restore.md": ["Delete those when you no longer"],
     "reference/safety.md": ["Delete these directories when you no longer"],
-    "reference/earlier-releases.md": ["delete them yourself"],
+    "docs/migration.md": ["delete them yourself"],
   },
   "the owner of an application chooses which of its znodes or apps to give up": {
     "counters/codes.ts": ["delete the znodes that are no longer needed"],
@@ -72,7 +72,7 @@ const exceptions: Readonly<Record<string, Readonly<Record<string, readonly strin
     "docs/secrets.md": ["rm --cached"],
     "certs/codes.ts": ["rm --cached"],
     "reference/diagnostics.md": ["discard it"],
-    "reference/earlier-releases.md": ["Discard playbooks"],
+    "docs/migration.md": ["Discard playbooks"],
     "manual-deployment.md": ["delete the [state file]"],
     "reference/performance.md": ["delete at any time"],
     "reference/secrets.md": ["delete an output directory"],
