@@ -52,7 +52,8 @@ describe.skipIf(lacks("python3"))("masters with TLS", () => {
     const script = `
 from dataclasses import fields
 from mesosc_rollout.cluster.membership import Membership
-from mesosc_rollout.decisions.gate import Turn, quorum_remains
+from mesosc_rollout.gate.quorum import quorum_remains
+from mesosc_rollout.gate.turn import Turn
 from mesosc_rollout.facts.report import Report
 from mesosc_rollout.inputs.plan import Group, Step
 turn = dict.fromkeys((each.name for each in fields(Turn)), ()) | dict(

@@ -8,8 +8,8 @@ from itertools import combinations
 from pathlib import Path
 
 from mesosc_rollout.cluster.membership import Membership
-from mesosc_rollout.decisions import gate
 from mesosc_rollout.facts.report import Report
+from mesosc_rollout.gate.quorum import quorum_remains
 from mesosc_rollout.inputs.plan import Group, Step
 from mesosc_rollout.inputs.quorum import Quorum
 
@@ -32,7 +32,7 @@ def refusal_of_restart(host: str, *stopped: str) -> str | None:
     reports = {each: Report("stopped") if each in stopped else CURRENT for each in weights}
     step = Step("restart", service="zookeeper", wait="each", needs_of=group.voters, needs_count=4)
     known = {"owner": "c", "hosts": (host,), "reports": reports, "present": Membership()}
-    return gate.quorum_remains(turn_with(step=step, group=group, **known))
+    return quorum_remains(turn_with(step=step, group=group, **known))
 
 
 class WeightedRestart(unittest.TestCase):

@@ -57,7 +57,7 @@ describe.skipIf(lacks("python3"))("unknown health", () => {
   test("a refusal only suggests a restore for servers that have lost their data", async () => {
     const decide = (data: string): string => `
     report = Report(report.status, data="${data}")
-    from mesosc_rollout.decisions import gate
+    from mesosc_rollout import gate
     from mesosc_rollout.inputs.plan import Group
     group = Group("main", voters=("z1",), service="zookeeper")
     turn = Fake(group=group, step=Fake(needs_of=()), joining=(), damaged=(), departed=(), present=None, report=lambda _: report)
