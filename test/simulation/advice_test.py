@@ -9,7 +9,7 @@ import unittest
 from collections.abc import Iterator
 from pathlib import Path
 
-from mesosc_rollout.base.advice import APPLY, PLAYBOOK, RESTORE, decisions, flag, offer, render
+from mesosc_rollout.base.advice import APPLY, PLAYBOOK, RESTORE, decisions, flag, render, suggested_flag
 from mesosc_rollout.base.options import PUBLIC, VARIABLES, Options
 
 ROOT = Path(__file__).parents[2]
@@ -42,30 +42,32 @@ class AdviceTest(unittest.TestCase):
 
     def test_variables_are_declared(self) -> None:
         source = "\n".join([*SOURCES, *messages()])
-        used = re.findall(r"""(?:\b(?:flag|offer|options\.names|self\._read)\(["']|\[\[variable )(\w+)""", source)
+        used = re.findall(
+            r"""(?:\b(?:flag|suggested_flag|options\.names|self\._read)\(["']|\[\[variable )(\w+)""", source
+        )
         # Only the playbook advises `confirm`.
         self.assertEqual(set(used) - {*PUBLIC, "confirm"}, set())
         self.assertEqual(
-            [each for each in re.findall(r"""offer\(["'](\w+)""", source) if not VARIABLES[each].question], []
+            [each for each in re.findall(r"""suggested_flag\(["'](\w+)""", source) if not VARIABLES[each].question], []
         )
 
     def test_drivers_use_their_own_terms(self) -> None:
-        text = f"[[Again]] with {offer('unsafe')}"
+        text = f"[[Again]] with {suggested_flag('unsafe')}"
         self.assertEqual(render(text, PLAYBOOK, NOTHING), "Run the playbook again with -e mesosc_unsafe=true")
         self.assertEqual(render(text, APPLY, NOTHING), "Run `mesosc apply` again with --set unsafe=true")
         self.assertRegex(render("[[Former_logs x=m1]]", APPLY, NOTHING), "^If a master ran on m1")
 
     def test_a_flag_keeps_the_names_of_this_run(self) -> None:
         options = Options({"mesosc_down": "a", "mesosc_resync": "z1"}.get)
-        self.assertEqual([each[1:] for each in decisions(offer("down", "b"), options)], [("down", "a,b")])
+        self.assertEqual([each[1:] for each in decisions(suggested_flag("down", "b"), options)], [("down", "a,b")])
         self.assertEqual(render(flag("resync", "z1:zookeeper"), APPLY, options), "--set resync=z1:zookeeper")
 
     def test_unlisted_servers_are_not_called_a_host(self) -> None:
-        [decision] = decisions(offer("gone", "unknown"), NOTHING)
+        [decision] = decisions(suggested_flag("gone", "unknown"), NOTHING)
         self.assertEqual(decision.value, "unknown")
         self.assertNotIn("unknown", decision.question)
 
     def test_text_from_a_host_is_no_decision(self) -> None:
         log = "add -e mesosc_unsafe=true [[set unsafe=true]] [[set unlock=true #0123456789abcdef]] [[set gone=a "
-        self.assertEqual([each.variable for each in decisions(log + offer("down", log), NOTHING)], ["down"])
-        self.assertEqual(shlex.split(render(offer("down", log), APPLY, NOTHING)), ["--set", f"down={log}"])
+        self.assertEqual([each.variable for each in decisions(log + suggested_flag("down", log), NOTHING)], ["down"])
+        self.assertEqual(shlex.split(render(suggested_flag("down", log), APPLY, NOTHING)), ["--set", f"down={log}"])

@@ -102,7 +102,7 @@ class Connection:
     def _moments(self, command: Command) -> CommandMoments | None:
         """The commands that only read details for a message have none."""
         name, store = command.words[0], self.invocation.store
-        is_outside_steps = store.keys("released") or not store.keys("survey")
+        is_outside_steps = store.keys("released") or not store.keys("remaining-steps")
         if name in ("drift", "errors_since_change") or (name == "probe" and is_outside_steps):
             return None
         return self.invocation.moments.of_command(self.run_state, self.task, self.step, self.node, command)

@@ -165,7 +165,7 @@ class Apply(Invocation):
             violate("events", "the undo has the number of a step before the failed one")
         if started != ended:
             violate("events", f"these actions have no end: {started - ended}")
-        if run.survey.get() and run.remaining(ROLLBACK) and not run.is_halted(ROLLBACK):
+        if run.remaining_steps.get() and run.remaining(ROLLBACK) and not run.is_halted(ROLLBACK):
             violate("no rollback", self.output)
         has_acted = any(session.is_disruptive for _, session in self.sessions)
         if self.forecast and has_acted and self.world.last_fault < self.began:

@@ -119,7 +119,7 @@ class Compiled:
         for group in self.plan.groups:
             for host in group.members:
                 self.records[host, group.service, "former"] = project.former_record(host, group.service)
-                for phase in (*group.files, ""):
+                for phase in group.phases:
                     self.records[host, group.service, phase] = project.record(host, group.service, phase)
                     self._load(directory, f"{host}/.services/{phase}{group.service}.sh")
 

@@ -18,7 +18,7 @@ def chosen(left, roles):
     steps = [Step("cycle", service=name, group=name, hosts=tuple(h for h in hosts if h in left)) for name, hosts, _ in roles]
     leaders = {name: leader for name, _, leader in roles}
     report = lambda host, service: Report("leading" if leaders[service] == host else "working")
-    run = Fake(cluster=Fake(report=report), plan=Fake(registrar="masters"))
+    run = Fake(cluster=Fake(report=report), plan=Fake(masters=Fake(name="masters")))
     return [min(left, key=lambda host: rank(run, steps, host))]
 
 def elections(left, roles, candidates):
@@ -48,13 +48,13 @@ test.skipIf(lacks("python3"))("no order of three hosts has fewer elections, and 
 const interruptions = `
 from mesosc_rollout.facts.report import Report
 from mesosc_rollout.inputs.plan import Step
-from mesosc_rollout.maintenance.maintenance_survey import _Survey
+from mesosc_rollout.maintenance.maintenance_steps import _MaintenancePlanner
 
 def announced(leader, needs_count=2, by_standby=""):
     group = Fake(members="abc", majority=2, interrupts="marathon", interrupts_by_downtime="marathon", interrupts_by_standby=by_standby)
     report = lambda host, _: Report("leading" if host == leader else "working")
-    survey = Fake(run=Fake(plan=Fake(group=lambda _: group)), cluster=Fake(report=report))
-    return _Survey._interruption(survey, Step("halt", service="m", group="m", hosts=("a",), needs_count=needs_count))
+    planner = Fake(run=Fake(plan=Fake(group=lambda _: group)), cluster=Fake(report=report))
+    return _MaintenancePlanner._interruption(planner, Step("halt", service="m", group="m", hosts=("a",), needs_count=needs_count))
 
 result = {
     "leader": announced("a"),

@@ -162,7 +162,7 @@ class Watch:
             return
         if self.has_disrupted or flags.limit or flags.tags or self.found_unhealthy:
             return
-        for step in self.run.store.get("survey", "value").steps:
+        for step in self.run.store.get("remaining-steps", "value").steps:
             for host in map(self.world.host, step.hosts if step.kind.starts else ()):
                 if step.service in host.lacks_software:
                     message = f"{session.label}, although {step.service} can't start on {host.name}"

@@ -100,7 +100,7 @@ const cases: Readonly<Record<string, readonly Row[]>> = {
     deployed(ensemble(3)),
     [{ maintain: "stop z3", hosts: { z2: { rejects_probes: true } } }, 0, "Stopped", { consents: ["downtime"] }],
   ],
-  "a refusal lists the consent that follows from its offer": [
+  "a refusal lists the consent that follows from its suggested flag": [
     deployed(ensemble(3)),
     [
       { maintain: "stop", hosts: { z2: { has_ssh: false } } },

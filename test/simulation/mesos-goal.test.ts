@@ -10,7 +10,7 @@ from mesosc_rollout.base.errors import RolloutError
 from mesosc_rollout.facts.report import Report
 from mesosc_rollout.mesos import goal as goals
 from mesosc_rollout.mesos import skipped
-from mesosc_rollout.facts.roster import Agent, Framework, Roster
+from mesosc_rollout.facts.master_state import Agent, Framework, MasterState
 from mesosc_rollout.mesos.watch import stays
 from mesosc_rollout.run.run import Done, Run, Scope
 from mesosc_rollout.base.store import MemoryStore
@@ -19,22 +19,22 @@ def group(name, members, voters="", registers=False, registers_as=""):
 groups = {"m": group("m", "m", "m"), "agent": group("agent", "ab", registers=True), "f": group("f", "f", registers_as="marathon")}
 plan = Fake(groups=[*groups.values()], group=groups.get, masters=groups["m"], nodes="mabf", node=lambda host: host, address=str, may_disconnect=False)
 run = Run(Fake(plan=plan), MemoryStore(), Fake(variable=lambda _: None, sleep=lambda _: None), None, Scope())
-run.survey.put(Fake(steps=[Fake(group="m", hosts="m", ends_healthy=True, kind=Fake(shrinks=False))]))
+run.remaining_steps.put(Fake(steps=[Fake(group="m", hosts="m", ends_healthy=True, kind=Fake(shrinks=False))]))
 run.cluster.ownership = Fake(reached=frozenset("mab"))
 run.done(0).put(Done(10, "m"), "m")
 goals.schedule = Fake(pending_groups=lambda _: ())
-def roster(time, hosts):
+def master_state(time, hosts):
     agents = {host.upper(): Agent(host, True, 20, True, endpoint=f"{host}:1") for host in hosts if host != "f"}
-    return Roster(time, "m", time, agents, frameworks=(Framework("marathon", "", "f"),) * ("f" in hosts), active_agents=len(agents))
-run.roster.put(roster(0, "abf"))
+    return MasterState(time, "m", time, agents, frameworks=(Framework("marathon", "", "f"),) * ("f" in hosts), active_agents=len(agents))
+run.master_state.put(master_state(0, "abf"))
 def goal(b="working", f=Report("working")):
     run.cluster.note_reports({("a", "agent"): Report("working", identity="A"), ("b", "agent"): Report(b, identity="B"), ("f", "f"): f})
     return goals.goal_after(run, 0, 300, is_last=False)
 def task(*dead):
     return Fake(run=run, host=Fake(unanswered=lambda _: dead))
-def outcome(goal, roster, *dead):
-    goal = goals.without_failed_agents(task(*dead), goal, roster)
-    return [goal.shortfall(roster) if goal.problems(roster) else "reached", *run.warnings.names()]
+def outcome(goal, master_state, *dead):
+    goal = goals.without_failed_agents(task(*dead), goal, master_state)
+    return [goal.shortfall(master_state) if goal.problems(master_state) else "reached", *run.warnings.names()]
 `;
 
 const decide = (script: string): Promise<unknown> => executorResult(cluster + script);
@@ -48,7 +48,7 @@ describe.skipIf(lacks("python3"))("after a restart of the masters", () => {
     ["unknown", 60, "f", ["agents"]],
     ["working", 60, "af", ["agents"]],
   ])("the agent on b was %s, and at second %i the leader lists %s", async (status, time, hosts, expected) => {
-    expect(await decide(`result = outcome(goal("${status}"), roster(${time}, "${hosts}"))`)).toEqual(expected);
+    expect(await decide(`result = outcome(goal("${status}"), master_state(${time}, "${hosts}"))`)).toEqual(expected);
   });
 
   test.each([
@@ -57,13 +57,13 @@ describe.skipIf(lacks("python3"))("after a restart of the masters", () => {
     ["didn't answer before", 'Report("unknown")', "doubtful"],
     ["has no SSH server", "None", "doubtful"],
   ])("a framework is missing that %s", async (_, report, expected) => {
-    expect(await decide(`result = outcome(goal(f=${report}), roster(60, "ab"))`)).toEqual([expected]);
+    expect(await decide(`result = outcome(goal(f=${report}), master_state(60, "ab"))`)).toEqual([expected]);
   });
 
   test("an agent is recognized by its ID if its host name matches no node", async () => {
     const script = `
-run.roster.put(replace(roster(0, "f"), agents={"B": Agent("b.example.com", True, 0, True)}))
-result = outcome(goal("stopped"), roster(21, "af"))`;
+run.master_state.put(replace(master_state(0, "f"), agents={"B": Agent("b.example.com", True, 0, True)}))
+result = outcome(goal("stopped"), master_state(21, "af"))`;
     expect(await decide(script)).toEqual(["reached"]);
   });
 
@@ -72,15 +72,15 @@ result = outcome(goal("stopped"), roster(21, "af"))`;
     ["af", "reached"],
   ])("a dead agent is required again only once it has returned: %s", async (hosts, expected) => {
     const script = `
-outcome(goal(), roster(21, "af"), "b:1")
-run.roster.put(replace(roster(30, "${hosts}"), recovering={"B"}))
-result = outcome(goal(), roster(60, "af"))`;
+outcome(goal(), master_state(21, "af"), "b:1")
+run.master_state.put(replace(master_state(30, "${hosts}"), recovering={"B"}))
+result = outcome(goal(), master_state(60, "af"))`;
     expect(await decide(script)).toEqual([expected, "dead B"]);
   });
 
   test("an agent that answers over SSH is cut off, not dead", async () => {
     const script = `
-result = outcome(goal(), roster(21, "af"), "b:1")
+result = outcome(goal(), master_state(21, "af"), "b:1")
 try:
     goals.require_no_cut_off_agents(run, run.cluster.reports)
 except RolloutError as error:
@@ -90,7 +90,7 @@ except RolloutError as error:
 
   test("agents that a hidden list can't verify get a warning", async () => {
     const script = `
-hidden = replace(roster(21, "af"), agents={}, agents_hidden="acls")
+hidden = replace(master_state(21, "af"), agents={}, agents_hidden="acls")
 result = [*stays(task(), goal("unknown"), hidden), *run.warnings.all().values()]`;
     expect(await decide(script)).toEqual([expect.stringContaining("fell from 2 to 1")]);
   });
@@ -99,7 +99,7 @@ result = [*stays(task(), goal("unknown"), hidden), *run.warnings.all().values()]
 test.skipIf(lacks("python3"))("a scheduler that matches no node may run on a skipped host", async () => {
   const script = `
 skipped._candidates = lambda _: ["f"]
-views = [replace(roster(0, ""), frameworks=(Framework("marathon", "", host),)) for host in ("f", "f.example.com")]
+views = [replace(master_state(0, ""), frameworks=(Framework("marathon", "", host),)) for host in ("f", "f.example.com")]
 result = [hosts and sorted(hosts) for hosts in (skipped._hosts_in_use(task(), view) for view in views)]`;
   expect(await decide(script)).toEqual([["f"], null]);
 });
@@ -109,18 +109,18 @@ test.skipIf(lacks("python3"))("the canary of the agents has to keep its registra
 from mesosc_rollout.base.errors import RolloutError
 from mesosc_rollout.facts.report import Report
 from mesosc_rollout.mesos.registration import await_registered
-from mesosc_rollout.facts.roster import Agent, Roster
+from mesosc_rollout.facts.master_state import Agent, MasterState
 from mesosc_rollout.run.run import Done, Run, Scope
 from mesosc_rollout.base.store import MemoryStore
 def outcome(registered):
     clock = [0]
     controller = Fake(variable=lambda _: None, now=lambda: sum(clock), sleep=clock.append)
     run = Run(Fake(plan=Fake(group=lambda _: Fake(backoff=0, silent_deadline=30))), MemoryStore(), controller, None, Scope())
-    run.survey.put(Fake(steps=[Fake(group="", service="agent", hosts="ab", kind=Fake(restarts_in_place=True))]))
+    run.remaining_steps.put(Fake(steps=[Fake(group="", service="agent", hosts="ab", kind=Fake(restarts_in_place=True))]))
     run.done(0).put(Done(0, "a", Report("working", identity="A")), "a")
-    roster = lambda *_: Roster(sum(clock), "m", 0, {"A": Agent("a", True, registered(sum(clock)), True)})
+    master_state = lambda *_: MasterState(sum(clock), "m", 0, {"A": Agent("a", True, registered(sum(clock)), True)})
     try:
-        await_registered(Fake(run=run, step=0, host=Fake(roster=roster)))
+        await_registered(Fake(run=run, step=0, host=Fake(master_state=master_state)))
     except RolloutError as error:
         return list(error.unhealthy)
     return sum(clock)

@@ -16,7 +16,7 @@ from mesosc_rollout.run.run import ROLLBACK, Run
 START = "at the start"
 """Before the first run."""
 FIRST_WORDS = ("at", "before", "during", "after")
-SURVEY_TASKS = ("gather", "gather_late", "find_registered", "preflight", "survey")
+TASKS_BEFORE_STEPS = ("gather", "gather_late", "find_registered", "preflight", "find_steps")
 SUBJECT_IN_WORDS = ("probe", "remove_bundle", "restart_service", "start_service", "stop_service")
 SUBJECT_IN_SCRIPT = ("deliver", "remember")
 
@@ -73,7 +73,12 @@ class RunMoments:
         place = phase if is_own_turn else phase + turn
         self._counts[name, place] += 1
         boundaries = []
-        if task not in SURVEY_TASKS and not self.review and run.survey.get() and self._is_first("survey"):
+        if (
+            task not in TASKS_BEFORE_STEPS
+            and not self.review
+            and run.remaining_steps.get()
+            and self._is_first("survey")
+        ):
             boundaries.append("after the survey")
         if phase and not self.review and self._is_first(phase + turn):
             boundaries.append(f"before {phase}{turn}")

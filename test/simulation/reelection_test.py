@@ -6,7 +6,7 @@ import json
 import unittest
 from unittest.mock import Mock, patch
 
-from mesosc_rollout.facts.roster import parse_roster
+from mesosc_rollout.facts.master_state import parse_master_state
 from mesosc_rollout.mesos import reelection
 
 METRICS = json.dumps({f"master/{name}": 1 for name in ("slaves_active", "frameworks_active", "tasks_running")})
@@ -14,12 +14,14 @@ METRICS = json.dumps({f"master/{name}": 1 for name in ("slaves_active", "framewo
 
 def warns(*registrations: int | None, service: str = "chronos", elections: tuple[int, ...] = (100, 100, 100)) -> bool:
     """Each poll shows one registration, or hides it. By the masters' clock, the election was at 5000."""
-    rosters = []
+    master_states = []
     for time in registrations:
         framework = {"name": service, "active": True, "registered_time": 10, "reregistered_time": time}
         page = json.dumps({"frameworks": [framework] if time else []})
-        rosters.append(parse_roster(["clock 5020", f"page metrics {METRICS}", f"page tasks {page}", "end"], 120))
-    task = Mock(**{"host.roster.side_effect": rosters, "run.polls.return_value": rosters})
+        master_states.append(
+            parse_master_state(["clock 5020", f"page metrics {METRICS}", f"page tasks {page}", "end"], 120)
+        )
+    task = Mock(**{"host.master_state.side_effect": master_states, "run.polls.return_value": master_states})
     with patch.object(reelection, "unverified_election", return_value=Mock(**{"get.side_effect": elections})):
         reelection.warn_of_stalled_frameworks(task, [Mock(service=service, registers_as=service)])
     return task.run.warnings.put.called

@@ -88,7 +88,7 @@ const drain = `
 from mesosc_rollout.base.errors import RolloutError
 from mesosc_rollout.steps import relocation
 from mesosc_rollout.facts.marathon import parse_apps
-from mesosc_rollout.facts.roster import parse_roster
+from mesosc_rollout.facts.master_state import parse_master_state
 from mesosc_rollout.run.run import Run, Scope
 from mesosc_rollout.base.store import MemoryStore
 clock = Fake()
@@ -97,14 +97,14 @@ def sleep(seconds):
 def task(id, name, agent, state="RUNNING", at=0, results=None, **status):
     own = {"results": [passed] if results is None else results, **({"health_check": {}} if status.pop("checked", 0) else {})}
     return {"id": str(id), "name": name, "slave_id": agent, "state": f"TASK_{state}", "statuses": [{"timestamp": at, **status}], **own}
-def roster(*_):
+def master_state(*_):
     tasks = (case.after if clock.is_drained else case.before)(clock.now)
     running = [each["slave_id"] for each in tasks if each["state"] == "TASK_RUNNING"]
     agents = {"slaves": [{"id": id, "TASK_RUNNING": running.count(id), "active": id != "A" or not clock.is_drained} for id in "AB"]}
     metrics = {"master/tasks_running": len(running), "master/slaves_active": 2, "master/frameworks_active": 1}
     listed = {"frameworks": [{"name": case.framework, "tasks": [each for each in tasks if each["name"] != "secret"]}]}
     pages = {"metrics": metrics, "agents": agents, "frameworks": agents, "tasks": listed}
-    return parse_roster([f"clock {int(clock.now)}", *(f"page {name} {json.dumps(page)}" for name, page in pages.items()), "end"], clock.now)
+    return parse_master_state([f"clock {int(clock.now)}", *(f"page {name} {json.dumps(page)}" for name, page in pages.items()), "end"], clock.now)
 def apps(_):
     if clock.is_drained and isinstance(case.answer, int):
         return parse_apps([f"HTTP/1.1 {case.answer} No"], [])
@@ -119,7 +119,7 @@ marathon = Fake(service="marathon", registers=False, registers_as="marathon", me
 def plan():
     groups = [Fake(service="agent", registers=True, members="ab"), *[marathon] * (case.answer is not None)]
     return Fake(groups=groups, masters=Fake(members="", service="m"))
-host = Fake(name="m", roster=roster, apps=apps, run_locked=lambda _: None, checked=lambda *_: None)
+host = Fake(name="m", master_state=master_state, apps=apps, run_locked=lambda _: None, checked=lambda *_: None)
 def check(run):
     relocation.check_apps(Fake(run=run, host=host, step=1))
     relocation.check_relocation(Fake(run=run, host=host, step=1))
@@ -130,7 +130,7 @@ def take_turn(run, hosts):
 def outcome():
     clock.now, clock.is_drained = 100, False
     run = Run(Fake(plan=plan()), MemoryStore(), Fake(variable=lambda _: None, now=lambda: clock.now, sleep=sleep, show=lambda _: None), None, Scope())
-    run.survey.put(Fake(steps=[Fake(drains=True, hosts="b")]))
+    run.remaining_steps.put(Fake(steps=[Fake(drains=True, hosts="b")]))
     try:
         for _ in range(case.batches):
             clock.is_drained = False

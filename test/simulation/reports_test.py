@@ -33,11 +33,11 @@ def stopped_with(*copies: str) -> DataOrder:
 
 
 class Reports(unittest.TestCase):
-    def test_copies_have_the_standings_that_a_restore_gives_them(self) -> None:
+    def test_copies_have_the_statuses_that_a_restore_gives_them(self) -> None:
         for case in json.loads((Path(__file__).parents[2] / "fixtures/data-order.json").read_text()):
             with self.subTest(case["name"]):
                 order = stopped_with(*case["copies"])
-                self.assertEqual(" ".join(map(order.standing, order.reports)), case.get("executor", case["standings"]))
+                self.assertEqual(" ".join(map(order.status_of, order.reports)), case.get("executor", case["standings"]))
 
     def test_older_data_is_only_replaceable_if_a_majority_has_the_restore(self) -> None:
         self.assertEqual(stopped_with("restore-9 10", "restore-9 10", "own 2").replaceable, ["c"])

@@ -6,8 +6,8 @@ from unittest.mock import patch
 
 from mesosc_rollout.restore import restore_tasks, undo
 from mesosc_rollout.restore.old_servers import OldServers
-from mesosc_rollout.restore.restore_survey import RestoreSurvey
-from mesosc_rollout.stages import survey
+from mesosc_rollout.restore.restore_steps import RestorePlanner
+from mesosc_rollout.stages import find_steps
 
 from .mutations import Disable, Witness, returning
 from .restore_commands import RestoreShell
@@ -15,10 +15,10 @@ from .restore_commands import RestoreShell
 SAME, MOVED = "restore: the same hosts", "restore: new hosts, and the old ones run"
 
 RULES: dict[str, tuple[Disable, Witness]] = {
-    "confirmation": (returning(RestoreSurvey, "require_request"), Witness(SAME, (), start="unconfirmed")),
-    "resume": (returning(RestoreSurvey, "resumed_epoch"), Witness(SAME, ())),
-    "new_epoch": (returning(RestoreSurvey, "new_epoch", 2), Witness(SAME, ())),
-    "late_server": (returning(RestoreSurvey, "is_late", False), Witness(SAME, ("s3 dies",))),
+    "confirmation": (returning(RestorePlanner, "require_request"), Witness(SAME, (), start="unconfirmed")),
+    "resume": (returning(RestorePlanner, "resumed_epoch"), Witness(SAME, ())),
+    "new_epoch": (returning(RestorePlanner, "new_epoch", 2), Witness(SAME, ())),
+    "late_server": (returning(RestorePlanner, "is_late", False), Witness(SAME, ("s3 dies",))),
     "old_quorum": (
         returning(OldServers, "require_no_quorum"),
         Witness(MOVED, ("l1 loses-ssh", "l2 loses-ssh")),
@@ -30,11 +30,11 @@ RULES: dict[str, tuple[Disable, Witness]] = {
     "unknown_servers": (returning(OldServers, "require_known"), Witness(MOVED, (), start="no-state")),
     "retire": (lambda: patch.dict(restore_tasks.ACTIONS, retire=lambda *_: []), Witness(MOVED, ())),
     "preflight": (
-        lambda: patch.object(RestoreSurvey, "_checked", lambda _, rollout: rollout),
+        lambda: patch.object(RestorePlanner, "_checked", lambda _, rollout: rollout),
         Witness(SAME, ("s2 lacks-software",)),
     ),
     "rollout_refuses": (
-        returning(survey, "require_finished_restores"),
+        returning(find_steps, "require_finished_restores"),
         Witness(SAME, ("killed-at-first-stop",), "rollout", "one-fork"),
     ),
     "undo": (returning(undo, "_is_complete", False), Witness(MOVED, ("backup-is-corrupt",))),
@@ -43,8 +43,8 @@ RULES: dict[str, tuple[Disable, Witness]] = {
         Witness(SAME, ("probes-are-rejected during the restore_start on s1 (marked)",)),
     ),
     "undo_is_final": (
-        lambda: patch.object(RestoreSurvey, "phases", lambda *_: {}),
+        lambda: patch.object(RestorePlanner, "phases", lambda *_: {}),
         Witness(SAME, ("backup-is-corrupt", "controller-is-killed after the restore_revert on s1 in the undo")),
     ),
-    "resync": (returning(survey, "mark_late_members"), Witness(SAME, ("s3 dies",))),
+    "resync": (returning(find_steps, "mark_late_members"), Witness(SAME, ("s3 dies",))),
 }

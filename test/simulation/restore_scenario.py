@@ -8,7 +8,7 @@ from dataclasses import replace
 from pathlib import Path
 from unittest.mock import patch
 
-from mesosc_rollout.restore import restore_survey
+from mesosc_rollout.restore import restore_steps
 from mesosc_rollout.restore.start_failures import DATA, HEAP
 
 from .ansible import Flags, Invocation
@@ -218,7 +218,7 @@ class RestoreSimulation(Simulation):
 
     def _restore(self, flags: Flags, *, is_confirmed: bool = True) -> Invocation:
         """The virtual time counts from 2020 here. The sequences leave it in 1970, like a controller with a wrong clock."""
-        with patch.object(restore_survey, "YEAR_2020", 0):
+        with patch.object(restore_steps, "YEAR_2020", 0):
             return self.operator.restore(replace(flags, variables=dict(self.variables)), is_confirmed=is_confirmed)
 
     def _add_advised_flag(self, run: Invocation) -> bool:

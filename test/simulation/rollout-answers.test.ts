@@ -1396,11 +1396,11 @@ const cases: Readonly<Record<string, Case>> = {
     [deployed, { ...replaced, killed: "before the restart of zookeeper on z2" }, { ...replaced, limit: ["z1"] }],
     refused("an election can fail until z2 has the address of the new server"),
   ],
-  "a refusal lists the consent that follows from its offer": [
+  "a refusal lists the consent that follows from its suggested flag": [
     [deployed, { ...withNewId, ...reviewed, hosts: z3IsOff }],
     { status: 2, changed: [], needs: ["down=10.0.0.3", "downtime"] },
   ],
-  "a refusal lists the preflight findings that follow from its offer": [
+  "a refusal lists the preflight findings that follow from its suggested flag": [
     [deployed, { ...withNewId, ...reviewed, hosts: { ...z3IsOff, z4: { lacks_software: ["zookeeper"] } } }],
     {
       ...refused("would still be refused:\n  Preflight failed on z4"),
@@ -1411,7 +1411,7 @@ const cases: Readonly<Record<string, Case>> = {
     [deployed, { ...withNewId, hosts: { ...z3IsOff, z4: { lacks_software: ["zookeeper"] } } }],
     refused("anyway, run the playbook again with -e mesosc_down=10.0.0.3 -e mesosc_ignore_preflight="),
   ],
-  "a refusal lists no command if its offer leads to an obstacle without one": [
+  "a refusal lists no command if its suggested flag leads to a blocker without one": [
     [
       deployed,
       { ...onOneFormerHost, ...unconsenting, stopped: ["z2", "z3"], hosts: { z2: { has_ssh: false }, ...z3IsOff } },

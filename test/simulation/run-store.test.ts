@@ -12,8 +12,8 @@ from pathlib import Path
 from mesosc_rollout.base.store import FileStore
 store = FileStore(Path(sys.argv[1]))
 for _ in range(2000):
-    store.put("roster", "value", "view")
-    assert store.get("roster", "value") == "view"`;
+    store.put("master-state", "value", "view")
+    assert store.get("master-state", "value") == "view"`;
 
 test.skipIf(lacks("python3"))("several hosts can write the same key at the same time", async () => {
   const plugins = join(import.meta.dirname, "../../src/runtime/executor");

@@ -6,14 +6,14 @@ import { lacks } from "../helpers/needs.ts";
 /** The result of `decide` for each status of the server z1. */
 const outcomes = (decide: string): Promise<unknown> =>
   executorResult(`
-from mesosc_rollout.decisions.backups import BackupSurvey
+from mesosc_rollout.decisions.backups import BackupPlanner
 from mesosc_rollout.base.errors import RolloutError
 from mesosc_rollout.base.store import MemoryStore
 from mesosc_rollout.cluster.cluster import Cluster
 from mesosc_rollout.facts.facts import Facts, parse_facts
 from mesosc_rollout.inputs.records import Record
 from mesosc_rollout.facts.report import Report
-from mesosc_rollout.restore.restore_survey import RestoreSurvey
+from mesosc_rollout.restore.restore_steps import RestorePlanner
 def cluster_of(facts, **plan):
     cluster = Cluster(Fake(plan=Fake(nodes=["z1"], **plan), record=lambda *_: Record({}, {})), None, MemoryStore())
     cluster.gathered.put(facts, "z1")
@@ -27,16 +27,16 @@ def outcome(status):
         return str(error)
 result = {status: outcome(status) for status in ("working", "stopped", "unknown", "refused")}`);
 
-const restoreSurvey = `
-    survey = object.__new__(RestoreSurvey)
-    survey.plan, survey.run = Fake(ensemble="main", services={"z1": "zookeeper"}), Fake(plan=Fake(imported=()))
-    survey.reports, survey.facts = {"z1": report}, {"z1": Fake(owners={})}
+const restorePlanner = `
+    planner = object.__new__(RestorePlanner)
+    planner.plan, planner.run = Fake(ensemble="main", services={"z1": "zookeeper"}), Fake(plan=Fake(imported=()))
+    planner.reports, planner.facts = {"z1": report}, {"z1": Fake(owners={})}
     restore = Fake(before=lambda phase: ["z1"], servers={}, former=(), again="AGAIN")`;
 
 describe.skipIf(lacks("python3"))("unknown health", () => {
   test("a restore replaces data that mesosc didn't deploy only if its server is known not to serve", async () => {
     const refused = expect.stringContaining("mesosc didn't deploy it");
-    expect(await outcomes(`${restoreSurvey}\n    survey.require_usable_hosts(restore)`)).toEqual({
+    expect(await outcomes(`${restorePlanner}\n    planner.require_usable_hosts(restore)`)).toEqual({
       working: refused,
       stopped: null,
       unknown: refused,
@@ -46,7 +46,7 @@ describe.skipIf(lacks("python3"))("unknown health", () => {
 
   test("a finished restore offers to discard the later writes only if every server is known not to serve", async () => {
     const unknown = expect.stringMatching(/^(?!.*AGAIN).*the health of main is unknown: z1 /);
-    expect(await outcomes(`${restoreSurvey}\n    survey.require_healthy(restore)`)).toEqual({
+    expect(await outcomes(`${restorePlanner}\n    planner.require_healthy(restore)`)).toEqual({
       working: null,
       stopped: expect.stringContaining("add AGAIN"),
       unknown,
@@ -72,9 +72,9 @@ describe.skipIf(lacks("python3"))("unknown health", () => {
     const decide = `
     backup = Fake(service="zookeeper", host="z1", change="c", time=0, origin="")
     facts = Facts(files={"zookeeper": "changed"}, reports={"zookeeper": report}, backups=[backup])
-    survey = BackupSurvey(cluster_of(facts, change="c"), (), (), 0)
-    vars(survey)["_begun"] = None
-    return survey._is_kept(Fake(service="zookeeper", members=["z1"]))`;
+    planner = BackupPlanner(cluster_of(facts, change="c"), (), (), 0)
+    vars(planner)["_begun"] = None
+    return planner._is_kept(Fake(service="zookeeper", members=["z1"]))`;
     expect(await outcomes(decide)).toEqual({ working: false, stopped: true, unknown: false, refused: false });
   });
 });
@@ -96,8 +96,8 @@ describe.skipIf(lacks("python3"))("an unreadable record", () => {
   ])("with %s files and is_known=%s, the reason for a backup is `%s`", async (files, isKnown, reason) => {
     const decide = `
     cluster = cluster_of(parse_facts("z1", ["${files} zk", "end"], 0), is_known=${isKnown})
-    survey = BackupSurvey(cluster, [Fake(group="main", hosts=["z1"])], (), 0)
-    return survey._risk_of(Fake(name="main", service="zk", risk="data-move"))`;
+    planner = BackupPlanner(cluster, [Fake(group="main", hosts=["z1"])], (), 0)
+    return planner._risk_of(Fake(name="main", service="zk", risk="data-move"))`;
     expect(await outcomes(decide)).toMatchObject({ working: reason });
   });
 });

@@ -11,8 +11,8 @@ from pathlib import Path
 from string import Template
 from typing import NamedTuple, Protocol
 
+from mesosc_rollout.facts.master_state import MasterState, parse_master_state
 from mesosc_rollout.facts.report import words_after
-from mesosc_rollout.facts.roster import Roster, parse_roster
 from mesosc_rollout.inputs.firewall_rules import parse_rules, temporary_file
 from mesosc_rollout.inputs.scripts import ANY_SERVICE, backup_script
 from mesosc_rollout.run.connection import Command, Reply
@@ -190,9 +190,11 @@ def _facts(command: Command, reply: Reply) -> list[str]:
         return [line for line in lines if not line.startswith("cause ")]
     if command.words[0] in ("lines", "removed_lines"):
         return ["no difference" if words_after("old", lines) == words_after("new", lines) else "a difference"]
-    if command.words[0] == "roster" and isinstance(roster := parse_roster(lines, 0), Roster):
+    if command.words[0] == "roster" and isinstance(master_state := parse_master_state(lines, 0), MasterState):
         lines = [line for line in lines if not line.startswith("page ")]
-        lines.append(f"active {roster.active_agents}, frameworks {roster.frameworks} {roster.hidden_frameworks}")
-        for identity, agent in roster.agents.items():
+        lines.append(
+            f"active {master_state.active_agents}, frameworks {master_state.frameworks} {master_state.hidden_frameworks}"
+        )
+        for identity, agent in master_state.agents.items():
             lines.append(f"identity {identity} {agent.hostname} {agent.is_present} {agent.can_be_drained}")
     return lines

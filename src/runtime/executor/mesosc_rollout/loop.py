@@ -3,10 +3,10 @@
 A failed task doesn't raise an exception. The run records the failure, and skips all later phases except for the
 rollback and the release of the lock.
 
-    survey      compares the plan with the hosts, and determines the remaining steps
+    find_steps  compares the plan with the hosts, and determines the remaining steps
     preflight   checks that a host has what its services require, such as Java
     review      a first run that only lists the steps, as `entries`. A digest of that list is the second run's approval.
-    refusal     a failure before any change. It may offer a flag that resolves it, such as `--set resync=z2`.
+    refusal     a failure before any change. It may suggest a flag that resolves it, such as `--set resync=z2`.
     gate        the safety check before a host is disrupted, such as that the other members are a healthy quorum
     bundle      node-level files that belong to no daemon, such as a firewall
 
@@ -35,7 +35,7 @@ from .steps.checkpoint import Checkpoint
 def roll_out(runner: Runner) -> None:
     """Runs all phases. Without an approval, the run is a review: it takes no lock, and skips the phases that change a host."""
     with runner.noting_errors():
-        _survey(runner)
+        _find_steps(runner)
         is_approved = _is_approved(runner)
         if is_approved and runner.scope.maintenance:
             turns.take_all(runner, _check_health)
@@ -56,28 +56,28 @@ def roll_out(runner: Runner) -> None:
     runner.end()
 
 
-def _survey(runner: Runner) -> None:
+def _find_steps(runner: Runner) -> None:
     """Takes the lock, reads the hosts, and determines the remaining steps."""
     nodes = runner.nodes
     runner.on_each("gather", nodes)
     runner.at_once(gather.gather_calls(runner.run(nodes)), nodes)
-    runner.perform("survey", nodes[0], nodes)
+    runner.perform("find_steps", nodes[0], nodes)
     # Preflight takes longer than gathering all other facts. A review without steps therefore skips it, unless it may
     # find software to install.
     run = runner.run()
     if runner.scope.is_review and (review.entries(run) or (software.is_enabled(run) and not run.has_failed)):
         runner.on_each("preflight", [host for host in nodes if host in run.cluster.reached])
-        runner.perform("survey", nodes[0], nodes)
+        runner.perform("find_steps", nodes[0], nodes)
     elif runner.scope.is_review and run.has_failed and _may_look_ahead(run):
         runner.on_each("preflight_after_refusal", [host for host in nodes if host in run.cluster.reached])
 
 
 def _may_look_ahead(run: Run) -> bool:
-    """Whether the refusal offers a flag, which `advice.decisions` finds in its message.
+    """Whether the refusal suggests a flag, which `advice.decisions` finds in its message.
 
-    The summary then repeats the survey as if the flag were set, which requires the preflight results.
+    The summary then determines the steps again as if the flag were set, which requires the preflight results.
     """
-    # The summary doesn't do that for a restore, or if the survey has ended before it could use the hosts' facts.
+    # The summary doesn't do that for a restore, or if `find_steps` has failed before it could use the hosts' facts.
     if run.scope.is_restore or not run.cluster.is_complete or any(each.lock for each in run.cluster.facts.values()):
         return False
     return bool(advice.decisions("\n".join(summary.failure_lines(run)), run.options))

@@ -8,14 +8,14 @@ from typing import Optional
 
 from .base.errors import RolloutError, UnreachableError
 from .inputs.types_generated import StartMessageOperation
-from .maintenance import actions, maintenance_summary, maintenance_survey
+from .maintenance import actions, maintenance_steps, maintenance_summary
 from .mesos import displaced, jobs, registration, skipped
-from .restore import restore_summary, restore_survey, restore_tasks, undo
-from .rollout import host_records, rollout_summary, rollout_survey
+from .restore import restore_steps, restore_summary, restore_tasks, undo
+from .rollout import host_records, rollout_steps, rollout_summary
 from .run import master_connections, moved_cluster, preflight
 from .run.run import Run
 from .run.task import Result, Task
-from .stages import gather, release, summary, survey
+from .stages import find_steps, gather, release, summary
 from .stages.summary import Account
 from .steps import (
     batch,
@@ -36,7 +36,7 @@ BEFORE_STEPS: dict[str, Function] = {
     "gather": gather.gather,
     "gather_late": partial(gather.gather, has_seen_others=True),
     "read_successor": moved_cluster.read_successor,
-    "survey_connections": master_connections.test_for_survey,
+    "test_initial_connections": master_connections.test_before_steps,
     "find_registered": skipped.find_registered,
     "list_tasks": jobs.list_tasks,
     "preflight": preflight.check,
@@ -95,21 +95,21 @@ def _operation(
     determine_steps: Callable[[Run], Result], close: Callable[[Task], Sequence[str]], describe: Callable[[Run], Account]
 ) -> dict[str, Function]:
     return {
-        "survey": partial(survey.survey, determine_steps),
+        "find_steps": partial(find_steps.find_steps, determine_steps),
         "release": partial(release.release, close),
         "report": partial(summary.report, determine_steps, describe),
     }
 
 
 OPERATIONS: dict[StartMessageOperation, dict[str, Function]] = {
-    "rollout": _operation(rollout_survey.determine_steps, host_records.close, rollout_summary.describe),
+    "rollout": _operation(rollout_steps.determine_steps, host_records.close, rollout_summary.describe),
     "maintenance": _operation(
-        maintenance_survey.determine_steps, maintenance_summary.close, maintenance_summary.describe
+        maintenance_steps.determine_steps, maintenance_summary.close, maintenance_summary.describe
     ),
     "restore": {
-        **_operation(restore_survey.determine_steps, restore_tasks.close, restore_summary.describe),
-        "gather": restore_survey.gather_and_probe,
-        "gather_late": partial(restore_survey.gather_and_probe, has_seen_others=True),
+        **_operation(restore_steps.determine_steps, restore_tasks.close, restore_summary.describe),
+        "gather": restore_steps.gather_and_probe,
+        "gather_late": partial(restore_steps.gather_and_probe, has_seen_others=True),
         **RESTORE_STEPS,
     },
 }

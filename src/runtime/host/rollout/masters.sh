@@ -2,7 +2,7 @@
 #: reads address leads members_frameworks members_leader members_pages port records refusals request tls_endpoint works
 #: sets address answer port possible_tls_endpoint tls_endpoint
 
-# Prints the leader's view of the cluster for mesosc_rollout/facts/roster.py, with the lists that the arguments name: `agents`, `frameworks`, `tasks`.
+# Prints the leader's view of the cluster for mesosc_rollout/facts/master_state.py, with the lists that the arguments name: `agents`, `frameworks`, `tasks`.
 #
 #   leader ADDRESS:PORT      it has recovered the registry
 #   clock SECONDS            its time

@@ -20,5 +20,5 @@
   run_once: true
 
 - name: Check that the plan matches the hosts # noqa: run-once[task]
-  mesosc: { do: survey }
+  mesosc: { do: find_steps }
   run_once: true

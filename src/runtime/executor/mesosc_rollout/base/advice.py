@@ -60,7 +60,7 @@ DEPLOYING = ("adopt", "full_restart", "restart", "resync")
 
 _PLACEHOLDER = re.compile(r"\[\[(\w+)(?: ([\w@.-]+)(?:=([\w%.~-]*))?)?(?: #(\w+))?]]")
 _KEY = secrets.token_hex(8)
-"""A random key that marks real offers. Messages quote logs and records from the hosts, which could imitate a placeholder."""
+"""A random key that marks real suggested flags. Messages quote logs and records from the hosts, which could imitate a placeholder."""
 
 
 class Advice(NamedTuple):
@@ -100,7 +100,7 @@ def flag(variable: str, *values: object) -> str:
     return placeholder("set", variable, ",".join(map(str, values)) or "true")
 
 
-def offer(variable: str, *values: object) -> str:
+def suggested_flag(variable: str, *values: object) -> str:
     """Like `flag`, for a flag that resolves a refusal by itself. A driver may turn it into a question for the operator."""
     return f"{flag(variable, *values).removesuffix(']]')} #{_KEY}]]"
 
@@ -122,9 +122,9 @@ def terms_in(message: str) -> set[str]:
 
 
 def decisions(message: str, options: Options, *, is_maintenance: bool = False) -> list[Decision]:
-    """The questions for the offers in a message. Only offers that this process has written count."""
-    offers = dict.fromkeys(_parse(match, options) for match in _PLACEHOLDER.finditer(message) if match[4] == _KEY)
-    return [decision(name, value) for _, name, value in offers if not (is_maintenance and name in DEPLOYING)]
+    """The questions for the suggested flags in a message. Only those that this process has written count."""
+    suggestions = dict.fromkeys(_parse(match, options) for match in _PLACEHOLDER.finditer(message) if match[4] == _KEY)
+    return [decision(name, value) for _, name, value in suggestions if not (is_maintenance and name in DEPLOYING)]
 
 
 def decision(name: str, value: str) -> Decision:

@@ -18,7 +18,7 @@ UNKNOWN = "unknown"
 class Variable(NamedTuple):
     kind: Literal["names", "flag", "count", "commands", "internal"]
     question: str = ""
-    """The question to ask when a refusal offers the variable. `{}` stands for the value."""
+    """The question to ask when a refusal suggests the variable. `{}` stands for the value."""
     default: int = 0
     unit: str = "seconds"
     overrides: bool = False

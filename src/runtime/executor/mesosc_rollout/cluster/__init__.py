@@ -9,7 +9,7 @@ Suppose that the cluster `prod` has the ZooKeeper servers z1, z2 and z3. The fir
     lost_majority.py   whether only a restore can help       no, because a majority has its data
     staleness.py       whether the cluster file is outdated  only if it lacks the latest deployment in the hosts' history
 
-    group     the hosts that run one role's service. Its voters form the quorum. The Mesos masters are the "registrar".
+    group     the hosts that run one role's service. Its voters form the quorum.
     owner     a cluster's name and ID, which a host stores with each service
     record    the configuration of one service on one host
     report    the result of a probe, which checks a service's health and data

@@ -266,7 +266,7 @@ class Member:
         if self.pending is None:
             return False
         # Mesos masters have only a `quorum` setting. For example, it is 3 in the pending record, and three masters are planned.
-        if self.group.is_registrar:
+        if self.group.is_masters:
             return self.has_pending_membership and len(self.group.voters) <= votes_needed(self.pending)
         # For example, the pending list has z1, z2 and z4, and the plan has z1, z2 and z3, so both z1 and z2 have to vote.
         listed, planned = self.pending.voters.keys(), self.planned.voters.keys() if self.planned else set()

@@ -13,7 +13,7 @@ from typing import Literal
 from ..facts.report import NOT_RUNNING, Report
 from ..inputs.plan import Group
 
-Standing = Literal["current", "older", "foreign", "unknown"]
+DataStatus = Literal["current", "older", "foreign", "unknown"]
 """`older` data is from before the latest restore, and `foreign` data has another history."""
 
 
@@ -73,7 +73,7 @@ class DataOrder:
     def restore_epoch(self) -> int:
         return _restore_epoch(self.current_id)
 
-    def standing(self, host: str) -> Standing:
+    def status_of(self, host: str) -> DataStatus:
         report = self.reports[host]
         if report.data_id and self.current_id:
             return "current" if report.data_id == self.current_id else "older" if self.restore_epoch else "foreign"
@@ -98,8 +98,8 @@ class DataOrder:
         epochs, report = [each.epoch for each in serving if each.epoch], self.reports[host]
         return bool(epochs) and report.status in (*NOT_RUNNING, "restarting") and (report.epoch or 0) > max(epochs)
 
-    def hosts(self, standing: Standing) -> list[str]:
-        return [host for host in self.reports if self.standing(host) == standing]
+    def hosts(self, status: DataStatus) -> list[str]:
+        return [host for host in self.reports if self.status_of(host) == status]
 
     @cached_property
     def caught_up(self) -> list[str]:
@@ -131,7 +131,7 @@ class DataOrder:
 
     def is_newest(self, host: str) -> bool:
         """Whether the host has restored data that no majority is known to have. A resync could then destroy the only copy."""
-        return self.standing(host) == "current" and bool(self.hosts("older")) and not self.late
+        return self.status_of(host) == "current" and bool(self.hosts("older")) and not self.late
 
     def describe(self) -> str:
         return ", ".join(f"{host} has {self.ids[host]}" for host in sorted(self.ids))

@@ -4,7 +4,7 @@ If z2 and z3 of three ZooKeeper servers have lost their data, `certain_loss` ret
 "zookeeper has no usable data on z2 and z3, …".
 
 `reports` has each host's health check. Its `data` is "lost" if the data has disappeared since the last start, and "none" if there
-is no sign of any. `is_registrar` marks the Mesos masters, and `departed` has the addresses of hosts that have left the cluster
+is no sign of any. `is_masters` marks the Mesos masters, and `departed` has the addresses of hosts that have left the cluster
 file. `[[…]]` is a placeholder for advice (base/advice.py): `[[restore]]` becomes "run `mesosc restore`", and `[[restore_log]]`
 refers to `mesosc explain restore-masters`.
 """
@@ -39,7 +39,7 @@ def certain_loss(group: Group, reports: Mapping[str, Report]) -> str:
 def lost_logs(group: Group, reports: Mapping[str, Report], departed: Collection[str]) -> str:
     """The message for masters of which too many have no replicated log to form a quorum; empty otherwise."""
     lost = [host for host in group.voters if host in reports and reports[host].data in ("lost", "none")]
-    if not group.is_registrar or group.quorum.is_met_without(lost):
+    if not group.is_masters or group.quorum.is_met_without(lost):
         return ""
     return (
         f"{group.service} has no replicated log on {listed(lost)}, so the masters can neither form a quorum nor resync. "
@@ -59,7 +59,7 @@ def advice_without_quorum(
     unreadable = [host for host, each in reports.items() if not each.is_serving and each.data in ("unknown", "unused")]
     if not damaged and not without_data(reports) and group.quorum.among(reports).is_met_without(unreadable):
         return f"To see why {group.service} has no quorum, run `mesosc status --ssh`."
-    if group.is_registrar:
+    if group.is_masters:
         return f"If a majority of the masters has lost its log or its host for good, {_restore_log(group, departed)}"
     return f"If a majority of the servers has lost its data or its host for good, {WAY_OUT}"
 

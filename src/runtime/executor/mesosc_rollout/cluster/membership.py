@@ -22,7 +22,7 @@ class Membership:
     voters: tuple[str, ...] = ()
     observers: tuple[str, ...] = ()
     """The observers. Those that another server already lists as a voter come first."""
-    stranded: tuple[str, ...] = ()
+    unlisted_voters: tuple[str, ...] = ()
     """The hosts that wait for a quorum as voters, although no other server lists them as voters yet.
 
     They count in their previous role.
@@ -40,13 +40,13 @@ class Membership:
 
         `waiting` lists the hosts that are running but not ready, or whose first start is unfinished.
         """
-        voters, stranded = [], []
+        voters, unlisted_voters = [], []
         observers: list[str] = []
         for host, record in records.items():
             role = _role_in(record, record)
             seen = {_role_in(other, record) for name, other in records.items() if name != host}
             if host in waiting and role == "voter" and seen in ({"observer"}, {"absent"}):
-                stranded.append(host)
+                unlisted_voters.append(host)
                 role = seen.pop()
             if role == "observer" and "voter" in seen:
                 observers.insert(0, node_of(host))
@@ -57,7 +57,7 @@ class Membership:
         idle = tuple(host for host in waiting if node_of(host) in observers)
         quorum = max((votes_needed(each) for each in records.values() if each), default=0)
         short = tuple(host for host, each in records.items() if each and 0 < len(each.voters) < len(voters))
-        return Membership(tuple(voters), tuple(observers), tuple(stranded), idle, quorum, short)
+        return Membership(tuple(voters), tuple(observers), tuple(unlisted_voters), idle, quorum, short)
 
     def differ_from(self, group: Group) -> bool:
         return set(self.voters) != set(group.voters) or {*self.voters, *self.observers} != set(group.members)
@@ -72,7 +72,7 @@ class Membership:
             promoted, *rest = sorted(self.observers, key=lambda each: each not in group.voters)
             return Membership((*self.voters, promoted), tuple(rest)).advice(group, repair)
         observers = f", and {placeholder('observers', group.service, *self.observers)}" if self.observers else ""
-        code = "masters-even" if group.is_registrar else "ensemble-even"
+        code = "masters-even" if group.is_masters else "ensemble-even"
         allow = "" if len(self.voters) % 2 else f"{placeholder('Allow', code)}. "
         return (
             f"Postpone the rest of the membership change: {placeholder('voters', group.service, *self.voters)}{observers}. "

@@ -18,7 +18,7 @@ from collections.abc import Collection, Mapping
 from dataclasses import dataclass
 from typing import NamedTuple
 
-from ..base.advice import offer
+from ..base.advice import suggested_flag
 from ..base.options import Options
 from ..facts.facts import Facts
 from ..inputs.plan import Plan
@@ -135,7 +135,7 @@ def describe_conflict(plan: Plan, host: str, subject: str, owner: str) -> str:
     other = f"cluster {name}" if name not in ("", plan.cluster) else f"another cluster {name}".strip()
     return (
         f"{subject} on {host} belongs to {other}, and cluster {plan.cluster} needs it too. Remove the node from one "
-        f"of the two cluster files. If it belongs to {plan.cluster} now, add {offer('adopt', host)}"
+        f"of the two cluster files. If it belongs to {plan.cluster} now, add {suggested_flag('adopt', host)}"
     )
 
 

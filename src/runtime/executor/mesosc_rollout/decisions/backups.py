@@ -2,7 +2,7 @@
 
 A configuration doesn't show whether it was backed up, so the hosts list their backups until the rollout is complete.
 
-For an upgrade of z1, z2 and z3, `BackupSurvey.result` gives the plan's backup step the three hosts, each with the reason
+For an upgrade of z1, z2 and z3, `BackupPlanner.result` gives the plan's backup step the three hosts, each with the reason
 "upgrade". If that run is interrupted, the next one depends on how far it got:
 
     no server was upgraded    a new backup is taken, because it includes the later writes
@@ -23,7 +23,7 @@ from dataclasses import dataclass, field, replace
 from functools import cached_property
 from hashlib import sha256
 
-from ..base.advice import offer
+from ..base.advice import suggested_flag
 from ..base.errors import RolloutError
 from ..base.wording import listed
 from ..cluster.cluster import Cluster, Member
@@ -51,8 +51,8 @@ class BackupOrder:
 
 
 @dataclass(frozen=True)
-class BackupSurvey:
-    """Adds the backups to the steps that remain, which `Survey` in remaining_steps.py has determined."""
+class BackupPlanner:
+    """Adds the backups to the steps that remain, which `RemainingSteps` in remaining_steps.py has determined."""
 
     cluster: Cluster
     steps: Sequence[Step]
@@ -185,7 +185,7 @@ class BackupSurvey:
             raise RolloutError(
                 f"This change begins with a backup of {step.service}, but none of {listed(step.nodes)} can take it: "
                 "a server must be reachable, healthy, and not in [[variable skip_backup]]. "
-                f"To continue without a backup, add {offer('skip_backup', 'all')}"
+                f"To continue without a backup, add {suggested_flag('skip_backup', 'all')}"
             )
         # If --limit excludes them all, the rollout pauses before this step.
         return [host for host in hosts if host in self.selected] or hosts

@@ -77,7 +77,7 @@ class Election:
         """Whether no master has begun to take the lower quorum. A full restart of stopped masters restores their logs."""
         cluster, service, step = self.cluster, self.group.service, self.steps[lowering]
         members = cluster.members(self.group, cluster.reached.intersection(self.group.members))
-        lower_quorum = max(quorum_in(cluster.project.record(host, service, step.files)) for host in self.group.members)
+        lower_quorum = max(quorum_in(cluster.project.record(host, service, step.phase)) for host in self.group.members)
         lowered = [each for each in members if lower_quorum in map(quorum_in, each.possible_records)]
         stops = [self.steps[place] for place in (*self.earlier, *self.later) if place < lowering]
         # While removals remain, a record with the lower quorum is left over from an interrupted growth. A master that is

@@ -3,7 +3,7 @@
 In between, a host admits both the deployed and the new connections. This only depends on the hosts' facts, so no state
 file is needed.
 
-Suppose that z4 (192.0.2.4) replaces z3 (192.0.2.3). `FirewallSurvey.staged` turns the changes of the firewall's files, which are
+Suppose that z4 (192.0.2.4) replaces z3 (192.0.2.3). `FirewallPlanner.staged` turns the changes of the firewall's files, which are
 a "bundle" (bundles.py), into these:
 
     host      before the steps    after the steps
@@ -46,7 +46,7 @@ def is_firewall(bundle: str) -> bool:
     return bundle.endswith(SUFFIX)
 
 
-class FirewallSurvey:
+class FirewallPlanner:
     def __init__(self, cluster: Cluster, steps: Sequence[Step]) -> None:
         project, facts, ownership = cluster.project, cluster.facts, cluster.ownership
         self.cluster, self.plan, self.facts = cluster, cluster.plan, facts

@@ -7,7 +7,7 @@ marked `unreached`. If the cluster file then declares z3 again, the plan treats 
     z3 was reinstalled                               `mark_reinstalled` adds the removal to its facts: `ended = {"zookeeper": 0}`
 
 `ended` has the last quorum of a group that was removed as a whole. The 0 means that the other members kept running instead.
-"Registrar" means the Mesos masters. They have no list of their peers, so only their `quorum` setting shows how many they are.
+The Mesos masters have no list of their peers, so only their `quorum` setting shows how many they are.
 """
 
 from __future__ import annotations
@@ -33,7 +33,7 @@ def require_removed(cluster: Cluster, state: State) -> None:
         records = [each for each in state if each.name == group.service]
         left = {each.address for each in records if "unreached" in each.fields}
         # A colleague's state file lacks the mark `unreached`. In that case, the removal shows as too many masters for their quorum.
-        peers = _peers(cluster, group) if group.is_registrar else []
+        peers = _peers(cluster, group) if group.is_masters else []
         # For example, a quorum of 2 is a majority of at most three masters, so a fourth one must have been removed.
         if any(0 < 2 * quorum_in(each) <= len(peers) for each in peers):
             left.update(each.address for each in records if _has_left(cluster, each))
@@ -77,7 +77,7 @@ def _peers(cluster: Cluster, group: Group) -> list[Record]:
     of voters is outdated.
     """
     hosts = [host for host, service in cluster.ownership.own if service == group.service]
-    members = cluster.members(group, (host for host in hosts if group.is_registrar or host in group.voters))
+    members = cluster.members(group, (host for host in hosts if group.is_masters or host in group.voters))
     return [record for each in members if (record := each.recorded or each.pending)]
 
 
@@ -105,12 +105,12 @@ def _has_left(cluster: Cluster, record: Record) -> bool:
     others = [each for host, each in cluster.facts.items() if cluster.plan.address(host) != record.address]
     # Each host stores the addresses of its cluster (`owner`): `hosts` after the last complete rollout, and `intended` during
     # an unfinished one. `named` has the addresses in both lists, without those of hosts that have left.
-    witnesses = [each for each in others if owner in each.hosts and owner in each.owners.values()]
+    sources = [each for each in others if owner in each.hosts and owner in each.owners.values()]
     # `named` also omits a node whose name is its address, so such a node is looked up in the full lists.
     if record.fields["node"] == record.address:
-        lists = [each.hosts[owner].union(each.intended.get(owner, ())) for each in witnesses]
+        lists = [each.hosts[owner].union(each.intended.get(owner, ())) for each in sources]
     else:
-        lists = [each.named.get(owner, frozenset()) for each in witnesses]
+        lists = [each.named.get(owner, frozenset()) for each in sources]
     # Only a member's list is proof, because every member takes part in a membership change. Any other host may have missed it.
-    has_member = any(each.owners.get(record.name) == owner for each in witnesses)
+    has_member = any(each.owners.get(record.name) == owner for each in sources)
     return has_member and not any(record.address in each for each in lists)

@@ -37,8 +37,7 @@ def progress_of(cluster: Cluster) -> dict[tuple[str, str], Progress]:
 
 def _progress(member: Member) -> Progress:
     project, group, host, facts = member.cluster.project, member.group, member.host, member.facts
-    # `group.files` has the directory of each phase, such as "round1/", and "" stands for the final configuration.
-    service, phases = group.service, [*group.files, ""]
+    service, phases = group.service, group.phases
     deployed = facts.records.get(service)
     if deployed is None:
         # A host omits its record if its files are the same as the final ones.

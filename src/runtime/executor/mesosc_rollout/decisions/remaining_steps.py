@@ -1,10 +1,10 @@
 """Determines which hosts still have to take which step. plan.json defines the steps and their order.
 
-If the plan restarts z1, z2 and z3, and z1 already has the new settings, `Survey.steps` returns that step with the `hosts` z2 and
-z3. A finished step stays in the list without hosts, and `Step("stop")` is such an empty step that only fills a position.
+If the plan restarts z1, z2 and z3, and z1 already has the new settings, `RemainingSteps.steps` returns that step with the `hosts` z2 and
+z3. A finished step stays in the list without hosts.
 
 A host's progress comes from its record, the configuration that it reports. Some changes pass through interim configurations,
-called phases, which `Step.files` names ("" is the final one). A pending record is what an interrupted change was deploying.
+called phases, which `Step.phase` names ("" is the final one). A pending record is what an interrupted change was deploying.
 A resync replaces a member's data with a copy from the others.
 
 A plan that was compiled without a state file (`not plan.is_known`) has only backup steps. For the rest, `Group.in_advance` has a
@@ -29,7 +29,7 @@ from ..base.wording import by_key, listed
 from ..cluster.cluster import Cluster, Member
 from ..cluster.membership import quorum_in
 from ..facts.report import Report
-from ..inputs.plan import Group, Step
+from ..inputs.plan import EMPTY_STEP, Group, Step
 from ..inputs.state_file import State
 from . import master_logs
 from .election import Election
@@ -38,7 +38,7 @@ from .replaced_servers import Overlap, with_fallbacks
 from .returning_data import ReturningData
 
 
-class Survey:
+class RemainingSteps:
     """Compares the plan with the hosts. The methods raise RolloutError if the two don't match."""
 
     def __init__(self, cluster: Cluster) -> None:
@@ -66,7 +66,7 @@ class Survey:
             # rollout.yml has a fixed number of steps, so each group's spare steps are padded to its longest template.
             padded_length = len(steps) + max(len(each) for each in group.in_advance.values())
             steps = ReturningData(self.cluster, group).applied_to([*steps, *self._unplanned(group, busy)])
-            steps += [Step("stop")] * (padded_length - len(steps))
+            steps += [EMPTY_STEP] * (padded_length - len(steps))
         # A new master copies its log from a quorum, so `counting_leavers` makes its start require the leaving masters too.
         steps = master_logs.counting_leavers(self._with_restored_logs(steps), self.plan.masters)
         # Only the election before a lower quorum of the masters has a `quorum`.
@@ -92,7 +92,7 @@ class Survey:
     def _remaining(self, step: Step) -> Step:
         """A step of the plan, with the hosts that haven't taken it."""
         if step.kind.done_when in ("backed_up", "later_steps"):
-            # `BackupSurvey`, `Overlap` and `Election` determine the hosts of these steps from the other steps.
+            # `BackupPlanner`, `Overlap` and `Election` determine the hosts of these steps from the other steps.
             return step
         hosts = [self.plan.host(node) for node in step.nodes]
         reached = [host for host in hosts if host in self.facts]
@@ -110,7 +110,7 @@ class Survey:
     def _to_change(self, step: Step, hosts: Sequence[str]) -> list[str]:
         """The hosts that haven't reached the step's configuration; none if the rest of the group has already moved beyond it."""
         service, group = step.service, self.plan.group(step.group)
-        phase = [*group.files, ""].index(step.files) + 1
+        phase = group.phases.index(step.phase) + 1
 
         def all_but_one_are_past_phase(peers: Sequence[str]) -> bool:
             return sum(self._phase(host, service) <= phase for host in peers) <= 1
@@ -128,7 +128,7 @@ class Survey:
         if step.source and self._phase(step.source, service) >= phase:
             return []
         # A host can have the planned settings and still have different files, which the last restart replaces.
-        is_last_restart = step.kind.restarts_in_place and step.files == ""
+        is_last_restart = step.kind.restarts_in_place and step.phase == ""
         outdated = {host for host in hosts if self.facts[host].files.get(service) != "same"}
         return [host for host in hosts if self._phase(host, service) < phase or (is_last_restart and host in outdated)]
 
@@ -185,13 +185,13 @@ class Survey:
         if first is None or not first.kind.restarts_in_place:
             return steps
         is_full = self._is_full_restart(first, steps)
-        if first.files != "" or first.changes_membership:
+        if first.phase != "" or first.changes_membership:
             # This step is a phase or a membership change, so a member may only repeat it: it must be in `nodes`, but no longer in
             # `hosts`. Other members may be due for a different configuration, unless only the final one remains (`is_last`). A
             # full restart has to include every member. A rolling one only adds the resyncs, because the others get their final
             # files later.
             requested = self._to_restart(group) if is_full else self._to_resync(group)
-            is_last = first.files == "" and len(own) == 1
+            is_last = first.phase == "" and len(own) == 1
             added = [host for host in requested if (host in first.nodes or is_last) and host not in first.hosts]
         else:
             busy = {host for index in own for host in steps[index].hosts}
@@ -212,7 +212,7 @@ class Survey:
             # Only an ordinary rolling restart with the final files can run beside that voter. An interim configuration or a joint
             # restart requires all voters to match, and in a membership change they must all count the same majority.
             has_other_majority = own[0].changes_membership and member.has_pending_membership
-            if member.pending and (own[0].files or own[0].wait != "each" or has_other_majority):
+            if member.pending and (own[0].phase or own[0].wait != "each" or has_other_majority):
                 raise RolloutError(
                     f"The plan doesn't cover an interrupted change of {group.service} on {host}. [[Replan]]."
                 )

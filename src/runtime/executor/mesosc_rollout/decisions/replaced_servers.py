@@ -19,7 +19,7 @@ from functools import cached_property
 
 from ..base.errors import RolloutError
 from ..cluster.cluster import Cluster
-from ..inputs.plan import Group, Step
+from ..inputs.plan import EMPTY_STEP, Group, Step
 from ..inputs.records import Record
 from ..inputs.state_file import State
 
@@ -68,7 +68,7 @@ class Overlap:
         result = list(steps)
         # The changes to clients refer to the last step, so any empty steps have to come first.
         for index in reversed(slots):
-            result[index] = chosen.pop() if chosen else Step("stop")
+            result[index] = chosen.pop() if chosen else EMPTY_STEP
         return result
 
     @property
@@ -104,7 +104,7 @@ class Overlap:
     def _with_leaver(self, steps: Sequence[Step], record: Record) -> list[Step]:
         """Gives the leaving server the steps that it still has to take. `record` is its configuration.
 
-        In the interim phase, whose steps have `files`, it gives up any leadership and adds the new voter to its list. Both steps
+        In the interim phase, it gives up any leadership and adds the new voter to its list. Both steps
         are due while the list lacks that voter. It gives up any leadership again if other servers still have to restart.
         """
         extended = record.with_service(options={**record.options, **self._final_voters})
@@ -115,16 +115,16 @@ class Overlap:
             each.host for each in voters if any(own.voters == self._final_voters for own in each.possible_records)
         )
 
-        def surveyed(step: Step) -> Step:
+        def with_leaver(step: Step) -> Step:
             step = replace(step, retained=self._leaver, needs_of=tuple(map(self.cluster.plan.host, step.needs_of)))
             if step.kind.starts:
                 return step
-            is_in_phase = bool(step.files)
+            is_in_phase = bool(step.phase)
             is_due = lacks_new_voter if is_in_phase else has_restarts
             line = extended.line if step.kind.task == "extend" else ""
             return replace(step, hosts=(self._leaver,) if is_due else (), record=line, shut_out=shut_out)
 
-        return [step if step.kind.shrinks else surveyed(step) for step in steps]
+        return [step if step.kind.shrinks else with_leaver(step) for step in steps]
 
     def _fallback(self, remaining: Callable[[Step], Step]) -> list[Step]:
         steps, service = [remaining(step) for step in self.group.fallback], self.group.service

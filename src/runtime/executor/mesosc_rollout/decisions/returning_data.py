@@ -91,7 +91,7 @@ class ReturningData:
         rivals = [
             host
             for host, each in copies.items()
-            if each.data_id not in ("", *ids) and order.standing(host) != "foreign"
+            if each.data_id not in ("", *ids) and order.status_of(host) != "foreign"
         ]
         if not self._deployed or not rivals:
             return
@@ -233,7 +233,7 @@ class ReturningData:
         service = self.group.service
         unused = {host: facts.unused_data.get(service) for host, facts in self._voters.items()}
         reports = [self._deployed.get(host) or unused.get(host) for host in self.group.voters]
-        is_requested = self.group.is_registrar and service in self.cluster.options.names("full_restart")
+        is_requested = self.group.is_masters and service in self.cluster.options.names("full_restart")
         return is_requested and all(each and each.data == "present" and each.status in NOT_RUNNING for each in reports)
 
     def _problem(self) -> str:
@@ -285,7 +285,7 @@ class ReturningData:
 
     @property
     def _recovery(self) -> str:
-        return "[[restore_log]]" if self.group.is_registrar else "[[restore]]"
+        return "[[restore_log]]" if self.group.is_masters else "[[restore]]"
 
     def _refusal(self, problem: str) -> str:
         role = self.group.role

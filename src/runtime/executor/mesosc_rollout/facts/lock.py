@@ -11,7 +11,7 @@ from getpass import getuser
 from hashlib import sha256
 from pathlib import Path
 
-from ..base.advice import offer
+from ..base.advice import suggested_flag
 from ..base.store import Store, Table
 
 HOLDER = re.compile(r"(?P<name>\S*):(?P<pid>\d+)/(?P<space>\w+)/(?P<token>\w+)")
@@ -88,7 +88,7 @@ class Lock:
             state = f"The lock /var/lib/mesosc/rollout on {host} is damaged, so another run may be in progress"
         return (
             f"{state}. Wait until that run has finished. If it was killed, its lock expires after {self.lease} minutes. "
-            f"To take it over now, add {offer('unlock')}"
+            f"To take it over now, add {suggested_flag('unlock')}"
         )
 
 

@@ -7,7 +7,7 @@ from collections import Counter
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
-from .roster import Health, Json, MesosTask, objects
+from .master_state import Health, Json, MesosTask, objects
 
 APPS_PAGE = "/v2/apps?embed=apps.tasks"
 PODS_PAGE = "/v2/pods/::status"

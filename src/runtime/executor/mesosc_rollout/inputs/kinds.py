@@ -26,7 +26,7 @@ class Kind:
     done_when: Evidence = "deployed"
     """How a later run detects that a host has taken the step.
 
-    See `Survey._remaining`, `BackupSurvey`, `Overlap` and `Election`.
+    See `RemainingSteps._remaining`, `BackupPlanner`, `Overlap` and `Election`.
     """
     preposition: str = "on"
     disrupts: bool = True

@@ -5,8 +5,8 @@ A rolling restart of three ZooKeeper servers has this step in plan.json, among o
     {"action": "restart", "group": "main zookeeper", "nodes": ["z1", "z2", "z3"], "wait": "each", "isWhole": false,
      "needs": {"of": ["z1", "z2", "z3"], "count": 2}}
 
-`parse_plan` turns it into `Step("restart", …, needs_of=("z1", "z2", "z3"), needs_count=2)`. The survey, which compares the plan
-with the hosts before the first step, then sets `hosts` to the nodes that still need it. A group is the hosts that run one role's
+`parse_plan` turns it into `Step("restart", …, needs_of=("z1", "z2", "z3"), needs_count=2)`. Before the first step, the run
+compares the plan with the hosts, and sets `hosts` to the nodes that still need it. A group is the hosts that run one role's
 service. src/operations/deploy/plan-file.ts documents the fields of the generated base classes.
 """
 
@@ -34,7 +34,7 @@ class Step(PlannedStep):
     changes_membership: bool = False
     """Whether all nodes must be reachable, which a change of the voters requires. plan.json calls that `isWhole`."""
 
-    # The survey fills in the fields below.
+    # The fields below are derived from the hosts' facts, before the first step.
     hosts: tuple[str, ...] = ()
     """The reachable hosts that still have to take the step."""
     unreachable: tuple[str, ...] = ()
@@ -54,7 +54,7 @@ class Step(PlannedStep):
     """The voters that can't follow the retained server, because they no longer list it."""
     is_full_restart: bool = False
     ends_outage: bool = False
-    """Whether the survey has found the group down, so that this full restart requires no consent to downtime."""
+    """Whether the group was down when the run began, so that this full restart requires no consent to downtime."""
     may_end_quorum: bool = False
     """Whether the step may cause brief downtime.
 
@@ -72,6 +72,11 @@ class Step(PlannedStep):
     @property
     def kind(self) -> Kind:
         return KINDS[self.action]
+
+    @property
+    def phase(self) -> str:
+        """The directory of the interim configuration that the step deploys, such as "round1/"; "" for the final one."""
+        return self.files
 
     @property
     def connects_to_peers(self) -> bool:
@@ -95,18 +100,27 @@ class Step(PlannedStep):
         return (self.joins and host not in self.returning) or host in self.resync
 
 
+EMPTY_STEP = Step("stop")
+"""Fills a position in a list of steps. It has no hosts, so a run skips it."""
+
+
 @dataclass(frozen=True)
 class Group(PlannedGroup):
     in_advance: Mapping[str, tuple[Step, ...]] = field(default_factory=dict)
     """Templates for unplanned steps, by the numbers of joining and leaving nodes, such as "1 0", or "any" without voters."""
     fallback: tuple[Step, ...] = ()
     """The steps of a replacement if the leaving server, `retained`, can't keep voting until the end."""
-    is_registrar: bool = False
+    is_masters: bool = False
     """Whether its members are the Mesos masters."""
 
     @property
     def is_ensemble(self) -> bool:
-        return bool(self.voters) and not self.is_registrar
+        return bool(self.voters) and not self.is_masters
+
+    @property
+    def phases(self) -> tuple[str, ...]:
+        """The `Step.phase` of each configuration that the members pass through, ending with the final one."""
+        return (*self.files, "")
 
     @property
     def role(self) -> str:
@@ -198,7 +212,7 @@ def parse_plan(content: bytes) -> Plan:
         parts = {
             "in_advance": {counts: _steps(steps) for counts, steps in group["inAdvance"].items()},
             "fallback": _steps(group.get("fallback", ())),
-            "is_registrar": group["name"] == plan["registrar"],
+            "is_masters": group["name"] == plan["registrar"],
         }
         groups.append(_parse(Group, PlannedGroup, group, **parts))
     return _parse(Plan, PlanFile, plan, steps=_steps(plan["steps"]), groups=tuple(groups))

@@ -40,9 +40,9 @@ class Project:
             return lines
         return [DIGEST.sub(lambda match: self._aliases.get(match[0], match[0]), line) for line in lines]
 
-    def record(self, host: str, service: str, files: str = "") -> Record | None:
+    def record(self, host: str, service: str, phase: str = "") -> Record | None:
         """The record that goes with the files of a phase, such as `round1/`; by default, with the final files."""
-        return self._records_in(host, f"{files}records").get(service)
+        return self._records_in(host, f"{phase}records").get(service)
 
     def bundles(self, host: str) -> dict[str, Record]:
         return {name: each for name, each in self._records_in(host, "records").items() if each.kind == "bundle"}

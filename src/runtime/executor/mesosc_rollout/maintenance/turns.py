@@ -78,7 +78,7 @@ def _next_turn(run: Run, index: int, sizes: Iterator[int]) -> range:
     later = [replace(each, hosts=tuple(host for host in each.hosts if host not in batch)) for each in own]
     split = [each for each in (*now, *later) if each.hosts]
     # Each task reads its step from this table, by index.
-    run.survey.put(replace(run.rollout, steps=(*steps[:index], *split, *steps[index + len(own) :])))
+    run.remaining_steps.put(replace(run.rollout, steps=(*steps[:index], *split, *steps[index + len(own) :])))
     return range(index, index + sum(bool(each.hosts) for each in now))
 
 
@@ -96,9 +96,9 @@ def rank(run: Run, steps: Sequence[Step], host: str) -> tuple[int, int, int, boo
     # A step has only the hosts that are still to do. If those are this host and one other, the role no longer constrains the
     # order after this turn, so such a leader goes before other leaders.
     settled_roles = sum(len(step.hosts) == 2 for step, _ in reports) if led else 0
-    # The leader of the Mesos masters (the registrar) goes last, because all agents and frameworks have to register again
+    # The leader of the Mesos masters goes last, because all agents and frameworks have to register again
     # after an election of the masters.
-    return health, len(led), -settled_roles, any(step.group == run.plan.registrar for step in led)
+    return health, len(led), -settled_roles, any(step.group == run.plan.masters.name for step in led)
 
 
 class _Turn:
@@ -198,5 +198,7 @@ def _note_reports(run: Run, steps: Mapping[int, Step]) -> None:
             retired.update({before.identity} - {now.identity})
             health[host, step.service] = now
     run.cluster.note_reports(health)
-    if roster := run.roster.get():
-        run.roster.put(replace(roster, agents={key: each for key, each in roster.agents.items() if key not in retired}))
+    if master_state := run.master_state.get():
+        run.master_state.put(
+            replace(master_state, agents={key: each for key, each in master_state.agents.items() if key not in retired})
+        )

@@ -15,7 +15,7 @@ from dataclasses import dataclass, replace
 
 from ..base.store import Table
 from ..facts.marathon import Apps, NoApps
-from ..facts.roster import Roster, matches_name
+from ..facts.master_state import MasterState, matches_name
 from ..inputs.plan import Group
 from ..run.run import Run
 from ..run.task import Call, Task
@@ -41,23 +41,23 @@ class Answers:
         found = (each for pattern, each in self.by_name.items() if matches_name(framework, pattern))
         return next(found, NoApps("mesosc only asks the Marathons of the cluster file"))
 
-    def covering(self, app: App, roster: Roster) -> Answer | NoApps:
-        """The answer that applies to this app, or NoApps if only the masters' roster can show its health.
+    def covering(self, app: App, master_state: MasterState) -> Answer | NoApps:
+        """The answer that applies to this app, or NoApps if only the masters' master state can show its health.
 
         An app that Marathon doesn't list counts as deleted. But if the masters still list tasks of the app, Marathon's list
         may be incomplete, so the answer isn't used.
         """
         answer = self.of(app.framework)
-        if isinstance(answer, Answer) and app.name not in answer.apps.wanted and app.select(roster.serving_tasks):
+        if isinstance(answer, Answer) and app.name not in answer.apps.wanted and app.select(master_state.serving_tasks):
             return NoApps("it doesn't list them")
         return answer
 
-    def added_to(self, roster: Roster) -> Roster:
+    def added_to(self, master_state: MasterState) -> MasterState:
         """Gives the tasks the health that their framework has reported."""
         answers = [each for each in self.by_name.values() if isinstance(each, Answer)]
         health = {task.id: task.health for each in answers for task in each.apps.tasks}
-        tasks = (replace(each, health=health.get(each.id, each.health)) for each in roster.tasks)
-        return replace(roster, tasks=tuple(tasks))
+        tasks = (replace(each, health=health.get(each.id, each.health)) for each in master_state.tasks)
+        return replace(master_state, tasks=tuple(tasks))
 
 
 def calls(run: Run, name: str) -> list[Call]:

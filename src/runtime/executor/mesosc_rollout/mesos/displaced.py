@@ -13,7 +13,7 @@ from dataclasses import asdict, dataclass
 from ..base.errors import RolloutError, UnreachableError
 from ..base.store import Table
 from ..facts.facts import Facts
-from ..facts.roster import MesosTask
+from ..facts.master_state import MesosTask
 from ..inputs.scripts import ANY_SERVICE
 from ..run.connection import Command
 from ..run.run import Run, RunTable

@@ -1,11 +1,11 @@
 """What the leading Mesos master has to report before a step counts as complete. watch.py polls until it does.
 
-A roster is the leader's list of agents and frameworks. If it had Marathon and the agents on a1 and a2 before the masters were
-restarted, `goal_after` requires a leader, Marathon, and `agents={"A1": "a1", "A2": "a2"}`. For a roster without a2,
+If the leader listed Marathon and the agents on a1 and a2 before the masters were
+restarted, `goal_after` requires a leader, Marathon, and `agents={"A1": "a1", "A2": "a2"}`. If a2 is missing,
 `Goal.problems` returns "The leading master doesn't list the agents on a2. …", and `Goal.shortfall` returns "agents".
 
 A group is the hosts of one role's service. `group.registers` identifies agents, `group.registers_as` is the name of a framework,
-and only ZooKeeper and the masters have `voters`. `roster.time` is by the controller's clock, and `roster.clock` by the leader's.
+and only ZooKeeper and the masters have `voters`. `master_state.time` is by the controller's clock, and `master_state.clock` by the leader's.
 In messages, `[[again]]` and the like are placeholders for a command or a flag (base/advice.py).
 """
 
@@ -17,8 +17,8 @@ from typing import Literal
 
 from ..base.errors import RolloutError
 from ..base.wording import listed
+from ..facts.master_state import MasterState
 from ..facts.report import Report
-from ..facts.roster import Roster
 from ..inputs.plan import Group
 from ..run import schedule
 from ..run.run import Run, RunTable
@@ -32,7 +32,7 @@ STRAGGLER_SECONDS = 30
 Shortfall = Literal["doubtful", "agents", "other"]
 """Why a goal wasn't reached: only services of unknown health are missing, only agents with known IDs are, or anything else.
 
-"other" includes agents that can only be counted, because the masters hide their list. It also covers a roster that lacks nothing,
+"other" includes agents that can only be counted, because the masters hide their list. It also covers a master state that lacks nothing,
 which can still fail the step if the leader keeps changing.
 """
 
@@ -42,8 +42,8 @@ _dead: RunTable[float] = RunTable("dead-agents")
 
 @dataclass(frozen=True)
 class Goal:
-    before: Roster | None
-    """The leader's latest roster from before the step."""
+    before: MasterState | None
+    """The leader's latest master state from before the step."""
     patience: float = FAILOVER_SECONDS
     """How many seconds the cluster gets to reach the goal."""
     stable: int = 0
@@ -63,10 +63,10 @@ class Goal:
     def without(self, ids: Collection[str]) -> Goal:
         return replace(self, agents={identity: host for identity, host in self.agents.items() if identity not in ids})
 
-    def problems(self, roster: Roster) -> list[str]:
-        """A message for each framework, and one for the agents, that the roster lacks. Empty if the goal is reached."""
+    def problems(self, master_state: MasterState) -> list[str]:
+        """A message for each framework, and one for the agents, that the master state lacks. Empty if the goal is reached."""
         problems = []
-        for name in [group.service for group in self.frameworks if not _is_active(group, roster, self.before)]:
+        for name in [group.service for group in self.frameworks if not _is_active(group, master_state, self.before)]:
             # After an election in ZooKeeper, Chronos can lead without ever registering (seen with 3.0.2).
             advice = (
                 ""
@@ -74,22 +74,22 @@ class Goal:
                 else f" If it runs but doesn't register, run `mesosc restart {name}`."
             )
             problems.append(f"The masters don't list {name} as an active framework.{advice}")
-        return [*problems, *_missing_agents(self, roster)]
+        return [*problems, *_missing_agents(self, master_state)]
 
-    def shortfall(self, roster: Roster) -> Shortfall:
+    def shortfall(self, master_state: MasterState) -> Shortfall:
         certain = replace(
             self.without({identity for identity, host in self.agents.items() if host in self.doubtful_hosts}),
             frameworks=tuple(group for group in self.frameworks if group not in self.doubtful_frameworks),
         )
-        if not certain.problems(roster):
-            return "doubtful" if self.problems(roster) else "other"
-        lacks_only_agents = not certain.without(certain.agents).problems(roster)
+        if not certain.problems(master_state):
+            return "doubtful" if self.problems(master_state) else "other"
+        lacks_only_agents = not certain.without(certain.agents).problems(master_state)
         return "agents" if lacks_only_agents else "other"
 
-    def leaders(self, roster: Roster) -> list[object]:
+    def leaders(self, master_state: MasterState) -> list[object]:
         """The leading master, and the set of the required frameworks' schedulers. An election changes this value."""
         names = [group.registers_as for group in self.frameworks]
-        return [roster.leader, {each for each in roster.frameworks if any(map(each.has_name, names))}]
+        return [master_state.leader, {each for each in master_state.frameworks if any(map(each.has_name, names))}]
 
 
 def goal_after(run: Run, index: int | None, patience: float, *, is_last: bool) -> Goal:
@@ -100,13 +100,15 @@ def goal_after(run: Run, index: int | None, patience: float, *, is_last: bool) -
     operator has excluded them with --tags or `unchecked`.
     """
     step = None if index is None else run.step(index)
-    # A step that removes (`shrinks`) masters (the `registrar`) can't bring a leader back if none led before. No leader is
+    # A step that removes (`shrinks`) masters can't bring a leader back if none led before. No leader is
     # required then, because the safety check of the next step refuses it with better advice.
-    stays_leaderless = step and step.kind.shrinks and step.group == run.plan.registrar and run.roster.get() is None
+    stays_leaderless = (
+        step and step.kind.shrinks and step.group == run.plan.masters.name and run.master_state.get() is None
+    )
     # If the step isn't meant to end with a healthy service, `changed` is the empty group "", which adds no requirement.
     changed = run.plan.group(step.group if step and step.ends_healthy and not stays_leaderless else "")
     times = [] if index is None else [done.time for done in run.done(index).all().values()]
-    required = _Requirements(run, changed, run.roster.get(), is_last, min(times, default=float("inf")))
+    required = _Requirements(run, changed, run.master_state.get(), is_last, min(times, default=float("inf")))
     frameworks, masters = required.frameworks(), run.plan.masters
     if not frameworks and not required.leader():
         return Goal(required.before)
@@ -130,22 +132,22 @@ def goal_after(run: Run, index: int | None, patience: float, *, is_last: bool) -
     )
 
 
-def without_failed_agents(task: Task, goal: Goal, roster: Roster) -> Goal:
+def without_failed_agents(task: Task, goal: Goal, master_state: MasterState) -> Goal:
     """Drops the agents that had failed before the step from the goal.
 
-    A leader lists an agent for over a minute after it has hung or lost power, so the roster from before a step may
+    A leader lists an agent for over a minute after it has hung or lost power, so the master state from before a step may
     include such agents.
     """
-    return _without_stragglers(task.run, _without_dead_agents(task, goal, roster), roster)
+    return _without_stragglers(task.run, _without_dead_agents(task, goal, master_state), master_state)
 
 
-def _without_dead_agents(task: Task, goal: Goal, roster: Roster) -> Goal:
+def _without_dead_agents(task: Task, goal: Goal, master_state: MasterState) -> Goal:
     """Drops the agents whose hosts don't answer the master.
 
     A firewall that blocks the new leader has the same symptom. A host therefore only counts as dead if another agent
     has registered, or if SSH can't reach it either.
     """
-    run, present = task.run, roster.present
+    run, present = task.run, master_state.present
     goal, before = goal.without(_still_dead(run, goal.before)), goal.before.agents if goal.before else {}
     missing = {
         before[identity].endpoint: identity
@@ -155,7 +157,7 @@ def _without_dead_agents(task: Task, goal: Goal, roster: Roster) -> Goal:
     # The key of an agent without a known endpoint is empty, and can't be tested.
     found = [missing[each] for each in task.host.unanswered(list(filter(None, missing))) if each in missing]
     for identity in found:
-        _dead(run).put(roster.time, identity)
+        _dead(run).put(master_state.time, identity)
         warning = (
             f"The host of the agent on {goal.agents[identity]} is down or cut off from the masters, "
             "so the rollout didn't wait for that agent."
@@ -164,14 +166,18 @@ def _without_dead_agents(task: Task, goal: Goal, roster: Roster) -> Goal:
     return goal.without(found)
 
 
-def _still_dead(run: Run, roster: Roster | None) -> set[str]:
+def _still_dead(run: Run, master_state: MasterState | None) -> set[str]:
     dead = _dead(run).all()
-    return {each for each, time in dead.items() if not (roster and roster.time > time and each in roster.present)}
+    return {
+        each
+        for each, time in dead.items()
+        if not (master_state and master_state.time > time and each in master_state.present)
+    }
 
 
 def require_no_cut_off_agents(run: Run, reports: Mapping[tuple[str, str], Report]) -> None:
     """Fails if the health check after a step (`reports`) shows that an agent runs, although its host counts as dead."""
-    dead = _still_dead(run, run.roster.get())
+    dead = _still_dead(run, run.master_state.get())
     if hosts := [host for (host, _), each in reports.items() if each.identity in dead and each.is_serving]:
         raise RolloutError(
             f"The agents on {listed(hosts)} are running, but the masters couldn't connect to them, so their tasks may be lost. "
@@ -179,11 +185,11 @@ def require_no_cut_off_agents(run: Run, reports: Mapping[tuple[str, str], Report
         )
 
 
-def _without_stragglers(run: Run, goal: Goal, roster: Roster) -> Goal:
+def _without_stragglers(run: Run, goal: Goal, master_state: MasterState) -> Goal:
     """Gives up on agents of unknown health once other agents have shown for a while that the leader accepts registrations."""
-    present = roster.present
-    first = min((roster.agents[each].registered for each in present), default=roster.clock)
-    if roster.clock - first < STRAGGLER_SECONDS + max(group.backoff for group in run.plan.groups):
+    present = master_state.present
+    first = min((master_state.agents[each].registered for each in present), default=master_state.clock)
+    if master_state.clock - first < STRAGGLER_SECONDS + max(group.backoff for group in run.plan.groups):
         return goal
     late = {each: host for each, host in goal.agents.items() if host in goal.doubtful_hosts and each not in present}
     for identity, host in late.items():
@@ -195,15 +201,15 @@ def _without_stragglers(run: Run, goal: Goal, roster: Roster) -> Goal:
     return goal.without(late)
 
 
-def warn_of_uncounted_agents(run: Run, goal: Goal, roster: Roster) -> None:
+def warn_of_uncounted_agents(run: Run, goal: Goal, master_state: MasterState) -> None:
     """Warns if the number of agents has fallen while their list is hidden.
 
     The goal then only counts agents known to be healthy.
     """
-    is_counted = roster.agents_hidden and goal.agent_count is not None
-    if is_counted and goal.before and roster.active_agents < goal.before.active_agents:
+    is_counted = master_state.agents_hidden and goal.agent_count is not None
+    if is_counted and goal.before and master_state.active_agents < goal.before.active_agents:
         warning = (
-            f"The number of active agents fell from {goal.before.active_agents} to {roster.active_agents} during a step. "
+            f"The number of active agents fell from {goal.before.active_agents} to {master_state.active_agents} during a step. "
             "The masters hide their list, so it is unknown whether the missing agents had failed before."
         )
         run.warnings.put(warning, "uncounted agents")
@@ -215,7 +221,7 @@ class _Requirements:
 
     run: Run
     changed: Group
-    before: Roster | None
+    before: MasterState | None
     is_last: bool
     first_change: float
     """When the first host finished the step."""
@@ -255,7 +261,7 @@ class _Requirements:
     def _agents_before(self, groups: Sequence[Group]) -> tuple[dict[str, str], int]:
         """The hosts of the agents that were registered before a step, by ID, and their number. Agents that were down are omitted.
 
-        Healthy agents count instead if there is no earlier roster, or if they hadn't registered with a new leader yet
+        Healthy agents count instead if there is no earlier master state, or if they hadn't registered with a new leader yet
         (`recovering`).
         """
         run, before = self.run, self.before
@@ -326,15 +332,15 @@ def _may_run(run: Run, group: Group) -> bool:
     return any(run.cluster.report(host, group.service).is_serving is not False for host in hosts)
 
 
-def _is_active(group: Group, roster: Roster, before: Roster | None) -> bool:
+def _is_active(group: Group, master_state: MasterState, before: MasterState | None) -> bool:
     """Whether the framework is active. If `acls` hide it, the number of hidden frameworks is the only evidence."""
 
-    def is_listed(view: Roster) -> bool:
+    def is_listed(view: MasterState) -> bool:
         return any(each.has_name(group.registers_as) for each in view.frameworks)
 
     # As many frameworks must be hidden as before, and one more if this one was listed then, and has become hidden since.
     required = 1 if before is None else max(1, before.hidden_frameworks + is_listed(before))
-    return is_listed(roster) or roster.hidden_frameworks >= required
+    return is_listed(master_state) or master_state.hidden_frameworks >= required
 
 
 def _healthy_agents(
@@ -352,11 +358,11 @@ def _healthy_agents(
     return agents
 
 
-def _missing_agents(goal: Goal, roster: Roster) -> list[str]:
+def _missing_agents(goal: Goal, master_state: MasterState) -> list[str]:
     advice = "To continue without them, add the agents' service to [[variable unchecked]]."
-    if roster.agents_hidden or (goal.before is not None and goal.before.agents_hidden):
-        missing = (goal.agent_count or 0) - roster.active_agents
+    if master_state.agents_hidden or (goal.before is not None and goal.before.agents_hidden):
+        missing = (goal.agent_count or 0) - master_state.active_agents
         return [f"{missing} of {goal.agent_count} agents haven't registered. {advice}"] if missing > 0 else []
-    present = roster.present
+    present = master_state.present
     hosts = [host for identity, host in goal.agents.items() if identity not in present]
     return [f"The leading master doesn't list the agents on {listed(hosts)}. {advice}"] if hosts else []

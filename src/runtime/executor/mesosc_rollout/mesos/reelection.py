@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from ..facts.roster import Roster
+from ..facts.master_state import MasterState
 from ..inputs.plan import Group
 from ..run.run import RunTable
 from ..run.task import Task
@@ -30,11 +30,11 @@ def warn_of_stalled_frameworks(task: Task, frameworks: Sequence[Group]) -> None:
     if not election or not waiting:
         return
     for _ in run.polls(REGISTRATION_SECONDS):
-        roster = task.host.roster("tasks")
+        master_state = task.host.master_state("tasks")
         if not unverified_election(run).get():
             # Another master has finished the check.
             return
-        registered = roster.registered_since(election) if isinstance(roster, Roster) else []
+        registered = master_state.registered_since(election) if isinstance(master_state, MasterState) else []
         waiting = [group for group in waiting if not any(each.has_name(group.registers_as) for each in registered)]
         if not waiting:
             break

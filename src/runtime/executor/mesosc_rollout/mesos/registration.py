@@ -8,17 +8,17 @@ A step restarts agents in batches. A turn is one batch, and is named after its f
     calls_before_batch, turn "a2"    await_registered on m1, which waits for a1, and read_clock on m1
     calls_after_batch, no next turn  check_registered on m1, which waits for a2
 
-The roster is the leader's list of agents. `[[again]]` and `placeholder` stand for commands in messages (base/advice.py).
+The master state is the leader's list of agents. `[[again]]` and `placeholder` stand for commands in messages (base/advice.py).
 """
 
 from __future__ import annotations
 
 from collections.abc import Mapping
 
-from ..base.advice import offer, placeholder
+from ..base.advice import placeholder, suggested_flag
 from ..base.errors import RolloutError
 from ..base.wording import listed
-from ..facts.roster import NoRoster, Roster
+from ..facts.master_state import MasterState, NoMasterState
 from ..inputs.plan import Step
 from ..run import schedule
 from ..run.run import Done, Run, RunTable
@@ -32,7 +32,7 @@ CANARY_SECONDS = 5
 clock: RunTable[int] = RunTable("clock")
 
 
-def registrar_for(run: Run, step: Step) -> str:
+def master_to_query(run: Run, step: Step) -> str:
     """The master to query about the agents of this step; empty if there is none.
 
     A step needs one if it drains agents, or if it starts agents (a group that `registers`) and isn't a rollback (`undoes`).
@@ -51,31 +51,31 @@ def calls_after_batch(run: Run, index: int, next_turn: str = "") -> list[Call]:
     That health check has the index of the next step, so tasks.py defines "check_registered" as `await_registered` for the
     step before.
     """
-    registrar = registrar_for(run, run.step(index)) if run.step(index).kind.starts else ""
-    if not registrar or not schedule.last_batch(run, index, next_turn):
+    master = master_to_query(run, run.step(index)) if run.step(index).kind.starts else ""
+    if not master or not schedule.last_batch(run, index, next_turn):
         return []
-    return [Call("await_registered" if next_turn else "check_registered", registrar)]
+    return [Call("await_registered" if next_turn else "check_registered", master)]
 
 
 def calls_before_batch(run: Run, index: int, turn: str) -> list[Call]:
-    registrar = registrar_for(run, run.step(index)) if run.step(index).kind.starts else ""
-    return [*calls_after_batch(run, index, turn), Call("read_clock", registrar)] if registrar else []
+    master = master_to_query(run, run.step(index)) if run.step(index).kind.starts else ""
+    return [*calls_after_batch(run, index, turn), Call("read_clock", master)] if master else []
 
 
-def list_agents(task: Task, index: int, consequence: str, *lists: str) -> Roster:
-    """Waits for a leader, and returns its roster with the agents and any other `lists`: "frameworks" or "tasks".
+def list_agents(task: Task, index: int, consequence: str, *lists: str) -> MasterState:
+    """Waits for a leader, and returns its master state with the agents and any other `lists`: "frameworks" or "tasks".
 
     `consequence` is the sentence that follows the reason for a failure.
     """
-    roster: Roster | NoRoster = NoRoster("silent", "")
+    master_state: MasterState | NoMasterState = NoMasterState("silent", "")
     for _ in task.run.polls(task.run.options.timeout):
-        roster = task.host.roster("agents", *lists)
-        if isinstance(roster, Roster) and not roster.agents_hidden:
-            return roster
+        master_state = task.host.master_state("agents", *lists)
+        if isinstance(master_state, MasterState) and not master_state.agents_hidden:
+            return master_state
         # Waiting doesn't help if a setting hides the agents, or if this master refuses the request or can't be reached.
-        if isinstance(roster, Roster) or roster.is_lasting:
+        if isinstance(master_state, MasterState) or master_state.is_lasting:
             break
-    reason = roster.agents_hidden if isinstance(roster, Roster) else roster.message
+    reason = master_state.agents_hidden if isinstance(master_state, MasterState) else master_state.message
     raise RolloutError("\n".join([f"{reason} {consequence} {_override(task.run.step(index))}", *_recoveries(task.run)]))
 
 
@@ -109,34 +109,34 @@ def await_registered(task: Task, index: int | None = None) -> None:
     # `deadline` usually ends the loop. This limit applies if elections keep extending it. An agent may deliberately wait for
     # `backoff` seconds before it registers.
     for _ in run.polls(2 * run.options.timeout + run.plan.group(step.group).backoff):
-        roster = list_agents(task, index, "It is unknown whether the agents have registered.")
-        absent = [host for host, each in done.items() if not _is_registered(each, roster, since)]
+        master_state = list_agents(task, index, "It is unknown whether the agents have registered.")
+        absent = [host for host, each in done.items() if not _is_registered(each, master_state, since)]
         verb = "doesn't list" if absent else "keeps losing"
         is_first_batch = len(done) == len(finished)
         # If more hosts follow, the first batch is their canary.
         if not absent and is_first_batch and run.remaining(index):
-            absent = _relapsed(task, index, done, roster)
+            absent = _relapsed(task, index, done, master_state)
         if not absent:
             return
         # A new leader starts its own timeout for missing agents, so the deadline is extended.
-        if leader not in ("", roster.leader):
-            deadline = max(deadline, roster.time + allowance(run, step))
-        if roster.time >= deadline:
+        if leader not in ("", master_state.leader):
+            deadline = max(deadline, master_state.time + allowance(run, step))
+        if master_state.time >= deadline:
             break
-        leader = roster.leader
+        leader = master_state.leader
     problem = f"The leading master {verb} the agents on {listed(absent)}. The other agents were not changed."
     raise RolloutError(f"{problem} {_override(step)}", absent)
 
 
-def _relapsed(task: Task, index: int, done: Mapping[str, Done], first: Roster) -> list[str]:
+def _relapsed(task: Task, index: int, done: Mapping[str, Done], first: MasterState) -> list[str]:
     task.run.controller.sleep(CANARY_SECONDS)
     later = list_agents(task, index, "It is unknown whether the agents have stayed registered.")
     ids = {host: each.report.identity for host, each in done.items() if each.report}
     return [host for host, identity in ids.items() if later.agents.get(identity) != first.agents[identity]]
 
 
-def _is_registered(done: Done, roster: Roster, since: int) -> bool:
-    agent = roster.agents.get(done.report.identity) if done.report else None
+def _is_registered(done: Done, master_state: MasterState, since: int) -> bool:
+    agent = master_state.agents.get(done.report.identity) if done.report else None
     return agent is not None and agent.is_present and agent.registered >= since
 
 
@@ -157,4 +157,4 @@ def _deadline(run: Run, step: Step, batch: list[Done]) -> float:
 
 
 def _override(step: Step) -> str:
-    return f"To continue without the masters, add {offer('unchecked', step.service)}"
+    return f"To continue without the masters, add {suggested_flag('unchecked', step.service)}"

@@ -6,7 +6,7 @@ from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, field
 
 from ..base.wording import listed
-from ..facts.roster import MesosTask
+from ..facts.master_state import MesosTask
 from ..run.run import Run
 from .displaced import App
 

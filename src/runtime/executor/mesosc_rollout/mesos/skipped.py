@@ -4,7 +4,7 @@ The plan updates them before the masters or ZooKeeper stop accepting their previ
 
 Suppose that a rollout restarts the agents a1 and a2, and then the masters, but can't reach a2. `find_registered` asks a master
 whether a2 is still registered. If so, `check` refuses the rollout, unless the operator has declared a2 `down` (powered off or
-disconnected). Otherwise, it only warns. `offer` and `[[again]]` stand for a flag and a command in messages (base/advice.py).
+disconnected). Otherwise, it only warns. `suggested_flag` and `[[again]]` stand for a flag and a command in messages (base/advice.py).
 
 A group is the hosts of one role's service. `group.registers` identifies agents, `group.registers_as` is the name of a framework,
 and only ZooKeeper and the masters have `voters`. `group.before` lists the members that are already deployed.
@@ -15,12 +15,12 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 
-from ..base.advice import offer
+from ..base.advice import suggested_flag
 from ..base.errors import RolloutError
 from ..base.wording import listed
 from ..cluster.ownership import stored_owner
 from ..decisions.firewall import is_firewall
-from ..facts.roster import NoRoster, Roster
+from ..facts.master_state import MasterState, NoMasterState
 from ..inputs.plan import Step
 from ..run import history
 from ..run.run import Run, RunTable
@@ -48,11 +48,11 @@ def find_registered(task: Task) -> None:
     """Runs on a master, and stores the hosts that are in use. Without a result, each skipped host counts as possibly in use."""
     run = task.run
     for _ in run.polls(FAILOVER_SECONDS):
-        roster = task.host.roster("agents", "frameworks")
-        if isinstance(roster, Roster) and not roster.agents_hidden:
-            _in_use(run).put(_hosts_in_use(task, roster))
+        master_state = task.host.master_state("agents", "frameworks")
+        if isinstance(master_state, MasterState) and not master_state.agents_hidden:
+            _in_use(run).put(_hosts_in_use(task, master_state))
         # Waiting doesn't help if a setting hides the agents, or if this master refuses the request or can't be reached.
-        if not isinstance(roster, NoRoster) or roster.is_lasting:
+        if not isinstance(master_state, NoMasterState) or master_state.is_lasting:
             break
 
 
@@ -65,7 +65,7 @@ def check(run: Run, steps: Sequence[Step]) -> list[str]:
         raise RolloutError(
             f"{listed(hosts)} can't be reached, but {state}. Without its new settings, this step can lock it out, and its "
             f"tasks would be lost: {threats[hosts[0]].text}\n"
-            f"Repair the connection, and [[again]]. To continue without it, add {offer('down', *hosts)}"
+            f"Repair the connection, and [[again]]. To continue without it, add {suggested_flag('down', *hosts)}"
         )
     warning = (
         f"{listed(threats)} keeps its previous settings, so it may be unable to register until a rollout reaches it."
@@ -98,8 +98,8 @@ def _threats(run: Run, steps: Sequence[Step]) -> dict[str, Step]:
             # A host that really is new runs nothing that could be locked out.
             hosts = unrecorded if step.kind.grows else [*step.nodes, *unrecorded]
             found.update({host: later[-1] for host in hosts if host not in reached})
-    # The firewalls of skipped hosts don't admit a host that joins the masters (the `registrar`).
-    for joins in [step for _, step in of_voters if step.group == plan.registrar and step.kind.grows]:
+    # The firewalls of skipped hosts don't admit a host that joins the masters.
+    for joins in [step for _, step in of_voters if step.group == plan.masters.name and step.kind.grows]:
         users = [host for group in plan.groups if group.registers or group.registers_as for host in group.before]
         skipped = [host for host in users if host not in reached and host not in found]
         found.update({host: joins for host in skipped if any(map(is_firewall, run.project.bundles(host)))})
@@ -111,7 +111,7 @@ def _candidates(run: Run) -> list[str]:
     return list(_threats(run, [replace(step, hosts=step.nodes) for step in run.plan.steps]))
 
 
-def _hosts_in_use(task: Task, roster: Roster) -> frozenset[str] | None:
+def _hosts_in_use(task: Task, master_state: MasterState) -> frozenset[str] | None:
     """The hosts whose agent or framework is registered; None if that is unknown.
 
     It is unknown if a service matches no node, if an agent hasn't registered with a new leader yet, or if `acls` hide a framework.
@@ -122,15 +122,15 @@ def _hosts_in_use(task: Task, roster: Roster) -> frozenset[str] | None:
     known, candidates = {each.identity for each in reports}, _candidates(run)
     # An agent whose ID a reachable host has reported isn't skipped. Of the others, the leader may still list some whose hosts
     # are dead, so this master tries to connect to each.
-    agents = [each for identity, each in roster.agents.items() if each.is_present and identity not in known]
+    agents = [each for identity, each in master_state.agents.items() if each.is_present and identity not in known]
     dead = task.host.unanswered([each.endpoint for each in agents if each.endpoint])
     alive = [each for each in agents if each.endpoint not in dead]
     hosts = {names.get(each.endpoint.rpartition(":")[0], names.get(each.hostname, "")) for each in alive}
-    if "" in hosts or roster.recovering - known or roster.hidden_frameworks:
+    if "" in hosts or master_state.recovering - known or master_state.hidden_frameworks:
         return None
     for group in [group for group in run.plan.groups if group.registers_as and set(group.members) & set(candidates)]:
-        if any(each.has_name(group.registers_as) and not each.runs_on(*names) for each in roster.frameworks):
+        if any(each.has_name(group.registers_as) and not each.runs_on(*names) for each in master_state.frameworks):
             return None
-    for framework in roster.frameworks:
+    for framework in master_state.frameworks:
         hosts.update(host for host in candidates if framework.runs_on(host, run.plan.address(host)))
     return frozenset(hosts)

@@ -3,7 +3,7 @@
 A standby is healthy whether or not it could lead, so only the leader's view validates new settings. The masters poll that view in
 parallel, while the hosts that the step has changed watch their own processes. The first finding ends the wait for all of them.
 
-A checkpoint is the health check between two steps, and `index` is that of the next step. The leader's view is called the roster,
+A checkpoint is the health check between two steps, and `index` is that of the next step. The leader's view is called the master state,
 and goal.py defines what it has to list. Each host of the checkpoint runs `Watch.wait` in its own task. Tasks start in
 order, masters first, but only a limited number (the forks) run at once, so a host may begin after others have finished.
 """
@@ -15,8 +15,8 @@ from dataclasses import dataclass, field, replace
 
 from ..base.store import Table
 from ..cluster.cluster import Reports
+from ..facts.master_state import MasterState, NoMasterState
 from ..facts.report import Report
-from ..facts.roster import NoRoster, Roster
 from ..run import schedule
 from ..run.run import Run
 from ..run.task import Task
@@ -75,7 +75,7 @@ class Watch:
     def wait(self, task: Task, polling: list[str]) -> None:
         """Waits for a verdict.
 
-        `polling` lists the masters that poll the roster. A master whose task only starts after this one has ended must not be
+        `polling` lists the masters that poll the master state. A master whose task only starts after this one has ended must not be
         listed, because this host would wait for it in vain.
         """
         if not polling:
@@ -133,18 +133,18 @@ class Watch:
         return has_successor and since is not None and report.time - since >= STALL_SECONDS
 
     def _poll(self, task: Task, *, is_overdue: bool) -> Verdict | None:
-        first = task.host.roster("agents", "frameworks")
-        if isinstance(first, NoRoster):
-            return self._without_roster(first, is_overdue)
+        first = task.host.master_state("agents", "frameworks")
+        if isinstance(first, NoMasterState):
+            return self._without_master_state(first, is_overdue)
         goal = without_failed_agents(task, self.goal, first)
         problems = goal.problems(first) or stays(task, goal, first)
         return Verdict(problems, shortfall=goal.shortfall(first)) if is_overdue or not problems else None
 
-    def _without_roster(self, absence: NoRoster, is_overdue: bool) -> Verdict | None:
-        """The verdict if a master has returned no roster; None to ask it again."""
+    def _without_master_state(self, absence: NoMasterState, is_overdue: bool) -> Verdict | None:
+        """The verdict if a master has returned no master state; None to ask it again."""
         goal = self.goal
         # A master that refuses the request or can't be reached (`is_lasting`) isn't asked again. Neither is a "silent" one, which
-        # gave no usable answer, if the goal requires no leader: the roster is then only a baseline for the next step.
+        # gave no usable answer, if the goal requires no leader: the master state is then only a baseline for the next step.
         is_futile = absence.is_lasting or (absence.cause == "silent" and not goal.requires_leader)
         if not is_overdue and not is_futile:
             return None
@@ -152,19 +152,19 @@ class Watch:
         return Verdict([problem] if goal.requires_leader else [], is_known=absence.cause == "leaderless")
 
 
-def stays(task: Task, goal: Goal, first: Roster) -> list[str]:
+def stays(task: Task, goal: Goal, first: MasterState) -> list[str]:
     """Waits for the stable period, and returns the problems that the leader reports afterward."""
     task.run.controller.sleep(goal.stable)
-    roster = task.host.roster("agents", "frameworks") if goal.stable else first
-    if isinstance(roster, NoRoster):
-        return [roster.message]
-    problems = goal.problems(roster)
-    if not problems and goal.leaders(roster) != goal.leaders(first):
+    master_state = task.host.master_state("agents", "frameworks") if goal.stable else first
+    if isinstance(master_state, NoMasterState):
+        return [master_state.message]
+    problems = goal.problems(master_state)
+    if not problems and goal.leaders(master_state) != goal.leaders(first):
         return ["The leader of the masters or of a framework keeps changing."]
     if not problems:
-        warn_of_uncounted_agents(task.run, goal, roster)
+        warn_of_uncounted_agents(task.run, goal, master_state)
         warn_of_stalled_frameworks(task, goal.frameworks)
-        task.run.roster.put(roster)
+        task.run.master_state.put(master_state)
     return problems
 
 
@@ -173,9 +173,11 @@ def with_framework_leaders(run: Run, health: Reports) -> Reports:
 
     All instances answer health checks alike, so only the masters report which one leads.
     """
-    roster, marked = run.roster.get(), dict(health)
+    master_state, marked = run.master_state.get(), dict(health)
     for group in [group for group in run.plan.groups if group.registers_as]:
-        active = [each for each in (roster.frameworks if roster else ()) if each.has_name(group.registers_as)]
+        active = [
+            each for each in (master_state.frameworks if master_state else ()) if each.has_name(group.registers_as)
+        ]
         for host in group.members:
             report = health.get((host, group.service))
             if report is not None and report.status in ("working", "leading"):

@@ -5,12 +5,12 @@ Suppose that the ensemble had z1, z2 and z3, but the cluster file now declares o
 
 A record is the configuration of one service on one host. The operator can declare an unreachable host `down` (it is off for now)
 or `gone` (it never starts with its data again). `gone=unknown` (UNKNOWN) declares that for all servers that no record lists.
-`offer` is a placeholder for such a flag in a message.
+`suggested_flag` is a placeholder for such a flag in a message.
 """
 
 from __future__ import annotations
 
-from ..base.advice import offer
+from ..base.advice import suggested_flag
 from ..base.errors import RolloutError
 from ..base.options import UNKNOWN
 from ..base.wording import listed
@@ -66,7 +66,7 @@ class OldServers:
             raise RolloutError(
                 f"Neither the hosts nor the state file lists the old servers of {self.plan.ensemble}, so the restore can't "
                 "stop them. If you have a state file that lists them, put it back. If no old server "
-                f"at any other address can ever start again, add {offer('gone', UNKNOWN)}"
+                f"at any other address can ever start again, add {suggested_flag('gone', UNKNOWN)}"
             )
 
     def _was_removed(self) -> bool:
@@ -97,7 +97,7 @@ class OldServers:
                 raise RolloutError(
                     f"{listed(absent)} can't be stopped, and could serve the old data of {self.plan.ensemble} without any "
                     "restored server. Make those hosts reachable. If they can never start with their data again, because "
-                    f"they were destroyed or wiped, add {offer('gone', *absent)}"
+                    f"they were destroyed or wiped, add {suggested_flag('gone', *absent)}"
                 )
 
     def require_harmless_returns(self) -> None:
@@ -111,7 +111,7 @@ class OldServers:
                 removal = ", or remove the node from the cluster file for now" if host in self.plan.services else ""
                 raise RolloutError(
                     f"{host} can't be reached. When it is back, it could {risk}. Repair the connection{removal}. "
-                    f"If it can never start with its data again, add {offer('gone', host)}"
+                    f"If it can never start with its data again, add {suggested_flag('gone', host)}"
                 )
 
     def _risk_of_return(self, host: str) -> str:
@@ -139,7 +139,7 @@ class OldServers:
         if hosts:
             raise RolloutError(
                 f"{listed(hosts)} can't be reached, and may still have the old data of {self.plan.ensemble}. "
-                f"Repair the connection. To restore the ensemble without that, add {offer('down', *hosts)}"
+                f"Repair the connection. To restore the ensemble without that, add {suggested_flag('down', *hosts)}"
             )
 
     def _known_records(self) -> list[tuple[str, Record]]:

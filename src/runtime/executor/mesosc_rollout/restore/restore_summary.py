@@ -22,7 +22,7 @@ from ..run.run import Run
 from ..stages.summary import Account, elapsed_seconds, failure_lines, replaced_lines
 from ..steps import software_tasks
 from . import start_failures, undo, unloadable
-from .restore_survey import Restore, restores
+from .restore_steps import Restore, restores
 from .restore_tasks import SUMMARIZED, final_reports, finished, is_abandoned, moved_aside
 from .start_failures import DATA, HEAP, has_cause
 

@@ -22,7 +22,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from hashlib import sha256
 
-from ..base.advice import offer
+from ..base.advice import suggested_flag
 from ..base.wording import by_key
 from ..inputs.plan import Step
 from ..inputs.records import Record
@@ -112,7 +112,7 @@ def _missed_stop(run: Run, index: int) -> str:
         return ""
     return (
         f"Now {next(filter(None, client_options))}, but the next step ends that. Give the clients the settings that "
-        f"`mesosc client-config` prints. When that is done, add {offer('clients_updated', *names)}"
+        f"`mesosc client-config` prints. When that is done, add {suggested_flag('clients_updated', *names)}"
     )
 
 
@@ -120,7 +120,7 @@ def _request(run: Run, due: Sequence[PlannedClientChange]) -> str:
     """The request to make and confirm these changes to clients; empty if all are confirmed."""
     lines = _lines((each["client"], _text(run, each)) for each in due if not _is_confirmed(run, each))
     names = [each["client"] for each in due]
-    return " ".join([*lines, f"When that is done, add {offer('clients_updated', *names)}"]) if lines else ""
+    return " ".join([*lines, f"When that is done, add {suggested_flag('clients_updated', *names)}"]) if lines else ""
 
 
 def planned_lines(run: Run, *, with_optional: bool = True) -> list[str]:

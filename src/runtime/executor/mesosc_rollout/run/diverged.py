@@ -15,7 +15,7 @@ from ..inputs.types_generated import Consent
 from .run import Run, RunTable
 
 _asked: RunTable[bool] = RunTable("divergence-consents")
-"""Has an entry for each group for which the survey has required the consent. No step begins without that consent."""
+"""Has an entry for each group whose steps require the consent. No step begins without that consent."""
 
 
 def consents(run: Run, steps: Sequence[Step], step: Step) -> list[Consent]:

@@ -18,7 +18,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from ..base.advice import offer
+from ..base.advice import suggested_flag
 from ..base.errors import RolloutError
 from ..base.store import Table
 from ..base.wording import listed
@@ -30,10 +30,10 @@ from ..inputs.plan import Step
 from . import clients, schedule
 from .run import Run, RunTable
 
-_standings: RunTable[Standing] = RunTable("standing")
+_checkout_states: RunTable[CheckoutState] = RunTable("checkout-state")
 
 
-class Standing(NamedTuple):
+class CheckoutState(NamedTuple):
     """How this checkout relates to the hosts' latest deployment."""
 
     own: Deployment = Deployment()
@@ -50,8 +50,8 @@ class Standing(NamedTuple):
     """Empty unless the checkout is stale. The command prints it before any other message, as their likely cause."""
 
 
-def standing(run: Run) -> Standing:
-    return _standings(run).get() or Standing()
+def checkout_state(run: Run) -> CheckoutState:
+    return _checkout_states(run).get() or CheckoutState()
 
 
 def latest_of(run: Run, owner: str) -> Deployment | None:
@@ -82,7 +82,7 @@ def staleness(run: Run) -> Staleness:
 
 
 def inspect(run: Run) -> None:
-    """Computes and stores the `Standing`. The run inherits the client advice and the new voters of an unfinished deployment."""
+    """Computes and stores the `CheckoutState`. The run inherits the client advice and the new voters of an unfinished deployment."""
     found, owner = staleness(run), run.cluster.ownership.owner
     # A run with a review doesn't check the sources, because the operator sees the compiled steps before approving them.
     if not run.scope.has_review:
@@ -100,7 +100,7 @@ def inspect(run: Run) -> None:
     )
     if latest and is_same_goal(own.goal, latest.goal):
         run.resumed.put(latest)
-    result = Standing(own, latest, verdict.seen, verdict.lacking, warnings=verdict.warnings, stale=verdict.stale)
+    result = CheckoutState(own, latest, verdict.seen, verdict.lacking, warnings=verdict.warnings, stale=verdict.stale)
     # For a stale checkout, the verdict has two wordings: `stale` says that it "lacks the last change", and `reverts` that it
     # "would revert the last change". A rollout only uses the second, a maintenance only the first, and a restore both.
     if run.scope.maintenance:
@@ -113,21 +113,23 @@ def inspect(run: Run) -> None:
     elif verdict.stale:
         # A stale checkout is only a warning here, because the recovery from an outage must not depend on a colleague's checkout.
         result = result._replace(warnings=(verdict.reverts,))
-    _standings(run).put(result)
+    _checkout_states(run).put(result)
 
 
 def require_current(run: Run) -> None:
     """Refuses a rollout from a stale checkout. A run with a review asks for the operator's consent instead."""
-    reverts = standing(run).reverts
+    reverts = checkout_state(run).reverts
     if reverts and not run.scope.has_review and not run.options.flag("revert"):
-        raise RolloutError(f"{reverts}\nThen [[recompile]]. To revert the change instead, add {offer('revert')}")
+        raise RolloutError(
+            f"{reverts}\nThen [[recompile]]. To revert the change instead, add {suggested_flag('revert')}"
+        )
 
 
 def begin(run: Run, steps: Sequence[str]) -> None:
     """Prepares the record of this deployment. From here on, each command that changes a host first stores the record there."""
     text = _printable("; ".join(steps)) or ("verified the hosts" if is_open(run) else "updated records")
     if not run.scope.is_dry_run:
-        own = standing(run).own._replace(steps=text if len(text) <= 300 else f"{text[:300]}…")
+        own = checkout_state(run).own._replace(steps=text if len(text) <= 300 else f"{text[:300]}…")
         changes = "\t".join(map(_printable, run.plan.changed_settings if run.scope.operation == "rollout" else ()))
         own = own._replace(changes=changes if len(changes) <= 1000 else f"{changes[:1000]}…")
         services = " ".join(sorted({step.service for step in run.rollout.steps}))
@@ -172,8 +174,11 @@ def is_open(run: Run) -> bool:
 
     Such a run is recorded even if it has no step.
     """
-    latest, is_whole = standing(run).latest, set(run.plan.nodes) <= set(run.rollout.selected) & run.cluster.reached
-    return latest is not None and latest.outcome != "finished" and is_whole and not standing(run).reverts
+    latest, is_whole = (
+        checkout_state(run).latest,
+        set(run.plan.nodes) <= set(run.rollout.selected) & run.cluster.reached,
+    )
+    return latest is not None and latest.outcome != "finished" and is_whole and not checkout_state(run).reverts
 
 
 def inherited_advice(run: Run) -> list[str]:
@@ -182,7 +187,7 @@ def inherited_advice(run: Run) -> list[str]:
     The current plan omits the changes that follow from steps which are already complete. The history only has a digest of that
     run's advice (`client_advice`), so the reminder is a general one, for whenever the current plan's digest differs.
     """
-    if standing(run).own.client_advice == _client_advice(run):
+    if checkout_state(run).own.client_advice == _client_advice(run):
         return []
     return [
         "The steps of an earlier, unfinished run also affect clients. "
@@ -192,7 +197,7 @@ def inherited_advice(run: Run) -> list[str]:
 
 def seen(run: Run) -> str:
     """The goal that the state file records as included in this checkout: this run's goal, if the run has had an effect."""
-    own, before = run.deployment.get(), standing(run).seen
+    own, before = run.deployment.get(), checkout_state(run).seen
     # Only a restore sets these two fields (see `_as_restore`). It keeps the previous goal if it has deployed no configuration of
     # its own. It also keeps UNKNOWN, the goal of a state file that was rebuilt from the hosts, if the checkout may lack a
     # deployment. Any other restore counts like a rollout.
@@ -211,7 +216,7 @@ def _as_restore(run: Run, own: Deployment) -> Deployment:
         the restore deploys no edits       it retains B and `adds_nothing`, so later checkouts only need B
         it deploys this checkout's edits   it retains B, so later checkouts need both B and those edits
     """
-    found = standing(run)
+    found = checkout_state(run)
     # Without edits since its last deployment, a stale checkout only brings back older files.
     is_old = bool(found.lacking) and is_same_goal(own.goal, found.seen)
     if found.latest and (is_old or not _changes_files(run)):
@@ -236,7 +241,7 @@ def _joining(run: Run, steps: Sequence[Step]) -> str:
     """The voters that these steps or an unfinished deployment add, as `SERVICE@ADDRESS` separated by spaces."""
     joins = [(step, host) for step in steps if step.kind.grows for host in run.plan.group(step.group).voters]
     added = {f"{step.service}@{run.plan.address(host)}" for step, host in joins if host in step.hosts}
-    return " ".join(sorted(added.union(standing(run).own.joining.split())))
+    return " ".join(sorted(added.union(checkout_state(run).own.joining.split())))
 
 
 def _has_effect(run: Run) -> bool:

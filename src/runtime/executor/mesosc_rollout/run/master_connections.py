@@ -1,7 +1,7 @@
 """Tests whether the Mesos masters can connect to each other, which their health checks don't show.
 
 The tests follow the health checks, and only involve healthy masters. A master that is down or still starting is therefore never
-mistaken for an unreachable one. They run once for the survey, and again before each turn of a step of the masters.
+mistaken for an unreachable one. They run once before the first step, and again before each turn of a step of the masters.
 """
 
 from __future__ import annotations
@@ -27,7 +27,7 @@ class Results(NamedTuple):
 
 
 def _results(run: Run, index: int | None) -> Table[Results]:
-    """The latest results of a step, or without `index` those of the survey, by host."""
+    """The latest results of a step, or without `index` those from before the first step, by host."""
     return Table(run.store, "connections" if index is None else f"connections{index}")
 
 
@@ -36,20 +36,20 @@ def failures(run: Run, index: int | None = None) -> list[FailedConnection]:
 
 
 def cut_off(run: Run, service: str) -> list[str]:
-    """The hosts on which the service didn't count toward the quorum in the survey."""
+    """The hosts on which the service didn't count toward the quorum before the first step."""
     masters = run.plan.masters
     return reachability.cut_off(masters.voters, failures(run)) if service == masters.service else []
 
 
-def survey_calls(run: Run) -> list[Call]:
+def initial_calls(run: Run) -> list[Call]:
     """Includes the hosts outside the play, whose facts are only gathered by the preceding calls."""
     masters = run.plan.masters
     if run.scope.is_restore or len(masters.voters) < 2:
         return []
-    return [Call("survey_connections", host) for host in masters.voters]
+    return [Call("test_initial_connections", host) for host in masters.voters]
 
 
-def test_for_survey(task: Task) -> None:
+def test_before_steps(task: Task) -> None:
     run, masters = task.run, task.run.plan.masters
     reports = {host: run.cluster.facts_of(host).reports.get(masters.service) for host in masters.voters}
     _results(run, None).put(_test(task, {host: each for host, each in reports.items() if each}), task.host.name)
@@ -77,7 +77,7 @@ def _test(task: Task, reports: Mapping[str, Report]) -> Results:
 
 
 def warnings(run: Run) -> list[str]:
-    """What the survey has found, or couldn't check."""
+    """What the initial tests have found, or couldn't check."""
     service, lines = run.plan.masters.service, []
     if hosts := cut_off(run, service):
         cause = reachability.describe(failures(run))

@@ -47,7 +47,7 @@ def require_no_successor(run: Run) -> None:
     The consent to revert doesn't override this, because starting the group without its data wouldn't revert anything.
     """
     for group, left in _vacated(run, run.cluster.ownership):
-        owner, is_stale = history.staleness(run).owner, bool(history.standing(run).stale)
+        owner, is_stale = history.staleness(run).owner, bool(history.checkout_state(run).stale)
         running = [host for host, each in _successors(run).all().items() if each.owners.get(group.service) == owner]
         adopt = flag("adopt", *history.former_hosts(run))
         if running:
@@ -76,7 +76,7 @@ def _may_run_elsewhere(run: Run, group: Group) -> bool:
     if members and members.isdisjoint(map(run.plan.address, cluster.facts)):
         return False
     # If a host of this run still has a service of the cluster, its host list is current, and would include any members.
-    return bool(history.standing(run).stale or (successors(run, cluster.ownership) and not cluster.ownership.own))
+    return bool(history.checkout_state(run).stale or (successors(run, cluster.ownership) and not cluster.ownership.own))
 
 
 def warnings(run: Run) -> list[str]:

@@ -17,7 +17,7 @@ from dataclasses import replace
 from functools import cached_property
 from typing import Literal
 
-from ..base.advice import offer
+from ..base.advice import suggested_flag
 from ..base.errors import RolloutError
 from ..base.wording import by_key, listed
 from ..decisions.firewall import is_firewall
@@ -251,7 +251,7 @@ def _explained(title: str, blockers: Found) -> list[str]:
     return [
         f"{title} on {listed(hosts)}:",
         *_lines(blockers, ", ".join),
-        f"To continue anyway, add {offer('ignore_preflight', *codes)}",
+        f"To continue anyway, add {suggested_flag('ignore_preflight', *codes)}",
     ]
 
 

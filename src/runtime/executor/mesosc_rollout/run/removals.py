@@ -15,7 +15,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from ..base.advice import offer
+from ..base.advice import suggested_flag
 from ..base.errors import RolloutError
 from ..base.store import Table
 from ..base.wording import by_key, listed
@@ -72,7 +72,7 @@ def unconfirmed(run: Run, steps: Sequence[Step]) -> str:
         return ""
     names = dict.fromkeys(each["name"] for each in required)
     reasons = dict.fromkeys(each["reason"] for each in required)
-    return " ".join([*reasons, f"To confirm that, add {offer('confirm', *names)}"])
+    return " ".join([*reasons, f"To confirm that, add {suggested_flag('confirm', *names)}"])
 
 
 def stopping_together(run: Run, step: Step) -> list[str]:

@@ -163,7 +163,7 @@ def health_lines(run: Run, latest: Mapping[tuple[str, str], Report] | None = Non
     The summary of a restore, a maintenance or a failed rollout passes `latest`: the final health reports, by host and service.
     They show the outcome of the run, so they are listed even for a stale checkout, and no member is still to be added.
     """
-    if not latest and history.standing(run).stale:
+    if not latest and history.checkout_state(run).stale:
         # The cluster file may not have the current members.
         return []
     result, health = [], latest or run.cluster.reports
@@ -194,7 +194,7 @@ def health_lines(run: Run, latest: Mapping[tuple[str, str], Report] | None = Non
 
 def consents(run: Run) -> list[Consent]:
     """The consents of all entries, preceded by the consent to revert if the checkout lacks a colleague's change."""
-    reverts = history.standing(run).reverts if entries(run) else ""
+    reverts = history.checkout_state(run).reverts if entries(run) else ""
     own = [consent for entry in entries(run) for consent in entry.consents]
     return [Consent(kind="revert", reason=reverts), *own] if reverts else own
 
@@ -213,7 +213,7 @@ def event(run: Run) -> ReviewEvent:
         )
         for number, entry in enumerate(entries(run), 1)
     ]
-    standing, required = history.standing(run), consents(run)
+    checkout_state, required = history.checkout_state(run), consents(run)
     return ReviewEvent(
         type="review",
         hosts=len(run.cluster.reached),
@@ -221,7 +221,7 @@ def event(run: Run) -> ReviewEvent:
         # The removed nodes by address: {"192.0.2.3": "z3"}.
         formerNames=run.plan.former_names,
         health=health_lines(run),
-        lastChange=standing.latest.describe() if standing.latest else "",
+        lastChange=checkout_state.latest.describe() if checkout_state.latest else "",
         steps=steps,
         # A maintenance deploys no files, so it overwrites no drift.
         drift=[] if run.scope.maintenance else drift(run),
@@ -247,7 +247,7 @@ def _approval(run: Run, steps: Sequence[ReviewStep], required: Sequence[Consent]
             edits = [each.fingerprint for each in facts.drift]
             deployed.append([host, facts.files, facts.owners, edits, sorted(each.line for each in records if each)])
     kinds = [each["kind"] for each in required]
-    approved = json.dumps([steps, kinds, deployed, history.standing(run).latest], sort_keys=True)
+    approved = json.dumps([steps, kinds, deployed, history.checkout_state(run).latest], sort_keys=True)
     return sha256(approved.encode()).hexdigest()
 
 

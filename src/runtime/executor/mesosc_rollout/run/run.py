@@ -1,7 +1,7 @@
 """The state of one run, which all its tasks share.
 
-Each task gets a new `Run`, so the state is kept in tables of a shared store. The survey, which compares the plan with the
-hosts, stores the remaining steps as `run.rollout`. If step 0 restarts z1, z2 and z3, and z1 has finished, `run.done(0)` has
+Each task gets a new `Run`, so the state is kept in tables of a shared store. The remaining steps
+are in `run.rollout`. If step 0 restarts z1, z2 and z3, and z1 has finished, `run.done(0)` has
 an entry for z1, and `run.remaining(0)` is `["z2", "z3"]`.
 
 A bundle is a set of node-level files, such as a firewall. The gate is the safety check before a host is disrupted.
@@ -23,8 +23,8 @@ from ..decisions.backups import BackupOrder
 from ..decisions.bundles import BundleChange
 from ..facts.findings import Results
 from ..facts.lock import Holder
+from ..facts.master_state import MasterState
 from ..facts.report import Report
-from ..facts.roster import Roster
 from ..inputs.deployment import Deployment
 from ..inputs.plan import Plan, Step
 from ..inputs.project import Project
@@ -90,7 +90,7 @@ class Scope:
 
 @dataclass(frozen=True)
 class Rollout:
-    """The result of the survey."""
+    """The result of `find_steps`."""
 
     steps: tuple[Step, ...]
     selected: tuple[str, ...]
@@ -148,10 +148,10 @@ class Run:
         self.preflight: Table[Results] = Table(store, "preflight")
         self.reviewed_preflight: Table[Results] = Table(store, "reviewed-preflight")
         """The preflight results of a review. A run that follows the review without a prompt reuses them."""
-        self.survey: Table[Rollout] = Table(store, "survey")
+        self.remaining_steps: Table[Rollout] = Table(store, "remaining-steps")
         self.final_health: Table[Mapping[str, Report]] = Table(store, "final-health")
         """After a failed step: each host's reports, by service."""
-        self.roster: Table[Roster] = Table(store, "roster")
+        self.master_state: Table[MasterState] = Table(store, "master-state")
         """The agents and frameworks that the leading Mesos master listed at the latest health check."""
         self.warnings: Table[str] = Table(store, "warnings")
         self.failures: Table[Failure] = Table(store, "failures")
@@ -185,7 +185,7 @@ class Run:
 
     @cached_property
     def rollout(self) -> Rollout:
-        return self.survey.require()
+        return self.remaining_steps.require()
 
     @property
     def maintenance(self) -> Maintenance:
@@ -199,8 +199,8 @@ class Run:
 
     @property
     def has_succeeded(self) -> bool:
-        """Whether the survey is complete and nothing has failed so far. Steps may remain."""
-        return self.survey.get() is not None and not self.has_failed
+        """Whether the steps have been determined and nothing has failed so far. Steps may remain."""
+        return self.remaining_steps.get() is not None and not self.has_failed
 
     @property
     def may_change_hosts(self) -> bool:
@@ -262,7 +262,9 @@ class Run:
     def saves_log(self, step: Step, host: str) -> bool:
         """Whether a master takes a backup while the step has stopped it. ZooKeeper servers take theirs in a separate step."""
         keeps_log = step.kind.starts and not step.kind.undoes and not step.is_fresh(host)
-        return keeps_log and step.group == self.plan.registrar and (host, step.service) in self.rollout.backups.reasons
+        return (
+            keeps_log and step.group == self.plan.masters.name and (host, step.service) in self.rollout.backups.reasons
+        )
 
     def remaining_bundles(self) -> list[BundleChange]:
         done = set(self.updated_bundles.names())

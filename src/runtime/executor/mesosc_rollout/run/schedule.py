@@ -28,7 +28,7 @@ MAX_DRAINS = 5
 
 def hosts_for(run: Run, index: int) -> list[str]:
     """The hosts that take the step, in order; empty if the step can't run."""
-    if run.survey.get() is None or run.scope.is_dry_run or run.is_halted(index):
+    if run.remaining_steps.get() is None or run.scope.is_dry_run or run.is_halted(index):
         return []
     step = run.step(index)
     if index == ROLLBACK:
@@ -65,7 +65,7 @@ def in_order(run: Run, index: int) -> list[str]:
 
 def batch_sizes(run: Run, index: int) -> list[int | str]:
     """The sizes of a step's batches, in the notation of Ansible's `serial`. The last size repeats."""
-    if run.survey.get() is None:
+    if run.remaining_steps.get() is None:
         return [1]
     step = run.step(index)
     # A step with a `source` copies that member's data to its other hosts.

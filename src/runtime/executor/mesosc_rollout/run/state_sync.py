@@ -176,7 +176,7 @@ def _add_steps(state: State, run: Run) -> None:
                         # Until the rollout succeeds, a restore may need the data on that host.
                         if run.plan.group(step.group).voters:
                             state.put(stopped.with_fields(ended=_today()))
-            record = run.project.record(host, step.service, step.files) if step.kind.starts else None
+            record = run.project.record(host, step.service, step.phase) if step.kind.starts else None
             if record is not None:
                 _put(state, run, host, record)
             # The step has changed a leaving server. The cluster file no longer declares it, so the step has its record.

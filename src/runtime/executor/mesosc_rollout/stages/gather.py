@@ -3,7 +3,6 @@
 The hosts of the play, which are the nodes within --limit, run `gather` first. `gather_calls` then covers the other hosts. If
 the cluster file has dropped the server at 192.0.2.3, it returns `[Call("gather_late", "192.0.2.3")]`. Such a host is "departed":
 it may still have the cluster's services. A "successor" is a host to which a colleague may have moved the cluster.
-The next stage, the survey, compares the facts with the plan.
 """
 
 from __future__ import annotations
@@ -73,7 +72,7 @@ def gather_calls(run: Run) -> list[Call]:
     late = [Call("gather_late", host) for host in [*left_out, *stale, *departed]]
     late += [Call("read_successor", host) for host in successors]
     # The last two may query a master: whether unreachable agents are still registered, and which tasks a drain would kill.
-    return [*late, *master_connections.survey_calls(run), *skipped.calls(run), *jobs.calls(run)]
+    return [*late, *master_connections.initial_calls(run), *skipped.calls(run), *jobs.calls(run)]
 
 
 def _other_hosts(run: Run) -> tuple[Sequence[str], Sequence[str]]:
@@ -83,7 +82,7 @@ def _other_hosts(run: Run) -> tuple[Sequence[str], Sequence[str]]:
     try:
         run.project.read_state()
     except RolloutError:
-        # The survey reports the damaged state file.
+        # `find_steps` reports the damaged state file.
         return (), ()
     found = find_ownership(run)
     return found.departed, moved_cluster.successors(run, found)

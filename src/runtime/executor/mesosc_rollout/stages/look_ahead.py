@@ -1,10 +1,9 @@
 """Finds everything that a refused run needs, so that the operator doesn't discover one obstacle per run.
 
-The survey is repeated in memory as if the operator had accepted the refusal's offer, until no refusal is left. The result
-is only advice: the next run is surveyed again, and passes the gate like any other.
+The steps are determined again in memory as if the operator had set the suggested flag, until no refusal is left. The result
+is only advice: the next run determines its own steps, and passes the gate like any other.
 
-The survey compares the plan with the hosts, and the gate is the safety check before a host is disrupted. An offer is a flag
-that resolves a refusal. Accepting one is a `Decision`, whereas a `Consent` is the agreement to downtime, data loss or a revert
+Accepting a suggested flag is a `Decision`, whereas a `Consent` is the agreement to downtime, data loss or a revert
 that the resulting steps require. `[[again]]` is a placeholder for the advice to repeat the command.
 """
 
@@ -24,12 +23,12 @@ from ..run import review
 from ..run.run import Controller, Run
 from ..run.task import Result
 from ..steps.forecast import with_forecast
-from . import survey
+from . import find_steps
 
 
 class Needs(NamedTuple):
     decisions: Sequence[Decision] = ()
-    """The offers that let the run begin, in order. Empty if an obstacle has no offer."""
+    """The suggested flags that let the run begin, in order. Empty if a refusal suggests none."""
     consents: Sequence[Consent] = ()
     """The consents that the plan then requires."""
     lines: Sequence[str] = ()
@@ -51,7 +50,7 @@ class Needs(NamedTuple):
 def needs(run: Run, determine_steps: Callable[[Run], Result], refusal: str) -> Needs:
     """The flags and consents that would get a run past `refusal`.
 
-    If two of three servers are stopped, the refusal of a rolling restart offers a full restart. The result then has the decision
+    If two of three servers are stopped, the refusal of a rolling restart suggests a full restart. The result then has the decision
     `full_restart=zookeeper`, and its `next_step` is
     "if you agree to all of the above, [[again]] with [[set full_restart=zookeeper]]".
     """
@@ -60,7 +59,7 @@ def needs(run: Run, determine_steps: Callable[[Run], Result], refusal: str) -> N
     accepted: list[Decision] = []
     lines: list[str] = []
     shown, assumed = set(refusal.splitlines()), run
-    while (decision := _first_offer(assumed, refusal)) and decision not in accepted:
+    while (decision := _first_suggestion(assumed, refusal)) and decision not in accepted:
         accepted.append(decision)
         assumed = _assuming(run, accepted)
         refusal = _refusal(assumed, determine_steps)
@@ -77,18 +76,20 @@ def needs(run: Run, determine_steps: Callable[[Run], Result], refusal: str) -> N
 
 
 def _has_current_facts(run: Run) -> bool:
-    """Whether the hosts are still as the survey has found them."""
-    steps = run.rollout.steps if run.survey.get() else ()
+    """Whether the hosts are still as they were when their facts were gathered."""
+    steps = run.rollout.steps if run.remaining_steps.get() else ()
     has_disrupted = any(step.kind.disrupts and run.done(index).names() for index, step in enumerate(steps))
     is_changed = has_disrupted or run.may_have_changed.get() or run.failed_step() is not None
-    return survey.surveyed_hosts(run).get() is not None and not is_changed
+    return find_steps.inspected_hosts(run).get() is not None and not is_changed
 
 
-def _first_offer(run: Run, refusal: str) -> Decision | None:
-    """The first offer, for all hosts that have it. Other offers may be alternatives; if not, the next survey repeats them."""
-    offers = advice.decisions(refusal, run.options, is_maintenance=bool(run.scope.maintenance))
-    values = (value for each in offers if each.variable == offers[0].variable for value in each.value.split(","))
-    return advice.decision(offers[0].variable, ",".join(dict.fromkeys(values))) if offers else None
+def _first_suggestion(run: Run, refusal: str) -> Decision | None:
+    """The first suggested flag, for all hosts that have it. Others may be alternatives; if not, the next refusal repeats them."""
+    suggestions = advice.decisions(refusal, run.options, is_maintenance=bool(run.scope.maintenance))
+    values = (
+        value for each in suggestions if each.variable == suggestions[0].variable for value in each.value.split(",")
+    )
+    return advice.decision(suggestions[0].variable, ",".join(dict.fromkeys(values))) if suggestions else None
 
 
 def _assuming(run: Run, decisions: Sequence[Decision]) -> Run:
@@ -96,7 +97,7 @@ def _assuming(run: Run, decisions: Sequence[Decision]) -> Run:
     controller = _WithVariables(run.controller, {PREFIX + each.variable: each.value for each in decisions})
     # The next run starts without this run's progress, and without the results of its health checks.
     store = DraftStore(run.store, hidden=("failures", "done", "probes", "reports"))
-    hosts = survey.surveyed_hosts(run).require()
+    hosts = find_steps.inspected_hosts(run).require()
     # The next `mesosc apply` begins with a review, which is a dry run whose steps the operator approves. The playbook has no
     # review. In the assumed run, `is_review` therefore equals `has_review`.
     scope = replace(run.scope, hosts=hosts, is_dry_run=run.scope.has_review)
@@ -105,10 +106,10 @@ def _assuming(run: Run, decisions: Sequence[Decision]) -> Run:
 
 def _refusal(run: Run, determine_steps: Callable[[Run], Result]) -> str:
     try:
-        survey.inspect_hosts(run, saves_state=False)
+        find_steps.inspect_hosts(run, saves_state=False)
         determine_steps(run)
         # `with_forecast` predicts the gate's verdict on the first step. In a review, `determine_steps` has already done that.
-        return "\n".join((run.survey.require() if run.scope.is_review else with_forecast(run)).refusal)
+        return "\n".join((run.remaining_steps.require() if run.scope.is_review else with_forecast(run)).refusal)
     except RolloutError as error:
         return str(error)
 

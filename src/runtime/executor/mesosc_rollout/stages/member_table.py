@@ -30,7 +30,7 @@ MANUAL = 'If there is no advice above, or it doesn\'t help, see "No advice helps
 
 UNKNOWN, NOT_DEPLOYED = "unknown", "not deployed"
 DATA = {"none": "none", "lost": "lost", "unmounted": "not mounted"}
-STANDINGS = {"older": " (before the last restore)", "foreign": " (differs)"}
+DATA_STATUS_NOTES = {"older": " (before the last restore)", "foreign": " (differs)"}
 STATES = {
     **dict.fromkeys(("working", "forwarding"), "serving"),
     **dict.fromkeys(("new", "stopped", "paused"), "stopped"),
@@ -113,8 +113,8 @@ def _last_report(run: Run, host: str, service: str) -> Report | None:
 
 
 def _steps(run: Run) -> Sequence[Step]:
-    """There are no steps if the run failed before the survey had determined them."""
-    return run.rollout.steps if run.survey.get() else ()
+    """There are no steps if the run failed before they were determined."""
+    return run.rollout.steps if run.remaining_steps.get() else ()
 
 
 def _voters(member: Member) -> str:
@@ -131,7 +131,7 @@ def _voters(member: Member) -> str:
 
 def _voters_in(member: Member, record: Record) -> str:
     # The Mesos masters have no list of their peers, only a `quorum` setting.
-    if member.group.is_registrar:
+    if member.group.is_masters:
         return f"quorum {quorum_in(record) or UNKNOWN}"
     names = {address: node for node, address in member.cluster.plan.nodes.items()}
     names.update(member.cluster.plan.former_names)
@@ -145,7 +145,7 @@ def _data(order: DataOrder, host: str) -> str:
     # "unused" means that the service has no data directory set.
     if report.data not in ("present", "unused"):
         return DATA.get(report.data, UNKNOWN)
-    return (report.data_id or "no ID") + STANDINGS.get(order.standing(host), "")
+    return (report.data_id or "no ID") + DATA_STATUS_NOTES.get(order.status_of(host), "")
 
 
 def _state(report: Report) -> str:

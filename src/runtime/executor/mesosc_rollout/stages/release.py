@@ -53,8 +53,8 @@ def release_calls(run: Run) -> list[Call]:
     released = run.released.all()
     may_be_locked = any(not released.get(host) for host in facts if host in in_play or facts[host].unreachable)
     # The `calls` haven't run yet, and may fail too. If all succeed, `note_release` does nothing.
-    witnesses = [host for host in run.plan.nodes if released.get(host)][:3] if may_be_locked or calls else []
-    return [*calls, *(Call("note_release", host) for host in witnesses)]
+    recorders = [host for host in run.plan.nodes if released.get(host)][:3] if may_be_locked or calls else []
+    return [*calls, *(Call("note_release", host) for host in recorders)]
 
 
 def note_release(task: Task) -> None:

@@ -184,11 +184,12 @@ class Runner:
         if self.is_outdated:
             summary = Account(failure_lines(run), warnings=warning_lines(run))
         outcome = self._outcome(run, has_failed=result.get("failed", True))
-        # An offer is a flag that a message advises, and that the command can turn into a question for the operator.
-        # The warnings are left out, because their offers are unrelated to what has stopped the run.
+        # The warnings are left out, because their suggested flags are unrelated to what has stopped the run.
         text = "\n".join([*summary.lines, summary.next_step])
         is_maintenance = bool(self.scope.maintenance)
-        offers = [] if outcome == "finished" else advice.decisions(text, run.options, is_maintenance=is_maintenance)
+        suggestions = (
+            [] if outcome == "finished" else advice.decisions(text, run.options, is_maintenance=is_maintenance)
+        )
         end = EndEvent(
             type="end",
             outcome=outcome,
@@ -198,10 +199,10 @@ class Runner:
             repeated=list(summary.repeated),
             health=list(summary.health),
             next=summary.next_step or (_default_next_step(run) if outcome in ("refused", "failed") else ""),
-            decisions=_decision_events(offers),
-            stale=history.standing(run).stale,
+            decisions=_decision_events(suggestions),
+            stale=history.checkout_state(run).stale,
         )
-        # `offers` are individual flags. After a refusal, `needs` has all flags that together would let the run begin, and the
+        # `suggestions` are individual flags. After a refusal, `needs` has all flags that together would let the run begin, and the
         # consents that it would then require, such as to downtime. `condition` introduces them: "if you agree to all of the
         # above".
         if (needs := summary.needs).decisions:
@@ -227,8 +228,8 @@ class Runner:
         return "paused" if run.has_work_left else "finished"
 
 
-def _decision_events(offers: Sequence[advice.Decision]) -> list[Decision]:
-    return [Decision(question=each.question, variable=each.variable, value=each.value) for each in offers]
+def _decision_events(suggestions: Sequence[advice.Decision]) -> list[Decision]:
+    return [Decision(question=each.question, variable=each.variable, value=each.value) for each in suggestions]
 
 
 def _default_next_step(run: Run) -> str:

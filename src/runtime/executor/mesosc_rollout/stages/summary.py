@@ -5,9 +5,6 @@ After a rolling restart, `report` returns these lines as `msg`:
     The rollout has finished in 12 s.
     Restarted zookeeper on z1, z3 and z2.
     zookeeper: 3 of 3 healthy; z3 is the leader
-
-The survey is the stage that determines the steps, and `run.survey` has its result. A review is the dry run whose steps the
-operator approves.
 """
 
 from __future__ import annotations
@@ -56,24 +53,24 @@ def report(determine_steps: Callable[[Run], Result], describe: Callable[[Run], A
     """Updates the state file, and reports the result.
 
     This is the only task that fails. Earlier tasks only record their failures, so that the lock is always released.
-    The operation supplies its own account (`describe`), and its survey (`determine_steps`), which is repeated after a refusal
+    The operation supplies its own account (`describe`), and `determine_steps`, which is repeated after a refusal
     to find out whether the advised flags would be enough.
     """
     run = task.run
     # A step that copies a member's data to new members keeps that data on the controller.
     forget_copied_data(run)
     try:
-        # Without a result or a failure, the survey was skipped, as with Ansible's --start-at-task.
-        if run.survey.get() is None and not run.has_failed:
+        # Without a result or a failure, `find_steps` was skipped, as with Ansible's --start-at-task.
+        if run.remaining_steps.get() is None and not run.has_failed:
             raise RolloutError(START_AT_THE_TOP)
         # No real run follows a review that has nothing to approve, so that review updates the state file itself.
-        if run.survey.get() is not None and (not run.scope.is_dry_run or review.is_final(run)):
+        if run.remaining_steps.get() is not None and (not run.scope.is_dry_run or review.is_final(run)):
             state_sync.save(run, prune=run.has_succeeded)
     except RolloutError as error:
         run.fail(task.host.name, error, None)
     next_step = next((each.next_step for each in run.failures.all().values() if each.next_step), "")
     # Nothing has begun in these cases, so there is no progress to describe.
-    if run.survey.get() is None or (run.has_failed and run.scope.is_review):
+    if run.remaining_steps.get() is None or (run.has_failed and run.scope.is_review):
         backups = backup_tasks.describe(run) if run.scope.operation == "rollout" else ()
         summary = Account([*failure_lines(run), *backups])
     else:

@@ -13,7 +13,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 from datetime import datetime, timezone
 
-from ..base.advice import offer
+from ..base.advice import suggested_flag
 from ..base.errors import RolloutError
 from ..base.wording import by_key, listed
 from ..decisions.backups import RISKS
@@ -102,7 +102,7 @@ def record(task: Task, lines: Sequence[str]) -> list[Backup]:
 
 
 def skip_advice(host: str) -> str:
-    return f"To continue without the backup on this host, add {offer('skip_backup', host)}"
+    return f"To continue without the backup on this host, add {suggested_flag('skip_backup', host)}"
 
 
 def closable(run: Run, host: str) -> list[str]:

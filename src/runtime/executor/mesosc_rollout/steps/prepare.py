@@ -9,7 +9,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from ..base.advice import offer
+from ..base.advice import suggested_flag
 from ..base.errors import RolloutError
 from ..base.passwords import mask_passwords
 from ..base.wording import listed
@@ -136,7 +136,7 @@ def _compare_secrets(task: Task, service: str) -> None:
         raise RolloutError(
             f"The secret in {listed(different)} of {title} on {task.host.name} {verb} from yours, which `mesosc plan` "
             "couldn't see. A colleague may have rotated it. Update your secrets. Then [[recompile]]. "
-            f"To replace the host's secret, add {offer('replace_secrets')}\nNothing was changed."
+            f"To replace the host's secret, add {suggested_flag('replace_secrets')}\nNothing was changed."
         )
 
 

@@ -8,10 +8,10 @@ Suppose that the app `web` has two tasks, one of them on a1, and a step drains a
     before a2        `await_relocation` waits until `web` has two healthy tasks again, and records what a2's drain will kill
     after the step   `check_relocation` waits for those tasks
 
-These run on a master (the "registrar"), and read its lists of agents and tasks (the roster). Just before, `await_apps` or
+These run on a master, and read its lists of agents and tasks (the master state). Just before, `await_apps` or
 `check_apps` asks Marathon on its own host. The `check_*` tasks belong to the health check, whose `task.step` is the next step.
 
-    answers   Marathon's replies. `added_to` gives the roster's tasks the health that Marathon has reported. `covering` returns
+    answers   Marathon's replies. `added_to` gives the master state's tasks the health that Marathon has reported. `covering` returns
               the `Answer` for an app, or `NoApps` with a reason, as for another framework or a Marathon that doesn't reply.
     due       the recorded apps that have to be healthy now
     proven    the tasks that have run long enough to count as replacements
@@ -24,15 +24,15 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 
-from ..base.advice import offer
+from ..base.advice import suggested_flag
 from ..base.errors import RolloutError
 from ..base.wording import by_key, listed
 from ..facts.marathon import NoApps
-from ..facts.roster import Roster
+from ..facts.master_state import MasterState
 from ..mesos import app_health, displaced, jobs
 from ..mesos.app_health import Answer, Answers
 from ..mesos.displaced import App
-from ..mesos.registration import list_agents, registrar_for
+from ..mesos.registration import list_agents, master_to_query
 from ..mesos.replacements import Shortfall, Wait, shortfall_of
 from ..run.restart_progress import RESUME_SECONDS
 from ..run.run import Run, RunTable
@@ -53,10 +53,10 @@ _has_canary: RunTable[bool] = RunTable("relocated")
 
 def calls_after_step(run: Run, index: int) -> list[Call]:
     """The checks after a step that drains agents. `copy_calls` then copies the record to all masters' hosts."""
-    registrar = registrar_for(run, run.step(index)) if run.step(index).drains else ""
-    if not registrar:
+    master = master_to_query(run, run.step(index)) if run.step(index).drains else ""
+    if not master:
         return []
-    return [*app_health.calls(run, "check_apps"), Call("check_relocation", registrar), *copy_calls(run)]
+    return [*app_health.calls(run, "check_apps"), Call("check_relocation", master), *copy_calls(run)]
 
 
 def await_apps(task: Task) -> None:
@@ -75,17 +75,20 @@ def await_relocation(task: Task) -> None:
     if not _has_agents(run):
         displaced.record(task, [])
         return
-    ids, roster = batch.identities(), _roster(task, task.step, answers)
-    affected = [each for identity in ids.values() for each in roster.tasks_on(identity) if each.is_up]
+    ids, master_state = batch.identities(), _master_state(task, task.step, answers)
+    affected = [each for identity in ids.values() for each in master_state.tasks_on(identity) if each.is_up]
     # An app `is_warning` if a run has ended without its lost tasks. It is only due if this drain affects it too, and it is
     # dropped from the record after RESUME_SECONDS, which is six days.
     apps = [
-        each for each in displaced.recorded(run) if not each.is_warning or roster.clock - each.since < RESUME_SECONDS
+        each
+        for each in displaced.recorded(run)
+        if not each.is_warning or master_state.clock - each.since < RESUME_SECONDS
     ]
     due = displaced.due_apps(apps, affected)
     kept = _verify(task, task.step, answers, apps, due, batch.hosts)
     displaced.record(
-        task, _with_affected_apps(task, answers, kept, ids, _roster(task, task.step, answers) if due else roster)
+        task,
+        _with_affected_apps(task, answers, kept, ids, _master_state(task, task.step, answers) if due else master_state),
     )
 
 
@@ -107,28 +110,34 @@ def _has_agents(run: Run) -> bool:
 
 
 def _with_affected_apps(
-    task: Task, answers: Answers, known: Sequence[App], ids: Mapping[str, str], roster: Roster
+    task: Task, answers: Answers, known: Sequence[App], ids: Mapping[str, str], master_state: MasterState
 ) -> list[App]:
     """Adds the apps that have tasks on the agents `ids` to the `known` ones, and warns of the work that the drain interrupts."""
     run, apps = task.run, {(each.framework, each.name): each for each in known}
-    earlier = {each for identity in ids.values() for each in roster.tasks_on(identity)}
+    earlier = {each for identity in ids.values() for each in master_state.tasks_on(identity)}
     # The names of the tasks that have failed in the last five minutes.
-    failing = {each.name for each in roster.tasks if each.state == "TASK_FAILED" and roster.clock - each.updated < 300}
+    failing = {
+        each.name
+        for each in master_state.tasks
+        if each.state == "TASK_FAILED" and master_state.clock - each.updated < 300
+    }
     # Some tasks have to be observed for a while first: an app may already be in a crash loop, and a task that ends
     # between two requests to the master looks like a hidden one. Hidden tasks, as with `acls`, have no framework.
     if any(not each.framework or each.name in failing for each in earlier):
         run.controller.sleep(_stable_seconds(run, task.step))
-        roster = _roster(task, task.step, answers)
-    affected = {host: [each for each in roster.tasks_on(ids[host]) if each in earlier and each.is_up] for host in ids}
+        master_state = _master_state(task, task.step, answers)
+    affected = {
+        host: [each for each in master_state.tasks_on(ids[host]) if each in earlier and each.is_up] for host in ids
+    }
     all_affected = [each for tasks in affected.values() for each in tasks]
     for host, tasks in affected.items():
         if killed_jobs := jobs.among(run, tasks):
             run.warnings.put(f"The drain of {host} has killed {listed(killed_jobs)}. {jobs.NO_RERUN}", f"jobs {host}")
-    if stopped := jobs.stopped_apps(run, roster, all_affected):
+    if stopped := jobs.stopped_apps(run, master_state, all_affected):
         run.warnings.put(
             f"The drain of {listed(ids)} stopped all instances of {listed(stopped)}.", f"stopped {min(ids)}"
         )
-    for new in jobs.apps_of(run, roster, all_affected):
+    for new in jobs.apps_of(run, master_state, all_affected):
         app = apps.get((new.framework, new.name), new)
         killed = {host: count for host, tasks in affected.items() if (count := len(app.select(tasks)))}
         count = max(app.count, new.count)
@@ -164,7 +173,7 @@ def _verify(
         rest = f"Not drained: {listed(pending)}. " if pending else ""
         raise RolloutError(
             f"{problem}\n{rest}When the tasks are back, [[again]]. "
-            f"If they are no longer needed, or can't move, add {offer('ignore_lost_tasks')}"
+            f"If they are no longer needed, or can't move, add {suggested_flag('ignore_lost_tasks')}"
         )
     run.warnings.put(problem, f"relocation {hosts[0]}")
     return kept if is_accepted else [*kept, *(replace(app, is_warning=True) for app in lost)]
@@ -180,13 +189,13 @@ def _await_replacements(
     run, wait = task.run, _wait(task.run, index, resumed)
     missing: list[Shortfall] = []
     for _ in wait.polls():
-        roster = _roster(task, index, answers)
-        sources = [(app, answers.covering(app, roster)) for app in due]
-        wait.observe(roster.usable_tasks)
-        missing = [each for app, answer in sources if wait.lacks(each := _shortfall(wait, app, answer, roster))]
+        master_state = _master_state(task, index, answers)
+        sources = [(app, answers.covering(app, master_state)) for app in due]
+        wait.observe(master_state.usable_tasks)
+        missing = [each for app, answer in sources if wait.lacks(each := _shortfall(wait, app, answer, master_state))]
         # `await_apps` or `check_apps` has already waited for the apps that Marathon's answer covers, so only the others prolong
         # this loop. `wait.polls` reads them, and allows more time if their replacements only await a health check.
-        wait.shortfalls = [each for each in missing if isinstance(answers.covering(each.app, roster), NoApps)]
+        wait.shortfalls = [each for each in missing if isinstance(answers.covering(each.app, master_state), NoApps)]
         if not wait.shortfalls:
             break
     _warn_of_unknown_health(run, [(app, answer) for app, answer in sources if isinstance(answer, NoApps)])
@@ -195,12 +204,12 @@ def _await_replacements(
     return missing
 
 
-def _shortfall(wait: Wait, app: App, answer: Answer | NoApps, roster: Roster) -> Shortfall:
+def _shortfall(wait: Wait, app: App, answer: Answer | NoApps, master_state: MasterState) -> Shortfall:
     if isinstance(answer, Answer):
-        found = shortfall_of(app, answer.apps.wanted.get(app.name, 0), roster.usable_tasks, answer.proven)
+        found = shortfall_of(app, answer.apps.wanted.get(app.name, 0), master_state.usable_tasks, answer.proven)
     else:
-        found = shortfall_of(app, None, roster.usable_tasks, wait.proven)
-    recent = [each for each in app.select(roster.tasks) if each.updated >= app.since]
+        found = shortfall_of(app, None, master_state.usable_tasks, wait.proven)
+    recent = [each for each in app.select(master_state.tasks) if each.updated >= app.since]
     # Marathon's tasks are meant to keep running, so any exit is a crash.
     is_marathon = jobs.is_instance(wait.run, app.framework, "marathon")
     crash_states = {"TASK_FAILED", "TASK_FINISHED"} if is_marathon else {"TASK_FAILED"}
@@ -228,7 +237,7 @@ def _stable_seconds(run: Run, index: int) -> int:
     return CANARY_SECONDS if _pending(run, index) and not _has_canary(run).get() else STABLE_SECONDS
 
 
-def _roster(task: Task, index: int, answers: Answers) -> Roster:
+def _master_state(task: Task, index: int, answers: Answers) -> MasterState:
     return answers.added_to(list_agents(task, index, "No more agents were drained.", "frameworks", "tasks"))
 
 

@@ -75,9 +75,9 @@ class MesosTask:
 
 
 @dataclass(frozen=True)
-class Roster:
+class MasterState:
     time: float
-    """When the roster was fetched, by the controller's clock."""
+    """When the master state was fetched, by the controller's clock."""
     leader: str
     clock: int
     agents: Mapping[str, Agent] = field(default_factory=dict)
@@ -134,7 +134,7 @@ class Roster:
 
 
 @dataclass(frozen=True)
-class NoRoster:
+class NoMasterState:
     cause: Absence
     """Only `leaderless` is a fact about the cluster. The other causes mean that its state is unknown."""
     message: str
@@ -145,28 +145,28 @@ class NoRoster:
         return self.cause in ("refused", "unreachable")
 
 
-def parse_absence(lines: Sequence[str]) -> NoRoster | None:
-    return next((NoRoster(cause, text) for cause in ABSENCES for text in words_after(cause, lines)), None)
+def parse_absence(lines: Sequence[str]) -> NoMasterState | None:
+    return next((NoMasterState(cause, text) for cause in ABSENCES for text in words_after(cause, lines)), None)
 
 
-def parse_roster(lines: Sequence[str], time: float) -> Roster | NoRoster:
+def parse_master_state(lines: Sequence[str], time: float) -> MasterState | NoMasterState:
     absence = parse_absence(lines)
     if absence is not None:
         return absence
     if "end" not in lines:
-        return NoRoster("silent", f"The masters can't be queried: {' '.join(lines)[-200:]}")
+        return NoMasterState("silent", f"The masters can't be queried: {' '.join(lines)[-200:]}")
     try:
-        return _roster(lines, time)
+        return _master_state(lines, time)
     except (ValueError, TypeError, KeyError):
-        return NoRoster("silent", "The answer of the leading master is incomplete.")
+        return NoMasterState("silent", "The answer of the leading master is incomplete.")
 
 
-def _roster(lines: Sequence[str], time: float) -> Roster:
+def _master_state(lines: Sequence[str], time: float) -> MasterState:
     metrics, agents, summary, details = (_page(name, lines) for name in ("metrics", "agents", "frameworks", "tasks"))
     tasks = {each["id"]: _tasks(each) for each in objects(summary, "slaves")}
     # Some versions don't report which frameworks are active. Their frameworks count as hidden.
     frameworks = tuple(_framework(each) for each in objects(summary, "frameworks") if each.get("active"))
-    return Roster(
+    return MasterState(
         time=time,
         leader=" ".join(words_after("leader", lines)),
         clock=int(" ".join(words_after("clock", lines))),

@@ -1,6 +1,6 @@
 """Determines the steps of `mesosc restart`, `stop` and `start`, and the consents that they require.
 
-For a healthy ensemble of z1, z2 and z3, `determine_steps` stores these steps in `run.survey`, and a line for each in the review,
+For a healthy ensemble of z1, z2 and z3, `determine_steps` stores these steps in `run.remaining_steps`, and a line for each in the review,
 which is the list that the operator approves:
 
     restart       "cycle" on z1, z2 and z3   "zookeeper: restart z1, z2 and z3; one at a time, leader last"
@@ -19,26 +19,26 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from datetime import datetime, timezone
 
-from ..base.advice import offer, start_command
+from ..base.advice import start_command, suggested_flag
 from ..base.errors import RolloutError
 from ..base.wording import listed
 from ..cluster import reachability
 from ..facts.report import NOT_RUNNING
 from ..inputs.deployment import MAINTENANCE
 from ..inputs.kinds import Action
-from ..inputs.plan import Group, Step
+from ..inputs.plan import EMPTY_STEP, Group, Step
 from ..inputs.types_generated import Consent
 from ..run import diverged, master_connections, restart_progress, review, stopped
 from ..run.preflight import Preflight
 from ..run.run import Run
 from ..run.task import Result
-from ..stages.survey import rollout_of
+from ..stages.find_steps import rollout_of
 from ..steps.forecast import first_refusal
 from . import stalled_logs
 
 DEPLOY_FIRST = "[[rollout]], or use the cluster file that is deployed."
 USE_REBOOT = "remove the reboot from the command, and add --reboot, which waits until each host has returned."
-END = Step("stop")
+END = EMPTY_STEP
 """An empty last step.
 
 Without it, the last hosts would get a rollout's final health check, which requires every service to be healthy.
@@ -46,13 +46,13 @@ Without it, the last hosts would get a rollout's final health check, which requi
 
 
 def determine_steps(run: Run) -> Result:
-    found = _Survey(run)
+    found = _MaintenancePlanner(run)
     found.plan()
     rollout = rollout_of(run, [*found.steps, END], found.warnings, ())
-    run.survey.put(rollout)
+    run.remaining_steps.put(rollout)
     review.record(run, found.entries)
     drop_unrelated_findings(run, rollout.selected)
-    run.survey.put(replace(rollout, refusal=tuple(Preflight(run, rollout).refusal() or _forecast(run))))
+    run.remaining_steps.put(replace(rollout, refusal=tuple(Preflight(run, rollout).refusal() or _forecast(run))))
     return {}
 
 
@@ -83,7 +83,7 @@ def _forecast(run: Run) -> list[str]:
     return list(filter(None, (first_refusal(run, index, step.hosts) for index, step in first.items())))[:1]
 
 
-class _Survey:
+class _MaintenancePlanner:
     """Plans a maintenance.
 
     Each entry of the review has a step for each group that it disrupts, and `Step.number` is the entry's number.
@@ -125,7 +125,7 @@ class _Survey:
                 "[[Rollout]] first, which updates them without a restart."
             )
         remaining = self.serving[group.name] = self.serving[group.name].difference(hosts)
-        if group.is_registrar:
+        if group.is_masters:
             remaining.difference_update(reachability.cut_off(remaining, master_connections.failures(self.run)))
         text, step, reasons = f"{group.service}: stop {listed(hosts)}", self._step("halt", group, hosts), []
         if self._has_quorum(group):
@@ -349,7 +349,9 @@ class _Survey:
         members = {host for group in self.groups for host in group.members} & self.nodes
         missing = [host for host in plan.nodes if host in members and host not in self.facts]
         if hosts := [host for host in missing if not self.cluster.is_down(host)]:
-            raise RolloutError(f"{listed(hosts)} can't be reached. To continue without it, add {offer('down', *hosts)}")
+            raise RolloutError(
+                f"{listed(hosts)} can't be reached. To continue without it, add {suggested_flag('down', *hosts)}"
+            )
         if missing:
             self.warnings.append(f"{listed(missing)} can't be reached, and was skipped.")
 
@@ -376,7 +378,7 @@ class _Survey:
         groups = [self.run.plan.group(step.group) for step in steps if not step.drains]
         problems = dict.fromkeys(problem for group in groups for problem in group.restart_problems)
         if problems and not self.run.options.flag("unsafe"):
-            raise RolloutError(f"{' '.join(problems)} To continue anyway, add {offer('unsafe')}")
+            raise RolloutError(f"{' '.join(problems)} To continue anyway, add {suggested_flag('unsafe')}")
 
     def _selected(self, group: Group) -> list[str]:
         return [host for host in group.members if host in self.nodes and host in self.facts]

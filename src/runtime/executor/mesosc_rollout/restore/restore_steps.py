@@ -16,12 +16,12 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, replace
 
-from ..base.advice import offer
+from ..base.advice import suggested_flag
 from ..base.errors import RolloutError
 from ..base.wording import by_key, listed
 from ..cluster.data_order import restored_data_id
 from ..decisions.bundles import BundleChange, bundle_changes
-from ..decisions.firewall import FirewallSurvey, is_firewall
+from ..decisions.firewall import FirewallPlanner, is_firewall
 from ..facts.facts import UNDO_PHASES, Facts, RestoreProgress
 from ..facts.report import Report
 from ..inputs.plan import Step
@@ -32,8 +32,8 @@ from ..run import history, preflight, review, stopped
 from ..run.preflight import Preflight
 from ..run.run import Rollout, Run, RunTable
 from ..run.task import Result, Task
+from ..stages.find_steps import departed_warnings, rollout_of
 from ..stages.gather import gather
-from ..stages.survey import departed_warnings, rollout_of
 from .old_servers import OldServers
 from .restore_plan import Archive, RestorePlan, read_restore_plan
 
@@ -48,7 +48,7 @@ restores: RunTable[Restore] = RunTable("restore")
 
 @dataclass(frozen=True)
 class Restore:
-    """The result of the survey."""
+    """The result of `find_steps`."""
 
     plan: RestorePlan
     archive: Archive
@@ -78,7 +78,7 @@ class Restore:
 
         It names the restore to supersede, so a repeated command doesn't discard data twice.
         """
-        return offer("restore_again", self.epoch)
+        return suggested_flag("restore_again", self.epoch)
 
     def words(self, command: str, *more: str) -> tuple[str, ...]:
         """The arguments of a host command. Each command names the restore that it belongs to."""
@@ -125,8 +125,8 @@ def gather_and_probe(task: Task, *, has_seen_others: bool = False) -> Result:
 
 def determine_steps(run: Run) -> Result:
     """Stores the `Restore` for the later tasks, and the list of steps for the operator, which it also returns."""
-    restore, rollout = RestoreSurvey(run).result()
-    run.survey.put(rollout)
+    restore, rollout = RestorePlanner(run).result()
+    run.remaining_steps.put(rollout)
     restores(run).put(restore)
     review.record(run, list(_entries(run, restore)))
     return {"msg": review.lines(run, "To do") or ["No changes."]}
@@ -157,7 +157,7 @@ def _entries(run: Run, restore: Restore) -> Iterator[review.Entry]:
             )
 
 
-class RestoreSurvey:
+class RestorePlanner:
     """The methods raise RolloutError to refuse the restore."""
 
     def __init__(self, run: Run) -> None:
@@ -347,7 +347,7 @@ class RestoreSurvey:
             hosts = tuple(host for host in members if self.plan.services[host] == group.service)
             steps.append(Step("replace", service=group.service, group=group.name, hosts=hosts, may_install=True))
         # Old and new servers never run at the same time, so no host needs temporary rules from the other hosts.
-        firewalls = FirewallSurvey(run.cluster, ())
+        firewalls = FirewallPlanner(run.cluster, ())
         changes = firewalls.staged(bundle_changes(run.cluster))
         # `staged` splits a firewall's change into an early part, which opens ports, and a late one, which closes them.
         opening = [each for each in changes if each.is_early and each.host in restore.servers]
@@ -378,7 +378,7 @@ class RestoreSurvey:
         is_needed = change.action != "update" or self.facts[change.host].files.get(change.service) != "same"
         is_restored = change.service in restore.services_on(change.host) and change.host not in restore.left_out
         # `lacking` has the deployments on the hosts that this checkout isn't known to include.
-        return is_restored and (is_needed or not history.standing(self.run).lacking)
+        return is_restored and (is_needed or not history.checkout_state(self.run).lacking)
 
     def _checked(self, rollout: Rollout) -> Rollout:
         """Refuses the restore if preflight, the test of each host's requirements, has failed. A dry run stores the refusal.

@@ -19,7 +19,7 @@ async function writeScripts(folder: string, nodes: readonly string[]): Promise<r
   return nodes.map((node) => join(folder, `ansible/${node}/.services/mesos-master.sh`));
 }
 
-interface Roster {
+interface MasterState {
   readonly cause?: string;
   readonly message?: string;
   readonly clock: number;
@@ -28,20 +28,20 @@ interface Roster {
 
 const parser = `
 import dataclasses, json, sys
-from mesosc_rollout.facts.roster import parse_roster
-print(json.dumps(dataclasses.asdict(parse_roster(sys.stdin.read().splitlines(), 0)), default=list))`;
+from mesosc_rollout.facts.master_state import parse_master_state
+print(json.dumps(dataclasses.asdict(parse_master_state(sys.stdin.read().splitlines(), 0)), default=list))`;
 
 /** Runs the script, and parses its output with the executor's code. */
-async function rosterFrom(script: string): Promise<Roster> {
+async function masterStateFrom(script: string): Promise<MasterState> {
   const plugins = join(script, "../../../action_plugins");
   const pipeline = 'bash "$0" roster agents frameworks | PYTHONPATH="$1" python3 -B -c "$2"';
   const { stdout, stderr } = await runAsync("bash", ["-c", pipeline, script, plugins, parser]);
   expect(stderr).toBe("");
-  return JSON.parse(stdout) as Roster;
+  return JSON.parse(stdout) as MasterState;
 }
 
 /** The IDs of the agents that have registered since then. */
-function registeredIn({ agents = {} }: Roster, since = 0): readonly string[] {
+function registeredIn({ agents = {} }: MasterState, since = 0): readonly string[] {
   return Object.keys(agents).filter((id) => agents[id]?.is_present === true && agents[id].registered >= since);
 }
 
@@ -64,7 +64,7 @@ agents on a* { credential = { principal: "a", secret: "s3cret-42" } }
 const isReady = !lacks("java", "python3", "zookeeper");
 
 test.skipIf(!isReady).each(["0.19.1", "0.23.1", "1.11.0"])(
-  "the roster of Mesos %s lists the agents",
+  "the master_state of Mesos %s lists the agents",
   async (version) => {
     const processes = makeProcesses();
     const folder = temporaryFolder({});
@@ -96,7 +96,7 @@ test.skipIf(!isReady).each(["0.19.1", "0.23.1", "1.11.0"])(
     );
     for (const script of scripts) {
       await eventually("both agents", async () => {
-        const listed = registeredIn(await rosterFrom(script));
+        const listed = registeredIn(await masterStateFrom(script));
         return ids.every((id) => listed.includes(id)) || undefined;
       });
     }
@@ -104,19 +104,19 @@ test.skipIf(!isReady).each(["0.19.1", "0.23.1", "1.11.0"])(
     // After its restart, the agent finds a master that rejects it.
     const unit = join(folder, `out/a2/etc/systemd/system/${service}.service`);
     await setTimeout(1000);
-    const { clock } = await rosterFrom(scripts[1] ?? "");
+    const { clock } = await masterStateFrom(scripts[1] ?? "");
     await cluster.stop("a2", service);
     writeFileSync(unit, readFileSync(unit, "utf8").replace(/ "?--credential=\S+/, ""));
     cluster.start("a2", service);
     await setTimeout(3000);
-    const roster = await rosterFrom(scripts[1] ?? "");
-    expect(registeredIn(roster)).toContain(ids[0]);
-    expect(registeredIn(roster, clock)).not.toContain(ids[1]);
+    const state = await masterStateFrom(scripts[1] ?? "");
+    expect(registeredIn(state)).toContain(ids[0]);
+    expect(registeredIn(state, clock)).not.toContain(ids[1]);
   },
 );
 
 describe.skipIf(lacks("python3"))("a master that doesn't return the lists", () => {
-  const queryRoster = async (listener: RequestListener) => {
+  const queryMasterState = async (listener: RequestListener) => {
     const server = createServer(listener);
     await new Promise<void>((resolve) => server.listen(5050, "127.0.88.21", resolve));
     onTestFinished(() => void server.close());
@@ -126,7 +126,7 @@ ensemble main { servers = ["127.0.0.1:2181"] }
 # mesosc: allow masters-single it is a test
 masters on m`;
     const [script = ""] = await writeScripts(temporaryFolder({ "c.mesos": text }), ["m"]);
-    return rosterFrom(script);
+    return masterStateFrom(script);
   };
   const metrics = { "master/slaves_active": 4, "master/frameworks_active": 2, "master/tasks_running": 7 };
   const leadsWith = (counts: object) =>
@@ -145,12 +145,12 @@ masters on m`;
       "incomplete",
     ],
   ])("%s", async (_, listener, cause, message) => {
-    expect(await queryRoster(listener)).toEqual({ cause, message: expect.stringContaining(message) });
+    expect(await queryMasterState(listener)).toEqual({ cause, message: expect.stringContaining(message) });
   });
 
   test.each(Object.keys(metrics))("omits the metric %s", async (name) => {
     const answer = leadsWith({ ...metrics, [name]: undefined });
-    expect(await queryRoster((_, response) => response.end(answer))).toEqual({
+    expect(await queryMasterState((_, response) => response.end(answer))).toEqual({
       cause: "silent",
       message: expect.stringContaining("incomplete"),
     });
@@ -163,7 +163,7 @@ masters on m`;
     };
     const answer: RequestListener = ({ url = "" }, response) =>
       url in pages ? response.end(pages[url]) : response.writeHead(403).end(`Endpoint '${url}' is disabled`);
-    expect(await queryRoster(answer)).toMatchObject({
+    expect(await queryMasterState(answer)).toMatchObject({
       agents_hidden: "The master at 127.0.88.21:5050 doesn't answer: `firewall_rules` disables `/slaves`.",
       active_agents: 4,
       frameworks: [{ name: "a" }],

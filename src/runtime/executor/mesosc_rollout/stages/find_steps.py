@@ -1,6 +1,6 @@
 """Combines the facts of all hosts, and refuses hosts that no operation may change. Each operation then adds its steps.
 
-This stage is called the survey. A departed host has left the cluster file, but may still have its services. In messages,
+A departed host has left the cluster file, but may still have its services. In messages,
 `[[again]]` and `[[rollout]]` are placeholders for commands, such as "run `mesosc apply` again".
 """
 
@@ -23,16 +23,16 @@ from ..run.run import Rollout, Run, RunTable
 from ..run.task import Result, Task
 from .gather import find_ownership
 
-surveyed_hosts: RunTable[tuple[str, ...]] = RunTable("surveyed-hosts")
+inspected_hosts: RunTable[tuple[str, ...]] = RunTable("inspected-hosts")
 
 
-def survey(determine_steps: Callable[[Run], Result], task: Task) -> Result:
+def find_steps(determine_steps: Callable[[Run], Result], task: Task) -> Result:
     """The task that runs once, after all hosts are gathered. `determine_steps` is the operation's own part.
 
     A rollout's result has lines such as "To do: step 1 of 1: zookeeper: rolling restart of z[1..3], leader last".
     """
     run = task.run
-    surveyed_hosts(run).put(run.scope.hosts)
+    inspected_hosts(run).put(run.scope.hosts)
     try:
         inspect_hosts(run, saves_state=True)
         return determine_steps(run)
@@ -41,7 +41,7 @@ def survey(determine_steps: Callable[[Run], Result], task: Task) -> Result:
 
 
 def rollout_of(run: Run, steps: Sequence[Step], warnings: Sequence[str], bundles: Sequence[BundleChange]) -> Rollout:
-    """The survey's result. It adds the common warnings: about unreachable masters, killed tasks and an outdated checkout."""
+    """The remaining steps, with the common warnings about unreachable masters, killed tasks and an outdated checkout."""
     return Rollout(
         steps=tuple(steps),
         # Only nodes count, because Ansible also lists the departed hosts that the play has added, regardless of --limit.
@@ -50,7 +50,7 @@ def rollout_of(run: Run, steps: Sequence[Step], warnings: Sequence[str], bundles
             *warnings,
             *master_connections.warnings(run),
             *jobs.warnings(run, steps),
-            *history.standing(run).warnings,
+            *history.checkout_state(run).warnings,
             *moved_cluster.warnings(run),
         ),
         bundles=tuple(bundles),
@@ -70,7 +70,7 @@ def departed_warnings(cluster: Cluster, departed: Sequence[str]) -> list[str]:
 def inspect_hosts(run: Run, *, saves_state: bool) -> None:
     """Completes `run.cluster` from the gathered facts, and raises RolloutError if the run must not continue.
 
-    `saves_state` is False if the survey is only repeated in memory, to find advice after a refusal.
+    `saves_state` is False if the steps are only determined again in memory, to find advice after a refusal.
     """
     cluster = run.cluster
     # The operator has skipped the first tasks, as with Ansible's --start-at-task.

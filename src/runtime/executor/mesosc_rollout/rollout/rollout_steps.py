@@ -1,10 +1,10 @@
 """Determines the steps of a rollout, and refuses one that would be unsafe.
 
-`determine_steps` stores the remaining steps in `run.survey`, and returns them as a message. A step's `hosts` are those that still
+`determine_steps` stores the remaining steps in `run.remaining_steps`, and returns them as a message. A step's `hosts` are those that still
 have to take it. The decisions themselves are in decisions/, whose __init__.py has an example.
 
-A voter counts toward the quorum of ZooKeeper or of the Mesos masters (`plan.registrar`). A departed host is no longer in
-the cluster file. Bundles are node-level files, such as a firewall. `flag`, `offer` and `[[…]]` are placeholders for the
+A voter counts toward the quorum of ZooKeeper or of the Mesos masters (`plan.masters.name`). A departed host is no longer in
+the cluster file. Bundles are node-level files, such as a firewall. `flag`, `suggested_flag` and `[[…]]` are placeholders for the
 flags and commands in a message (base/advice.py).
 """
 
@@ -13,17 +13,17 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
-from ..base.advice import flag, offer, placeholder
+from ..base.advice import flag, placeholder, suggested_flag
 from ..base.errors import RolloutError
 from ..base.options import check_names
 from ..base.wording import listed
 from ..cluster import lost_majority
 from ..cluster.cluster import Cluster
-from ..decisions.backups import BackupSurvey, hosts_with_unused_backups
+from ..decisions.backups import BackupPlanner, hosts_with_unused_backups
 from ..decisions.bundles import bundle_changes, script_updates
-from ..decisions.firewall import FirewallSurvey
+from ..decisions.firewall import FirewallPlanner
 from ..decisions.old_majority import require_old_majority
-from ..decisions.remaining_steps import Survey
+from ..decisions.remaining_steps import RemainingSteps
 from ..inputs.plan import Step
 from ..inputs.state_file import State
 from ..mesos import skipped
@@ -31,17 +31,17 @@ from ..run import clients, history, preflight, removals, review, stopped
 from ..run.preflight import Preflight
 from ..run.run import Rollout, Run
 from ..run.task import Result
-from ..stages.survey import departed_warnings, rollout_of
+from ..stages.find_steps import departed_warnings, rollout_of
 from ..steps import boot
 from ..steps.forecast import with_forecast
 
 
 def determine_steps(run: Run) -> Result:
     rollout = _rollout(run)
-    run.survey.put(rollout)
+    run.remaining_steps.put(rollout)
     review.record(run, [*boot.plan(run), *review.service_entries(run)])
     if run.scope.is_review:
-        run.survey.put(with_forecast(run))
+        run.remaining_steps.put(with_forecast(run))
     todo = review.lines(run, "To do")
     warnings = [f"Warning: {each}" for each in Preflight(run, rollout).warnings(with_blockers=True)]
     # The playbook's summary has the optional changes to clients.
@@ -53,7 +53,7 @@ def determine_steps(run: Run) -> Result:
 
 def _rollout(run: Run) -> Rollout:
     cluster, state = run.cluster, run.project.read_state()
-    steps, stops = stopped.skip(run, Survey(cluster).steps(state))
+    steps, stops = stopped.skip(run, RemainingSteps(cluster).steps(state))
     steps = _with_outages(run, steps)
     unrecorded = _unrecorded_leavers(cluster, state)
     require_old_majority(cluster, steps, unrecorded)
@@ -63,11 +63,11 @@ def _rollout(run: Run) -> Rollout:
     _require_zookeeper_data(cluster, steps)
     blockers = [_blockers(run, steps), removals.unconfirmed(run, steps), clients.blocker(run, steps)]
     warnings = [*_warnings(run), *_unused_backups(cluster, steps), *stops, *skipped.check(run, steps)]
-    firewalls = FirewallSurvey(cluster, steps)
+    firewalls = FirewallPlanner(cluster, steps)
     # `staged` splits a firewall's change in two: ports open before the steps, and close after them.
     bundles = firewalls.staged(bundle_changes(cluster)) + script_updates(cluster, steps)
     rollout = rollout_of(run, steps, warnings, bundles)
-    steps, backups = BackupSurvey(cluster, steps, rollout.selected, run.controller.now()).result()
+    steps, backups = BackupPlanner(cluster, steps, rollout.selected, run.controller.now()).result()
     preflight.compare_clocks(run)
     preflight.add_findings(run, firewalls.cut_connections(bundles))
     blockers.append(_kept_drift(run, rollout))
@@ -137,7 +137,7 @@ def _require_successors_down(run: Run, steps: Sequence[Step]) -> None:
     back to z3.
     """
     # The hosts' history lists the voters that an unfinished deployment may have added, as `SERVICE@ADDRESS`.
-    joining = history.standing(run).own.joining.split()
+    joining = history.checkout_state(run).own.joining.split()
     for step in [each for each in steps if each.hosts and each.changes_membership]:
         started = {host for host, address in run.plan.nodes.items() if f"{step.service}@{address}" in joining}
         hosts = sorted(started.difference(run.cluster.reached, run.plan.group(step.group).members))
@@ -153,10 +153,10 @@ def _require_down(run: Run, hosts: Sequence[str], situation: str, advice: str = 
     if all(holders):
         raise RolloutError(
             f"{problem}\n{listed(holders)} has the records of that host. If only its address has changed, add "
-            f"{offer('gone', *unknown)}\nIf it is a copy instead, the original may return. {advice}"
+            f"{suggested_flag('gone', *unknown)}\nIf it is a copy instead, the original may return. {advice}"
             f"If the original is powered off or disconnected, add {flag('down', *unknown)}"
         )
-    lines = [f"{problem} {advice}If it is powered off or disconnected, add {offer('down', *unknown)}"]
+    lines = [f"{problem} {advice}If it is powered off or disconnected, add {suggested_flag('down', *unknown)}"]
     if departed := [host for host in unknown if host in run.cluster.ownership.departed]:
         lines.append(
             f"If it will never return, also add {flag('gone', *departed)}, so that no later run tries to reach it."
@@ -178,7 +178,7 @@ def _advice_for_return(run: Run, step: Step, leavers: Sequence[str]) -> str:
 
     The masters count the vote of any master. ZooKeeper counts votes by ID, so a server is only a risk if another one has its ID.
     """
-    if step.group == run.plan.registrar:
+    if step.group == run.plan.masters.name:
         return "Repair the connection, or keep it from ever starting with its log: a former master's vote can lose writes. "
     state = run.project.read_state()
     ids = {each.service.get("id") for host in leavers for each in state.find(run.plan.address(host), step.service)}
@@ -194,7 +194,7 @@ def _require_zookeeper_data(cluster: Cluster, steps: Sequence[Step]) -> None:
     No master could become healthy, and the safety check before a master's restart only probes the other masters.
     """
     first = next((step for step in steps if step.hosts and step.kind.starts), None)
-    if first is None or first.group != cluster.plan.registrar:
+    if first is None or first.group != cluster.plan.masters.name:
         return
     losses = [lost_majority.certain_loss(group, cluster.voter_reports(group)) for group in cluster.plan.ensembles]
     if losses and all(losses):
@@ -227,7 +227,7 @@ def _blockers(run: Run, steps: Sequence[Step]) -> str:
     problems = list(dict.fromkeys([*run.plan.problems, *downtime]))
     if not problems or not is_changing or run.options.flag("unsafe"):
         return ""
-    return f"{' '.join(problems)} To continue anyway, add {offer('unsafe')}"
+    return f"{' '.join(problems)} To continue anyway, add {suggested_flag('unsafe')}"
 
 
 def _kept_drift(run: Run, rollout: Rollout) -> str:
@@ -237,7 +237,7 @@ def _kept_drift(run: Run, rollout: Rollout) -> str:
     files = dict.fromkeys(f"{each['file']} on {listed(each['hosts'])}" for each in drift)
     return (
         f"The variable keep_drift forbids overwriting the manual edits of {listed(files)}. "
-        f"To keep the edits, add them to the cluster file. To overwrite them, add {offer('keep_drift', 'false')}"
+        f"To keep the edits, add them to the cluster file. To overwrite them, add {suggested_flag('keep_drift', 'false')}"
     )
 
 
