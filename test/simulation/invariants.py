@@ -137,7 +137,7 @@ class Watch:
             each for key, each in compiled.records.items() if key[:2] == (service.host.name, service.name) and each
         ]
         if (
-            compiled.plan.is_known
+            compiled.plan.has_state_file
             and service.deployed
             and service.host.name not in step.resync
             and all(differences(service.deployed.record, each) for each in known)

@@ -58,7 +58,7 @@ from mesosc_rollout.facts.report import Report
 from mesosc_rollout.inputs.plan import Group, Step
 turn = dict.fromkeys((each.name for each in fields(Turn)), ()) | dict(
     step=Step("${action}", needs_of="abc", needs_count=2), hosts="a", owner="",
-    group=Group("m", voters="abc", members="abc", is_masters=True), present=Membership(tuple("abc")),
+    group=Group("m", voters="abc", members="abc", is_masters=True), membership=Membership(tuple("abc")),
     reports=dict(a=Report("working"), b=Report("starting"), c=Report("${status}")))
 result = quorum_remains(Turn(**turn)) is None`;
     expect(await executorResult(script)).toBe(passes);

@@ -14,9 +14,9 @@ from mesosc_rollout.facts.master_state import Agent, Framework, MasterState
 from mesosc_rollout.mesos.watch import stays
 from mesosc_rollout.run.run import Done, Run, Scope
 from mesosc_rollout.base.store import MemoryStore
-def group(name, members, voters="", registers=False, registers_as=""):
+def group(name, members, voters="", is_agents=False, framework_name=""):
     return Fake(**locals(), service=name, backoff=0, deadline=0, stable_seconds=0)
-groups = {"m": group("m", "m", "m"), "agent": group("agent", "ab", registers=True), "f": group("f", "f", registers_as="marathon")}
+groups = {"m": group("m", "m", "m"), "agent": group("agent", "ab", is_agents=True), "f": group("f", "f", framework_name="marathon")}
 plan = Fake(groups=[*groups.values()], group=groups.get, masters=groups["m"], nodes="mabf", node=lambda host: host, address=str, may_disconnect=False)
 run = Run(Fake(plan=plan), MemoryStore(), Fake(variable=lambda _: None, sleep=lambda _: None), None, Scope())
 run.remaining_steps.put(Fake(steps=[Fake(group="m", hosts="m", ends_healthy=True, kind=Fake(shrinks=False))]))
@@ -28,7 +28,7 @@ def master_state(time, hosts):
     return MasterState(time, "m", time, agents, frameworks=(Framework("marathon", "", "f"),) * ("f" in hosts), active_agents=len(agents))
 run.master_state.put(master_state(0, "abf"))
 def goal(b="working", f=Report("working")):
-    run.cluster.note_reports({("a", "agent"): Report("working", identity="A"), ("b", "agent"): Report(b, identity="B"), ("f", "f"): f})
+    run.cluster.note_reports({("a", "agent"): Report("working", agent_id="A"), ("b", "agent"): Report(b, agent_id="B"), ("f", "f"): f})
     return goals.goal_after(run, 0, 300, is_last=False)
 def task(*dead):
     return Fake(run=run, host=Fake(unanswered=lambda _: dead))
@@ -117,7 +117,7 @@ def outcome(registered):
     controller = Fake(variable=lambda _: None, now=lambda: sum(clock), sleep=clock.append)
     run = Run(Fake(plan=Fake(group=lambda _: Fake(backoff=0, silent_deadline=30))), MemoryStore(), controller, None, Scope())
     run.remaining_steps.put(Fake(steps=[Fake(group="", service="agent", hosts="ab", kind=Fake(restarts_in_place=True))]))
-    run.done(0).put(Done(0, "a", Report("working", identity="A")), "a")
+    run.done(0).put(Done(0, "a", Report("working", agent_id="A")), "a")
     master_state = lambda *_: MasterState(sum(clock), "m", 0, {"A": Agent("a", True, registered(sum(clock)), True)})
     try:
         await_registered(Fake(run=run, step=0, host=Fake(master_state=master_state)))

@@ -103,7 +103,7 @@ class MesosWatch:
         run, world, agents = self.run, self.world, self.world.agents
         if world.has_rival:
             return
-        is_accepted = "mesosc_down" in run.flags.variables or not run.compiled.plan.is_known
+        is_accepted = "mesosc_down" in run.flags.variables or not run.compiled.plan.has_state_file
         if not is_accepted and any(each in self.skipped for each in agents.locked_out[self.lockouts :]):
             world.violate("locked out", "the masters reject a running agent that the run has skipped")
         if "(0 tasks left) hasn't finished" in run.output:

@@ -73,12 +73,7 @@ class RunMoments:
         place = phase if is_own_turn else phase + turn
         self._counts[name, place] += 1
         boundaries = []
-        if (
-            task not in TASKS_BEFORE_STEPS
-            and not self.review
-            and run.remaining_steps.get()
-            and self._is_first("survey")
-        ):
+        if task not in TASKS_BEFORE_STEPS and not self.review and run.remaining_steps.get() and self._is_first("steps"):
             boundaries.append("after the survey")
         if phase and not self.review and self._is_first(phase + turn):
             boundaries.append(f"before {phase}{turn}")

@@ -21,7 +21,7 @@ REQUIRED = {
 class PlanFile(unittest.TestCase):
     def test_optional_fields_have_defaults(self) -> None:
         plan = parse_plan(json.dumps(REQUIRED).encode())
-        self.assertEqual((plan.is_known, plan.problems, plan.install), (True, ("unsafe",), False))
+        self.assertEqual((plan.has_state_file, plan.problems, plan.install), (True, ("unsafe",), False))
 
     def test_other_fields_are_required(self) -> None:
         for missing in REQUIRED:

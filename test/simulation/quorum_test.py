@@ -31,7 +31,7 @@ def refusal_of_restart(host: str, *stopped: str) -> str | None:
     group = Group("main", voters=tuple(weights), members=tuple(weights), weights=(weights,))
     reports = {each: Report("stopped") if each in stopped else CURRENT for each in weights}
     step = Step("restart", service="zookeeper", wait="each", needs_of=group.voters, needs_count=4)
-    known = {"owner": "c", "hosts": (host,), "reports": reports, "present": Membership()}
+    known = {"owner": "c", "hosts": (host,), "reports": reports, "membership": Membership()}
     return quorum_remains(turn_with(step=step, group=group, **known))
 
 

@@ -23,7 +23,7 @@ def warns(*registrations: int | None, service: str = "chronos", elections: tuple
         )
     task = Mock(**{"host.master_state.side_effect": master_states, "run.polls.return_value": master_states})
     with patch.object(reelection, "unverified_election", return_value=Mock(**{"get.side_effect": elections})):
-        reelection.warn_of_stalled_frameworks(task, [Mock(service=service, registers_as=service)])
+        reelection.warn_of_stalled_frameworks(task, [Mock(service=service, framework_name=service)])
     return task.run.warnings.put.called
 
 

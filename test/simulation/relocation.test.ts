@@ -115,9 +115,9 @@ def apps(_):
     chunked = ["HTTP/1.1 200 OK", "Transfer-Encoding: chunked", "", "9", body[:9], "ff", body[9:], "0", ""]
     return parse_apps(chunked, ["HTTP/1.1 404 Not Found"])
 passed, failed, stale = {"alive": True, "lastSuccess": "3"}, {"alive": False, "lastFailure": "3"}, {"alive": True, "lastSuccess": "1"}
-marathon = Fake(service="marathon", registers=False, registers_as="marathon", members="m")
+marathon = Fake(service="marathon", is_agents=False, framework_name="marathon", members="m")
 def plan():
-    groups = [Fake(service="agent", registers=True, members="ab"), *[marathon] * (case.answer is not None)]
+    groups = [Fake(service="agent", is_agents=True, members="ab"), *[marathon] * (case.answer is not None)]
     return Fake(groups=groups, masters=Fake(members="", service="m"))
 host = Fake(name="m", master_state=master_state, apps=apps, run_locked=lambda _: None, checked=lambda *_: None)
 def check(run):

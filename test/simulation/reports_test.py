@@ -55,15 +55,19 @@ class Reports(unittest.TestCase):
             self.assertEqual(clients.citations(run, "the rollout"), ["the rollout", "step 1", 'the step "restart"'])
 
     def test_hosts_that_are_out_of_service_share_a_clause(self) -> None:
-        group = SimpleNamespace(service="zookeeper", members=("a", "b"), before=(), retained="", is_ensemble=True)
+        group = SimpleNamespace(
+            service="zookeeper", members=("a", "b"), existing_members=(), retained="", is_ensemble=True
+        )
         run = SimpleNamespace(
             plan=SimpleNamespace(groups=[group], host=str, title=lambda _: "zookeeper"), scope=Scope()
         )
-        health = {(host, "zookeeper"): Report("stopped", stop="by ann") for host in group.members}
+        health = {(host, "zookeeper"): Report("stopped", stopped_by="by ann") for host in group.members}
         self.assertEqual(health_lines(run, health), ["zookeeper: 0 of 2 healthy; a and b are out of service"])
 
     def test_a_standalone_member_is_neither_healthy_nor_the_leader(self) -> None:
-        group = SimpleNamespace(service="zk", members=("a", "b", "c"), before=(), retained="", is_ensemble=True)
+        group = SimpleNamespace(
+            service="zk", members=("a", "b", "c"), existing_members=(), retained="", is_ensemble=True
+        )
         run = SimpleNamespace(plan=SimpleNamespace(groups=[group], host=str, title=lambda _: "zk"), scope=Scope())
 
         def summary(*statuses: str) -> list[str]:

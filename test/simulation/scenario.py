@@ -389,7 +389,7 @@ class Simulation:
         recorded = {key: {name: each[name] for name in each if name != "joined"} for key, each in recorded.items()}
         planned = {key: files.record.service for key, files in project.compiled.final_files().items()}
         # Without a plan, a run doesn't contact the hosts that a colleague has removed. The next one does.
-        keys = {*recorded, *planned} if project.plan.is_known else planned
+        keys = {*recorded, *planned} if project.plan.has_state_file else planned
         different = sorted(key for key in keys if recorded.get(key) != planned.get(key))
         if different:
             self.world.violate("state file", f"after a successful run, it is wrong about {different}")

@@ -28,8 +28,8 @@ class StalledLogs(unittest.TestCase):
         self.assertEqual(describe("log-stalled", *VOTERS, needs_count=0), "")
 
     def test_an_unchecked_log_is_mentioned_if_the_step_relies_on_it(self) -> None:
-        for obstacle, reason in stalled_logs.OBSTACLES.items():
-            fact = f"log-unchecked {obstacle}"
+        for cause, reason in stalled_logs.UNCHECKED_REASONS.items():
+            fact = f"log-unchecked {cause}"
             self.assertIn(f"log of z1 is stalled ({reason})", describe(fact, "z2"))
             self.assertIn(reason, describe(fact, *VOTERS))
             self.assertEqual(describe(fact, "z1"), "")

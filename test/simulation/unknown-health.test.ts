@@ -60,7 +60,7 @@ describe.skipIf(lacks("python3"))("unknown health", () => {
     from mesosc_rollout import gate
     from mesosc_rollout.inputs.plan import Group
     group = Group("main", voters=("z1",), service="zookeeper")
-    turn = Fake(group=group, step=Fake(needs_of=()), joining=(), damaged=(), departed=(), present=None, report=lambda _: report)
+    turn = Fake(group=group, step=Fake(needs_of=()), joining=(), damaged=(), departed=(), membership=None, report=lambda _: report)
     turn.all_copies = Fake(caught_up=())
     return "[[restore]]" in gate.refusal_by([lambda _: "No."], turn)`;
     const never = { working: false, stopped: false, unknown: false, refused: false };
@@ -93,9 +93,9 @@ describe.skipIf(lacks("python3"))("an unreadable record", () => {
     ["changed", "True", "data-move"],
     ["changed", "False", "upgrade"],
     ["same", "True", ""],
-  ])("with %s files and is_known=%s, the reason for a backup is `%s`", async (files, isKnown, reason) => {
+  ])("with %s files and has_state_file=%s, the reason for a backup is `%s`", async (files, isKnown, reason) => {
     const decide = `
-    cluster = cluster_of(parse_facts("z1", ["${files} zk", "end"], 0), is_known=${isKnown})
+    cluster = cluster_of(parse_facts("z1", ["${files} zk", "end"], 0), has_state_file=${isKnown})
     planner = BackupPlanner(cluster, [Fake(group="main", hosts=["z1"])], (), 0)
     return planner._risk_of(Fake(name="main", service="zk", risk="data-move"))`;
     expect(await outcomes(decide)).toMatchObject({ working: reason });

@@ -7,7 +7,7 @@ from functools import cached_property
 from hashlib import sha256
 from pathlib import Path
 
-from mesosc_rollout.inputs.scripts import ANY_SERVICE, around_common_code
+from mesosc_rollout.inputs.scripts import ANY_SERVICE, split_service_script
 from mesosc_rollout.run.connection import Command, Reply
 
 from ..compiler import ask_parent
@@ -52,7 +52,7 @@ class BootedHost:
         return self._call("backup_digest", path)[0]
 
     def _words(self, output: Output, command: Command) -> list[str]:
-        facts, rest = around_common_code(lambda path: (output.directory / path).read_bytes(), command.script)
+        facts, rest = split_service_script(lambda path: (output.directory / path).read_bytes(), command.script)
         script = facts + (output.directory / ANY_SERVICE).read_bytes() + rest
         path = self._upload(f"{output.name}-{Path(command.script).name}", script)
         if archive := script.partition(b"\n# The archive\n")[2]:

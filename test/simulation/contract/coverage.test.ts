@@ -9,7 +9,7 @@ const gapsByReason = {
     "failure of gather",
     "failure of preflight",
     "failure of probe",
-    "failure of master state",
+    "failure of roster",
     "failure of test_connections",
     "failure of unanswered",
     "failure of errors_since_change",

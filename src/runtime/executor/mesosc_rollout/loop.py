@@ -3,13 +3,6 @@
 A failed task doesn't raise an exception. The run records the failure, and skips all later phases except for the
 rollback and the release of the lock.
 
-    find_steps  compares the plan with the hosts, and determines the remaining steps
-    preflight   checks that a host has what its services require, such as Java
-    review      a first run that only lists the steps, as `entries`. A digest of that list is the second run's approval.
-    refusal     a failure before any change. It may suggest a flag that resolves it, such as `--set resync=z2`.
-    gate        the safety check before a host is disrupted, such as that the other members are a healthy quorum
-    bundle      node-level files that belong to no daemon, such as a firewall
-
 `runner.perform` runs a task of tasks.py on a host. `runner.begin` reports progress for each host, or with `[""]` for no
 particular host. `runner.stops()` returns whether the operator has interrupted the run, and if so records that the run ends here.
 """

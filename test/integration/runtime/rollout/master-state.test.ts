@@ -64,7 +64,7 @@ agents on a* { credential = { principal: "a", secret: "s3cret-42" } }
 const isReady = !lacks("java", "python3", "zookeeper");
 
 test.skipIf(!isReady).each(["0.19.1", "0.23.1", "1.11.0"])(
-  "the master_state of Mesos %s lists the agents",
+  "the master state of Mesos %s lists the agents",
   async (version) => {
     const processes = makeProcesses();
     const folder = temporaryFolder({});

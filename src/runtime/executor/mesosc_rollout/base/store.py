@@ -43,7 +43,7 @@ class MemoryStore:
         return sorted(self._tables[table].copy()) if table in self._tables else []
 
 
-class DraftStore:
+class OverlayStore:
     """Reads another store, but keeps all changes to itself. Tables whose name begins with one of `hidden` start empty."""
 
     def __init__(self, original: Store, hidden: tuple[str, ...]) -> None:

@@ -8,11 +8,4 @@ Suppose that the cluster `prod` has the ZooKeeper servers z1, z2 and z3. The fir
     data_order.py      whose data is current                 z1 and z2
     lost_majority.py   whether only a restore can help       no, because a majority has its data
     staleness.py       whether the cluster file is outdated  only if it lacks the latest deployment in the hosts' history
-
-    group     the hosts that run one role's service. Its voters form the quorum.
-    owner     a cluster's name and ID, which a host stores with each service
-    record    the configuration of one service on one host
-    report    the result of a probe, which checks a service's health and data
-    data ID   a label that the members store with their data. Different IDs indicate different histories.
-    host      a node's name, or the address of a host that is no longer in the cluster file
 """

@@ -2,19 +2,15 @@
 
 Only this module decides who is a member, what is deployed, and which hosts are down.
 
-A group is the hosts that run one role's service, and its voters form the quorum. `group.before` has the members that already have
-the service according to the plan. Facts are what a host has reported at the start, and a report is the result of a health check.
+Suppose that a change from A to B was interrupted on z1, and the cluster file now has C. Its `Member` has these records:
 
-A record is the configuration of one service on one host. Suppose that a change from A to B was interrupted on z1, and the cluster
-file now has C. Its `Member` has these records:
-
-    planned    C   from the cluster file
-    expected   A   from the state file: what the plan starts from
-    recorded   A   from the host: its last complete change
-    pending    B   from the host: its interrupted change
-    shown      A   `recorded`, until this run deploys C
-    record     A   `shown`, with fallbacks for a host that has none. Use this one by default.
-    in_place       [A] or [B], whichever has the voters that are in z1's files; [A, B] if that is unknown
+    planned_record      C
+    state_file_record   A
+    host_record         A
+    pending_record      B
+    latest_record       A, until this run deploys C
+    record              A; use this one by default
+    records_on_disk     [A] or [B], whichever has the voters that are in z1's files; [A, B] if that is unknown
 """
 
 from __future__ import annotations
@@ -57,8 +53,7 @@ class Cluster:
         self._ownership.put(ownership)
         for name in ("facts", "ownership"):
             vars(self).pop(name, None)
-        # `reports` covers the services that stay on a host, and `retained` the leaving ones whose votes the plan still needs.
-        found = {host: {**each.retained, **each.reports} for host, each in self.facts.items()}
+        found = {host: {**each.leaving_voter_reports, **each.reports} for host, each in self.facts.items()}
         self.note_reports({(host, service): each for host in found for service, each in found[host].items()})
 
     def amend(self, host: str, facts: Facts) -> None:
@@ -111,15 +106,15 @@ class Cluster:
         """The latest health of each service that was probed."""
         return self._reports.get() or {}
 
-    def probed(self, host: str, service: str) -> Report | None:
+    def find_report(self, host: str, service: str) -> Report | None:
         return self.reports.get((host, service))
 
     def data_report(self, host: str, service: str) -> Report | None:
-        """Like `probed`, but includes a member without mesosc's files. Its report shows its data, but not its health."""
-        return self.probed(host, service) or self.facts_of(host).unrecorded_members.get(service)
+        """Like `find_report`, but includes a member without mesosc's files. Its report shows its data, but not its health."""
+        return self.find_report(host, service) or self.facts_of(host).unrecorded_members.get(service)
 
     def report(self, host: str, service: str) -> Report:
-        return self.probed(host, service) or Report("unknown")
+        return self.find_report(host, service) or Report("unknown")
 
     def serving(self, service: str, hosts: Iterable[str]) -> list[str]:
         """The given hosts on which the service is known to be healthy."""
@@ -164,7 +159,7 @@ class Cluster:
     def members(self, group: Group, hosts: Iterable[str]) -> list[Member]:
         return [self.member(group, host) for host in hosts]
 
-    def recorded(self, host: str, service: str) -> Record | None:
+    def host_record(self, host: str, service: str) -> Record | None:
         """The configuration that the host has reported.
 
         Hosts omit a record that equals the project's, so the project supplies that one.
@@ -195,7 +190,7 @@ class Member:
         return self.cluster.data_report(self.host, self.group.service) or self.report
 
     @property
-    def files(self) -> str:
+    def file_state(self) -> str:
         """`same` as in the project, `changed` or `new`. The value is `unknown` for a host that wasn't reached or is leaving."""
         return self.facts.files.get(self.group.service, "unknown")
 
@@ -206,78 +201,81 @@ class Member:
         An existing member without mesosc's files is `imported` if it was deployed by other means, and `wiped` if its
         host was reinstalled.
         """
-        if self.files != "new":
-            return "unknown" if self.files == "unknown" else "deployed"
-        if self.host not in self.group.before or self.planned is None:
+        if self.file_state != "new":
+            return "unknown" if self.file_state == "unknown" else "deployed"
+        if self.host not in self.group.existing_members or self.planned_record is None:
             return "new"
         # The same daemon under another service name means that only the packaging differs. And only a rollout records a digest of
         # the `files`, so a record without one comes from an import.
-        former, program = self.expected, self.planned.service["program"]
+        former, program = self.state_file_record, self.planned_record.service["program"]
         has_other_packaging = any(each.service["program"] == program for each in self.facts.records.values())
         return "imported" if has_other_packaging or (former and "files" not in former.service) else "wiped"
 
     @property
     def has_joined(self) -> bool:
         """Whether the other members count this one as a member. That stays true if its host was wiped or can't be reached."""
-        return self.host in self.group.before or self.presence == "deployed"
+        return self.host in self.group.existing_members or self.presence == "deployed"
 
     @property
-    def planned(self) -> Record | None:
+    def planned_record(self) -> Record | None:
         return self.cluster.project.record(self.host, self.group.service)
 
     @property
-    def recorded(self) -> Record | None:
-        return self.cluster.recorded(self.host, self.group.service)
+    def host_record(self) -> Record | None:
+        return self.cluster.host_record(self.host, self.group.service)
 
     @property
     def record(self) -> Record | None:
         """The member's current configuration. If the host reports none, as for an imported service, the plan supplies it."""
-        return self.shown or self.expected or self.pending
+        return self.latest_record or self.state_file_record or self.pending_record
 
     @property
-    def shown(self) -> Record | None:
+    def latest_record(self) -> Record | None:
         """The configuration that this run has deployed, or else the one that the host has reported."""
-        return self.cluster.deployed.get(f"{self.host} {self.group.service}") or self.recorded
+        return self.cluster.deployed.get(f"{self.host} {self.group.service}") or self.host_record
 
     @property
-    def in_place(self) -> list[Record]:
+    def records_on_disk(self) -> list[Record]:
         """The configuration that the member would start with, or both candidates if an interruption has left that unknown."""
         service = self.group.service
-        # After an interruption, `placed` has the record that matches the voters in the files. It has none if they show no voters.
-        known = self.cluster.deployed.get(f"{self.host} {service}") or self.facts.placed.get(service)
-        if not known and self.pending:
+        # After an interruption, the facts have the record that matches the voters in the files, unless those show no voters.
+        known = self.cluster.deployed.get(f"{self.host} {service}") or self.facts.records_on_disk.get(service)
+        if not known and self.pending_record:
             return self.possible_records
         return [record] if (record := known or self.record) else []
 
     @property
-    def pending(self) -> Record | None:
+    def pending_record(self) -> Record | None:
         """The configuration that an interrupted change was deploying."""
-        return self.facts.pending.get(self.group.service)
+        return self.facts.pending_records.get(self.group.service)
 
     @property
     def has_pending_membership(self) -> bool:
         """Whether an interrupted change may have given the member a different list of voters or a different quorum."""
-        old, new = self.recorded, self.pending
+        old, new = self.host_record, self.pending_record
         return new is not None and (old is None or old.voters != new.voters or quorum_in(old) != quorum_in(new))
 
     @property
     def may_lack_spare_vote(self) -> bool:
         """Whether an interrupted change may have left the member with a quorum that it can only reach if every planned voter is up."""
-        if self.pending is None:
+        if self.pending_record is None:
             return False
         # Mesos masters have only a `quorum` setting. For example, it is 3 in the pending record, and three masters are planned.
         if self.group.is_masters:
-            return self.has_pending_membership and len(self.group.voters) <= votes_needed(self.pending)
+            return self.has_pending_membership and len(self.group.voters) <= votes_needed(self.pending_record)
         # For example, the pending list has z1, z2 and z4, and the plan has z1, z2 and z3, so both z1 and z2 have to vote.
-        listed, planned = self.pending.voters.keys(), self.planned.voters.keys() if self.planned else set()
-        return bool(listed - planned) and len(listed & planned) <= votes_needed(self.pending)
+        listed, planned = (
+            self.pending_record.voters.keys(),
+            self.planned_record.voters.keys() if self.planned_record else set(),
+        )
+        return bool(listed - planned) and len(listed & planned) <= votes_needed(self.pending_record)
 
     @property
     def possible_records(self) -> list[Record]:
         """The configurations that the member may be running with. After an interrupted change, there are two."""
-        return [each for each in (self.record if self.has_joined else None, self.pending) if each]
+        return [each for each in (self.record if self.has_joined else None, self.pending_record) if each]
 
     @property
-    def expected(self) -> Record | None:
+    def state_file_record(self) -> Record | None:
         """The member's configuration before the first step, according to the plan."""
-        return self.cluster.project.former_record(self.host, self.group.service) or self.planned
+        return self.cluster.project.former_record(self.host, self.group.service) or self.planned_record

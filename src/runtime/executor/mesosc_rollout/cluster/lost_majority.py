@@ -4,9 +4,8 @@ If z2 and z3 of three ZooKeeper servers have lost their data, `certain_loss` ret
 "zookeeper has no usable data on z2 and z3, …".
 
 `reports` has each host's health check. Its `data` is "lost" if the data has disappeared since the last start, and "none" if there
-is no sign of any. `is_masters` marks the Mesos masters, and `departed` has the addresses of hosts that have left the cluster
-file. `[[…]]` is a placeholder for advice (base/advice.py): `[[restore]]` becomes "run `mesosc restore`", and `[[restore_log]]`
-refers to `mesosc explain restore-masters`.
+is no sign of any. `departed` has the addresses of hosts that have left the cluster file. `[[…]]` is a placeholder for advice
+(base/advice.py): `[[restore]]` becomes "run `mesosc restore`", and `[[restore_log]]` refers to `mesosc explain restore-masters`.
 """
 
 from __future__ import annotations
@@ -75,14 +74,14 @@ def _restore_log(group: Group, departed: Collection[str]) -> str:
 def without_data(reports: Mapping[str, Report]) -> list[str]:
     """The hosts whose data is missing, corrupt or not the group's.
 
-    mesosc stores an ID with the group's data. A stray is a standalone server without one, as a package starts on a reinstalled
-    host. Imported data has no ID either, so a stray only counts if another member has one.
+    mesosc stores an ID with the group's data. A package starts a standalone server without one on a reinstalled host.
+    Imported data has no ID either, so such a server only counts if another member has one.
     """
     has_id = any(each.data_id for each in reports.values())
     return [
         host
         for host, each in reports.items()
-        if each.data in ("lost", "none") or each.is_corrupt or (each.is_stray and has_id)
+        if each.data in ("lost", "none") or each.is_corrupt or (each.is_unmanaged_standalone and has_id)
     ]
 
 

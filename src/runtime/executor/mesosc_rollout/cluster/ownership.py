@@ -1,8 +1,8 @@
 """Decides which hosts and services belong to this cluster.
 
 A host stores an owner with each service and each bundle (node-level files, such as a firewall): a cluster's name and ID, as in
-"prod 1a2b". By owner, it also stores host lists: the cluster's addresses after its last complete rollout (`Facts.hosts`), and in
-an unfinished one (`Facts.intended`). `Facts.ended` has the services that a rollout has removed from the host.
+"prod 1a2b". By owner, it also stores host lists: the cluster's addresses after its last complete rollout, and in an unfinished
+one.
 
 `plan.nodes` and `plan.left` map node names to addresses, for the declared and the removed nodes. A `host` is the name of a
 declared node, and otherwise an address.
@@ -52,14 +52,15 @@ def ownership(
 ) -> Ownership:
     """Determines the ownership. `facts` has the hosts that were reached, and `recorded` has the addresses in the state file."""
     adopt, gone = options.names("adopt"), map(plan.host, options.names("gone"))
-    # `machine` is a unique ID, which is the same at all addresses of a host.
-    machines = {each.machine for host, each in facts.items() if host in plan.nodes and each.machine}
-    aliases = {host for host, each in facts.items() if host not in plan.nodes and each.machine in machines}
+    machines = {each.host_id for host, each in facts.items() if host in plan.nodes and each.host_id}
+    aliases = {host for host, each in facts.items() if host not in plan.nodes and each.host_id in machines}
     owner = stored_owner(plan, facts) or f"{plan.cluster} {new_id}"
     listed = _listed_addresses(plan, facts, owner)
     # A successful run deletes a removed host from the nodes' host lists and from the state file. Its removal is only
     # certain if both sources are available.
-    can_confirm_removal = bool(recorded) and any(owner in facts[host].hosts for host in plan.nodes if host in facts)
+    can_confirm_removal = bool(recorded) and any(
+        owner in facts[host].deployed_addresses for host in plan.nodes if host in facts
+    )
     # A run connects to the hosts that the current nodes list. The list on a host that has left the cluster can be outdated,
     # so an address that only such a list has counts only if it has answered, or if its removal can't be confirmed.
     nodes = {host: each for host, each in facts.items() if host in plan.nodes}
@@ -151,14 +152,19 @@ def stored_owner(plan: Plan, facts: Mapping[str, Facts]) -> str:
         [owner for each in nodes for owner in each.owners.values()],
         [owner for each in removed for owner in each.owners.values()],
         # The first rollout has begun, but has deployed no service yet.
-        [owner for each in nodes for owner in each.intended],
+        [owner for each in nodes for owner in each.pending_addresses],
         [bundle.owner for each in (*nodes, *removed) for bundle in each.bundles.values()],
         # The first rollout of an imported cluster has paused before it took over any of these nodes.
         # The list on a host with a removed service has to meet the stricter condition below.
-        [owner for host, each in facts.items() if host in plan.imported and not each.ended for owner in each.hosts],
+        [
+            owner
+            for host, each in facts.items()
+            if host in plan.imported and not each.removed_services
+            for owner in each.deployed_addresses
+        ],
         # All services were removed, so only the host lists remain. A list with hosts that the plan doesn't have may
         # belong to a different cluster with the same name.
-        [owner for each in nodes for owner, hosts in each.hosts.items() if hosts <= own or hosts & left],
+        [owner for each in nodes for owner, hosts in each.deployed_addresses.items() if hosts <= own or hosts & left],
     ):
         counts = Counter(owner for owner in owners if owner.split(" ")[0] == plan.cluster)
         if counts:
@@ -169,11 +175,14 @@ def stored_owner(plan: Plan, facts: Mapping[str, Facts]) -> str:
 def _listed_addresses(plan: Plan, facts: Mapping[str, Facts], owner: str) -> set[str]:
     """The addresses in the host lists that these hosts store for the owner."""
     listed = {
-        address for each in facts.values() for lists in (each.hosts, each.intended) for address in lists.get(owner, ())
+        address
+        for each in facts.values()
+        for lists in (each.deployed_addresses, each.pending_addresses)
+        for address in lists.get(owner, ())
     }
     # Early versions of mesosc stored host lists without an owner. Such lists belong to the same cluster if they overlap.
     nodes = set(plan.nodes.values())
-    unnamed = {each.hosts[""] for each in facts.values() if "" in each.hosts}
+    unnamed = {each.deployed_addresses[""] for each in facts.values() if "" in each.deployed_addresses}
     for addresses in sorted(unnamed, key=lambda each: (-len(each & nodes), sorted(each))):
         if not listed or listed & addresses:
             listed |= addresses

@@ -94,10 +94,10 @@ class Staleness:
             return Verdict(self.state.seen)
         if not is_same_goal(own.goal, latest.goal) and _minor_version(latest) > _minor_version(own):
             reverts = f"mesosc {own.mesosc} would revert the files of a newer version {_change(latest)} Upgrade mesosc."
-            return Verdict(self.base, latest.in_force, f"{_lacks(latest)} Upgrade mesosc.", reverts)
-        lacking = tuple(each for each in latest.in_force if not self._includes(each))
+            return Verdict(self.base, latest.effective_deployments, f"{_lacks(latest)} Upgrade mesosc.", reverts)
+        lacking = tuple(each for each in latest.effective_deployments if not self._includes(each))
         if not lacking:
-            goals = [each.goal for each in latest.in_force]
+            goals = [each.goal for each in latest.effective_deployments]
             # Equal goals can be written differently (see `is_same_goal`). If both the cluster file and the state file have the
             # deployed goal, the state file keeps its own value, so that it doesn't change.
             is_deployed = is_same_goal(own.goal, goals[0]) and is_same_goal(self.base, goals[0])
@@ -141,13 +141,15 @@ class Staleness:
 
         The name isn't enough, because clusters can share it.
         """
-        # `deployments` has only each cluster's latest one. A host with a removed service (`ended`) also reports all earlier ones.
+        # `deployments` has only each cluster's latest one. A host with a removed service also reports all earlier ones.
         name = owner.replace(" ", "-")
         earlier = {each for host in self.facts.values() for each in host.earlier_deployments if each.cluster == name}
         if any(is_same_goal(goal, each.goal) for each in earlier for goal in (self.own.goal, self.base)):
             return True
         # Only a rollout records `files`, so the state file has then seen a rollout of a service that was later removed there.
-        removed = [(self.plan.address(host), service) for host, each in self.facts.items() for service in each.ended]
+        removed = [
+            (self.plan.address(host), service) for host, each in self.facts.items() for service in each.removed_services
+        ]
         if any(
             "files" in record.service for address, service in removed for record in self.state.find(address, service)
         ):

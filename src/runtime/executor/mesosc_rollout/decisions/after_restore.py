@@ -35,7 +35,7 @@ def require_finished_restores(cluster: Cluster) -> None:
 
     unfinished = [key for key, each in restores.items() if each.is_unfinished and not has_ended(key)]
     # A restore has stopped these services, and still keeps them from starting.
-    held = [(host, service) for host, service in roles if host in facts and service in facts[host].held]
+    held = [(host, service) for host, service in roles if host in facts and service in facts[host].stopped_for_restore]
     for host, service in [*unfinished, *held]:
         if (host, service) not in foreign:
             raise RolloutError(
@@ -58,20 +58,23 @@ def mark_late_members(cluster: Cluster) -> None:
         for member in [each for each in cluster.members(group, group.members) if _is_late(each, order)]:
             # Data that appears lost may only be on a missing disk, so such a member is only resynced at the operator's request.
             missed = {service} if member.host in order.late else set()
-            facts, record = replace(member.facts, missed_restore=member.facts.missed_restore | missed), member.expected
+            facts, record = (
+                replace(member.facts, missed_restore=member.facts.missed_restore | missed),
+                member.state_file_record,
+            )
             marked = replace(
                 facts,
                 files={**facts.files, service: "changed"},
                 records={**facts.records, **({service: record.with_drift()} if record else {})},
-                pending={name: each for name, each in facts.pending.items() if name != service},
+                pending_records={name: each for name, each in facts.pending_records.items() if name != service},
             )
             # A member that has caught up, by receiving the restored data from the leader, isn't marked as drifted. Its
             # resync then follows the start of new servers, which it may need as sources.
-            can_wait = member.host in order.caught_up and member.files == "same"
+            can_wait = member.host in order.caught_up and member.file_state == "same"
             cluster.amend(member.host, facts if can_wait else marked)
 
 
 def _is_late(member: Member, order: DataOrder) -> bool:
     """Whether the member missed a restore. If it has also lost its data, only its outdated version shows that."""
-    versions = {each.service.get("release") for each in (member.recorded, member.expected) if each} - {None}
+    versions = {each.service.get("release") for each in (member.host_record, member.state_file_record) if each} - {None}
     return member.host in order.late or (order.restore_epoch > 0 and member.report.has_lost_data and len(versions) > 1)

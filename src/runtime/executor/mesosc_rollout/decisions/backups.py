@@ -11,8 +11,8 @@ For an upgrade of z1, z2 and z3, `BackupPlanner.result` gives the plan's backup 
 To tell these apart, each backup stores its `origin`: digests of the members' configurations when it was ordered. `plan.change`
 identifies the change that a backup belongs to. `step.abandons` marks a removal after which no member has the data.
 
-`plan.is_known` is false if the plan was compiled without a state file. Such a plan has a backup step just in case, and the risk
-is derived from the hosts' records (their configurations) instead.
+A plan that was compiled without a state file has a backup step just in case, and the risk is derived from the hosts' records
+(their configurations) instead.
 """
 
 from __future__ import annotations
@@ -91,7 +91,7 @@ class BackupPlanner:
             return step
         step = replace(step, hosts=tuple(self._hosts_for(step, group)))
         # Without a state file, the planned text couldn't name the risk.
-        if self.cluster.plan.is_known:
+        if self.cluster.plan.has_state_file:
             return step
         return replace(step, text=f"{step.service}: back up {listed(step.hosts)} before the {RISKS[risk]}")
 
@@ -112,7 +112,7 @@ class BackupPlanner:
         changes = {name for step in steps for host in step.hosts for name in _changes(self.cluster.member(group, host))}
         if not changes:
             return ""
-        if self.cluster.plan.is_known:
+        if self.cluster.plan.has_state_file:
             return group.risk
         if changes & {"release", "packaging"}:
             return "upgrade"
@@ -166,7 +166,7 @@ class BackupPlanner:
         state = {_digest(*sorted({plan.address(host) for step in stops for host in (*step.hosts, *step.unreachable)}))}
         for group in [group for group in plan.groups if not group.is_batched]:
             for member in self.cluster.members(group, group.members):
-                records = [each for each in (member.recorded, member.pending) if each]
+                records = [each for each in (member.host_record, member.pending_record) if each]
                 state.update(_digest(plan.address(member.host), _settings(each)) for each in records)
         return state
 
@@ -211,26 +211,31 @@ def _is_skipped(cluster: Cluster, host: str) -> bool:
 
 def _changes(member: Member) -> list[str]:
     """The names of the settings that the rollout changes on this member. "release" is the daemon's version."""
-    planned = member.planned
-    if planned is None or member.files == "new":
+    planned = member.planned_record
+    if planned is None or member.file_state == "new":
         return ["all settings"]
-    if member.files == "changed" and member.recorded is None:
+    if member.file_state == "changed" and member.host_record is None:
         # The deployed version is unknown, so the change may be an upgrade.
         return ["release"]
-    return [name for record in (member.recorded, member.pending) if record for name in differences(record, planned)]
+    return [
+        name
+        for record in (member.host_record, member.pending_record)
+        if record
+        for name in differences(record, planned)
+    ]
 
 
 def hosts_with_unused_backups(cluster: Cluster, step: Step) -> list[str]:
     """The hosts that have archives of an ensemble which this step starts without data.
 
     For example, all servers were reinstalled, the step is "start z1, z2 and z3", and z1 still has backups. The result is ["z1"].
-    `unused_data` is the probe of a host on which the service isn't deployed yet.
+
     """
     # The ensemble has data in any other case: the step adds no new members, its hosts kept their data, it requires healthy
-    # members to copy from, or the state file has members (`before`).
-    if not step.joins or step.returning or step.needs_count or cluster.plan.group(step.group).before:
+    # members to copy from, or the state file has members.
+    if not step.joins or step.returning or step.needs_count or cluster.plan.group(step.group).existing_members:
         return []
-    reports = {host: cluster.facts_of(host).unused_data.get(step.service) for host in step.hosts}
+    reports = {host: cluster.facts_of(host).leftover_data.get(step.service) for host in step.hosts}
     return [host for host, each in reports.items() if each and each.has_archives]
 
 

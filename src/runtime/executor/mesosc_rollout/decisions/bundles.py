@@ -83,7 +83,7 @@ def script_updates(cluster: Cluster, steps: Sequence[Step]) -> list[BundleChange
     return [
         BundleChange(host, service, "update", service)
         for host, facts in cluster.facts.items()
-        for service in sorted(facts.old_scripts)
+        for service in sorted(facts.services_with_old_scripts)
         if host in cluster.reached and (host, service) not in started
     ]
 

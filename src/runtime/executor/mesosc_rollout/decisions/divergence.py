@@ -75,9 +75,13 @@ class Divergence:
 
         A server that `mesosc start` brings back can get a snapshot from the leader. A rollback is never delayed.
         """
-        if not step.kind.disrupts or (step.kind.resumes and self.is_leader_confirmed) or step.kind.undoes:
+        if (
+            not step.kind.disrupts
+            or (step.kind.returns_to_service and self.is_leader_confirmed)
+            or step.kind.is_rollback
+        ):
             return False
-        stays_down = step.kind.halts or step.kind.shrinks
+        stays_down = step.kind.takes_out_of_service or step.kind.shrinks
         harmless = [host for host in self.culprits if host in step.resync or (stays_down and host != self.leader)]
         return not set(hosts) <= set(harmless)
 
@@ -126,10 +130,10 @@ def divergence_of(cluster: Cluster, group: Group, reports: Mapping[str, Report])
         report = reports.get(member.host) or Report("unknown")
         has_digests = all(map(_computes_digests, member.possible_records))
         mismatches = report.mismatches if has_digests or report.mismatches else None
-        if member.has_joined or member.shown:
+        if member.has_joined or member.latest_record:
             is_voter = member.host in group.voters or member.host not in group.members
             servers.append(
-                Server(member.host, report.is_leader, is_voter, report.position, mismatches, report.mismatch_growth)
+                Server(member.host, report.is_leader, is_voter, report.zxid, mismatches, report.mismatch_growth)
             )
     return find_divergence(servers)
 

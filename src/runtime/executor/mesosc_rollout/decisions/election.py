@@ -90,10 +90,10 @@ class Election:
 
     def _require_own_files(self) -> None:
         """Only a master that mesosc has deployed can restart with its old settings."""
-        members = self.cluster.members(self.group, self.group.before)
+        members = self.cluster.members(self.group, self.group.existing_members)
         if imported := [each.host for each in members if each.presence == "imported"]:
             stops = [step for step in self.steps if step.group == self.group.name and step.kind.shrinks]
-            deployed = Membership((*self.group.before, *(node for step in stops for node in step.nodes)))
+            deployed = Membership((*self.group.existing_members, *(node for step in stops for node in step.nodes)))
             raise RolloutError(
                 f"The quorum of {self.group.service} can only be lowered once mesosc has deployed {listed(imported)}. "
                 f"{deployed.advice(self.group)}"
@@ -137,7 +137,7 @@ class Election:
 
     def _has_lost_log(self, host: str) -> bool:
         report = self.cluster.report(host, self.group.service)
-        is_wiped = host in self.group.before and self.cluster.member(self.group, host).presence == "wiped"
+        is_wiped = host in self.group.existing_members and self.cluster.member(self.group, host).presence == "wiped"
         return self.cluster.is_gone(host) or host in self.resync or is_wiped or report.data == "lost"
 
     def _text(self, hosts: Sequence[str], count: int) -> str:

@@ -4,10 +4,10 @@ Suppose that z3 was removed from the ensemble while it was unreachable. Its reco
 marked `unreached`. If the cluster file then declares z3 again, the plan treats it as a member that never left.
 
     z3 still has the service, or can't be reached    `require_removed` refuses, because z3 may vote with outdated data
-    z3 was reinstalled                               `mark_reinstalled` adds the removal to its facts: `ended = {"zookeeper": 0}`
+    z3 was reinstalled                               `mark_reinstalled` adds the removal to its facts: `removed_services = {"zookeeper": 0}`
 
-`ended` has the last quorum of a group that was removed as a whole. The 0 means that the other members kept running instead.
-The Mesos masters have no list of their peers, so only their `quorum` setting shows how many they are.
+`removed_services` has the last quorum of a group that was removed as a whole. The 0 means that the other members kept running
+instead. The Mesos masters have no list of their peers, so only their `quorum` setting shows how many they are.
 """
 
 from __future__ import annotations
@@ -58,7 +58,10 @@ def mark_reinstalled(cluster: Cluster, state: State) -> None:
         for member in wiped:
             records = state.find(cluster.plan.address(member.host), group.service)
             if any(_has_left(cluster, each) or _is_uncounted(each, peers, len(wiped)) for each in records):
-                cluster.amend(member.host, replace(member.facts, ended={group.service: 0, **member.facts.ended}))
+                cluster.amend(
+                    member.host,
+                    replace(member.facts, removed_services={group.service: 0, **member.facts.removed_services}),
+                )
 
 
 def _is_blank(member: Member) -> bool:
@@ -78,7 +81,7 @@ def _peers(cluster: Cluster, group: Group) -> list[Record]:
     """
     hosts = [host for host, service in cluster.ownership.own if service == group.service]
     members = cluster.members(group, (host for host in hosts if group.is_masters or host in group.voters))
-    return [record for each in members if (record := each.recorded or each.pending)]
+    return [record for each in members if (record := each.host_record or each.pending_record)]
 
 
 def _is_uncounted(record: Record, peers: list[Record], wiped: int) -> bool:
@@ -103,14 +106,12 @@ def _has_left(cluster: Cluster, record: Record) -> bool:
         return True
     owner = cluster.ownership.owner
     others = [each for host, each in cluster.facts.items() if cluster.plan.address(host) != record.address]
-    # Each host stores the addresses of its cluster (`owner`): `hosts` after the last complete rollout, and `intended` during
-    # an unfinished one. `named` has the addresses in both lists, without those of hosts that have left.
-    sources = [each for each in others if owner in each.hosts and owner in each.owners.values()]
-    # `named` also omits a node whose name is its address, so such a node is looked up in the full lists.
+    sources = [each for each in others if owner in each.deployed_addresses and owner in each.owners.values()]
+    # `node_addresses` omits a node whose name is its address, so such a node is looked up in the full lists.
     if record.fields["node"] == record.address:
-        lists = [each.hosts[owner].union(each.intended.get(owner, ())) for each in sources]
+        lists = [each.deployed_addresses[owner].union(each.pending_addresses.get(owner, ())) for each in sources]
     else:
-        lists = [each.named.get(owner, frozenset()) for each in sources]
+        lists = [each.node_addresses.get(owner, frozenset()) for each in sources]
     # Only a member's list is proof, because every member takes part in a membership change. Any other host may have missed it.
     has_member = any(each.owners.get(record.name) == owner for each in sources)
     return has_member and not any(record.address in each for each in lists)

@@ -40,7 +40,11 @@ def require_old_majority(cluster: Cluster, steps: Sequence[Step], unrecorded: Se
             if voters_listed_by[host] and (each := facts[host].reports.get(group.service))
         }
         # Unlike a member whose first start was interrupted, a reinstalled host has no record of any rollout.
-        blank = [host for host in joining if cluster.ownership.owner not in {*facts[host].hosts, *facts[host].intended}]
+        blank = [
+            host
+            for host in joining
+            if cluster.ownership.owner not in {*facts[host].deployed_addresses, *facts[host].pending_addresses}
+        ]
         addresses = {address for each in voters_listed_by.values() for address in each}
         # The lost voters: unreachable leaving hosts, reinstalled hosts that are still listed, and members without usable data.
         lost = [

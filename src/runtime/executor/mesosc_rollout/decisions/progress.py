@@ -3,8 +3,7 @@
 A record is the configuration of one service on one host. A change can pass through interim configurations, called phases. With
 one phase, a host's progress is 0 with its old record, 1 with the phase's, and 2 with the final one. Any other record is drift.
 
-`plan.is_known` is false if the plan was compiled without a state file, so that the old record is unknown. `[[Replan]]` is a
-placeholder for the advice to make a new plan.
+`[[Replan]]` is a placeholder for the advice to make a new plan.
 """
 
 from __future__ import annotations
@@ -41,21 +40,22 @@ def _progress(member: Member) -> Progress:
     deployed = facts.records.get(service)
     if deployed is None:
         # A host omits its record if its files are the same as the final ones.
-        if member.files == "same":
+        if member.file_state == "same":
             return Progress(len(phases))
-        # The plan assumes that the host has the service (`before`), but the host has recorded its removal (`ended`).
-        if host in group.before and service in facts.ended:
+        # The plan assumes that the host has the service, but the host has recorded its removal.
+        if host in group.existing_members and service in facts.removed_services:
             raise RolloutError(f"Another rollout has removed {service} from {host}. [[Replan]].")
         return Progress(0)
     planned = [project.record(host, service, files) for files in phases]
     # After an interrupted change, the service may run with either record, so the lower progress counts. But only the
     # deployed record is checked for drift: a pending one that isn't in the plan just makes the host repeat all phases.
-    reached = [_phase_of(each, planned) for each in (deployed, member.pending or deployed)]
+    reached = [_phase_of(each, planned) for each in (deployed, member.pending_record or deployed)]
     if reached[0] > 0:
         return Progress(min(reached))
-    # `expected` is the record that the plan starts from, or else the final one. It is None if the project has neither.
-    changes = tuple(_drift(project, deployed, member.expected)) if member.expected else ("all settings",)
-    if changes and project.plan.is_known:
+    changes = (
+        tuple(_drift(project, deployed, member.state_file_record)) if member.state_file_record else ("all settings",)
+    )
+    if changes and project.plan.has_state_file:
         raise RolloutError(f"{service} on {host} has drifted from the plan: {', '.join(changes)}. [[Replan]].")
     return Progress(0, changes)
 

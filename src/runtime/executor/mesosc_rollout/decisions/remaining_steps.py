@@ -1,21 +1,14 @@
 """Determines which hosts still have to take which step. plan.json defines the steps and their order.
 
-If the plan restarts z1, z2 and z3, and z1 already has the new settings, `RemainingSteps.steps` returns that step with the `hosts` z2 and
-z3. A finished step stays in the list without hosts.
+If the plan restarts z1, z2 and z3, and z1 already has the new settings, `RemainingSteps.steps` returns that step with the `hosts`
+z2 and z3. A finished step stays in the list without hosts.
 
 A host's progress comes from its record, the configuration that it reports. Some changes pass through interim configurations,
-called phases, which `Step.phase` names ("" is the final one). A pending record is what an interrupted change was deploying.
-A resync replaces a member's data with a copy from the others.
+called phases. A pending record is what an interrupted change was deploying. A resync replaces a member's data with a copy from
+the others.
 
-A plan that was compiled without a state file (`not plan.is_known`) has only backup steps. For the rest, `Group.in_advance` has a
-template for each number of joining and leaving hosts, and `_unplanned` fills in the one that matches.
-
-    step.wait      when a host must be healthy again: before the next host ("each"), with its batch ("together"), or "later"
-    step.kind      the action's traits: it adds members (`grows`), removes them (`shrinks`), or restarts existing ones
-    step.joins     the added members start without data. Voters that are added without it have a copy of the data.
-    step.nodes     the members that the plan lists for the step, including those that have already taken it
-    step.needs_of  the members of which `needs_count` must be healthy before a host takes the step
-    group.before   the members that already have the service, according to the plan
+A plan that was compiled without a state file has only backup steps. For the rest, `Group.in_advance` has a template for each
+number of joining and leaving hosts, and `_unplanned` fills in the one that matches.
 """
 
 from __future__ import annotations
@@ -85,7 +78,9 @@ class RemainingSteps:
             return steps
         hosts = [*masters.members, *(step.source for step in steps if step.group == masters.name)]
         reports = {
-            host: self.cluster.probed(host, masters.service) or Report("new") for host in hosts if host in self.facts
+            host: self.cluster.find_report(host, masters.service) or Report("new")
+            for host in hosts
+            if host in self.facts
         }
         return master_logs.restarted_together(steps, masters, reports)
 
@@ -102,7 +97,7 @@ class RemainingSteps:
         return replace(step, hosts=tuple(todo), unreachable=tuple(unreachable))
 
     def _to_stop(self, step: Step, hosts: Sequence[str]) -> list[str]:
-        present = [host for host in hosts if step.service in self.facts[host].leaving]
+        present = [host for host in hosts if step.service in self.facts[host].services_to_remove]
         own = [host for host in present if (host, step.service) not in self.ownership.foreign]
         # A server that moves to another ensemble may have started there already.
         return [host for host in own if self._phase(host, step.service) == 0]
@@ -146,7 +141,7 @@ class RemainingSteps:
         joined = {each.host: each.presence for each in self.cluster.members(group, group.voters) if each.has_joined}
         # A reinstalled host is only recognized as "wiped" if it was a member before the plan. One that has joined during the plan
         # looks like a new host again, so a reinstall is possible as soon as any new voter has joined.
-        may_be_wiped = "wiped" in joined.values() or not joined.keys() <= set(group.before)
+        may_be_wiped = "wiped" in joined.values() or not joined.keys() <= set(group.existing_members)
         return list({*joined, *hosts}) if group.is_ensemble and may_be_wiped else group.members
 
     def _phase(self, host: str, service: str) -> int:
@@ -159,7 +154,7 @@ class RemainingSteps:
         if service in (*self.options.names("restart"), *self.options.names("full_restart")):
             return reached
         resync = self._to_resync(group)
-        return [host for host in reached if self.cluster.member(group, host).files != "same" or host in resync]
+        return [host for host in reached if self.cluster.member(group, host).file_state != "same" or host in resync]
 
     def _to_resync(self, group: Group) -> list[str]:
         late = [host for host, facts in self.facts.items() if group.service in facts.missed_restore]
@@ -212,7 +207,7 @@ class RemainingSteps:
             # Only an ordinary rolling restart with the final files can run beside that voter. An interim configuration or a joint
             # restart requires all voters to match, and in a membership change they must all count the same majority.
             has_other_majority = own[0].changes_membership and member.has_pending_membership
-            if member.pending and (own[0].phase or own[0].wait != "each" or has_other_majority):
+            if member.pending_record and (own[0].phase or own[0].wait != "each" or has_other_majority):
                 raise RolloutError(
                     f"The plan doesn't cover an interrupted change of {group.service} on {host}. [[Replan]]."
                 )
@@ -224,9 +219,13 @@ class RemainingSteps:
         leaving = [host for host, name in self.unwanted if name == service and host not in busy]
         if not todo and not leaving:
             return []
-        if leaving and self.plan.is_known:
+        if leaving and self.plan.has_state_file:
             raise RolloutError(f"{service} is still on {listed(leaving)}, which the plan doesn't cover. [[Replan]].")
-        new = [] if self.plan.is_known else [host for host in todo if self.cluster.member(group, host).files == "new"]
+        new = (
+            []
+            if self.plan.has_state_file
+            else [host for host in todo if self.cluster.member(group, host).file_state == "new"]
+        )
         joining = [host for host in new if host in group.voters or not group.voters]
         unreachable = [host for host in group.voters if host not in self.facts]
         if unreachable and (joining or leaving):
@@ -264,9 +263,11 @@ class RemainingSteps:
 
     def _lacks_election(self, group: Group, steps: Sequence[Step]) -> bool:
         """Whether these steps, which were planned in advance, would lower the masters' quorum without an election."""
-        members = [each for each in self.cluster.members(group, group.voters) if each.recorded]
-        is_lowered = bool(members) and all(quorum_in(each.recorded) > quorum_in(each.planned) for each in members)
-        return is_lowered and not self.plan.is_known and not any(step.quorum for step in steps)
+        members = [each for each in self.cluster.members(group, group.voters) if each.host_record]
+        is_lowered = bool(members) and all(
+            quorum_in(each.host_record) > quorum_in(each.planned_record) for each in members
+        )
+        return is_lowered and not self.plan.has_state_file and not any(step.quorum for step in steps)
 
     def _may_lack_package(self, member: Member) -> bool:
         """Whether the member's package may have to be installed.
@@ -274,7 +275,7 @@ class RemainingSteps:
         Drift or a requested restart is no reason to run the install command.
         """
         changes = self.progress[member.host, member.group.service].changes
-        return member.recorded is None or "release" in changes or "packaging" in changes
+        return member.host_record is None or "release" in changes or "packaging" in changes
 
     def _have_unexpected_lists(self, group: Group, new: Sequence[str]) -> bool:
         """Whether the voters' lists differ from each other, or already include a new host.
@@ -283,7 +284,7 @@ class RemainingSteps:
         """
         voters = self.cluster.members(group, (host for host in group.voters if host not in new))
         lists = [each.voter_addresses for voter in voters for each in voter.possible_records]
-        planned = [each.planned for each in self.cluster.members(group, new) if each.planned]
+        planned = [each.planned_record for each in self.cluster.members(group, new) if each.planned_record]
         is_listed = any(own.server_address(own.server_key) in each.values() for own in planned for each in lists)
         return is_listed or len({frozenset(each) for each in lists}) > 1
 
@@ -332,9 +333,11 @@ class RemainingSteps:
         safety check before each action, tolerate the wrong data of the damaged members.
         """
         # A member with its final files has no planned restart left, so its resync is an unplanned step, which follows the join.
-        damaged = {each.host for each in self.cluster.members(group, self._to_resync(group)) if each.files == "same"}
+        damaged = {
+            each.host for each in self.cluster.members(group, self._to_resync(group)) if each.file_state == "same"
+        }
         intact = tuple(host for host in step.needs_of if host not in damaged)
-        has_begun = any(each.pending for each in self.cluster.members(group, step.hosts))
+        has_begun = any(each.pending_record for each in self.cluster.members(group, step.hosts))
         count = min(step.needs_count, len(intact))
         if not has_begun or not damaged or count < group.majority or not group.quorum.is_met_by(intact):
             return step

@@ -34,7 +34,7 @@ def with_fallbacks(steps: Sequence[Step], cluster: Cluster, state: State) -> lis
     """
     plan, facts = cluster.plan, cluster.facts
     removed = {(plan.address(host), step.service) for step in steps if step.kind.shrinks for host in step.hosts}
-    removed.update((plan.address(host), service) for host in facts for service in facts[host].ended)
+    removed.update((plan.address(host), service) for host in facts for service in facts[host].removed_services)
     removed.update((record.address, record.name) for record in state if "ended" in record.fields)
     addresses, result = {**plan.left, **plan.nodes}, list(steps)
     for index, step in enumerate(steps):
@@ -77,18 +77,18 @@ class Overlap:
 
     @cached_property
     def _final_voters(self) -> Voters:
-        record = self.cluster.member(self.group, self.group.voters[0]).planned
+        record = self.cluster.member(self.group, self.group.voters[0]).planned_record
         return record.voters if record else {}
 
     def _usable_record(self) -> Record | None:
         """The record of the leaving server, if it is known to serve the ensemble's data."""
         service, facts = self.group.service, self.cluster.facts_of(self._leaver)
-        report = facts.retained.get(service)
-        if report is None or not report.is_serving or report.status == "sole" or report.intruder:
+        report = facts.leaving_voter_reports.get(service)
+        if report is None or not report.is_serving or report.status == "sole" or report.port_holder:
             return None
-        members = [self.cluster.probed(host, service) for host in self.group.members]
+        members = [self.cluster.find_report(host, service) for host in self.group.members]
         has_data = report.data == "present" and any(each and each.data_id == report.data_id for each in members)
-        return facts.records.get(service) if has_data and service not in facts.pending else None
+        return facts.records.get(service) if has_data and service not in facts.pending_records else None
 
     def _have_shared_quorum(self, leaving: Record) -> bool:
         """Whether the lists of voters that may be in use have overlapping quorums.

@@ -8,9 +8,9 @@ Suppose that an ensemble on z1, z2 and z3 was removed, and is declared again. Th
     z1 and z2 still have their data    start z1 and z2 together, and then start z3 empty
     only z1 has its data               refused: "its data is only on z1, and an election needs 2 votes"
 
-`facts.unused_data` is a probe of the data that is left on a host. `facts.ended` has the quorum that the group had when it was
-removed from that host: 0 if other members kept running, and None if that is unknown. Copies with the same data ID share one
-history, and an epoch counts ZooKeeper's elections, so a higher one is newer.
+`facts.removed_services` has the quorum that the group had when it was removed from that host: 0 if other members kept running,
+and None if that is unknown. Copies with the same data ID share one history, and an epoch counts ZooKeeper's elections, so a
+higher one is newer.
 
 `DataOrder` picks the `current_id` among different IDs: that of the latest restore (whose epoch is `restore_epoch`), or else the
 ID that this cluster generates, or the majority's, or the leader's. A copy with another ID is "older" if the current data is from
@@ -82,9 +82,11 @@ class ReturningData:
         """
         service = self.group.service
         copies = {
-            host: facts.unused_data[service]
+            host: facts.leftover_data[service]
             for host, facts in self._voters.items()
-            if service in facts.unused_data and facts.ended.get(service, 0) != 0 and host not in self._deployed
+            if service in facts.leftover_data
+            and facts.removed_services.get(service, 0) != 0
+            and host not in self._deployed
         }
         order, ids = self._order({**copies, **self._deployed}), {each.data_id for each in self._deployed.values()}
         # The kept copies whose ID no deployed voter has, unless they are known to be foreign. Their data may be the right one.
@@ -121,9 +123,11 @@ class ReturningData:
     def _first_start(self, planned: Step) -> Step:
         """Starts the voters with data together, except those to which an interrupted run has already given their final files.
 
-        No member has to be healthy first (`needs_count`), and the hosts get their final files, not interim ones (`files`).
+        No member has to be healthy first (`needs_count`), and the hosts get their final files, not those of a phase.
         """
-        hosts = tuple(each.host for each in self.cluster.members(self.group, self._holders) if each.files != "same")
+        hosts = tuple(
+            each.host for each in self.cluster.members(self.group, self._holders) if each.file_state != "same"
+        )
         is_as_planned = planned.wait == "together" and set(planned.hosts) == set(hosts)
         return replace(
             planned,
@@ -167,11 +171,11 @@ class ReturningData:
     def _former(self) -> dict[str, Report]:
         """The voters that aren't deployed, but may have been members when the group was removed."""
         service = self.group.service
-        unused = {host: report for host, facts in self._voters.items() if (report := facts.unused_data.get(service))}
+        unused = {host: report for host, facts in self._voters.items() if (report := facts.leftover_data.get(service))}
         newest = max((each.epoch or 0 for each in self._deployed.values()), default=-1)
 
         def is_former(host: str, report: Report) -> bool:
-            ended = self.cluster.facts[host].ended
+            ended = self.cluster.facts[host].removed_services
             if service not in ended:
                 # The host has no record of a removal, either because the service was renamed or because /var/lib/mesosc was lost.
                 # Its copy may be of any age, so it only counts if no voter is deployed, and a quorum of the copies has the same
@@ -207,7 +211,7 @@ class ReturningData:
         order = self._order(self._copies)
         holders = {name: [host for host, each in order.ids.items() if each == name] for name in order.ids.values()}
         # Hosts that were removed together have recorded the same quorum, so different values indicate separate removals.
-        removal_quorums = {self.cluster.facts[host].ended.get(self.group.service) for host in self._former}
+        removal_quorums = {self.cluster.facts[host].removed_services.get(self.group.service) for host in self._former}
         prevailing = {
             name for name, hosts in holders.items() if self.group.quorum.is_met_by(hosts) and len(removal_quorums) == 1
         }
@@ -231,7 +235,7 @@ class ReturningData:
     def _has_restored_logs(self) -> bool:
         """Whether the operator has put one log on all masters and requests a full restart; see `mesosc explain restore-masters`."""
         service = self.group.service
-        unused = {host: facts.unused_data.get(service) for host, facts in self._voters.items()}
+        unused = {host: facts.leftover_data.get(service) for host, facts in self._voters.items()}
         reports = [self._deployed.get(host) or unused.get(host) for host in self.group.voters]
         is_requested = self.group.is_masters and service in self.cluster.options.names("full_restart")
         return is_requested and all(each and each.data == "present" and each.status in NOT_RUNNING for each in reports)
@@ -245,7 +249,7 @@ class ReturningData:
             if cause := report.why_unread(host):
                 return f"its data on {host} can't be checked: {cause}. Correct that, and [[again]]"
             # A pending record shows that an interrupted run of mesosc has started the service.
-            if report.status not in NOT_RUNNING and not self.cluster.member(self.group, host).pending:
+            if report.status not in NOT_RUNNING and not self.cluster.member(self.group, host).pending_record:
                 return f"{service} was started on {host} without mesosc. Stop it, and [[again]]"
         if not self._copies:
             directory = next(iter(self._former.values())).data_detail
@@ -269,12 +273,11 @@ class ReturningData:
         left the cluster since.
         """
         service, plan, facts = self.group.service, self.cluster.plan, self.cluster.facts
-        recorded = [quorum for host in self._former if (quorum := facts[host].ended.get(service))]
+        recorded = [quorum for host in self._former if (quorum := facts[host].removed_services.get(service))]
         if recorded:
             return max(recorded)
-        ended = {plan.address(host) for host in facts if facts[host].ended.get(service, 0) is None}
-        # `hosts` has the addresses of each cluster's hosts after its last complete rollout, by its name and ID: "prod 1a2b".
-        lists = [each for host in self._former for each in facts[host].hosts.items()]
+        ended = {plan.address(host) for host in facts if facts[host].removed_services.get(service, 0) is None}
+        lists = [each for host in self._former for each in facts[host].deployed_addresses.items()]
         known = {address for owner, each in lists if owner.split(" ")[0] == plan.cluster for address in each}
         return majority(len(ended | (known - set(plan.nodes.values()))))
 

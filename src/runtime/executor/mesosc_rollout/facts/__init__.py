@@ -13,5 +13,6 @@ A report is the result of a probe, which checks a service's health and data, and
 configuration of a service, and a pending record is what an interrupted change was deploying.
 
 The other modules each read one subject: edited files (drift.py), the lock (lock.py), the voters in a host's files
-(placed_files.py), preflight results (findings.py), and the answers of a Mesos master (master_state.py) and of Marathon (marathon.py).
+(placed_files.py), preflight results (findings.py), and the answers of a Mesos master (master_state.py) and of Marathon
+(marathon.py).
 """

@@ -66,7 +66,7 @@ class Backup:
 
 
 @dataclass(frozen=True)
-class Mark:
+class RestartProgress:
     """The progress of `mesosc restart` on a host; see run/restart_progress.py."""
 
     key: str = ""
@@ -124,28 +124,28 @@ class Facts:
 
     # The host and its lock.
 
-    machine: str = ""
+    host_id: str = ""
     """A unique ID of the host, which shows whether two addresses lead to the same host."""
     lock: Lock | None = None
     """The lock of another run."""
-    released: frozenset[str] = frozenset()
+    runs_with_stale_locks: frozenset[str] = frozenset()
     """The runs that have ended, but couldn't remove their lock from every host."""
 
     # The services, compared with the project.
 
     files: Mapping[str, str] = field(default_factory=dict)
     """The state of each service's files: `same` as in the project, `changed`, `new` on this host, or `off` if it must not run."""
-    drifted: frozenset[str] = frozenset()
+    drifted_services: frozenset[str] = frozenset()
     """The services whose files differ from those of their last rollout."""
-    old_scripts: frozenset[str] = frozenset()
+    services_with_old_scripts: frozenset[str] = frozenset()
     """The services whose files are in sync, except for mesosc's own scripts."""
-    outdated: frozenset[str] = frozenset()
-    """The services whose files are in sync, but whose stored facts are not."""
-    disabled: frozenset[str] = frozenset()
+    services_with_stale_variables: frozenset[str] = frozenset()
+    """The services whose files are in sync, but whose stored variables are not."""
+    disabled_services: frozenset[str] = frozenset()
     """The services whose files are in sync, but that don't start at boot."""
-    leaving: frozenset[str] = frozenset()
+    services_to_remove: frozenset[str] = frozenset()
     """The services on this host that the plan removes from at least one host."""
-    obstacles: tuple[tuple[str, str], ...] = ()
+    handover_blockers: tuple[tuple[str, str], ...] = ()
     """The imported services that can't be handed over, each with a message that gives the reason."""
     reports: Mapping[str, Report] = field(default_factory=dict)
     """The health and the data of each deployed service."""
@@ -158,12 +158,12 @@ class Facts:
     """The cluster that owns each deployed service. It is empty if an early version of mesosc deployed the service."""
     records: Mapping[str, Record] = field(default_factory=dict)
     """The deployed configuration of each service, unless it equals the project's."""
-    pending: Mapping[str, Record] = field(default_factory=dict)
+    pending_records: Mapping[str, Record] = field(default_factory=dict)
     """The configuration that an interrupted change was deploying, by service, or that of an earlier one if it is still in place."""
-    placed: Mapping[str, Record] = field(default_factory=dict)
-    """For the same services, if their files show voters: the configuration in `pending` or in `records` that has those."""
+    records_on_disk: Mapping[str, Record] = field(default_factory=dict)
+    """For the same services, if their files show voters: the configuration in `pending_records` or in `records` that has those."""
     bundles: Mapping[str, DeployedBundle] = field(default_factory=dict)
-    ended: Mapping[str, int | None] = field(default_factory=dict)
+    removed_services: Mapping[str, int | None] = field(default_factory=dict)
     """The services that a rollout has removed from this host.
 
     If the whole group was removed, the value is its last quorum. It is 0 if other members kept the data, and None if that
@@ -176,22 +176,22 @@ class Facts:
 
     # The addresses of each cluster's hosts, by owner.
 
-    hosts: Mapping[str, frozenset[str]] = field(default_factory=dict)
+    deployed_addresses: Mapping[str, frozenset[str]] = field(default_factory=dict)
     """The addresses after the cluster's last complete rollout."""
-    intended: Mapping[str, frozenset[str]] = field(default_factory=dict)
+    pending_addresses: Mapping[str, frozenset[str]] = field(default_factory=dict)
     """The addresses in a rollout that has begun, but hasn't finished."""
-    named: Mapping[str, frozenset[str]] = field(default_factory=dict)
-    """The addresses in `hosts` and `intended` that are listed with a node name. A departed host is listed by its address alone."""
+    node_addresses: Mapping[str, frozenset[str]] = field(default_factory=dict)
+    """The addresses in either list that are listed with a node name. A departed host is listed by its address alone."""
 
     # The progress of operations that a later run can resume.
 
     restores: Mapping[str, RestoreProgress] = field(default_factory=dict)
     """The last restore of each service."""
-    held: frozenset[str] = frozenset()
+    stopped_for_restore: frozenset[str] = frozenset()
     """The services that a restore has stopped, and that the start guard keeps from starting."""
     backups: tuple[Backup, ...] = ()
-    marks: tuple[Mark, ...] = ()
-    displaced: tuple[int, str] = (0, "[]")
+    restarts: tuple[RestartProgress, ...] = ()
+    displaced_tasks: tuple[int, str] = (0, "[]")
     """On a master: the record of the tasks that have to return after a drain, as a version and JSON; see steps/relocation.py."""
 
     # The open connections, which are only read before a firewall changes.
@@ -205,11 +205,11 @@ class Facts:
 
     drift: tuple[FileDrift, ...] = ()
     """How the files of the drifted services and bundles differ."""
-    unused_data: Mapping[str, Report] = field(default_factory=dict)
+    leftover_data: Mapping[str, Report] = field(default_factory=dict)
     """A probe of each voter that isn't deployed here yet, which shows any data that is left in its directories."""
     unrecorded_members: Mapping[str, Report] = field(default_factory=dict)
     """A probe of each voter that is in the state file but has no files here, as on a reinstalled host."""
-    retained: Mapping[str, Report] = field(default_factory=dict)
+    leaving_voter_reports: Mapping[str, Report] = field(default_factory=dict)
     """A probe of each leaving server whose vote the plan needs, unless its health checks are turned off."""
     missed_restore: frozenset[str] = frozenset()
     """The services whose data is from before the latest restore. `mark_late_members` infers that from all members."""
@@ -253,25 +253,25 @@ def parse_facts(host: str, lines: Sequence[str], time: float) -> Facts:
     files = _file_states(output)
     return replace(
         stored,
-        machine=next(iter(output.values("here")), ""),
+        host_id=next(iter(output.values("here")), ""),
         lock=_lock(output),
-        released=output.value_set("released"),
+        runs_with_stale_locks=output.value_set("released"),
         files=files,
-        drifted=output.value_set("drifted"),
-        old_scripts=output.value_set("old-scripts"),
-        outdated=output.value_set("outdated"),
-        disabled=output.value_set("disabled"),
-        leaving=output.value_set("left"),
-        obstacles=_obstacles(output),
+        drifted_services=output.value_set("drifted"),
+        services_with_old_scripts=output.value_set("old-scripts"),
+        services_with_stale_variables=output.value_set("outdated"),
+        disabled_services=output.value_set("disabled"),
+        services_to_remove=output.value_set("left"),
+        handover_blockers=_handover_blockers(output),
         reports={service: report for service in files if (report := parse_report(service, output.lines, time))},
         volatile_data=tuple((service, state, " ".join(text)) for service, state, *text in output.rows("storage")),
         owners={service: " ".join(owner) for service, *owner in output.rows("record")},
-        ended=_removed_services(output),
+        removed_services=_removed_services(output),
         earlier_deployments=_earlier_deployments(output),
-        hosts=_addresses_by_owner(output.host_lists, "machine"),
-        intended=_addresses_by_owner(output.host_lists, "intended"),
-        named=_addresses_by_owner(output.host_lists, "machine", "intended", only_named=True),
-        held=output.value_set("held"),
+        deployed_addresses=_addresses_by_owner(output.host_lists, "machine"),
+        pending_addresses=_addresses_by_owner(output.host_lists, "intended"),
+        node_addresses=_addresses_by_owner(output.host_lists, "machine", "intended", only_named=True),
+        stopped_for_restore=output.value_set("held"),
         backups=tuple(parse_backups(host, output.lines)),
         connections=_connections(output),
         source_addresses=frozenset(map(_address_from_hex, output.values("connects-from"))),
@@ -299,12 +299,12 @@ def _stored_records(output: _Output) -> Facts:
     return Facts(
         deployments=tuple(map(Deployment.parse, output.values("history"))),
         records=records,
-        pending={**pending, **{name: each for name, each in placed.items() if each is not records.get(name)}},
-        placed=placed,
+        pending_records={**pending, **{name: each for name, each in placed.items() if each is not records.get(name)}},
+        records_on_disk=placed,
         bundles=_bundles(output),
         restores={service: RestoreProgress.parse(service, fields) for service, *fields in output.rows("restore")},
-        marks=_marks(output),
-        displaced=_latest_displaced(output),
+        restarts=_restarts(output),
+        displaced_tasks=_latest_displaced(output),
     )
 
 
@@ -323,9 +323,11 @@ def _bundles(output: _Output) -> dict[str, DeployedBundle]:
     }
 
 
-def _marks(output: _Output) -> tuple[Mark, ...]:
+def _restarts(output: _Output) -> tuple[RestartProgress, ...]:
     rows = output.rows("progress")
-    return tuple(Mark(key, int(restart_id), int(time), phase, boot) for key, restart_id, time, phase, boot in rows)
+    return tuple(
+        RestartProgress(key, int(restart_id), int(time), phase, boot) for key, restart_id, time, phase, boot in rows
+    )
 
 
 def _latest_displaced(output: _Output) -> tuple[int, str]:
@@ -346,7 +348,7 @@ def _lock(output: _Output) -> Lock | None:
     return locks[0] if locks else None
 
 
-def _obstacles(output: _Output) -> tuple[tuple[str, str], ...]:
+def _handover_blockers(output: _Output) -> tuple[tuple[str, str], ...]:
     """Each message begins with the name of its service."""
     return tuple((message.partition(" ")[0], message) for message in output.values("obstacle"))
 

@@ -44,9 +44,9 @@ class Report:
     clock: tuple[str, int] = ("", 0)
     """The host's boot ID and uptime."""
     pid: str = ""
-    position: int | None = None
+    zxid: int | None = None
     """The ID of the server's last transaction, read after the probe has committed a transaction of its own."""
-    identity: str = ""
+    agent_id: str = ""
     """The ID under which a Mesos agent has registered."""
     advertised: str = ""
     """The `ADDRESS:PORT` at which the other masters connect to a Mesos master; empty if that is unknown."""
@@ -76,7 +76,7 @@ class Report:
     """How often a ZooKeeper server's data has differed from a leader's digest since its start; None if that is unknown."""
     mismatch_growth: int | None = None
     """How many mismatches it has counted during a write. Only probed if it had counted some before."""
-    log_obstacle: str = ""
+    log_unchecked_reason: str = ""
     """Why a stalled transaction log would go unnoticed on this healthy server. Only messages rely on this."""
     epoch: int | None = None
     """The highest epoch in a ZooKeeper server's data; 0 without data, and None if it is unknown."""
@@ -85,16 +85,16 @@ class Report:
 
     `undo_state` in host/rollout/restore-undo.sh explains those values.
     """
-    stop: str = ""
+    stopped_by: str = ""
     """Who took the service out of service with `mesosc stop`, as `by USER on TIME (REASON)`; empty if nobody did."""
-    intruder: str = ""
+    port_holder: str = ""
     """A process that holds the service's port, but isn't part of the service."""
-    blocker: str = ""
+    connectivity_problem: str = ""
     """Why the peers couldn't connect to the service after a restart."""
-    peer_blockers: Mapping[str, str] = field(default_factory=dict)
+    peer_problems: Mapping[str, str] = field(default_factory=dict)
     """Why the service couldn't connect to a peer after a restart, by peer."""
     expired_peers: tuple[str, ...] = ()
-    """The peers whose blocker is an expired certificate."""
+    """The peers whose problem is an expired certificate."""
     has_expired: bool | None = False
     """Whether a master presents an expired certificate to peers that verify it; None if it can't be read."""
 
@@ -103,7 +103,7 @@ class Report:
         """Whether the service is healthy; None if that is unknown."""
         if self.status in HEALTHY:
             # A service that runs although it was taken out of service can't be relied on, but isn't down either.
-            return None if self.stop else True
+            return None if self.stopped_by else True
         return False if self.status in NOT_SERVING else None
 
     @property
@@ -123,13 +123,13 @@ class Report:
         return self.data == "lost" or (self.data == "none" and not self.is_empty)
 
     @property
-    def is_stray(self) -> bool:
+    def is_unmanaged_standalone(self) -> bool:
         """Whether this is a standalone server whose data has no ID. A package starts such a server on a reinstalled host."""
         return self.status == "sole" and self.data == "present" and not self.data_id
 
     @property
     def is_out_of_service(self) -> bool:
-        return bool(self.stop) and self.status == "stopped"
+        return bool(self.stopped_by) and self.status == "stopped"
 
     def has_exited_since(self, then: Report) -> bool:
         return self.status in (*NOT_RUNNING, "restarting") or bool(then.pid and self.pid and then.pid != self.pid)
@@ -177,38 +177,38 @@ def parse_report(service: str, lines: Sequence[str], time: float) -> Report | No
     """None if the lines have no complete report on the service."""
     own = words_after(f"report {service}", lines)
 
-    def fact(name: str) -> str:
+    def value(name: str) -> str:
         return next(iter(words_after(name, own)), "")
 
-    if fact("status") not in DESCRIPTIONS or "end" not in own:
+    if value("status") not in DESCRIPTIONS or "end" not in own:
         return None
-    boot, _, uptime = fact("clock").partition(" ")
-    data, _, detail = fact("data").partition(" ")
+    boot, _, uptime = value("clock").partition(" ")
+    data, _, detail = value("data").partition(" ")
     return Report(
-        status=fact("status"),
+        status=value("status"),
         time=time,
-        has_lock=fact("lock") == "held",
+        has_lock=value("lock") == "held",
         clock=(boot, int(uptime or 0)),
-        pid=fact("pid"),
-        position=int(fact("position"), 0) if fact("position") else None,
-        identity=fact("identity"),
-        advertised=fact("advertised"),
+        pid=value("pid"),
+        zxid=int(value("position"), 0) if value("position") else None,
+        agent_id=value("identity"),
+        advertised=value("advertised"),
         is_empty="empty" in own,
         data=data or "unknown",
         data_detail=detail,
-        data_id=fact("data-id"),
+        data_id=value("data-id"),
         has_archives="archives" in own,
         is_corrupt="corrupt" in own,
         is_log_stalled="log-stalled" in own,
-        mismatches=int(fact("mismatches")) if fact("mismatches").isdecimal() else None,
-        mismatch_growth=int(fact("mismatch-growth")) if fact("mismatch-growth").isdecimal() else None,
-        log_obstacle=fact("log-unchecked"),
-        epoch=int(fact("epoch")) if fact("epoch").isdecimal() else None,
-        undo=fact("undo"),
-        stop=next(map(_describe_stop, words_after("stopped", own)), ""),
-        intruder=fact("intruder"),
-        blocker=fact("blocker"),
+        mismatches=int(value("mismatches")) if value("mismatches").isdecimal() else None,
+        mismatch_growth=int(value("mismatch-growth")) if value("mismatch-growth").isdecimal() else None,
+        log_unchecked_reason=value("log-unchecked"),
+        epoch=int(value("epoch")) if value("epoch").isdecimal() else None,
+        undo=value("undo"),
+        stopped_by=next(map(_describe_stop, words_after("stopped", own)), ""),
+        port_holder=value("intruder"),
+        connectivity_problem=value("blocker"),
         expired_peers=tuple(words_after("expired-peer", own)),
         has_expired=None if "expiry-unknown" in own else "expired" in own,
-        peer_blockers={each.partition(" ")[0]: each.partition(" ")[2] for each in words_after("peer", own)},
+        peer_problems={each.partition(" ")[0]: each.partition(" ")[2] for each in words_after("peer", own)},
     )

@@ -10,10 +10,4 @@ directory is the project, and `Project` in project.py is the way to most of thes
     scripts.py      out/z1/.services/zookeeper.sh   the script that probes and changes the service on z1
     state_file.py   out.deployed                    the deployed configuration of all three, which the run updates
     checkout.py     out/.mesosc.sources             the source files, to detect an edit since the compile
-
-    record       the configuration of one service or bundle on one host, as a line of JSON
-    bundle       node-level files that belong to no daemon, such as a firewall
-    group        the hosts that run one role's service, such as an ensemble
-    checkout     the operator's copy of the cluster file and the state file, usually in Git
-    deployment   one run in the hosts' history (deployment.py). Its goal is a digest of all its records.
 """

@@ -69,7 +69,7 @@ class Deployment(NamedTuple):
     """The steps that a paused or failed rollout has left."""
 
     @property
-    def in_force(self) -> tuple[Deployment, ...]:
+    def effective_deployments(self) -> tuple[Deployment, ...]:
         """The deployments that a checkout has to include while this one is the latest, newest first. Raises ValueError."""
         retained = tuple(map(Deployment.parse, self.retains.splitlines()))
         return retained if retained and self.adds_nothing else (self, *retained)
@@ -108,7 +108,9 @@ class Deployment(NamedTuple):
             is_typed = all(type(value) is type(default) for value, default in zip(found, Deployment()))
             # The commit is validated, because it becomes an argument of git.
             is_valid = is_typed and re.fullmatch("[0-9a-f]*", found.commit)
-            if is_valid and all((each.describe() + each.steps).isprintable() for each in (found, *found.in_force)):
+            if is_valid and all(
+                (each.describe() + each.steps).isprintable() for each in (found, *found.effective_deployments)
+            ):
                 return found
         except (ValueError, TypeError, KeyError, OverflowError, OSError):
             pass

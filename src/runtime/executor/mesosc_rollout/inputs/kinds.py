@@ -41,13 +41,13 @@ class Kind:
     """The hosts are added to their group."""
     shrinks: bool = False
     """The hosts leave their group."""
-    halts: bool = False
+    takes_out_of_service: bool = False
     """The service stays down until `mesosc start`, and its hosts remain members."""
-    resumes: bool = False
+    returns_to_service: bool = False
     """A service that is down starts with the files and the data that it has."""
-    undoes: bool = False
+    is_rollback: bool = False
     """The service gets back the files that it had before a failed step."""
-    delivers: bool = False
+    writes_node_files: bool = False
     """A bundle of node-level files gets its new files."""
 
 
@@ -60,14 +60,14 @@ KINDS: dict[Action, Kind] = {
     "stop": Kind("stop", "Removed", "stop", done_when="removed", shrinks=True),
     "extend": Kind("add a voter to", "Added a voter to", "extend", done_when="later_steps"),
     "yield": Kind("end any leadership of", "Ended any leadership of", "step_down", done_when="later_steps"),
-    "rollback": Kind("roll back", "Rolled back", "change", starts=True, undoes=True),
+    "rollback": Kind("roll back", "Rolled back", "change", starts=True, is_rollback=True),
     "cycle": Kind("restart", "Restarted", "maintain", starts=True, restarts_in_place=True),
-    "halt": Kind("stop", "Stopped", "maintain", halts=True),
-    "resume": Kind("start", "Started", "maintain", starts=True, resumes=True),
+    "halt": Kind("stop", "Stopped", "maintain", takes_out_of_service=True),
+    "resume": Kind("start", "Started", "maintain", starts=True, returns_to_service=True),
     "backup": Kind("back up", "Backed up", "back_up", done_when="backed_up", disrupts=False),
-    "install": Kind("install", "Installed", "update_bundles", disrupts=False, delivers=True),
-    "update": Kind("update", "Updated", "update_bundles", disrupts=False, delivers=True),
-    "repair": Kind("repair", "Repaired", "update_bundles", disrupts=False, delivers=True),
+    "install": Kind("install", "Installed", "update_bundles", disrupts=False, writes_node_files=True),
+    "update": Kind("update", "Updated", "update_bundles", disrupts=False, writes_node_files=True),
+    "repair": Kind("repair", "Repaired", "update_bundles", disrupts=False, writes_node_files=True),
     "remove": Kind("remove", "Removed", "update_bundles", done_when="removed", disrupts=False),
     "open": Kind("open ports", "Opened ports in", "update_bundles", disrupts=False),
     "close": Kind("close ports", "Closed ports in", "update_bundles", disrupts=False),

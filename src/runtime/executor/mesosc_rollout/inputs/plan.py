@@ -6,8 +6,8 @@ A rolling restart of three ZooKeeper servers has this step in plan.json, among o
      "needs": {"of": ["z1", "z2", "z3"], "count": 2}}
 
 `parse_plan` turns it into `Step("restart", …, needs_of=("z1", "z2", "z3"), needs_count=2)`. Before the first step, the run
-compares the plan with the hosts, and sets `hosts` to the nodes that still need it. A group is the hosts that run one role's
-service. src/operations/deploy/plan-file.ts documents the fields of the generated base classes.
+compares the plan with the hosts, and sets `hosts` to the nodes that still need it. src/operations/deploy/plan-file.ts documents
+the fields of the generated base classes.
 """
 
 from __future__ import annotations
@@ -27,6 +27,16 @@ Parsed = TypeVar("Parsed")
 
 @dataclass(frozen=True)
 class Step(PlannedStep):
+    """One action on the members of a group. These fields are inherited from plan.json:
+
+    nodes      the members that the plan lists, including those that have already taken the step
+    wait       when a host must be healthy again: before the next host ("each"), with its batch ("together"), or in a "later" step
+    joins      the added members start without data. Otherwise, added voters have a copy of the data.
+    source     in a `copy` step: the member whose data the other hosts receive
+    settles    whether a leader can be elected before this step, which isn't so after a step with downtime
+    abandons   set if the step removes a whole ensemble or all masters. `quorums` then has an entry for each of their voters.
+    """
+
     action: Action
     needs_of: tuple[str, ...] = ()
     needs_count: int = 0
@@ -106,16 +116,31 @@ EMPTY_STEP = Step("stop")
 
 @dataclass(frozen=True)
 class Group(PlannedGroup):
+    """The hosts that run one role's service. Only an ensemble and the masters have `voters`."""
+
     in_advance: Mapping[str, tuple[Step, ...]] = field(default_factory=dict)
     """Templates for unplanned steps, by the numbers of joining and leaving nodes, such as "1 0", or "any" without voters."""
     fallback: tuple[Step, ...] = ()
     """The steps of a replacement if the leaving server, `retained`, can't keep voting until the end."""
     is_masters: bool = False
-    """Whether its members are the Mesos masters."""
 
     @property
     def is_ensemble(self) -> bool:
         return bool(self.voters) and not self.is_masters
+
+    @property
+    def is_agents(self) -> bool:
+        return self.registers
+
+    @property
+    def framework_name(self) -> str:
+        """The name under which the masters list the group; "" unless it is a framework."""
+        return self.registers_as
+
+    @property
+    def existing_members(self) -> tuple[str, ...]:
+        """The members that already have the service, according to the plan."""
+        return self.before
 
     @property
     def phases(self) -> tuple[str, ...]:
@@ -136,7 +161,7 @@ class Group(PlannedGroup):
         """A step that requires this many healthy members promises that the group keeps serving."""
         return majority(len(self.voters))
 
-    def suffice(self, healthy: Collection[str], step: Step) -> bool:
+    def has_enough_healthy(self, healthy: Collection[str], step: Step) -> bool:
         """Whether these healthy members meet the step's requirement. If it promises a quorum, their weights decide."""
         if self.quorum.is_weighted and step.needs_count >= self.majority and not step.changes_membership:
             return self.quorum.is_met_by(healthy)
@@ -165,6 +190,11 @@ class Plan(PlanFile):
     @property
     def masters(self) -> Group:
         return self.group(self.registrar)
+
+    @property
+    def has_state_file(self) -> bool:
+        """Whether the plan was compiled with a state file. If not, the deployed state is unknown, and `steps` has only backups."""
+        return self.is_known
 
     @property
     def ensembles(self) -> list[Group]:

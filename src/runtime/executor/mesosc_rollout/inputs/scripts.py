@@ -1,4 +1,7 @@
-"""Assembles the scripts that are sent to a host from the project's files, which store shared code only once."""
+"""Assembles the scripts that are sent to a host from the project's files, which store shared code only once.
+
+`[[Recompile]]` in a message is a placeholder for the advice to compile and run again (base/advice.py).
+"""
 
 from __future__ import annotations
 
@@ -12,21 +15,21 @@ Read = Callable[[str], bytes]
 """Reads a file of the project."""
 
 ANY_SERVICE = "tasks/host.sh"
-"""The shared part of all host scripts, without the facts and files of any service."""
-END_OF_FACTS = b"\n# End of the facts\n"
+"""The shared part of all host scripts, without the variables and files of any service."""
+END_OF_VARIABLES = b"\n# End of the facts\n"
 
 
-def around_common_code(read: Read, path: str) -> tuple[bytes, bytes]:
-    """Splits a service's script into its facts and its archive.
+def split_service_script(read: Read, path: str) -> tuple[bytes, bytes]:
+    """Splits a service's script into its variables and its archive.
 
     The line between them sources the shared code. The caller sends ANY_SERVICE in place of that line.
     """
     if path == ANY_SERVICE:
         return b"", b""
-    facts, end, rest = node_file(read, path).partition(END_OF_FACTS)
+    variables, end, rest = node_file(read, path).partition(END_OF_VARIABLES)
     if not end:
         raise RolloutError(f"{path} is damaged. [[Recompile]].")
-    return facts + end, rest.partition(b"\n")[2]
+    return variables + end, rest.partition(b"\n")[2]
 
 
 def backup_script(read: Read, node: str, service: str) -> bytes:

@@ -1,15 +1,13 @@
 """Determines the steps of `mesosc restart`, `stop` and `start`, and the consents that they require.
 
-For a healthy ensemble of z1, z2 and z3, `determine_steps` stores these steps in `run.remaining_steps`, and a line for each in the review,
-which is the list that the operator approves:
+For a healthy ensemble of z1, z2 and z3, `determine_steps` stores these steps in `run.remaining_steps`, and a line for each in the
+review, which is the list that the operator approves:
 
     restart       "cycle" on z1, z2 and z3   "zookeeper: restart z1, z2 and z3; one at a time, leader last"
     stop z3       "halt" on z3               "zookeeper: stop z3"
     stop z2 z3    "halt" on z2 and z3        "zookeeper: stop z2 and z3", which requires consent to downtime
 
-A group is the hosts of one role's service, and `group.registers` identifies Mesos agents. The gate (gate/)
-later checks the health of a group before each host is disrupted. `[[again]]` and the like are placeholders for commands
-(base/advice.py).
+`[[again]]` and the like are placeholders for commands (base/advice.py).
 """
 
 from __future__ import annotations
@@ -115,7 +113,7 @@ class _MaintenancePlanner:
     def _stop(self, group: Group) -> None:
         reports = {host: self.cluster.report(host, group.service) for host in self._selected(group)}
         # A report's `stop` is set after `mesosc stop`. A service that is down for another reason needs the step, to stay down.
-        hosts = [host for host, each in reports.items() if not each.stop or each.status not in NOT_RUNNING]
+        hosts = [host for host, each in reports.items() if not each.stopped_by or each.status not in NOT_RUNNING]
         if not hosts:
             return
         self._require_deployed(group, hosts)
@@ -144,9 +142,9 @@ class _MaintenancePlanner:
             # With "later", the step doesn't end healthy, so no health check follows it.
             step = replace(step, wait="later")
         # Agents can only be drained while the masters are healthy, and another agent remains for the tasks.
-        if group.registers and step.ends_healthy:
+        if group.is_agents and step.ends_healthy:
             step, text = replace(step, drains=True), f"{group.service}: drain and stop {listed(hosts)}"
-        elif group.registers:
+        elif group.is_agents:
             text, reasons = f"{text}, and end all tasks there", reasons or [f"no master can drain {listed(hosts)}"]
         may_serve = any(reports[host].status not in NOT_RUNNING for host in hosts)
         self._add("stop", text, [step], reasons if may_serve else ())
@@ -175,14 +173,13 @@ class _MaintenancePlanner:
             self.warnings += stopped.skip_warnings(self.run, service, skipped)
             hosts = []
             for host in [host for host in group.members if host in selected and host not in skipped]:
-                # `mark` reads what the host has recorded in an earlier run of this restart.
-                if self.progress.mark(self.facts[host], "" if is_for_hosts else service).phase != "done":
+                if self.progress.on_host(self.facts[host], "" if is_for_hosts else service).phase != "done":
                     hosts.append(host)
                 else:
                     finished.append(host if is_for_hosts else f"{service} on {host}")
             if hosts:
                 self._require_deployed(group, hosts)
-                steps.append(replace(self._step("cycle", group, hosts), drains=is_for_hosts and group.registers))
+                steps.append(replace(self._step("cycle", group, hosts), drains=is_for_hosts and group.is_agents))
         if not steps and not finished:
             raise RolloutError("\n".join(["None of the selected services can be restarted.", *self.warnings]))
         self._require_harmless(steps)
@@ -299,7 +296,7 @@ class _MaintenancePlanner:
             services = group.interrupts_by_standby
         elif not leaders and services != group.interrupts_by_standby:
             verb = "may interrupt"
-        is_disruptive = (step.kind.restarts_in_place or step.kind.halts) and not step.drains
+        is_disruptive = (step.kind.restarts_in_place or step.kind.takes_out_of_service) and not step.drains
         may_serve = any(self.cluster.report(host, step.service).status not in NOT_RUNNING for host in step.hosts)
         return f"for {step.service}, this {verb} {services}" if services and is_disruptive and may_serve else ""
 
@@ -334,7 +331,7 @@ class _MaintenancePlanner:
 
     def _outdated(self, step: Step) -> Iterator[str]:
         service = step.service
-        drifted = [host for host in step.hosts if service in self.facts[host].drifted]
+        drifted = [host for host in step.hosts if service in self.facts[host].drifted_services]
         changed = [host for host in step.hosts if self.facts[host].files[service] != "same" and host not in drifted]
         if drifted:
             yield f"{service} on {listed(drifted)} has drifted, and starts with those edits. [[Rollout]] to review them."
@@ -364,7 +361,7 @@ class _MaintenancePlanner:
                 f"No rollout has finished deploying {service} on {listed(undeployed)}.", next_step=DEPLOY_FIRST
             )
         deployed = [host for host, name in self.cluster.ownership.own if name == service]
-        has_leavers = any(each.planned is None for each in self.cluster.members(group, deployed))
+        has_leavers = any(each.planned_record is None for each in self.cluster.members(group, deployed))
         # A step that only starts a member (`joins`) is ignored. If the deployed voters didn't count that member yet, the
         # plan would also have a step that changes them.
         is_changing = any(each.changes_membership and not each.joins for each in plan.steps if each.group == group.name)
@@ -389,7 +386,9 @@ class _MaintenancePlanner:
         A "paused" service was stopped by a rollout, which has yet to start it with its new files.
         """
         member = self.cluster.member(group, host)
-        return group.service in member.facts.reports and member.pending is None and member.report.status != "paused"
+        return (
+            group.service in member.facts.reports and member.pending_record is None and member.report.status != "paused"
+        )
 
     def _is_from_older_version(self, host: str, group: Group) -> bool:
         """Whether the service has the scripts of an older mesosc.
@@ -399,15 +398,17 @@ class _MaintenancePlanner:
         facts = self.facts[host]
         # A maintenance writes history under the cluster's name with a suffix. It deploys no scripts, so it doesn't count.
         has_history = any(not each.cluster.endswith(MAINTENANCE) for each in facts.deployments)
-        return group.service in facts.old_scripts or (facts.files[group.service] != "same" and not has_history)
+        return group.service in facts.services_with_old_scripts or (
+            facts.files[group.service] != "same" and not has_history
+        )
 
     def _has_quorum(self, group: Group) -> bool:
         """Whether enough members are serving.
 
         A group without voters needs one member, and tasks can move to the agents of any group.
         """
-        if group.registers:
-            return any(self.serving[each.name] for each in self.run.plan.groups if each.registers)
+        if group.is_agents:
+            return any(self.serving[each.name] for each in self.run.plan.groups if each.is_agents)
         serving = self.serving[group.name]
         return group.quorum.is_met_by(serving) if group.voters else not serving.isdisjoint(group.members)
 

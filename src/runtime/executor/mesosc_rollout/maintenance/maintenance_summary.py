@@ -79,7 +79,7 @@ def _after_failed_stop(run: Run) -> str:
 def _has_stopped(run: Run, index: int, host: str) -> bool:
     """A command that has failed or lost its connection may have taken the service out of service all the same."""
     report = (run.final_health.get(host) or {}).get(run.step(index).service)
-    return run.done(index).get(host) is not None or bool(report and report.stop)
+    return run.done(index).get(host) is not None or bool(report and report.stopped_by)
 
 
 def _ends_restart(run: Run) -> bool:

@@ -8,7 +8,7 @@ from ..base.wording import listed
 from ..inputs.plan import Step
 from ..run.run import Run
 
-OBSTACLES = {
+UNCHECKED_REASONS = {
     "local-sessions": "with `localSessionsEnabled`, the health check writes nothing",
     "silent-leader": "with `leaderServes = no`, the leader reports no counters",
     "no-counters": "the check requires the counters of `mntr`, from ZooKeeper 3.6 or later",
@@ -31,8 +31,8 @@ def describe(run: Run, step: Step) -> Iterator[str]:
             )
     # The step relies on a voter while a different host is down.
     needed = [host for host in reports if host in step.needs_of and step.hosts != (host,)]
-    for obstacle, reason in OBSTACLES.items():
-        if hosts := [host for host in needed if reports[host].log_obstacle == obstacle]:
+    for cause, reason in UNCHECKED_REASONS.items():
+        if hosts := [host for host in needed if reports[host].log_unchecked_reason == cause]:
             yield (
                 f"not checked: whether the transaction log of {listed(hosts)} is stalled ({reason}); "
                 "if it is, this step can halt all writes"

@@ -129,7 +129,9 @@ class _Turn:
         request, has_rebooted = run.maintenance, restart_progress.has_rebooted(run, self.hosts[0])
         if not has_rebooted:
             self._drain()
-            phases = {host: restart_progress.current(run).mark(run.cluster.facts_of(host)).phase for host in self.hosts}
+            phases = {
+                host: restart_progress.current(run).on_host(run.cluster.facts_of(host)).phase for host in self.hosts
+            }
             # The command is due if no earlier run has begun it on the host (""), or if it didn't succeed there ("running").
             due = tuple(host for host, phase in phases.items() if request["run"] and phase in ("", "running"))
             self._act("run_command", "run the command on", due, self._probe_all)
@@ -195,7 +197,7 @@ def _note_reports(run: Run, steps: Mapping[int, Step]) -> None:
     for index, step in steps.items():
         for host, done in run.done(index).all().items():
             before, now = health[host, step.service], done.report or Report("unknown")
-            retired.update({before.identity} - {now.identity})
+            retired.update({before.agent_id} - {now.agent_id})
             health[host, step.service] = now
     run.cluster.note_reports(health)
     if master_state := run.master_state.get():

@@ -1,8 +1,8 @@
 """Verifying a Mesos cluster through its leading master.
 
-The health check of an agent or a framework doesn't show whether the masters have accepted it. Only the leader's master state does: its
-list of agents, frameworks and tasks (facts/master_state.py). Suppose that a rollout restarts the agents a1 and a2, and then the
-masters:
+The health check of an agent or a framework doesn't show whether the masters have accepted it. Only the master state does, which
+is the leader's list of agents, frameworks and tasks (facts/master_state.py). Suppose that a rollout restarts the agents a1 and
+a2, and then the masters:
 
     skipped.py        before the first step    refuses if a2 is registered but can't be reached, so it keeps its old settings
     registration.py   after a1 has restarted   waits until the master state has a new registration of a1, before a2 restarts
@@ -16,7 +16,5 @@ Some steps drain an agent: they end its tasks, and the frameworks start replacem
     app_health.py     asks Marathon whether `web` is healthy again
     replacements.py   counts the tasks that are still missing
 
-A group is the hosts of one role's service. `group.registers` identifies agents, `group.registers_as` is the name of a framework,
-and `plan.masters.name` names the masters' group. Settings such as `acls` can hide agents, frameworks or tasks from the master state, which
-then has only their number.
+Settings such as `acls` can hide agents, frameworks or tasks from the master state, which then has only their number.
 """

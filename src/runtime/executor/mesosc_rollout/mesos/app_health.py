@@ -42,7 +42,7 @@ class Answers:
         return next(found, NoApps("mesosc only asks the Marathons of the cluster file"))
 
     def covering(self, app: App, master_state: MasterState) -> Answer | NoApps:
-        """The answer that applies to this app, or NoApps if only the masters' master state can show its health.
+        """The answer that applies to this app, or NoApps if only the master state can show its health.
 
         An app that Marathon doesn't list counts as deleted. But if the masters still list tasks of the app, Marathon's list
         may be incomplete, so the answer isn't used.
@@ -79,9 +79,9 @@ def await_apps(task: Task, wait: Wait, agents: Collection[str]) -> None:
     A new leader of Marathon starts without any results of health checks.
     """
     for group in _marathons(task.run):
-        if task.host.name in group.members and not isinstance(_answers(task.run).get(group.registers_as), Answer):
+        if task.host.name in group.members and not isinstance(_answers(task.run).get(group.framework_name), Answer):
             # A `Wait` tracks the tasks that it has seen, so each Marathon gets its own copy.
-            _answers(task.run).put(_await_group(task, group, replace(wait), agents), group.registers_as)
+            _answers(task.run).put(_await_group(task, group, replace(wait), agents), group.framework_name)
 
 
 def _await_group(task: Task, group: Group, wait: Wait, agents: Collection[str]) -> Answer | NoApps:
@@ -90,7 +90,7 @@ def _await_group(task: Task, group: Group, wait: Wait, agents: Collection[str]) 
     `agents` has the IDs of the agents that are drained next. The result is Marathon's last answer, even if tasks are missing.
     """
     apps: Apps | NoApps = NoApps("")
-    own = [each for each in recorded(task.run) if matches_name(each.framework, group.registers_as)]
+    own = [each for each in recorded(task.run) if matches_name(each.framework, group.framework_name)]
     # Marathon's own list of tasks doesn't name the framework.
     own = [replace(each, framework="") for each in own]
     for _ in wait.polls():
@@ -116,11 +116,13 @@ def take_answers(run: Run) -> Answers:
     """Each answer is used once, because the next drain outdates it."""
     unchecked = NoApps("[[variable unchecked]] lists it")
     found: dict[str, Answer | NoApps] = {
-        each.registers_as: unchecked for each in groups_of("marathon", run.plan.groups)
+        each.framework_name: unchecked for each in groups_of("marathon", run.plan.groups)
     }
     for group in _marathons(run):
-        found[group.registers_as] = _answers(run).get(group.registers_as) or NoApps("none of its hosts can be reached")
-        _answers(run).put(None, group.registers_as)
+        found[group.framework_name] = _answers(run).get(group.framework_name) or NoApps(
+            "none of its hosts can be reached"
+        )
+        _answers(run).put(None, group.framework_name)
     return Answers(found)
 
 

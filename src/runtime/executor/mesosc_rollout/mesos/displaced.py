@@ -87,5 +87,5 @@ def _write_record(task: Task) -> None:
 
 def _latest_record(run: Run) -> tuple[int, str]:
     """The version of the latest record, and its apps as JSON."""
-    found = [run.cluster.facts_of(host).displaced for host in run.plan.masters.members]
-    return _new_record(run).get() or max([Facts().displaced, *found])
+    found = [run.cluster.facts_of(host).displaced_tasks for host in run.plan.masters.members]
+    return _new_record(run).get() or max([Facts().displaced_tasks, *found])

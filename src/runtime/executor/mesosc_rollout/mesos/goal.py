@@ -1,12 +1,11 @@
 """What the leading Mesos master has to report before a step counts as complete. watch.py polls until it does.
 
-If the leader listed Marathon and the agents on a1 and a2 before the masters were
-restarted, `goal_after` requires a leader, Marathon, and `agents={"A1": "a1", "A2": "a2"}`. If a2 is missing,
-`Goal.problems` returns "The leading master doesn't list the agents on a2. …", and `Goal.shortfall` returns "agents".
+If the leader listed Marathon and the agents on a1 and a2 before the masters were restarted, `goal_after` requires a leader,
+Marathon, and `agents={"A1": "a1", "A2": "a2"}`. If a2 is missing, `Goal.problems` returns "The leading master doesn't list the
+agents on a2. …", and `Goal.shortfall` returns "agents".
 
-A group is the hosts of one role's service. `group.registers` identifies agents, `group.registers_as` is the name of a framework,
-and only ZooKeeper and the masters have `voters`. `master_state.time` is by the controller's clock, and `master_state.clock` by the leader's.
-In messages, `[[again]]` and the like are placeholders for a command or a flag (base/advice.py).
+`master_state.time` is by the controller's clock, and `master_state.clock` by the leader's. In messages, `[[again]]` and the like
+are placeholders for a command or a flag (base/advice.py).
 """
 
 from __future__ import annotations
@@ -88,7 +87,7 @@ class Goal:
 
     def leaders(self, master_state: MasterState) -> list[object]:
         """The leading master, and the set of the required frameworks' schedulers. An election changes this value."""
-        names = [group.registers_as for group in self.frameworks]
+        names = [group.framework_name for group in self.frameworks]
         return [master_state.leader, {each for each in master_state.frameworks if any(map(each.has_name, names))}]
 
 
@@ -114,7 +113,7 @@ def goal_after(run: Run, index: int | None, patience: float, *, is_last: bool) -
         return Goal(required.before)
     agents, count = required.agents()
     # A change of ZooKeeper, the masters or a framework can cause elections, so the leaders have to stay the same for a while.
-    is_settling = required.affects_all or bool(changed.registers_as)
+    is_settling = required.affects_all or bool(changed.framework_name)
     # A framework's deadline leaves time for a rollback before the masters give up on its tasks. Frameworks have no deadline
     # while the masters fail over.
     deadlines = [group.deadline for group in frameworks if group.deadline and changed is not masters]
@@ -178,7 +177,7 @@ def _still_dead(run: Run, master_state: MasterState | None) -> set[str]:
 def require_no_cut_off_agents(run: Run, reports: Mapping[tuple[str, str], Report]) -> None:
     """Fails if the health check after a step (`reports`) shows that an agent runs, although its host counts as dead."""
     dead = _still_dead(run, run.master_state.get())
-    if hosts := [host for (host, _), each in reports.items() if each.identity in dead and each.is_serving]:
+    if hosts := [host for (host, _), each in reports.items() if each.agent_id in dead and each.is_serving]:
         raise RolloutError(
             f"The agents on {listed(hosts)} are running, but the masters couldn't connect to them, so their tasks may be lost. "
             "Check the network and the firewalls between them, and [[again]]."
@@ -237,13 +236,13 @@ class _Requirements:
         return self.changed is masters or had_leader or self._is_final(masters)
 
     def frameworks(self) -> tuple[Group, ...]:
-        candidates = [group for group in self.run.plan.groups if group.registers_as and self._can_register(group)]
+        candidates = [group for group in self.run.plan.groups if group.framework_name and self._can_register(group)]
         return tuple(group for group in candidates if self._requires_framework(group))
 
     def agents(self) -> tuple[dict[str, str], int | None]:
         """The hosts of the required agents by ID, and the number to require if the list is hidden."""
         run = self.run
-        groups = [group for group in run.plan.groups if group.registers]
+        groups = [group for group in run.plan.groups if group.is_agents]
         agents: dict[str, str] = {}
         count = None
         if self.affects_all and all(map(self._can_register, groups)):
@@ -251,7 +250,7 @@ class _Requirements:
         if self.is_last:
             # An earlier run may have deployed settings with which the masters reject the agents. An agent's own health check
             # only shows that it has found a master, so at the end of a run, the leader has to list all healthy agents.
-            finished = [each for each in schedule.finished_groups(run) if each.registers and self._can_register(each)]
+            finished = [each for each in schedule.finished_groups(run) if each.is_agents and self._can_register(each)]
             # Without a leader, no agent passes that check, so the waiting ones count too.
             facts = map(run.cluster.facts_of, run.plan.masters.members)
             was_led = any(each.reports.get(run.plan.masters.service, Report("unknown")).is_leader for each in facts)
@@ -272,7 +271,7 @@ class _Requirements:
         unsure = services.keys() - set(healthy.values())
         agents = {identity: host for identity, host in healthy.items() if identity in before.recovering}
         # The host of an agent that isn't known to be healthy is found by the ID that it has reported, or else by its address.
-        by_id = {report.identity: host for host in unsure if (report := run.cluster.probed(host, services[host]))}
+        by_id = {report.agent_id: host for host in unsure if (report := run.cluster.find_report(host, services[host]))}
         for identity, agent in before.agents.items():
             by_address = (host for host in unsure if agent.runs_on(host, run.plan.address(host)))
             host = healthy.get(identity) or by_id.get(identity) or next(by_address, "")
@@ -284,8 +283,8 @@ class _Requirements:
 
     def doubtful_hosts(self) -> frozenset[str]:
         run = self.run
-        groups = [group for group in run.plan.groups if group.registers and self.affects_all]
-        reports = {host: run.cluster.probed(host, group.service) for group in groups for host in group.members}
+        groups = [group for group in run.plan.groups if group.is_agents and self.affects_all]
+        reports = {host: run.cluster.find_report(host, group.service) for group in groups for host in group.members}
         silent = frozenset(host for host, report in reports.items() if report and report.status == "unknown")
         # An agent isn't doubtful if an earlier step has restarted it, and it was healthy then.
         return silent.difference(_healthy_agents(run, groups, silent).values())
@@ -297,7 +296,7 @@ class _Requirements:
 
     def _was_down(self, host: str, service: str) -> bool:
         """Whether a service is known to have been down before the step, although the leader may not have noticed that yet."""
-        report = self.run.cluster.probed(host, service)
+        report = self.run.cluster.find_report(host, service)
         if report is None or not report.is_reached:
             return self.run.cluster.is_down(host)
         # After a rollback, the latest report may show the damage that the step did, so only an earlier report counts.
@@ -336,7 +335,7 @@ def _is_active(group: Group, master_state: MasterState, before: MasterState | No
     """Whether the framework is active. If `acls` hide it, the number of hidden frameworks is the only evidence."""
 
     def is_listed(view: MasterState) -> bool:
-        return any(each.has_name(group.registers_as) for each in view.frameworks)
+        return any(each.has_name(group.framework_name) for each in view.frameworks)
 
     # As many frameworks must be hidden as before, and one more if this one was listed then, and has become hidden since.
     required = 1 if before is None else max(1, before.hidden_frameworks + is_listed(before))
@@ -349,12 +348,12 @@ def _healthy_agents(
     """The hosts of the cluster file's healthy agents, by ID. `or_waiting` adds those that haven't found a master."""
     agents = {}
     for group in groups:
-        reports = {host: run.cluster.probed(host, group.service) for host in group.members if host in hosts}
+        reports = {host: run.cluster.find_report(host, group.service) for host in group.members if host in hosts}
         for index in [index for index, step in enumerate(run.rollout.steps) if step.group == group.name]:
             reports.update({host: done.report for host, done in run.done(index).all().items()})
         for host, report in reports.items():
-            if report and report.identity and (report.is_serving or (or_waiting and report.status == "starting")):
-                agents[report.identity] = host
+            if report and report.agent_id and (report.is_serving or (or_waiting and report.status == "starting")):
+                agents[report.agent_id] = host
     return agents
 
 

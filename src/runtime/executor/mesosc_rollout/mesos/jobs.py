@@ -1,7 +1,7 @@
 """Names the work that a drain interrupts: jobs of Chronos, which aren't replaced, and apps that lose all their instances.
 
-A drain kills the tasks on a Mesos agent. The master state is the leading master's list of all tasks. Suppose that the agent runs one
-of two tasks of Marathon's `web`, the only task of `db`, and "ChronosTask:report". For those three tasks:
+A drain kills the tasks on a Mesos agent. Suppose that the agent runs one of two tasks of Marathon's `web`, the only task of `db`,
+and "ChronosTask:report". For those three tasks:
 
     among          ["report"]
     apps_of        App("marathon", "db", count=1) and App("marathon", "web", count=2)
@@ -33,7 +33,7 @@ def groups_of(daemon: str, groups: Iterable[Group]) -> list[Group]:
 
 def is_instance(run: Run, framework: str, daemon: str) -> bool:
     """Whether the framework that has registered under this name is an instance of the daemon."""
-    names = [each.registers_as for each in groups_of(daemon, run.plan.groups)]
+    names = [each.framework_name for each in groups_of(daemon, run.plan.groups)]
     return framework.startswith(daemon) or framework in names
 
 
@@ -82,8 +82,8 @@ def calls(run: Run) -> list[Call]:
     """
     plan, masters = run.plan, run.plan.masters
     # If the deployed state isn't known, the plan lists only backups, so an unlisted step may drain.
-    may_drain = bool(run.scope.maintenance) or not plan.is_known or any(step.drains for step in plan.steps)
-    has_agents = any(each.registers for each in plan.groups)
+    may_drain = bool(run.scope.maintenance) or not plan.has_state_file or any(step.drains for step in plan.steps)
+    has_agents = any(each.is_agents for each in plan.groups)
     if not (run.scope.is_dry_run and may_drain and has_agents):
         return []
     reports = {host: facts.reports.get(masters.service) for host, facts in run.cluster.gathered.all().items()}
@@ -97,7 +97,7 @@ def list_tasks(task: Task) -> None:
 
 def warnings(run: Run, steps: Sequence[Step]) -> list[str]:
     drains = [step for step in steps if step.drains]
-    drained = {host: run.cluster.report(host, step.service).identity for step in drains for host in step.hosts}
+    drained = {host: run.cluster.report(host, step.service).agent_id for step in drains for host in step.hosts}
     master_states = _master_state(run).get()
     if not drained or master_states is None:
         return []

@@ -35,7 +35,7 @@ def warn_of_stalled_frameworks(task: Task, frameworks: Sequence[Group]) -> None:
             # Another master has finished the check.
             return
         registered = master_state.registered_since(election) if isinstance(master_state, MasterState) else []
-        waiting = [group for group in waiting if not any(each.has_name(group.registers_as) for each in registered)]
+        waiting = [group for group in waiting if not any(each.has_name(group.framework_name) for each in registered)]
         if not waiting:
             break
     unverified_election(run).put(0)

@@ -8,7 +8,7 @@ A step restarts agents in batches. A turn is one batch, and is named after its f
     calls_before_batch, turn "a2"    await_registered on m1, which waits for a1, and read_clock on m1
     calls_after_batch, no next turn  check_registered on m1, which waits for a2
 
-The master state is the leader's list of agents. `[[again]]` and `placeholder` stand for commands in messages (base/advice.py).
+`[[again]]` and `placeholder` stand for commands in messages (base/advice.py).
 """
 
 from __future__ import annotations
@@ -35,9 +35,9 @@ clock: RunTable[int] = RunTable("clock")
 def master_to_query(run: Run, step: Step) -> str:
     """The master to query about the agents of this step; empty if there is none.
 
-    A step needs one if it drains agents, or if it starts agents (a group that `registers`) and isn't a rollback (`undoes`).
+    A step needs one if it drains agents, or if it starts agents and isn't a rollback.
     """
-    is_start = run.plan.group(step.group).registers and step.kind.starts and not step.kind.undoes
+    is_start = run.plan.group(step.group).is_agents and step.kind.starts and not step.kind.is_rollback
     if not (is_start or step.drains) or step.service in run.options.names("unchecked"):
         return ""
     masters = run.plan.masters
@@ -89,7 +89,9 @@ def _recoveries(run: Run) -> list[str]:
     # has an ID, as after the masters' replicated log was restored by hand, any data counts.
     current = order.hosts("current") if order.ids else [host for host in reports if reports[host].data == "present"]
     # `stop` is set if the operator has stopped the service on purpose, with `mesosc stop`.
-    stopped = [host for host, each in reports.items() if each.status == "stopped" and host in current and not each.stop]
+    stopped = [
+        host for host, each in reports.items() if each.status == "stopped" and host in current and not each.stopped_by
+    ]
     start = [f"{placeholder('Start', group.service, *stopped)}, and [[again]]."] if stopped else []
     return [*start, run.cluster.advice_without_quorum(group)]
 
@@ -131,12 +133,12 @@ def await_registered(task: Task, index: int | None = None) -> None:
 def _relapsed(task: Task, index: int, done: Mapping[str, Done], first: MasterState) -> list[str]:
     task.run.controller.sleep(CANARY_SECONDS)
     later = list_agents(task, index, "It is unknown whether the agents have stayed registered.")
-    ids = {host: each.report.identity for host, each in done.items() if each.report}
+    ids = {host: each.report.agent_id for host, each in done.items() if each.report}
     return [host for host, identity in ids.items() if later.agents.get(identity) != first.agents[identity]]
 
 
 def _is_registered(done: Done, master_state: MasterState, since: int) -> bool:
-    agent = master_state.agents.get(done.report.identity) if done.report else None
+    agent = master_state.agents.get(done.report.agent_id) if done.report else None
     return agent is not None and agent.is_present and agent.registered >= since
 
 

@@ -4,10 +4,8 @@ The plan updates them before the masters or ZooKeeper stop accepting their previ
 
 Suppose that a rollout restarts the agents a1 and a2, and then the masters, but can't reach a2. `find_registered` asks a master
 whether a2 is still registered. If so, `check` refuses the rollout, unless the operator has declared a2 `down` (powered off or
-disconnected). Otherwise, it only warns. `suggested_flag` and `[[again]]` stand for a flag and a command in messages (base/advice.py).
-
-A group is the hosts of one role's service. `group.registers` identifies agents, `group.registers_as` is the name of a framework,
-and only ZooKeeper and the masters have `voters`. `group.before` lists the members that are already deployed.
+disconnected). Otherwise, it only warns. `suggested_flag` and `[[again]]` stand for a flag and a command in messages
+(base/advice.py).
 """
 
 from __future__ import annotations
@@ -38,7 +36,7 @@ def calls(run: Run) -> list[Call]:
     facts, masters = run.cluster.gathered.all(), run.plan.masters
     if run.scope.is_restore or not _candidates(run):
         return []
-    possible = [host for host in masters.before if host not in facts or not facts[host].unreachable]
+    possible = [host for host in masters.existing_members if host not in facts or not facts[host].unreachable]
     reports = {host: facts[host].reports.get(masters.service) for host in possible if host in facts}
     healthy = [host for host, report in reports.items() if report and report.is_serving]
     return [Call("find_registered", host) for host in [*healthy, *possible][:1]]
@@ -81,29 +79,33 @@ def _threats(run: Run, steps: Sequence[Step]) -> dict[str, Step]:
     plan, reached, found = run.plan, run.cluster.facts, {}
     disruptive = [(index, step) for index, step in enumerate(steps) if step.hosts and step.kind.disrupts]
     of_voters = [(index, step) for index, step in disruptive if plan.group(step.group).voters]
-    masters = [reached[host] for host in plan.masters.before if host in reached]
+    masters = [reached[host] for host in plan.masters.existing_members if host in reached]
     owner = stored_owner(plan, reached)
     # Each host stores the addresses of all hosts of its cluster, under the cluster's name and ID (`owner`).
-    known = {address for each in masters for address in each.hosts.get(owner, ())}
+    known = {address for each in masters for address in each.deployed_addresses.get(owner, ())}
     is_unfinished = (latest := history.latest_of(run, owner)) is not None and latest.outcome != "finished"
     for index, step in enumerate(steps):
         # Usually, only a later step of the voters is a threat. An earlier one counts too if the change may disconnect services,
         # or if this step adds (`grows`) hosts that may already be running, because an earlier rollout is unfinished.
         group, is_unordered = plan.group(step.group), plan.may_disconnect or (step.kind.grows and is_unfinished)
         later = [each for position, each in of_voters if position > index or is_unordered]
-        if later and (group.registers or group.registers_as) and step.kind.starts:
+        if later and (group.is_agents or group.framework_name) and step.kind.starts:
             # The plan treats a host as new if the state file lacks it. If the masters' hosts list it, it may be running
             # nevertheless.
-            unrecorded = [host for host in sorted({*group.members} - {*group.before}) if plan.address(host) in known]
+            unrecorded = [
+                host for host in sorted({*group.members} - {*group.existing_members}) if plan.address(host) in known
+            ]
             # A host that really is new runs nothing that could be locked out.
             hosts = unrecorded if step.kind.grows else [*step.nodes, *unrecorded]
             found.update({host: later[-1] for host in hosts if host not in reached})
     # The firewalls of skipped hosts don't admit a host that joins the masters.
     for joins in [step for _, step in of_voters if step.group == plan.masters.name and step.kind.grows]:
-        users = [host for group in plan.groups if group.registers or group.registers_as for host in group.before]
+        users = [
+            host for group in plan.groups if group.is_agents or group.framework_name for host in group.existing_members
+        ]
         skipped = [host for host in users if host not in reached and host not in found]
         found.update({host: joins for host in skipped if any(map(is_firewall, run.project.bundles(host)))})
-    return found if plan.masters.before else {}
+    return found if plan.masters.existing_members else {}
 
 
 def _candidates(run: Run) -> list[str]:
@@ -119,7 +121,7 @@ def _hosts_in_use(task: Task, master_state: MasterState) -> frozenset[str] | Non
     run = task.run
     names = {name: host for host in run.plan.nodes for name in (host, run.plan.address(host))}
     reports = [report for facts in run.cluster.gathered.all().values() for report in facts.reports.values()]
-    known, candidates = {each.identity for each in reports}, _candidates(run)
+    known, candidates = {each.agent_id for each in reports}, _candidates(run)
     # An agent whose ID a reachable host has reported isn't skipped. Of the others, the leader may still list some whose hosts
     # are dead, so this master tries to connect to each.
     agents = [each for identity, each in master_state.agents.items() if each.is_present and identity not in known]
@@ -128,8 +130,8 @@ def _hosts_in_use(task: Task, master_state: MasterState) -> frozenset[str] | Non
     hosts = {names.get(each.endpoint.rpartition(":")[0], names.get(each.hostname, "")) for each in alive}
     if "" in hosts or master_state.recovering - known or master_state.hidden_frameworks:
         return None
-    for group in [group for group in run.plan.groups if group.registers_as and set(group.members) & set(candidates)]:
-        if any(each.has_name(group.registers_as) and not each.runs_on(*names) for each in master_state.frameworks):
+    for group in [group for group in run.plan.groups if group.framework_name and set(group.members) & set(candidates)]:
+        if any(each.has_name(group.framework_name) and not each.runs_on(*names) for each in master_state.frameworks):
             return None
     for framework in master_state.frameworks:
         hosts.update(host for host in candidates if framework.runs_on(host, run.plan.address(host)))

@@ -3,9 +3,9 @@
 A standby is healthy whether or not it could lead, so only the leader's view validates new settings. The masters poll that view in
 parallel, while the hosts that the step has changed watch their own processes. The first finding ends the wait for all of them.
 
-A checkpoint is the health check between two steps, and `index` is that of the next step. The leader's view is called the master state,
-and goal.py defines what it has to list. Each host of the checkpoint runs `Watch.wait` in its own task. Tasks start in
-order, masters first, but only a limited number (the forks) run at once, so a host may begin after others have finished.
+A checkpoint is the health check between two steps, and `index` is that of the next step. goal.py defines what the leader has to
+list. Each host of the checkpoint runs `Watch.wait` in its own task. Tasks start in order, masters first, but only a limited
+number (the forks) run at once, so a host may begin after others have finished.
 """
 
 from __future__ import annotations
@@ -43,7 +43,7 @@ def watchers(run: Run) -> list[str]:
     masters = run.plan.masters
     if masters.service in run.options.names("unchecked"):
         return []
-    joining = schedule.joining_hosts(run, masters.name) if run.plan.is_known else frozenset()
+    joining = schedule.joining_hosts(run, masters.name) if run.plan.has_state_file else frozenset()
     return [host for host in masters.members if host in run.cluster.reached and host not in joining]
 
 
@@ -174,9 +174,9 @@ def with_framework_leaders(run: Run, health: Reports) -> Reports:
     All instances answer health checks alike, so only the masters report which one leads.
     """
     master_state, marked = run.master_state.get(), dict(health)
-    for group in [group for group in run.plan.groups if group.registers_as]:
+    for group in [group for group in run.plan.groups if group.framework_name]:
         active = [
-            each for each in (master_state.frameworks if master_state else ()) if each.has_name(group.registers_as)
+            each for each in (master_state.frameworks if master_state else ()) if each.has_name(group.framework_name)
         ]
         for host in group.members:
             report = health.get((host, group.service))

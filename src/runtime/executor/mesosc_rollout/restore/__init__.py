@@ -9,16 +9,12 @@ Suppose that the operator restores a backup of the ZooKeeper ensemble z1, z2 and
     undo.py              if no server starts       puts the previous data back
     restore_summary.py   reports the outcome       "Restored ensemble main to …", and what to do next
 
-Each host records its phase, from which a later run resumes. host/rollout/commands.sh has the details:
+The restored data gets a higher ZooKeeper epoch than any old server's, and that epoch identifies the restore. Each host records
+its phase, from which a later run resumes. host/rollout/commands.sh has the details:
 
     staged      the archive is unpacked beside the data     withdrawn   stopped again, for an undo
     stopped     the server is stopped, and can't start      reverted    the previous data is back (`reverting` if interrupted)
     swapped     the restored data is in place               undone      started with the previous data
     started     the server was started
     finished    the server is healthy                       retired     a former server was removed
-
-    epoch           ZooKeeper's counter of elections. Restored data gets a higher one than any old server's, which also
-                    identifies the restore.
-    former server   a deployed server that the cluster file no longer declares. The restore retires (removes) it.
-    late server     a server that missed the restore. A later rollout makes it copy the data from the others.
 """

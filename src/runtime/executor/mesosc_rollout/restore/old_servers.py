@@ -42,8 +42,8 @@ class OldServers:
             if facts is None or self.plan.services.get(host) == service or (host, service) in self.ownership.foreign:
                 continue
             # An alias is a former address of a current node. A service is still on the host if mesosc has deployed it there
-            # (`owners`), or if the host has reported it as one that the plan removes (`leaving`).
-            if host not in self.ownership.aliases and service in {*facts.owners, *facts.leaving}:
+            # (`owners`), or if the host has reported it as one that the plan removes.
+            if host not in self.ownership.aliases and service in {*facts.owners, *facts.services_to_remove}:
                 found[host] = (*found.get(host, ()), service)
         return found
 
@@ -75,8 +75,8 @@ class OldServers:
         This only counts for a backup from one of the current nodes. A backup from any other node may be from a
         successor of the removed ensemble.
         """
-        # For a removed service, `ended` has the last quorum of its ensemble if all members were removed, and otherwise 0 or None.
-        quorums = [facts.ended.get(self.plan.services.get(host, "")) for host, facts in self.facts.items()]
+        # `removed_services` has the last quorum of the ensemble if all members were removed, and otherwise 0 or None.
+        quorums = [facts.removed_services.get(self.plan.services.get(host, "")) for host, facts in self.facts.items()]
         # Departed hosts are no longer in the cluster file, but may still have its services.
         is_complete = all(host in self.facts for host in self.ownership.departed)
         is_backup_from_node = self.plan.node in self.cluster.plan.nodes
@@ -149,7 +149,10 @@ class OldServers:
         """
         found: list[tuple[str, Record | None]] = []
         for host, service in self.ownership.own:
-            found += [(host, self.cluster.recorded(host, service)), (host, self.facts[host].pending.get(service))]
+            found += [
+                (host, self.cluster.host_record(host, service)),
+                (host, self.facts[host].pending_records.get(service)),
+            ]
         for record in self._state:
             host = self._nodes.get(record.address, record.address)
             if (host, record.name) not in self.ownership.own and "ended" not in record.fields:

@@ -255,7 +255,7 @@ class RestorePlanner:
         """Whether the server may have acknowledged writes of the restored ensemble, which the backup would erase."""
         progress, report = self.progress.get(host), self.reports[host]
         # A held server was stopped by a restore, and hasn't been allowed to start since.
-        if self.plan.services[host] in self.facts[host].held:
+        if self.plan.services[host] in self.facts[host].stopped_for_restore:
             return False
         if progress and progress.epoch == epoch and progress.has_reached("stopped"):
             # If it has started and then lost its data, any writes that it acknowledged in between are missing from the backup.
@@ -323,9 +323,9 @@ class RestorePlanner:
             if problem is not None:
                 raise RolloutError(problem)
         for host in [*restore.servers, *restore.former]:
-            for service, obstacle in self.facts[host].obstacles:
+            for service, blocker in self.facts[host].handover_blockers:
                 if service in restore.services_on(host):
-                    raise RolloutError(f"{host}: {obstacle}")
+                    raise RolloutError(f"{host}: {blocker}")
 
     def _gets_planned_files(self, restore: Restore, host: str) -> bool:
         service = self.plan.services[host]
@@ -398,8 +398,8 @@ def host_problem(host: str, service: str, report: Report) -> str | None:
     """Why a server can't take a step of a restore."""
     if report.status in ("unreachable", "busy"):
         return f"{report.describe(host)}."
-    if report.intruder:
-        return f"On {host}, {report.intruder}, which is not part of the service {service}. Stop that process."
+    if report.port_holder:
+        return f"On {host}, {report.port_holder}, which is not part of the service {service}. Stop that process."
     if report.data == "unmounted":
         return f"{service} on {host} keeps its data on {report.data_detail}, which is not mounted. Mount it."
     return None
@@ -408,4 +408,8 @@ def host_problem(host: str, service: str, report: Report) -> str | None:
 def _services(facts: Facts) -> set[str]:
     """The services that are deployed on the host, that the plan removes from it, or that the cluster file declares for it."""
     # `files` is "off" for a service that must not run on the host.
-    return {*facts.owners, *facts.leaving, *(service for service, files in facts.files.items() if files != "off")}
+    return {
+        *facts.owners,
+        *facts.services_to_remove,
+        *(service for service, files in facts.files.items() if files != "off"),
+    }

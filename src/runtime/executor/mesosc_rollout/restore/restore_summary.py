@@ -73,7 +73,7 @@ def _not_undone(run: Run, restore: Restore) -> Account | None:
 
     None unless the undo's first step has examined the servers for accepted writes, and its result has prevented the undo.
     """
-    reason = undo.obstacle(run, restore)
+    reason = undo.blocker(run, restore)
     if reason is None or not finished(run, "examine").names():
         return None
     lines = [

@@ -6,9 +6,4 @@ the steps in between. Suppose that the cluster file changes a setting of the Zoo
     rollout_steps.py    determines the steps, or refuses      "zookeeper: rolling restart of z[1..3], leader last"
     host_records.py      runs as each host's lock is released  the host stores the addresses of z1, z2 and z3
     rollout_summary.py   reports the outcome                   "Restarted zookeeper on z1, z3 and z2."
-
-    review     a dry run of `mesosc apply`, whose steps the operator approves. The playbook's --check is a dry run too.
-    owner      the cluster's name and ID, under which a host stores what belongs to the cluster
-    departed   a host that the cluster file no longer has, but that may still run its services. It is named by its address.
-    bundle     node-level files that belong to no daemon, such as a firewall
 """

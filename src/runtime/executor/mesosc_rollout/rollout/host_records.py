@@ -25,7 +25,11 @@ def close(task: Task) -> list[str]:
     owner = run.cluster.ownership.owner
     # The files of an outdated service are in sync, but the configuration or the owner that the host has stored for it is not.
     # `remember` stores both, without a restart.
-    for service in sorted(run.cluster.facts_of(host.name).outdated) if host.name in run.rollout.selected else ():
+    for service in (
+        sorted(run.cluster.facts_of(host.name).services_with_stale_variables)
+        if host.name in run.rollout.selected
+        else ()
+    ):
         host.checked(host.call(service, "remember", owner), "Storing the configuration failed")
     # The backups of a completed change are closed, so that the next change takes its own backup.
     if services := backup_tasks.closable(run, host.name):
@@ -38,14 +42,16 @@ def outdated_hosts(run: Run) -> list[str]:
     """The nodes on which `close`, or the release of the lock that follows it, would store something new, in a run without steps.
 
     The release also completes an unfinished deployment in the history (`is_open`), and deletes the list of hosts that such a
-    deployment had announced (`intended`).
+    deployment had announced.
     """
     owner, selected = run.cluster.ownership.owner, set(run.rollout.selected)
     addresses = frozenset([*run.plan.nodes.values(), *_still_departed(run)])
     hosts, is_open = [], history.is_open(run)
     for host, facts in run.cluster.facts.items():
-        has_old_list = facts.hosts.get(owner) != addresses or owner in facts.intended
-        if host in selected and (is_open or has_old_list or facts.outdated or backup_tasks.closable(run, host)):
+        has_old_list = facts.deployed_addresses.get(owner) != addresses or owner in facts.pending_addresses
+        if host in selected and (
+            is_open or has_old_list or facts.services_with_stale_variables or backup_tasks.closable(run, host)
+        ):
             hosts.append(host)
     return hosts
 

@@ -1,11 +1,10 @@
 """Determines the steps of a rollout, and refuses one that would be unsafe.
 
-`determine_steps` stores the remaining steps in `run.remaining_steps`, and returns them as a message. A step's `hosts` are those that still
-have to take it. The decisions themselves are in decisions/, whose __init__.py has an example.
+`determine_steps` stores the remaining steps in `run.remaining_steps`, and returns them as a message. A step's `hosts` are those
+that still have to take it. The decisions themselves are in decisions/, whose __init__.py has an example.
 
-A voter counts toward the quorum of ZooKeeper or of the Mesos masters (`plan.masters.name`). A departed host is no longer in
-the cluster file. Bundles are node-level files, such as a firewall. `flag`, `suggested_flag` and `[[…]]` are placeholders for the
-flags and commands in a message (base/advice.py).
+A departed host is no longer in the cluster file. Bundles are node-level files, such as a firewall. `flag`, `suggested_flag` and
+`[[…]]` are placeholders for the flags and commands in a message (base/advice.py).
 """
 
 from __future__ import annotations
@@ -208,14 +207,14 @@ def _require_handovers_possible(run: Run) -> None:
     repair another service.
     """
     left_out = set(run.plan.nodes) - set(run.scope.hosts)
-    obstacles = [
+    blockers = [
         f"{host}: {text}"
         for host, facts in run.cluster.facts.items()
-        for service, text in facts.obstacles
+        for service, text in facts.handover_blockers
         if host not in left_out and not run.skips(service)
     ]
-    if obstacles:
-        raise RolloutError("\n".join(obstacles[:5]))
+    if blockers:
+        raise RolloutError("\n".join(blockers[:5]))
 
 
 def _blockers(run: Run, steps: Sequence[Step]) -> str:

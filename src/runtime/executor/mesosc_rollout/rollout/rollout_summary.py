@@ -110,8 +110,8 @@ def _taken(run: Run, index: int) -> str:
     step, done = run.step(index), run.done(index).all()
     hosts = listed(sorted(done, key=lambda host: done[host].time))
     verb = f"Drained and {step.kind.past.lower()}" if step.drains else step.kind.past
-    # A rollback (`undoes`) puts the previous files back, and installs nothing.
-    version = f", with version {listed(step.installs)}" if step.installs and not step.kind.undoes else ""
+    # A rollback puts the previous files back, and installs nothing.
+    version = f", with version {listed(step.installs)}" if step.installs and not step.kind.is_rollback else ""
     return f"{step.describe(verb, hosts)}{version}."
 
 

@@ -8,7 +8,7 @@ from functools import lru_cache
 from shlex import join, quote
 from typing import Protocol
 
-from ..inputs.scripts import ANY_SERVICE, Read, around_common_code
+from ..inputs.scripts import ANY_SERVICE, Read, split_service_script
 
 UNHEALTHY = 3
 """The exit status of a command whose service has started, but isn't healthy."""
@@ -65,7 +65,7 @@ def shell_input(command: Command, read: Read) -> list[bytes | str]:
 
     A part that is a string is the path of a file in the project that is the same for all hosts.
     """
-    facts, archive = around_common_code(read, command.script)
+    facts, archive = split_service_script(read, command.script)
     loader = _loader(command, len(facts) + len(read(ANY_SERVICE)) + len(archive))
     parts: list[bytes | str] = [loader + facts, ANY_SERVICE, archive, command.shared_input, command.input]
     return [part for part in parts if part]

@@ -60,7 +60,7 @@ def latest_of(run: Run, owner: str) -> Deployment | None:
 
 def former_hosts(run: Run) -> list[str]:
     """The nodes from which a service was removed."""
-    return [host for host, facts in run.cluster.facts.items() if facts.ended and host in run.plan.nodes]
+    return [host for host, facts in run.cluster.facts.items() if facts.removed_services and host in run.plan.nodes]
 
 
 def adopts_former_hosts(run: Run) -> bool:
@@ -210,7 +210,7 @@ def _as_restore(run: Run, own: Deployment) -> Deployment:
     """Makes a restore's record retain the deployments that its checkout lacks.
 
     A restore runs without the consent to revert, so it must not supersede those deployments. A later rollout is refused
-    unless its checkout includes all deployments that are `in_force`: the latest one, and those that it `retains`.
+    unless its checkout includes all deployments that are `effective_deployments`: the latest one, and those that it `retains`.
     Suppose that a colleague has deployed B, and this checkout lacks B:
 
         the restore deploys no edits       it retains B and `adds_nothing`, so later checkouts only need B
@@ -220,7 +220,7 @@ def _as_restore(run: Run, own: Deployment) -> Deployment:
     # Without edits since its last deployment, a stale checkout only brings back older files.
     is_old = bool(found.lacking) and is_same_goal(own.goal, found.seen)
     if found.latest and (is_old or not _changes_files(run)):
-        return own._replace(retains=_lines(found.latest.in_force), adds_nothing=True)
+        return own._replace(retains=_lines(found.latest.effective_deployments), adds_nothing=True)
     return own._replace(retains=_lines(found.lacking))
 
 
@@ -254,7 +254,7 @@ def _has_effect(run: Run) -> bool:
             return True
     if run.finished_bundles() or run.may_have_changed.get():
         return True
-    is_outdated = any(run.cluster.facts_of(host).outdated for host in run.rollout.selected)
+    is_outdated = any(run.cluster.facts_of(host).services_with_stale_variables for host in run.rollout.selected)
     return not run.has_failed and (is_outdated or (is_open(run) and not schedule.pending_groups(run)))
 
 

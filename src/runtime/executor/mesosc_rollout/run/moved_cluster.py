@@ -1,7 +1,7 @@
 """Keeps a run from starting a second ensemble, or second masters, on hosts that the cluster has left.
 
-Suppose that a colleague has moved the ensemble `main` from z1, z2 and z3 to 192.0.2.4, and an old checkout still declares it
-on the former hosts. These report ZooKeeper as removed (`ended`), and still list the addresses of the cluster's hosts.
+Suppose that a colleague has moved the ensemble `main` from z1, z2 and z3 to 192.0.2.4, and an old checkout still declares it on
+the former hosts. These report ZooKeeper as removed, and still list the addresses of the cluster's hosts.
 
     successors             returns the addresses that this run doesn't cover: ["192.0.2.4"]
     read_successor         gathers the facts of one such host
@@ -31,7 +31,11 @@ def successors(run: Run, ownership: Ownership) -> list[str]:
     if not owner:
         return []
     facts = run.cluster.facts
-    known = {each for host in facts.values() for each in (*host.hosts.get(owner, ()), *host.intended.get(owner, ()))}
+    known = {
+        each
+        for host in facts.values()
+        for each in (*host.deployed_addresses.get(owner, ()), *host.pending_addresses.get(owner, ()))
+    }
     # The hosts that take part in the run are excluded, because other checks cover them.
     others = known - {*run.plan.nodes.values(), *ownership.departed, *ownership.removed, *facts}
     return sorted(address for address in others if not run.cluster.is_gone(address))
@@ -69,7 +73,7 @@ def _may_run_elsewhere(run: Run, group: Group) -> bool:
     """Whether the group may have moved, although no successor reports it. The successors may be unreachable."""
     cluster, service = run.cluster, group.service
     # A successor has recorded a last quorum, so the whole group was removed there.
-    if any(each.ended.get(service) for each in _successors(run).all().values()):
+    if any(each.removed_services.get(service) for each in _successors(run).all().values()):
         return False
     # The state file already has the group on hosts that are unreachable now, and other checks cover those hosts.
     members = {each.address for each in run.project.read_state() if each.name == service and "ended" not in each.fields}
@@ -101,9 +105,9 @@ def _vacated(run: Run, ownership: Ownership) -> list[tuple[Group, list[str]]]:
         return []
     facts, result = run.cluster.facts, []
     for group in [each for each in run.plan.groups if each.voters]:
-        left = [host for host in history.former_hosts(run) if group.service in facts[host].ended]
+        left = [host for host in history.former_hosts(run) if group.service in facts[host].removed_services]
         # A member records a quorum only if the whole group is removed.
-        has_ended = any(each.ended.get(group.service) for each in facts.values())
+        has_ended = any(each.removed_services.get(group.service) for each in facts.values())
         if left and not has_ended and all(service != group.service for _, service in ownership.own):
             result.append((group, left))
     return result

@@ -65,7 +65,7 @@ class Preflight:
 
         A full restart is exempt, because it only begins if the hosts with findings are down.
         """
-        is_exempt = not step.kind.starts or step.kind.undoes or step.is_full_restart
+        is_exempt = not step.kind.starts or step.kind.is_rollback or step.is_full_restart
         return [] if is_exempt else self._errors(step, host)
 
     def warnings(self, *, with_blockers: bool) -> list[str]:
@@ -148,7 +148,7 @@ class Preflight:
     def _serving(self, step: Step) -> dict[str, bool | None]:
         """Whether the service is healthy, for each selected host of the step that was probed; None if that is unknown."""
         hosts = [host for host in step.hosts if host in self.rollout.selected]
-        reports = {host: self.run.cluster.probed(host, step.service) for host in hosts}
+        reports = {host: self.run.cluster.find_report(host, step.service) for host in hosts}
         return {host: report.is_serving for host, report in reports.items() if report}
 
 

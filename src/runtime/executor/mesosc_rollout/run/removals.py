@@ -108,16 +108,16 @@ def backed_up_at_stop(run: Run, step: Step, host: str) -> list[str]:
     return [each for each in _abandoned(run, step, host) if is_due_before_removal(run.cluster, host, each)]
 
 
-def last_quorum(run: Run, step: Step, host: str, *, is_stray: bool) -> str:
+def last_quorum(run: Run, step: Step, host: str, *, is_unmanaged_standalone: bool) -> str:
     """The quorum that a removed host records, for decisions/returning_data.py to read if the host is declared again.
 
     It is 0 if other members keep the data, and empty if it is unknown whether the whole group is removed.
     """
     if step.abandons:
         quorum = step.quorums.get(run.plan.node(host), 0)
-        # A stray server is a standalone one that a package has started on a reinstalled host. It records 0, because after
+        # A standalone server that a package has started on a reinstalled host records 0, because after
         # its stop nothing else shows that its data isn't the ensemble's.
-        return "0" if is_stray and quorum > 1 else str(quorum)
+        return "0" if is_unmanaged_standalone and quorum > 1 else str(quorum)
     return "0" if run.plan.group(step.group).voters and not _abandoned(run, step, host) else ""
 
 

@@ -1,11 +1,12 @@
 """How far `mesosc restart` has come on each host. The hosts record that, so any checkout can resume it.
 
-A host's `Mark` has the restart's key and ID, and the latest phase: `begun`, `running` and `ran` around the operator's command,
-`rebooting`, `done` after the host's health check, or `closed` after all hosts are done. At the time 2000, `inspect` returns:
+A host's `RestartProgress` has the restart's key and ID, and the latest phase: `begun`, `running` and `ran` around the operator's
+command, `rebooting`, `done` after the host's health check, or `closed` after all hosts are done. At the time 2000, `inspect`
+returns:
 
-    no marks                                        Progress(key, id=2000, is_resumed=False)
-    `done`, from the same command with ID 1000      Progress(key, id=1000, is_resumed=True)
-    `closed`, from the same command with ID 1000    Progress(key, id=2000, is_resumed=False)
+    no progress                                     Restart(key, id=2000, is_resumed=False)
+    `done`, from the same command with ID 1000      Restart(key, id=1000, is_resumed=True)
+    `closed`, from the same command with ID 1000    Restart(key, id=2000, is_resumed=False)
 """
 
 from __future__ import annotations
@@ -15,17 +16,17 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from hashlib import sha256
 
-from ..facts.facts import Facts, Mark
+from ..facts.facts import Facts, RestartProgress
 from .run import Run, RunTable
 
 RESUME_SECONDS = 6 * 24 * 3600
 """A restart without progress for this long counts as abandoned. It is less than a week, so that a weekly job starts over."""
 
-_table: RunTable[Progress] = RunTable("maintenance")
+_table: RunTable[Restart] = RunTable("maintenance")
 
 
 @dataclass(frozen=True)
-class Progress:
+class Restart:
     key: str = ""
     """A digest of the cluster and the command, which identifies a restart that can be resumed."""
     id: int = 0
@@ -34,14 +35,14 @@ class Progress:
     superseded: int = 0
     """The ID of the latest restart, if that had other arguments, and has finished only some hosts."""
 
-    def mark(self, facts: Facts, service: str = "") -> Mark:
-        """The host's mark for this restart. `service` is empty in a step for whole hosts."""
-        found = (each for each in facts.marks if each.key == f"{self.key}.{service}")
-        return next((each for each in found if each.id == self.id), Mark())
+    def on_host(self, facts: Facts, service: str = "") -> RestartProgress:
+        """The host's progress in this restart. `service` is empty in a step for whole hosts."""
+        found = (each for each in facts.restarts if each.key == f"{self.key}.{service}")
+        return next((each for each in found if each.id == self.id), RestartProgress())
 
 
-def current(run: Run) -> Progress:
-    return _table(run).get() or Progress()
+def current(run: Run) -> Restart:
+    return _table(run).get() or Restart()
 
 
 def variables(run: Run, service: str = "") -> dict[str, str]:
@@ -50,7 +51,7 @@ def variables(run: Run, service: str = "") -> dict[str, str]:
     return {"progress": f"{progress.key}.{service} {progress.id} {int(run.controller.now())}"}
 
 
-def inspect(run: Run) -> Progress:
+def inspect(run: Run) -> Restart:
     """Determines whether this run resumes a restart.
 
     A restart has ended if any one host has recorded its end, because the end follows the last health check.
@@ -58,19 +59,19 @@ def inspect(run: Run) -> Progress:
     request, now = run.maintenance, int(run.controller.now())
     command = [request["command"], request["selection"], request["run"], request["reboots"]]
     key = sha256(json.dumps([run.cluster.ownership.owner, *command]).encode()).hexdigest()[:16]
-    marks = [mark for each in run.cluster.facts.values() for mark in each.marks]
-    own = [each for each in marks if each.key.startswith(f"{key}.")]
+    restarts = [progress for each in run.cluster.facts.values() for progress in each.restarts]
+    own = [each for each in restarts if each.key.startswith(f"{key}.")]
     latest = max((each.id for each in own), default=0)
     is_resumed = bool(_unfinished(own, now)) and not request["isFresh"]
-    superseded = next((each.id for each in _unfinished(marks, now) if each.phase == "done" and each.id > latest), 0)
-    _table(run).put(Progress(key, latest if is_resumed else max(now, latest + 1), is_resumed, superseded))
+    superseded = next((each.id for each in _unfinished(restarts, now) if each.phase == "done" and each.id > latest), 0)
+    _table(run).put(Restart(key, latest if is_resumed else max(now, latest + 1), is_resumed, superseded))
     return current(run)
 
 
-def _unfinished(marks: Sequence[Mark], now: int) -> list[Mark]:
-    """The marks of the latest restart, unless it has ended or was abandoned."""
-    latest = max((each.id for each in marks), default=0)
-    own = [each for each in marks if each.id == latest]
+def _unfinished(restarts: Sequence[RestartProgress], now: int) -> list[RestartProgress]:
+    """The hosts' progress in the latest restart, unless it has ended or was abandoned."""
+    latest = max((each.id for each in restarts), default=0)
+    own = [each for each in restarts if each.id == latest]
     is_open = all(each.phase != "closed" for each in own) and any(now - each.time < RESUME_SECONDS for each in own)
     return own if is_open else []
 
@@ -78,6 +79,6 @@ def _unfinished(marks: Sequence[Mark], now: int) -> list[Mark]:
 def has_rebooted(run: Run, host: str, phase: str = "rebooting") -> bool:
     """Whether the host has rebooted in this phase of an earlier run."""
     facts = run.cluster.facts_of(host)
-    mark = current(run).mark(facts)
-    current_boot_id = facts.machine.rpartition(" ")[2]
-    return mark.phase == phase and mark.boot != current_boot_id
+    progress = current(run).on_host(facts)
+    current_boot_id = facts.host_id.rpartition(" ")[2]
+    return progress.phase == phase and progress.boot != current_boot_id

@@ -182,8 +182,12 @@ def health_lines(run: Run, latest: Mapping[tuple[str, str], Report] | None = Non
         others = {host: each for host, each in others.items() if host not in standalone}
         notable += [each.describe(host) for host, each in others.items() if each.status != "working"]
         healthy = sum(each.is_serving is True for each in others.values())
-        # Members that this rollout adds to an existing group aren't counted as unhealthy. `before` has the existing members.
-        added = set(group.members).difference(group.before, reports) if group.before and not latest else set()
+        # Members that this rollout adds to an existing group aren't counted as unhealthy.
+        added = (
+            set(group.members).difference(group.existing_members, reports)
+            if group.existing_members and not latest
+            else set()
+        )
         new = [host for host in group.members if host in added]
         notes = [*notable[:5], *([f"not deployed yet: {listed(new)}"] if new else [])]
         if reports:
@@ -243,7 +247,11 @@ def _approval(run: Run, steps: Sequence[ReviewStep], required: Sequence[Consent]
     deployed = []
     for host, facts in run.cluster.gathered.all().items():
         if host in changing:
-            records = [*facts.records.values(), *facts.pending.values(), *(b.record for b in facts.bundles.values())]
+            records = [
+                *facts.records.values(),
+                *facts.pending_records.values(),
+                *(b.record for b in facts.bundles.values()),
+            ]
             edits = [each.fingerprint for each in facts.drift]
             deployed.append([host, facts.files, facts.owners, edits, sorted(each.line for each in records if each)])
     kinds = [each["kind"] for each in required]

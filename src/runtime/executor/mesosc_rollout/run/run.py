@@ -1,11 +1,9 @@
 """The state of one run, which all its tasks share.
 
-Each task gets a new `Run`, so the state is kept in tables of a shared store. The remaining steps
-are in `run.rollout`. If step 0 restarts z1, z2 and z3, and z1 has finished, `run.done(0)` has
-an entry for z1, and `run.remaining(0)` is `["z2", "z3"]`.
+Each task gets a new `Run`, so the state is kept in tables of a shared store. The remaining steps are in `run.rollout`. If step 0
+restarts z1, z2 and z3, and z1 has finished, `run.done(0)` has an entry for z1, and `run.remaining(0)` is `["z2", "z3"]`.
 
-A bundle is a set of node-level files, such as a firewall. The gate is the safety check before a host is disrupted.
-__init__.py has the other terms.
+A bundle is a set of node-level files, such as a firewall.
 """
 
 from __future__ import annotations
@@ -261,7 +259,7 @@ class Run:
 
     def saves_log(self, step: Step, host: str) -> bool:
         """Whether a master takes a backup while the step has stopped it. ZooKeeper servers take theirs in a separate step."""
-        keeps_log = step.kind.starts and not step.kind.undoes and not step.is_fresh(host)
+        keeps_log = step.kind.starts and not step.kind.is_rollback and not step.is_fresh(host)
         return (
             keeps_log and step.group == self.plan.masters.name and (host, step.service) in self.rollout.backups.reasons
         )

@@ -44,7 +44,7 @@ def additions(run: Run, rollout: Rollout, host: str) -> list[Finding]:
 
 def replacements(run: Run, step: Step, host: str) -> list[Finding]:
     """The software that a host installs at its turn in a step. Only a planned upgrade changes the version of a daemon."""
-    if not step.kind.starts or step.kind.undoes:
+    if not step.kind.starts or step.kind.is_rollback:
         return []
     own = [each for each in _missing(run, host) if each.service == step.service and _needs_permit(run, host, each)]
     return [each for each in own if step.installs_on(host) or not _is_upgrade(each)]
@@ -101,6 +101,6 @@ def _needs_permit(run: Run, host: str, finding: Finding) -> bool:
         return False
     facts = run.cluster.facts_of(host)
     # `facts.owners` has the services that the host reports. The plan may list further ones, from the state file or an import.
-    is_deployed = any(host in group.before for group in run.plan.groups) or host in run.plan.imported
+    is_deployed = any(host in group.existing_members for group in run.plan.groups) or host in run.plan.imported
     may_have_services = bool(facts.unreachable or facts.owners) or is_deployed
     return may_have_services or any(map(_is_upgrade, _missing(run, host)))

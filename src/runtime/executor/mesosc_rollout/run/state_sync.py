@@ -108,10 +108,12 @@ def _add_facts(state: State, run: Run) -> None:
             continue
         own = [service for service in found.owners if (host, service) not in foreign]
         records = {service: _deployed(run, host, service, found) for service in own}
-        _mark_ended(state, run.plan.address(host), {each for each in found.ended if not records.get(each)})
+        _mark_ended(state, run.plan.address(host), {each for each in found.removed_services if not records.get(each)})
         # The removed host is recorded, because it may have the best copy of the data, and `mesosc restore` only
         # searches the hosts in the state file.
-        for service in [each for each in found.ended if host in ownership.departed and not state.find(host, each)]:
+        for service in [
+            each for each in found.removed_services if host in ownership.departed and not state.find(host, each)
+        ]:
             _put(state, run, host, Record({"node": host, "ended": _today()}, {"name": service}))
         for record in records.values():
             if record is not None:
@@ -151,16 +153,16 @@ def _add_bundle_changes(state: State, run: Run) -> None:
 
 def _deployed(run: Run, host: str, service: str, facts: Facts) -> Record | None:
     """The host's record, marked if its files have drifted."""
-    planned, record = run.project.record(host, service), run.cluster.recorded(host, service)
+    planned, record = run.project.record(host, service), run.cluster.host_record(host, service)
     if planned is None:
         # An interrupted first start may have left the service running, and the plan has to remove it.
-        return record or facts.pending.get(service)
+        return record or facts.pending_records.get(service)
     if record is None or facts.files.get(service) != "changed":
         return record
     # `changed` doesn't always mean drift: the host also reports it for a new version or secret, which the digest of the
     # files doesn't cover. If the version and all settings are as planned too, drift is the only explanation left.
     has_same_files = all(record.service.get(key) == planned.service.get(key) for key in ("files", "release"))
-    is_drifted = has_same_files and (service in facts.drifted or not differences(record, planned))
+    is_drifted = has_same_files and (service in facts.drifted_services or not differences(record, planned))
     return record.with_drift() if is_drifted else record
 
 

@@ -1,7 +1,6 @@
 """What `mesosc stop` means for other runs: they skip a stopped service, unless they remove it or replace its data (a resync).
 
-A host's health report says in `stop` who stopped the service, and when. If ZooKeeper was stopped on z3, `skip` reduces a
-restart of z1, z2 and z3 to z1 and z2, and warns:
+If ZooKeeper was stopped on z3, `skip` reduces a restart of z1, z2 and z3 to z1 and z2, and warns:
 
     zookeeper on z3 was stopped by USER on TIME. Skipped until you run `mesosc start zookeeper z3`.
 """
@@ -20,19 +19,19 @@ from .run import Run
 
 def members(run: Run, group: Group) -> list[str]:
     """The hosts of the group on which `mesosc stop` has stopped the service."""
-    return [host for host in group.members if run.cluster.report(host, group.service).stop]
+    return [host for host in group.members if run.cluster.report(host, group.service).stopped_by]
 
 
 def describe(run: Run, service: str, hosts: Iterable[str]) -> list[str]:
     """Describes who stopped the service and when. Hosts that were stopped by the same command share a sentence."""
-    stops = by_key((run.cluster.report(host, service).stop, host) for host in hosts)
+    stops = by_key((run.cluster.report(host, service).stopped_by, host) for host in hosts)
     return [f"{service} on {listed(own)} was stopped {stop}." for stop, own in stops.items() if stop]
 
 
 def deferred(run: Run) -> str:
     """The sentence for a rollout whose changes wait for stopped services; empty if there are none."""
     stopped = [member for group in run.plan.groups for member in run.cluster.members(group, members(run, group))]
-    waiting = [f"{each.group.service} on {each.host}" for each in stopped if each.files != "same"]
+    waiting = [f"{each.group.service} on {each.host}" for each in stopped if each.file_state != "same"]
     return f"The change of {listed(waiting)} is deferred: run `mesosc start`, and [[again]]." if waiting else ""
 
 

@@ -1,7 +1,7 @@
 """Combines the facts of all hosts, and refuses hosts that no operation may change. Each operation then adds its steps.
 
-A departed host has left the cluster file, but may still have its services. In messages,
-`[[again]]` and `[[rollout]]` are placeholders for commands, such as "run `mesosc apply` again".
+A departed host has left the cluster file, but may still have its services. In messages, `[[again]]` and `[[rollout]]` are
+placeholders for commands, such as "run `mesosc apply` again".
 """
 
 from __future__ import annotations

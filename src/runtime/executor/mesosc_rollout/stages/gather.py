@@ -104,7 +104,9 @@ def _is_stale(run: Run, lock: Lock, others: Mapping[str, Facts]) -> bool:
     on every host.
     """
     # The other run has ended: its process on this controller has exited, or it has recorded its end on some host.
-    if run.holder.has_outlived(lock.holder) or any(lock.holder in each.released for each in others.values()):
+    if run.holder.has_outlived(lock.holder) or any(
+        lock.holder in each.runs_with_stale_locks for each in others.values()
+    ):
         return True
     locks = [each.lock for each in others.values() if each.lock and each.lock.holder == lock.holder]
     return bool(others) and all(each.is_expired for each in (lock, *locks))

@@ -1,10 +1,10 @@
-"""Finds everything that a refused run needs, so that the operator doesn't discover one obstacle per run.
+"""Finds everything that a refused run needs, so that the operator doesn't discover one blocker per run.
 
-The steps are determined again in memory as if the operator had set the suggested flag, until no refusal is left. The result
-is only advice: the next run determines its own steps, and passes the gate like any other.
+The steps are determined again in memory as if the operator had set the suggested flag, until no refusal is left. The result is
+only advice: the next run determines its own steps, and passes the gate like any other.
 
-Accepting a suggested flag is a `Decision`, whereas a `Consent` is the agreement to downtime, data loss or a revert
-that the resulting steps require. `[[again]]` is a placeholder for the advice to repeat the command.
+Accepting a suggested flag is a `Decision`, whereas a `Consent` is the agreement to downtime, data loss or a revert that the
+resulting steps require. `[[again]]` is a placeholder for the advice to repeat the command.
 """
 
 from __future__ import annotations
@@ -17,7 +17,7 @@ from ..base import advice
 from ..base.advice import Decision
 from ..base.errors import RolloutError
 from ..base.options import PREFIX, VARIABLES
-from ..base.store import DraftStore
+from ..base.store import OverlayStore
 from ..inputs.types_generated import Consent
 from ..run import review
 from ..run.run import Controller, Run
@@ -96,7 +96,7 @@ def _assuming(run: Run, decisions: Sequence[Decision]) -> Run:
     """A run that has gathered the same facts, and whose changes are discarded."""
     controller = _WithVariables(run.controller, {PREFIX + each.variable: each.value for each in decisions})
     # The next run starts without this run's progress, and without the results of its health checks.
-    store = DraftStore(run.store, hidden=("failures", "done", "probes", "reports"))
+    store = OverlayStore(run.store, hidden=("failures", "done", "probes", "reports"))
     hosts = find_steps.inspected_hosts(run).require()
     # The next `mesosc apply` begins with a review, which is a dry run whose steps the operator approves. The playbook has no
     # review. In the assumed run, `is_review` therefore equals `has_review`.

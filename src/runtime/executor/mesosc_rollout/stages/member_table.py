@@ -72,7 +72,7 @@ def _table(run: Run, group: Group) -> list[str]:
     voters = {each.host: UNKNOWN if is_outdated else _voters(each) for each in members}
     rows = [Row(host, own, _data(order, host), _state(order.reports[host])) for host, own in voters.items()]
     # A member that has yet to join, and whose files are still "new" (not deployed), isn't expected to run.
-    expected = [seen[each.host] for each in members if each.has_joined or each.files != "new"]
+    expected = [seen[each.host] for each in members if each.has_joined or each.file_state != "new"]
     alone = standalone_members({host: each for host, each in seen.items() if each}) if group.is_ensemble else []
     # A member that leaves may have no report, and is ignored then.
     is_healthy = all(each.is_serving for each in expected if each) and not alone
@@ -87,7 +87,7 @@ def _hosts(run: Run, group: Group) -> list[str]:
     cluster = run.cluster
     # `own` has this cluster's services on the hosts that answered. `silent` has the existing members that didn't answer.
     deployed = [host for host, service in cluster.ownership.own if service == group.service]
-    silent = [host for host in map(run.plan.host, group.before) if host not in cluster.facts]
+    silent = [host for host in map(run.plan.host, group.existing_members) if host not in cluster.facts]
     # The hosts that this run has already removed from the group are left out.
     stops = [index for index, step in enumerate(_steps(run)) if step.group == group.name and step.kind.shrinks]
     removed = {host for index in stops for host in run.done(index).names()}
@@ -103,7 +103,7 @@ def _last_report(run: Run, host: str, service: str) -> Report | None:
     steps = [index for index, step in enumerate(_steps(run)) if step.service == service]
     found = [
         # The probe of a voter that isn't deployed yet, which shows any data that is left on its host.
-        facts.unused_data.get(service),
+        facts.leftover_data.get(service),
         run.cluster.data_report(host, service),
         *(each.report for index in steps for each in run.probes(index).get() or () if each.host == host),
         (run.final_health.get(host) or {}).get(service),
@@ -120,12 +120,12 @@ def _steps(run: Run) -> Sequence[Step]:
 def _voters(member: Member) -> str:
     """The member's voters, according to its host or this run.
 
-    After an interrupted change, both the deployed configuration (`shown`) and the one that was being deployed (`pending`)
+    After an interrupted change, both the deployed configuration and the one that was being deployed (`pending`)
     are possible: "z1,z2,z3 or z1,z2,z4".
     """
-    records = [each for each in (member.shown, member.pending) if each]
+    records = [each for each in (member.latest_record, member.pending_record) if each]
     if not records:
-        return NOT_DEPLOYED if member.files == "new" else UNKNOWN
+        return NOT_DEPLOYED if member.file_state == "new" else UNKNOWN
     return " or ".join(dict.fromkeys(_voters_in(member, each) for each in records))
 
 

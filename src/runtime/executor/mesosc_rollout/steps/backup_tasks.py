@@ -64,7 +64,7 @@ def with_backup(task: Task, command: Command) -> Command:
         return command
     member = run.cluster.member(run.plan.group(run.step(task.step).group), host)
     # Without a record or a state file, the deployed version is unknown.
-    deployed = member.record if member.recorded or run.plan.is_known else None
+    deployed = member.record if member.host_record or run.plan.has_state_file else None
     variables = {
         "backup_id": order.id,
         "backup_reason": reason,

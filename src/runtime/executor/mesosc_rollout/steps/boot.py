@@ -16,7 +16,7 @@ def plan(run: Run) -> list[review.Entry]:
     found: dict[str, list[str]] = {}
     for group in [group for group in run.plan.groups if run.is_tagged(run.rollout, group.service)]:
         for host in group.members:
-            is_disabled = host in selected and group.service in run.cluster.facts_of(host).disabled
+            is_disabled = host in selected and group.service in run.cluster.facts_of(host).disabled_services
             if is_disabled and (host, group.service) not in started:
                 found.setdefault(group.service, []).append(host)
     return [

@@ -60,7 +60,7 @@ def _apply(task: Task, change: BundleChange) -> Sequence[str]:
         reply = host.call(change.bundle, name, change.bundle, wait=HOOK_SECONDS)
     elif change.rules:
         # This loads the temporary rules. With an owner (the cluster's name and ID), it also delivers the firewall's new files.
-        words = ("open_ports", change.bundle, owner if change.kind.delivers else "")
+        words = ("open_ports", change.bundle, owner if change.kind.writes_node_files else "")
         command = Command(host.script(change.bundle), words, {}, COMMAND_SECONDS + HOOK_SECONDS)
         reply = host.run_locked(replace(command, input=change.rules.encode()))
     else:
@@ -85,7 +85,7 @@ def _require_healthy(task: Task, change: BundleChange) -> None:
         service = group.service
         report = host.probe(service, 2 * SILENCE_SECONDS)
         # Another process has the service's port, or a member of an ensemble runs standalone. The firewall didn't cause that.
-        if report.intruder or (report.status == "sole" and len(group.voters) > 1):
+        if report.port_holder or (report.status == "sole" and len(group.voters) > 1):
             raise RolloutError(f"{service} on {host.name} has been replaced since the last health check. [[Again]].")
         if not report.is_serving:
             _apply(task, replace(change, action="open" if change.rules else "remove"))

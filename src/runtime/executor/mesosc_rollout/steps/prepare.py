@@ -1,8 +1,7 @@
 """Compares the new files with those on a host, and records there that a rollout begins. No service is touched yet.
 
 A bundle is a set of node-level files, such as a firewall, and its name has the prefix `BUNDLE`. The `owner` is the cluster's name
-and ID. Under that owner, each host lists the cluster's addresses: `hosts` as of the last complete rollout, and `intended` for a
-rollout that has begun.
+and ID. Under that owner, each host lists the cluster's deployed addresses, and the pending ones of a rollout that has begun.
 """
 
 from __future__ import annotations
@@ -61,11 +60,11 @@ def prepare(task: Task) -> Result:
 
 
 def record_intent(task: Task) -> None:
-    """Stores the `intended` nodes on one host, with a command such as `intend "prod 1f0c9a2e" z1 192.0.2.1 z2 192.0.2.2`."""
+    """Stores the pending addresses on one host, with a command such as `intend "prod 1f0c9a2e" z1 192.0.2.1 z2 192.0.2.2`."""
     run, host = task.run, task.host
     if _records_intent(run, host.name):
         # An earlier run may have started a node that is unreachable now.
-        earlier = run.cluster.facts_of(host.name).intended.get(run.cluster.ownership.owner, frozenset())
+        earlier = run.cluster.facts_of(host.name).pending_addresses.get(run.cluster.ownership.owner, frozenset())
         # Each node is a pair of its name and its address.
         nodes = [node for node in run.plan.nodes.items() if node[0] in run.cluster.reached or node[1] in earlier]
         # Hosts that have left the cluster file are listed too, because a restore may need their data, and an imported cluster
@@ -85,7 +84,7 @@ def _has_work(run: Run, host: str) -> bool:
 def _changing(run: Run, host: str) -> list[str]:
     """The services and bundles that get new files."""
     services = {step.service for step in run.rollout.steps if step.kind.starts and host in step.host_set}
-    bundles = [each.bundle for each in run.rollout.bundles if each.host == host and each.kind.delivers]
+    bundles = [each.bundle for each in run.rollout.bundles if each.host == host and each.kind.writes_node_files]
     return [*sorted(services), *bundles]
 
 
@@ -109,7 +108,7 @@ def _records_intent(run: Run, host: str) -> bool:
     """
     if run.scope.is_dry_run or not any(step.hosts for step in run.rollout.steps):
         return False
-    stored = run.cluster.facts_of(host).hosts.get(run.cluster.ownership.owner, frozenset())
+    stored = run.cluster.facts_of(host).deployed_addresses.get(run.cluster.ownership.owner, frozenset())
     return not stored.issuperset(run.plan.nodes.values())
 
 

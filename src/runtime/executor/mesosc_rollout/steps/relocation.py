@@ -8,8 +8,8 @@ Suppose that the app `web` has two tasks, one of them on a1, and a step drains a
     before a2        `await_relocation` waits until `web` has two healthy tasks again, and records what a2's drain will kill
     after the step   `check_relocation` waits for those tasks
 
-These run on a master, and read its lists of agents and tasks (the master state). Just before, `await_apps` or
-`check_apps` asks Marathon on its own host. The `check_*` tasks belong to the health check, whose `task.step` is the next step.
+These run on a master, and read the master state. Just before, `await_apps` or `check_apps` asks Marathon on its own host. The
+`check_*` tasks belong to the health check, whose `task.step` is the next step.
 
     answers   Marathon's replies. `added_to` gives the master state's tasks the health that Marathon has reported. `covering` returns
               the `Answer` for an app, or `NoApps` with a reason, as for another framework or a Marathon that doesn't reply.
@@ -106,7 +106,7 @@ def check_relocation(task: Task) -> None:
 
 def _has_agents(run: Run) -> bool:
     """Tasks have nowhere to go if all agents are removed."""
-    return any(each.registers and each.members for each in run.plan.groups)
+    return any(each.is_agents and each.members for each in run.plan.groups)
 
 
 def _with_affected_apps(
