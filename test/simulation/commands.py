@@ -708,7 +708,7 @@ class Shell:
         attempt, is_resumed = service.attempt, service.attempt.is_saved
         if attempt.keeps_data and not self._is_set("resync"):
             self.variables = {**self.variables, "fresh": "kept"}
-        yield from self.refuse(attempt)
+        yield from self.refuse_data_loss(attempt)
         attempt.pending = self.files
         if not attempt.is_saved:
             attempt.is_saved, attempt.former, attempt.had_drift = True, service.placed, service.has_drift
@@ -763,7 +763,7 @@ class Shell:
             problem = f"The data of {service.name} was replaced or lost after the health checks."
             raise ExitError(2, f"{problem} Nothing was changed here.")
 
-    def refuse(self, attempt: Attempt) -> Waiting[None]:
+    def refuse_data_loss(self, attempt: Attempt) -> Waiting[None]:
         service = self.service
         if not self._is_set("fresh") or not self.files.directories:
             return

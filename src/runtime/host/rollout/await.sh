@@ -7,9 +7,9 @@
 # health.sh defines the states, such as `starting` and `unknown`.
 #: environment deadline expects identifies silent_deadline tries
 #: reads deadline down_since identifies record release_field release_pages request silent_deadline tls_endpoint
-#: sets advice answer outcome reached
+#: sets advice answer last_state outcome
 
-# Waits until the service is healthy, and has the identity $1 if that isn't empty. Sets $reached to its last state.
+# Waits until the service is healthy, and has the agent ID $1 if that isn't empty. Sets $last_state.
 await() {
   local first polls=0 started=$SECONDS
   first=$(daemon_process)
@@ -17,19 +17,19 @@ await() {
     if [ $((polls += 1)) -le 40 ]; then sleep 0.1; else sleep 0.3; fi
     is_alive "$first" || { outcome="It exited after $((SECONDS - started)) s."; return 1; }
     # A health check would take processor time from a service that is still starting.
-    if has_health_check && has_no_listener; then reached=unknown; else reached=$(state); fi
-    if is_healthy "$reached"; then
+    if has_health_check && has_no_listener; then last_state=unknown; else last_state=$(state); fi
+    if is_healthy "$last_state"; then
       if { has_health_check || stays_up "$first"; } && has_identity "$1"; then return; fi
     elif [ "${expects-}" = runs ] && stays_up "$first"; then
       return
     fi
-    if is_overdue "$reached"; then
-      outcome="$((SECONDS - down_since)) s after its stop, $(describe "$reached") Waiting longer would have put its tasks at risk."
+    if is_overdue "$last_state"; then
+      outcome="$((SECONDS - down_since)) s after its stop, $(describe "$last_state") Waiting longer would have put its tasks at risk."
       return 1
     fi
     [ $((SECONDS - started)) -lt "${tries:-300}" ] || break
   done
-  outcome="After ${tries:-300} s, $(describe "$reached")"
+  outcome="After ${tries:-300} s, $(describe "$last_state")"
   return 1
 }
 
@@ -65,9 +65,9 @@ has_identity() {
   if [ -n "$1" ]; then [ "$(identity)" = "$1" ]; else [ "${identifies-}" != True ] || [ -n "$(identity)" ]; fi
 }
 
-# Whether an upgrade has started the new version. `as_deployed` reads the version of the last rollout instead of the new one.
+# Whether an upgrade has started the new version.
 has_version() {
-  [ "$(as_deployed print_version)" = "$(print_version)" ] || runs_planned_version
+  [ "$(with_deployed_variables print_version)" = "$(print_version)" ] || runs_planned_version
 }
 
 # Looks for a line such as `Zookeeper version: 3.8.0` in the responses. A response without a version passes. No response at all

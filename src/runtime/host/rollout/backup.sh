@@ -8,9 +8,7 @@
 #
 # Until a rollout is complete, /var/lib/mesosc/SERVICE.backups has a line for each of its backups: ID REASON ORIGIN ARCHIVE.
 #
-# $work is SERVICE.change, from which `data_directories` reads where an interrupted change has moved the data. `as_deployed` runs
-# a command with the settings of the last rollout, and `print` is `cat` for files that may be missing. The `#:` lines declare the
-# variables that are shared with the other scripts.
+# $work is SERVICE.change, from which `data_directories` reads where an interrupted change has moved the data.
 #: environment allows_stale backup_id backup_origin backup_reason backup_version last_backups
 #: reads address key_store load_classes load_image load_java load_options load_path load_user password password_file port records
 #: reads service tls work
@@ -41,14 +39,14 @@ has_last_backup() {
 take_backup() {
   local output entry earlier
   # With a state such as `lost /srv/zk/version-2`, there is nothing to back up. That must not prevent the service's removal.
-  if has_last_backup && [[ $(as_deployed data_state "$(data_directories)") =~ ^(lost|none)\ / ]]; then
+  if has_last_backup && [[ $(with_deployed_variables data_state "$(data_directories)") =~ ^(lost|none)\ / ]]; then
     report_fact no-data
     return
   fi
-  earlier=$(print "$service.backups" | cut -d ' ' -f 4-)
-  output=$(MESOSC_BACKUP_KEEP=$earlier MESOSC_BACKUP_DIRECTORIES=$(data_directories) as_deployed run_backup_script) || return
+  earlier=$(cat_existing "$service.backups" | cut -d ' ' -f 4-)
+  output=$(MESOSC_BACKUP_KEEP=$earlier MESOSC_BACKUP_DIRECTORIES=$(data_directories) with_deployed_variables run_backup_script) || return
   entry="$backup_id $backup_reason $backup_origin ${output##*$'\n'}"
-  grep -qsF -e "$backup_id " "$service.backups" || { store "$service.backups" with_line "$service.backups" "$entry" && sync; } || return
+  grep -qsF -e "$backup_id " "$service.backups" || { write_atomically "$service.backups" with_line "$service.backups" "$entry" && sync; } || return
   echo "backup $service $entry"
 }
 
@@ -62,7 +60,7 @@ run_backup_script() {
 }
 
 with_line() {
-  print "$1" && printf '%s\n' "$2"
+  cat_existing "$1" && printf '%s\n' "$2"
 }
 
 # For a service whose data can only be copied while it is stopped.

@@ -3,8 +3,8 @@
 # Its archive has the links for that, but the system owns them: update-rc.d, insserv and chkconfig renumber them, and systemctl
 # changes their targets. So they are never drift. Only their effect is checked, and repairing it needs no restart.
 #
-# `has_own_script` is true if /etc/init.d/SERVICE is a script that mesosc has generated, as opposed to a package's. SERVICE.files
-# lists the paths of the deployed archive, such as `etc/rc3.d/S80zookeeper`.
+# `has_own_script` is true if /etc/init.d/SERVICE is a script that mesosc has generated, as opposed to a package's.
+# SERVICE.files lists the paths of the deployed archive, such as `etc/rc3.d/S80zookeeper`.
 #: reads records service
 #: sets service
 
@@ -50,8 +50,7 @@ register_or_warn() {
   output=$(register_script 2>&1) || echo "Warning: $service doesn't start at boot, because update-rc.d has failed: ${output//$'\n'/ }"
 }
 
-# Restores the links of the deployed archive, while the service keeps running. On failure, the exit status is 4, and the executor
-# replaces `[[again]]` with advice on how to retry.
+# Restores the links of the deployed archive, while the service keeps running. On failure, the exit status is 4.
 enable_at_boot() {
   local path service=$1
   # This also changes the directory to $records.

@@ -1,11 +1,11 @@
 # Delivers and removes bundles of node-level files, such as a firewall or the backup script. No service is stopped, so these
-# commands require the rollout's lock, but no permit (the executor's approval of a disruption).
+# commands require the rollout's lock, but no permit.
 #
-# A bundle is stored like a service whose name is `bundle@NAME`, without a .program file. Its facts have three lines of shell code,
+# A bundle is stored like a service whose name is `bundle@NAME`, without a .program file. Three of its variables hold shell code,
 # which may be empty: $activate, $deactivate and $verify. An example is `systemctl restart zookeeper-backup.timer`.
 #
-# While a bundle changes, $work is the directory bundle@NAME.change. It has the new `facts`, and former.tar with the previous
-# files. If it exists at the start, an earlier change was interrupted. `[[Again]]` becomes advice on how to retry.
+# While a bundle changes, $work is the directory bundle@NAME.change. It has the new variables in `facts`, and former.tar with the
+# previous files. If it exists at the start, an earlier change was interrupted.
 #: reads activate deactivate digest owner planned_bundles records same service verify work
 #: sets began resumed same service work
 
@@ -74,19 +74,19 @@ replace_bundle() {
 }
 
 save_bundle() {
-  # An interrupted delivery may have activated its version, whose facts are about to be overwritten.
+  # An interrupted delivery may have activated its version, whose variables are about to be overwritten.
   mkdir -p "$work" && deactivate_other "$work/facts" || return
-  store "new/$service.tar" archive && store "$work/facts" facts || return
+  write_atomically "new/$service.tar" archive && write_atomically "$work/facts" facts || return
   # If the delivery is interrupted, the next run finds the bundle by its owner.
-  [ -e "$service.owner" ] || store "$service.owner" echo "$owner" || return
+  [ -e "$service.owner" ] || write_atomically "$service.owner" echo "$owner" || return
   [ ! -e "$work/former.tar" ] || return 0
   # `own` has the paths that belong to the bundle now, and `all` adds the new ones. `keep_foreign` archives those that mesosc
   # didn't write, and `keep_replaced` later moves that archive to a permanent place.
-  store "$work/new.files" contents "new/$service.tar" && store "$work/own" own_paths &&
-    store "$work/all" sort -u "$work/own" "$work/new.files" && keep_foreign && pack "$work/former.tar" "$work/all"
+  write_atomically "$work/new.files" contents "new/$service.tar" && write_atomically "$work/own" own_paths &&
+    write_atomically "$work/all" sort -u "$work/own" "$work/new.files" && keep_foreign && pack "$work/former.tar" "$work/all"
 }
 
-# Runs a hook from the facts in file $1, if that exists.
+# Runs a hook from the variables in file $1, if that exists.
 run_stored_hook() {
   [ ! -e "$1" ] || run_hook "$(stored_hook "$@")"
 }
@@ -105,7 +105,7 @@ deactivate_other() {
 }
 
 commit_bundle() {
-  keep_replaced && store "$service.owner" echo "$owner" && store "$service.facts" cat "$work/facts" &&
+  keep_replaced && write_atomically "$service.owner" echo "$owner" && write_atomically "$service.facts" cat "$work/facts" &&
     mv -f "$work/new.files" "$service.files" && mv -f "new/$service.tar" "$service.tar" && sync && rm -rf "$work"
 }
 
@@ -121,7 +121,7 @@ forget_delivery() {
 
 # Prints the files of a bundle that is about to be removed, for the operator's diff: `old PATH: LINE` for each of their lines.
 removed_lines() {
-  print "$records/$1.lines" | sed 's/^/old /'
+  cat_existing "$records/$1.lines" | sed 's/^/old /'
 }
 
 remove_bundle() {

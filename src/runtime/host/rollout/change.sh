@@ -12,10 +12,6 @@
 #   undrained=…     the agents that have to keep running until a later step drains them
 #   permit=…        until when the command may begin. `check_permit` exits after that, after a reboot, or without the run's lock.
 #
-# `as_deployed` runs a command with the facts (the variables that describe the service) of the last rollout, instead of the new
-# ones. A predecessor is whatever runs an imported daemon until its first rollout. The start guard is a script that refuses to
-# start a service that is paused or has lost its data. The `#:` lines declare the variables that are shared with other scripts.
-#
 # In /var/lib/mesosc, a deployed service has SERVICE.tar (its files), .files (their paths), .facts, .owner (its cluster) and
 # .program (its daemon's name, $program). A removal leaves .ended, and an interrupted update of mesosc's scripts leaves .next.tar.
 # While a service changes, SERVICE.change has:
@@ -24,7 +20,7 @@
 #   former.tar      its previous files
 #   replaced.tar    the previous files that mesosc didn't write
 #   new.files, own  the paths of the new files, and those that belong to the service now; `all` has both
-#   facts           the new facts, which become the stored ones after a success, like `owner` and `program`
+#   facts           the new variables, which become the stored ones after a success, like `owner` and `program`
 #   tried           the paths of all new files, including those of interrupted runs
 #   directories     where its data is, if that has changed
 #   since           the position of its log at the restart
@@ -36,17 +32,16 @@
 #
 # After the change, the directory is renamed to SERVICE.undo until the end of the run, and also holds the previous records.
 #: environment backup_id drain_seconds fresh imported probed probed_id resync undrained
-#: reads before began data directories identity_file load_image may_lack_flock owner probed program reached records rewritten service services stopped
-#: reads switched_off user work
-#: sets before began down_since former fresh outcome problem resumed retired service since stopped who work
-#: internal joined
+#: reads began data directories identity_file last_state load_image may_lack_flock owner probed program records rewritten service
+#: reads services state_before stopped switched_off user work
+#: sets agent_id began down_since former_directories fresh outcome problem resumed retired service since state_before stopped work
+#: internal initial_fresh
 
-# $before is the service's state before the change, $who an agent's ID, and $reached the state after the restart. $joined is
-# $fresh of the run that began the change. The data directories are $former before the change, $now at present, and $directories
-# afterward. `give_up` reports $problem and exits. It gets `$?` after the steps that can return 98 (the service must stay stopped)
-# or 99 (its previous files are incomplete).
+# The data moves from $current_directories to $directories. $former_directories only differs from $current_directories after an
+# interrupted run. `abort_change` reports $problem and exits. It gets `$?` after the steps that can return 98 (the service must
+# stay stopped) or 99 (its previous files are incomplete).
 change() {
-  local problem owner=$1 work=$service.change began before="" who joined former now stopped="" resumed="" since="" outcome="" reached down_since
+  local problem owner=$1 work=$service.change began state_before="" agent_id initial_fresh former_directories current_directories stopped="" resumed="" since="" outcome="" last_state down_since
   local retired="" backup_script
   read_backup_script
   # The change finishes even if the playbook is killed.
@@ -55,33 +50,33 @@ change() {
   ! is_held_for_restore || refuse_restore "A restore of $service was interrupted on this host. Run it again to finish it."
   refuse_replaced_data
   [ ! -e "$work/former.tar" ] || resumed=yes
-  problem=$(begin 2>&1) || give_up
+  problem=$(begin 2>&1) || abort_change
   read_beginning
   # A member that began to rejoin with its data keeps it, even if this run says fresh=True. Since the interruption, it may have
   # acknowledged writes that only one other member has.
-  [ "$joined" != kept ] || [ "${resync-}" = True ] || fresh=kept
-  refuse
-  problem=$(pull_image 2>&1) || give_up
+  [ "$initial_fresh" != kept ] || [ "${resync-}" = True ] || fresh=kept
+  refuse_data_loss
+  problem=$(pull_image 2>&1) || abort_change
   # This completes or abandons an interrupted move of the data. It fails if the service has used both copies since.
-  problem=$(settle_switch 2>&1) || give_up $?
-  former=$(as_deployed print_directories) now=$(data_directories)
+  problem=$(settle_switch 2>&1) || abort_change $?
+  former_directories=$(with_deployed_variables print_directories) current_directories=$(data_directories)
   down_since=$SECONDS
-  problem=$(save 2>&1 && add_boot_hook 2>&1) || give_up $?
+  problem=$(save 2>&1 && add_boot_hook 2>&1) || abort_change $?
   # With $drain_seconds, this shuts down an agent and its tasks.
   retire || exit 2
   retired=${drain_seconds:+yes}
-  problem=$(stop_predecessor 2>&1 && stop_for_backup 2>&1) || give_up $?
+  problem=$(stop_predecessor 2>&1 && stop_for_backup 2>&1) || abort_change $?
   if [ -n "${backup_id-}" ]; then
-    problem=$(back_up_stopped 2>&1) || { report_fact backup-failed && give_up; }
+    problem=$(back_up_stopped 2>&1) || { report_fact backup-failed && abort_change; }
     cat "$work/backup"
   fi
-  problem=$(put_in_place 2>&1) || give_up $?
+  problem=$(put_in_place 2>&1) || abort_change $?
   # The start guard keeps a paused service from starting with its previous files.
   rm -f "$service.paused"
   [ "${resync-}" != True ] || allow_start
   stop_others
   # `has_taken_over` fails if the predecessor is back, and has answered the health check in place of the new service.
-  if restart_cleanly && await "$([ "${fresh-}" = True ] || echo "$who")" && has_version && has_taken_over; then
+  if restart_cleanly && await "$([ "${fresh-}" = True ] || echo "$agent_id")" && has_version && has_taken_over; then
     finish
   else
     fail_and_roll_back
@@ -109,17 +104,17 @@ begin() {
   rm -rf "$service.undo" && mkdir -p "$work" || return
   # Earlier versions left the archive here after an interrupted run.
   [ ! -e "$service.former.tar" ] || mv "$service.former.tar" "$work/former.tar" || return
-  { [ -e "$work/former.tar" ] && [ -e "$work/began" ]; } || store "$work/began" describe_beginning
+  { [ -e "$work/former.tar" ] && [ -e "$work/began" ]; } || write_atomically "$work/began" describe_beginning
 }
 
 describe_beginning() {
-  date +%Y%m%d-%H%M%S && echo "${probed:-$(as_deployed state)}" && echo "$(as_deployed identity)" && echo "${fresh-}"
+  date +%Y%m%d-%H%M%S && echo "${probed:-$(with_deployed_variables state)}" && echo "$(with_deployed_variables identity)" && echo "${fresh-}"
 }
 
 read_beginning() {
-  { read -r began; read -r before; read -r who; read -r joined; } <"$work/began"
+  { read -r began; read -r state_before; read -r agent_id; read -r initial_fresh; } <"$work/began"
   # An agent that was retired doesn't get its ID back.
-  if [ -n "${drain_seconds-}" ]; then who=; elif [ -n "$who" ]; then who=$(bare_identity "$who"); fi
+  if [ -n "${drain_seconds-}" ]; then agent_id=; elif [ -n "$agent_id" ]; then agent_id=$(bare_identity "$agent_id"); fi
 }
 
 # The change would store the cluster's ID with the data, so no later run could detect that the data is foreign.
@@ -130,11 +125,11 @@ refuse_replaced_data() {
 }
 
 # Refuses to discard the data of a running service. A resumed change has already passed this check.
-refuse() {
+refuse_data_loss() {
   if [ "${fresh-}" != True ] || [ -z "$data" ]; then return; fi
   if [ "${resync-}" = True ]; then refuse_resync; return; fi
-  if [ -e "$work/former.tar" ] && [ "$joined" = True ]; then return; fi
-  if [[ $(process) =~ ^(stopped|restarting)$ ]] || as_deployed is_empty; then return; fi
+  if [ -e "$work/former.tar" ] && [ "$initial_fresh" = True ]; then return; fi
+  if [[ $(process) =~ ^(stopped|restarting)$ ]] || with_deployed_variables is_empty; then return; fi
   echo "$service already runs here, and would lose its data as a new member of this cluster. It was not changed here."
   echo "To keep the data, import this service into the cluster file first: \`mesosc import\` does that."
   echo "If you don't need the data, stop $service on this host, and [[again]]."
@@ -145,7 +140,7 @@ refuse() {
 # An unresponsive member may be healthy, and may hold writes that only one other member has. So a resync requires a member that is
 # known to be down, or `sole`: it leads without the votes of others, so it isn't serving as a member of this cluster.
 refuse_resync() {
-  case $(as_deployed state) in new | stopped | paused | restarting | starting | sole) return ;; esac
+  case $(with_deployed_variables state) in new | stopped | paused | restarting | starting | sole) return ;; esac
   echo "$service is running here and may be healthy, so its data was not discarded. Nothing was changed here."
   echo "To resync it, stop $service on this host, and [[again]]. Otherwise, remove this host from [[variable resync]]."
   [ -e "$work/former.tar" ] || rm -rf "$work"
@@ -161,15 +156,15 @@ pull_image() {
 
 # Backs up everything that the change may replace.
 save() {
-  store "new/$service.tar" archive && store "$work/facts" facts && store "$work/owner" echo "$owner" &&
-    store "$work/program" echo "$program" || return
+  write_atomically "new/$service.tar" archive && write_atomically "$work/facts" facts && write_atomically "$work/owner" echo "$owner" &&
+    write_atomically "$work/program" echo "$program" || return
   # After an interrupted run, the host no longer has the previous files, so the first backup is kept.
   if [ ! -e "$work/former.tar" ]; then
-    store "$work/new.files" contents "new/$service.tar" && store "$work/own" own_paths &&
-      store "$work/all" sort -u "$work/own" "$work/new.files" && keep_foreign && pack "$work/former.tar" "$work/all" || return
+    write_atomically "$work/new.files" contents "new/$service.tar" && write_atomically "$work/own" own_paths &&
+      write_atomically "$work/all" sort -u "$work/own" "$work/new.files" && keep_foreign && pack "$work/former.tar" "$work/all" || return
   fi
   # If the change is interrupted, the next run needs the owner of the service.
-  [ -e "$service.program" ] || { store "$service.owner" echo "$owner" && store "$service.program" echo "$program"; }
+  [ -e "$service.program" ] || { write_atomically "$service.owner" echo "$owner" && write_atomically "$service.program" echo "$program"; }
 }
 
 # Saves the unmanaged files, which match neither the deployed nor the new ones.
@@ -182,23 +177,23 @@ keep_foreign() {
     [ -e "$archive" ] || continue
     mkdir -p "$work/known/$archive" && tar -C "$work/known/$archive" -xf "$archive" || return
   done
-  store "$work/foreign" foreign_files && rm -rf "$work/known" || return
+  write_atomically "$work/foreign" foreign_files && rm -rf "$work/known" || return
   [ ! -s "$work/foreign" ] || pack "$work/replaced.tar" "$work/foreign"
 }
 
 foreign_files() {
   local path paths
-  store "$work/there" existing_files "$work/all" && mapfile -t paths <"$work/there" || return
+  write_atomically "$work/there" existing_files "$work/all" && mapfile -t paths <"$work/there" || return
   for path in "${paths[@]}"; do
     # The daemon rewrites these files itself.
     case " ${rewritten-} " in *" /$path "*) continue ;; esac
-    # These aren't foreign either: the links that start the service at boot, and files that a rollout has written from another
+    # These aren't unmanaged either: the links that start the service at boot, and files that a rollout has written from another
     # archive, such as a library that services share.
     if is_boot_link "$path" || is_delivered "$path"; then continue; fi
     if is_same "/$path" "$work/known/$service.tar/$path" || is_same "/$path" "$work/known/new/$service.tar/$path"; then continue; fi
     # `installed` has a line with the start and the end time of each installation. A file whose inode has changed during one is a
     # package's default, and isn't reported. It is archived too, because the package's scripts may only have changed its owner.
-    if print installed | awk -v time="$(stat -c %Z "/$path")" '$1 <= time && time <= $2' | grep -q .; then
+    if cat_existing installed | awk -v time="$(stat -c %Z "/$path")" '$1 <= time && time <= $2' | grep -q .; then
       tar -C / -rf "replaced/$service-defaults.tar" "$path" || return
     else
       printf '%s\n' "$path" || return
@@ -219,10 +214,9 @@ put_in_place() {
   ! changes_init || stop_and_wait || return
   # The data is kept in an ordinary change, and if an interrupted run has already emptied it. A resync always empties it.
   if [ "${fresh-}" != True ] || { [ -e "$work/emptied" ] && [ "${resync-}" != True ]; }; then
-    place_and_move "new/$service.tar" "$now" "$directories" || return
-    # An interrupted run may have left data in the previous location. `each_part` calls the function for each pair of an old and a
-    # new data directory, and `remove_part` deletes the old files that have a copy.
-    [ "$former" = "$directories" ] || [ -e "$work/emptied" ] || each_part remove_part "$former" "$directories"
+    place_and_move "new/$service.tar" "$current_directories" "$directories" || return
+    # An interrupted run may have left data in the previous location.
+    [ "$former_directories" = "$directories" ] || [ -e "$work/emptied" ] || each_data_dir remove_copied_data "$former_directories" "$directories"
     return 0
   fi
   stop_and_wait && start_empty && place "new/$service.tar" && return
@@ -233,8 +227,8 @@ put_in_place() {
 
 # Some stop commands only send a signal.
 await_free_port() {
-  ! as_deployed is_port_freed_within 60 || return 0
-  echo "The stop command of $service has failed to end its daemon: its $(as_deployed describe_port_holder)."
+  ! with_deployed_variables is_port_freed_within 60 || return 0
+  echo "The stop command of $service has failed to end its daemon: its $(with_deployed_variables describe_port_holder)."
   echo "To see why, run \`service $service stop\` on this host, and read \`$(log_command)\`. If the command can't be repaired, end that process."
   return 1
 }
@@ -254,14 +248,14 @@ is_port_freed_within() {
 }
 
 start_empty() {
-  forget_identity && each_part empty_part "$directories" "$directories" || return
+  forget_identity && each_data_dir empty_data_dir "$directories" "$directories" || return
   { [ ! -e "$service.data" ] || mv -f "$service.data" "$work/marker"; } &&
-    store "$work/directories" print_directories && : >"$work/emptied"
+    write_atomically "$work/directories" print_directories && : >"$work/emptied"
 }
 
 undo_start_empty() {
-  [ ! -e "$work/emptied" ] || { each_part discard_part "$directories" "$directories" && rm "$work/emptied"; } || return
-  each_part undo_empty_part "$directories" "$directories" && recall_identity && rm -f "$work/directories" || return
+  [ ! -e "$work/emptied" ] || { each_data_dir discard_data_dir "$directories" "$directories" && rm "$work/emptied"; } || return
+  each_data_dir undo_empty_data_dir "$directories" "$directories" && recall_identity && rm -f "$work/directories" || return
   # Without a saved marker, any marker is from the failed start. It stays after a resync, so that the guard refuses empty data.
   if [ -e "$work/marker" ]; then mv -f "$work/marker" "$service.data"; elif [ "${resync-}" != True ]; then forget_marker; fi
 }
@@ -281,9 +275,9 @@ print_user() {
   printf '%s\n' "${user-}"
 }
 
-# A predecessor may have run as any user since the import.
+# An imported daemon may have run as any user since the import.
 changes_user() {
-  if has_predecessor; then [ "${user-}" != root ]; else [ "$(as_deployed print_user)" != "${user-}" ]; fi
+  if has_predecessor; then [ "${user-}" != root ]; else [ "$(with_deployed_variables print_user)" != "${user-}" ]; fi
 }
 
 # Stops services that their packages started. On a new host, they would join this cluster with the packages' settings.
@@ -303,7 +297,7 @@ stop_others() {
 is_new_host() {
   local program
   for program in *.program; do [ "$program" = "$service.program" ] || return; done
-  [ "$before" = new ] && [ -z "${imported-}" ]
+  [ "$state_before" = new ] && [ -z "${imported-}" ]
 }
 
 # If the port is still taken while the service is stopped, another process would answer the health check.
@@ -312,7 +306,7 @@ restart_cleanly() {
   reload_and_stop
   since=$(log_position)
   if ! is_port_freed_within 5; then outcome="Its $(describe_port_holder), which is not part of the service."; return 1; fi
-  # A removal deletes the stored facts, so `changes_user` can't detect that kept data belongs to a different user.
+  # A removal deletes the stored variables, so `changes_user` can't detect that kept data belongs to a different user.
   if { changes_user || [ "${fresh-}" = kept ]; } && ! chown_data; then outcome="The owner of its data could not be changed to $user."; return 1; fi
   reason=$(start_or_explain) || { outcome="It could not be started.${reason:+ $reason}"; return 1; }
 }
@@ -331,11 +325,11 @@ start_or_explain() {
 # The service is healthy, so its new files become the target of future rollbacks.
 finish() {
   local revertible=""
-  if is_healthy "$before" && [ "${fresh-}" != True ] && ! cmp -s "$service.tar" "new/$service.tar"; then revertible=yes; fi
+  if is_healthy "$state_before" && [ "${fresh-}" != True ] && ! cmp -s "$service.tar" "new/$service.tar"; then revertible=yes; fi
   register_or_warn
   echo "$since" >"$work/since"
   if write_data_id && keep_replaced && keep_records && commit_records && mv -T "$work" "$service.undo"; then
-    each_part print_moved_aside "$former" "$directories" | sort -u
+    each_data_dir print_moved_aside "$former_directories" "$directories" | sort -u
     describe_handover
     [ -z "$revertible" ] || report_fact revertible
   else
@@ -343,7 +337,7 @@ finish() {
   fi
   # Later steps rely on these files, so a power cut must not bring back the previous ones.
   sync
-  report_process "$reached"
+  report_process "$last_state"
   report_identity
   report_host
 }
@@ -357,7 +351,7 @@ keep_records() {
 }
 
 commit_records() {
-  store "$service.facts" cat "$work/facts" && mv -f "$work/owner" "$service.owner" && mv -f "$work/program" "$service.program" &&
+  write_atomically "$service.facts" cat "$work/facts" && mv -f "$work/owner" "$service.owner" && mv -f "$work/program" "$service.program" &&
     mv -f "$work/new.files" "$service.files" && rm -f "$service.ended" "$service.next.tar" && mv -f "new/$service.tar" "$service.tar"
 }
 

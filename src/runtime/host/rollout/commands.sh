@@ -1,21 +1,12 @@
 # The commands that the playbook runs on a host.
 #
 # The executor, which is the Python code on the operator's machine, decides what to do, and sends one command at a time. To change
-# a setting of a ZooKeeper server, it sends `gather`, `probe`, `change` and `release`, among others. All scripts in this
-# directory are joined into one, so they share their functions and these words:
-#
-#   facts         shell variables that describe one service, such as `service=zookeeper` and `port=2181`. A rollout stores them on
-#                 the host. Commands use the new facts, and `as_deployed COMMAND` runs a command with the stored ones.
-#   owner         the cluster that a service belongs to, as its name and its ID: `prod 4f2a`
-#   gate          the executor's check, on fresh health reports, that the cluster can tolerate an action on one host
-#   permit        the gate's approval, which expires, and which a reboot of the host invalidates
-#   predecessor   whatever runs an imported daemon until its first rollout, such as a unit with a different name
-#   handover      replacing the predecessor with the generated service (handover.sh). The command `hand_over` is unrelated.
-#   start guard   a script that refuses to start a service if its data is missing, or if it is paused
-#   bundle        files that change without a restart, such as a firewall or the backup script
+# a setting of a ZooKeeper server, it sends `gather`, `probe`, `change` and `release`, among others. All scripts in this directory
+# are joined into one, so they share their functions. Shell variables such as `service=zookeeper` and `port=2181` describe the
+# service, and a rollout stores them in SERVICE.facts. OWNER is the name and ID of a cluster, such as `prod 4f2a`.
 #
 # In messages, `[[again]]` and the like are placeholders, which the executor replaces with advice such as "run the playbook
-# again". In the sources, the `#:` lines declare the variables that a file shares (docs/internals/host-scripts.md).
+# again".
 #
 # tasks/host.sh in the project has the library, the scripts in this directory, and these commands:
 #
@@ -35,14 +26,14 @@
 #   note_displaced SERVICE         records the tasks that have to return after a drain (masters.sh)
 #   note_release                   records that the run has ended (lock.sh)
 #   restart_service SERVICE      * restarts it with the files that it has (maintenance.sh, like the following commands)
-#   add_voter SERVICE            * adds server_line=… to its server list, restarts it, and stores new_record=… in its facts
+#   add_voter SERVICE            * adds server_line=… to its server list, restarts it, and stores new_record=… in SERVICE.facts
 #   stop_service SERVICE         * keeps it down until start_service; stopped_by=… is the marker's content
 #   start_service SERVICE          starts it unless it runs, and waits like `change`
 #   retire_agent SERVICE         * ends an agent and its tasks
 #   run_command, reboot_host SERVICE…   * run standard input; stop the services, and reboot
 #   note_progress PHASE            records the phase of the restart in progress='KEY ID TIME'; run_command and reboot_host do too
 #
-# NODE/.services/SERVICE.sh has the facts about a service, and the archive with its files. Joined with these scripts, it adds:
+# NODE/.services/SERVICE.sh has the variables of a service, and the archive with its files. Joined with these scripts, it adds:
 #
 #   lines, drift, clashes OWNER, compare_secrets   compare the new files with the host (compare.sh)
 #   roster LIST…                   queries the leading master (masters.sh)
@@ -50,7 +41,7 @@
 #   unanswered ADDRESS:PORT…       finds the agents whose hosts are down
 #   drain ID…                    * asks the leading master to drain these agents
 #   errors_since_change            prints the errors in its log since `change` (logs.sh)
-#   remember OWNER                 stores the facts, and the cluster that the service belongs to
+#   remember OWNER                 stores the variables, and the cluster that the service belongs to
 #   update_scripts OWNER           replaces mesosc's own code in its files, without a restart (scripts.sh)
 #   pull_image                     pulls its container image, unless the host has it (change.sh)
 #   back_up [SERVICE]              takes a backup of the running service (backup.sh)
@@ -61,9 +52,11 @@
 #   revert                       * undoes a successful `change` of this run (rollback.sh)
 #   resume_predecessor             runs at boot, during a handover (handover.sh)
 #
-# NODE/.services/bundle@NAME.sh is the same for a bundle. It adds `lines`, `drift`, `compare_secrets` and `deliver OWNER` (bundles.sh).
+# NODE/.services/bundle@NAME.sh is the same for a bundle. It adds `lines`, `drift`, `compare_secrets` and `deliver OWNER`
+# (bundles.sh).
 #
-# The commands with a star are disruptive, so they require a permit from the gate. These variables are in the environment:
+# The commands with a star are disruptive, so they require a permit, which the executor's gate issues if fresh health checks show
+# that the cluster can tolerate the action. These variables are in the environment:
 #
 #   holder=…           the run, as in the lock; empty with --check
 #   deployment=…       the line for the history, which `release` and each command that changes the host record (history.sh)
@@ -81,7 +74,7 @@
 #   drain_seconds=600  retire an agent before it is stopped or changed, and wait this long for its tasks (retire.sh)
 #   undrained='a b'    the agents that a later step drains; they keep running although the new files disable them
 #   drained=True       the masters have already drained it
-#   former_identity_file=…   the deployed link to its ID, for a host without stored facts
+#   former_identity_file=…   the deployed link to its ID, for a host without stored variables
 #   imported=…         how the host's services were imported, and what runs them (predecessor.sh)
 #   backup_id=…        `change` takes a backup while the service is stopped (backup.sh)
 #   last_quorum=2      for `stop`: the quorum of a group that ends, or 0 if other members keep the data
@@ -133,14 +126,15 @@
 #      starts again if it is known that no host has been reverted.
 #
 # For each service, /var/lib/mesosc has the deployed archive (.tar), the list of its files (.files), the name of its daemon
-# (.program), its cluster (.owner), and its health check and configuration (.facts). A removed service has only .ended, with last_quorum.
-# Unmanaged files that mesosc had to replace are archived in `replaced`, and the command prints `replaced PATH` for each.
+# (.program), its cluster (.owner), and its health check and configuration (.facts). A removed service has only .ended, with
+# last_quorum. Unmanaged files that mesosc had to replace are archived in `replaced`, and the command prints `replaced PATH` for
+# each.
 #: environment holder last_quorum restore
 #: reads directories records service work
 #: sets resumed service work
 
-# A service's script starts with its facts, and ends with its archive. The stored facts also get code that stops a playbook of an
-# earlier mesosc (history.sh).
+# A service's script starts with its variables, and ends with its archive. The stored variables also get code that stops a
+# playbook of an earlier mesosc (history.sh).
 facts() {
   sed '/^# End of the facts$/q' "$0" && older_version_guard
 }
@@ -154,7 +148,7 @@ archive() {
 intend() {
   await_other_copy
   holds_lock || { echo "This run has lost its lock: another run has taken over."; exit 2; }
-  store "$records/intended-${1/ /-}" print_hosts "$@" && sync
+  write_atomically "$records/intended-${1/ /-}" print_hosts "$@" && sync
 }
 
 release() {
@@ -172,7 +166,7 @@ release() {
 
 record_hosts() {
   local list=machines-${1/ /-}
-  [ "$(print "$list")" = "$(print_hosts "$@")" ] || store "$list" print_hosts "$@" || return
+  [ "$(cat_existing "$list")" = "$(print_hosts "$@")" ] || write_atomically "$list" print_hosts "$@" || return
   [ ! -e "intended-${1/ /-}" ] || rm "intended-${1/ /-}"
   # A list without an owner is from an early version of mesosc.
   if [ -e machines ] && grep -qxF -f <(print_hosts "$@" | cut -d ' ' -f 3-) machines; then rm machines; fi
@@ -189,7 +183,7 @@ print_hosts() {
 
 remember() {
   open_records
-  store "$service.facts" facts && store "$service.owner" echo "$1"
+  write_atomically "$service.facts" facts && write_atomically "$service.owner" echo "$1"
 }
 
 pause() {
@@ -201,11 +195,11 @@ pause() {
   stop_and_wait
 }
 
-# Only supported for a daemon whose data has a single part.
+# Only supported for a daemon with a single data directory.
 hand_over() {
   local directory work=$service.change
   pause || exit
-  directory=$(first_part "$(data_directories)")
+  directory=$(first_data_dir "$(data_directories)")
   set -o pipefail
   tar -czSC "$directory" . | base64 -w 4096 | sed 's/^/data /' && echo end
 }
@@ -215,7 +209,7 @@ take_over() {
   open_records
   # The package may have started it already.
   stop_and_wait || exit
-  directory=$(first_part "$directories") copy=$directory.mesosc
+  directory=$(first_data_dir "$directories") copy=$directory.mesosc
   rm -rf "$copy" && mkdir -p "$copy" && tar -xzpC "$copy" || exit
   [ ! -e "$directory" ] || mv -T --backup=numbered "$directory" "$directory.$(date +%Y%m%d-%H%M%S)" || exit
   # The start guard's list of data directories is deleted, so that the next start counts as a first one.
@@ -258,7 +252,7 @@ end_service() {
   # If the service was imported, this prints what was done to its predecessor.
   describe_handover
   remove_boot_hook
-  as_deployed list_kept_data
+  with_deployed_variables list_kept_data
   # The package may have a service of this name, which would start at boot.
   if has_systemd && systemctl daemon-reload && systemctl cat "$service" >/dev/null 2>&1; then systemctl --quiet mask "$service"; fi
   # After a power cut, a removed voter must not start again.

@@ -1,7 +1,7 @@
 # Compares the new files of a service with those on the host.
 #
-# `archive` prints the tar archive of the new files, and `contents -` lists its paths. `print` is `cat` for files that may be
-# missing. Libraries are mesosc's own code, which `clashes` and `lines` skip. In $records, each deployed service has:
+# `archive` prints the tar archive of the new files. `clashes` and `lines` skip mesosc's own libraries. In $records, each deployed
+# service has:
 #
 #   SERVICE.tar     the deployed archive; SERVICE.files lists its paths, without the first slash
 #   SERVICE.owner   the name and ID of its cluster
@@ -28,8 +28,8 @@ matches_archive() {
 # Prints `equal NAME` for each setting whose secrets are the deployed ones.
 compare_secrets() {
   local deployed line
-  # `as_deployed` loads the variables of the last rollout. This one is emptied first, so that it stays empty if they lack it.
-  deployed=$(secret_digests='' as_deployed print_secret_digests)
+  # The variable is emptied first, so that it stays empty if the last rollout didn't store it.
+  deployed=$(secret_digests='' with_deployed_variables print_secret_digests)
   if [ -z "$deployed" ]; then compare_private_files; return; fi
   while read -r line; do
     ! grep -qxF -e "$line" <<<"$deployed" || echo "equal ${line% *}"
@@ -71,7 +71,7 @@ drift() {
 # A file is public if mesosc generates it without secrets, and other users can read it.
 visibility_of() {
   local known
-  known=$'\n'$({ shown_lines; print "$records/$service.lines"; } 2>/dev/null)
+  known=$'\n'$({ shown_lines; cat_existing "$records/$service.lines"; } 2>/dev/null)
   if [[ -f $1 && $known == *$'\n'"$1: "* && $known != *$'\n'"$1: (not shown)"* && $(stat -c %a "$1") == *[4-7] ]]; then
     echo public
   else
@@ -97,10 +97,10 @@ encoded_member() {
 lines() {
   local new known path
   new=$(shown_lines)
-  known=$'\n'$new$'\n'$(print "$records/$service.lines")$'\n'
+  known=$'\n'$new$'\n'$(cat_existing "$records/$service.lines")$'\n'
   {
     grep -m 1 '^release: ' "$records/$service.lines" 2>/dev/null
-    { archive | contents -; print "$records/$service.files"; unmanaged_options "$(archive | contents -)"; overriding_files; } |
+    { archive | contents -; cat_existing "$records/$service.files"; unmanaged_options "$(archive | contents -)"; overriding_files; } |
       grep -vF -e "${records#/}/" | LC_ALL=C sort -u | while read -r path; do is_library "$path" || lines_of "/$path"; done
   } | sed 's/^/old /'
   printf 'new %s\n' "${new//$'\n'/$'\n'new }"

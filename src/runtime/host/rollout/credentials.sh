@@ -6,8 +6,8 @@
 #: reads login possible_tls_endpoint tls tls_endpoint
 #: sets address login port tls
 
-# The TLS endpoint of the new configuration. `as_deployed` replaces $tls_endpoint with that of the last rollout, but leaves this
-# variable. The two differ while a rollout enables TLS, when the service may or may not accept it yet.
+# The TLS endpoint of the new configuration. `with_deployed_variables` replaces $tls_endpoint with that of the last rollout, but
+# leaves this variable. The two differ while a rollout enables TLS, when the service may or may not accept it yet.
 possible_tls_endpoint=${tls_endpoint-}
 
 # Sends a command or an HTTP GET request. Prints nothing if there is no response.
@@ -17,7 +17,7 @@ query() {
 
 # The same as `query`, with the address and the credentials of the last rollout, with which the service is running.
 fetch_page() {
-  as_deployed query "$1"
+  with_deployed_variables query "$1"
 }
 
 # Runs a command that sends an HTTP request. Plaintext is anonymous at first, because the port may expect TLS by now.

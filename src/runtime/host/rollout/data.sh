@@ -4,26 +4,25 @@
 # patterns for its file names. Two settings can name the same directory, and an optional one can be `unset`.
 # For a ZooKeeper server:
 #
-#   directories   data                           the resulting part
+#   directories   data                           the files
 #   /srv/zk       version-2 snapshot.* *Epoch*   the snapshots and epoch files in /srv/zk/version-2
 #   /srv/zk-log   version-2 log.*                the logs in /srv/zk-log/version-2
 #
-# $directories is the new setting, and `as_deployed print_directories` prints that of the last rollout. $began is the time at
-# which the change began, such as 20270102-150000, and $work is its directory. The start guard is a script that runs before each
-# start. It lists the directories of the parts in its marker, $records/SERVICE.data, and later refuses to start if one of them is
-# empty. The `#:` lines declare the variables that are shared with the other scripts.
+# Before each start, the service's start guard lists these directories in SERVICE.data, and later refuses to start if one of them
+# is empty.
 #: environment data_id
 #: reads began data directories records service user work
 #: sets found stamp
-#: internal part_paths
+#: internal data_dirs
 
-# The start guard creates this file in each part, so that a part is never empty. The first one has the ID that all members share.
+# The start guard creates this file in each data directory, so that none is ever empty. The first one has the ID that all members
+# share.
 stamp=mesosc.id
 
-# Calls a function for each part of the data: FUNCTION FROM TO PATTERNS. $2 and $3 are two values of `directories`.
-# For a move of the logs to /data/zk-log, the call is `FUNCTION /srv/zk-log/version-2 /data/zk-log/version-2 'log.*'`. The
-# functions named `…_part` take these three arguments. If nothing moves, the caller passes the same directories twice.
-each_part() {
+# Calls a function for each data directory: FUNCTION FROM TO PATTERNS. $2 and $3 are two values of `directories`. For a move of
+# the logs to /data/zk-log, the call is `FUNCTION /srv/zk-log/version-2 /data/zk-log/version-2 'log.*'`. If nothing moves, the
+# caller passes the same directories twice.
+each_data_dir() {
   local part source target parts=$data$'\n' sources=$2$'\n' targets=$3$'\n' line_end=$'\n'
   while [ -n "$parts" ]; do
     part=${parts%%"$line_end"*} source=${sources%%"$line_end"*} target=${targets%%"$line_end"*}
@@ -47,12 +46,12 @@ find_data() {
   done
 }
 
-copy_part() {
+copy_data_dir() {
   local copy=$2/.mesosc-$service
   local -a found
   if [ ! -d "$1" ] || [ "$1" -ef "$2" ]; then return 0; fi
-  # An interrupted run may have copied some of the data. With swapped arguments, `remove_part` deletes those copies from TO.
-  remove_part "$2" "$1" "$3" && mkdir_like "$1" "$2" && move_aside "$2" "$3" || return
+  # An interrupted run may have copied some of the data. With swapped arguments, `remove_copied_data` deletes those copies from TO.
+  remove_copied_data "$2" "$1" "$3" && mkdir_like "$1" "$2" && move_aside "$2" "$3" || return
   find_data "$1" "$3"
   [ ${#found[@]} -gt 0 ] || return 0
   mkdir "$copy" || return
@@ -73,8 +72,8 @@ move_aside() {
   mkdir -p "$1.$began" && mv --backup=numbered -t "$1.$began" "${found[@]}"
 }
 
-# Removes a part from FROM after it was copied to TO. Files that differ from the copy are kept.
-remove_part() {
+# Removes the files from FROM that were copied to TO. Files that differ from the copy are kept.
+remove_copied_data() {
   local path
   local -a found
   if [ ! -d "$1" ] || [ "$1" -ef "$2" ]; then return 0; fi
@@ -90,29 +89,29 @@ remove_part() {
 
 # Renames TO to TO.$began, and creates it again, because a new member must not start with the data of an earlier service. If
 # TO.$began exists, an interrupted run has already done that. Whatever TO has received since is then moved to TO.$began-unused.
-empty_part() {
+empty_data_dir() {
   local aside=$2.$began
   [ -d "$2" ] || return 0
-  if [ -e "$aside" ]; then discard_part "$@"; else mv -T "$2" "$aside"; fi && mkdir_like "$aside" "$2"
+  if [ -e "$aside" ]; then discard_data_dir "$@"; else mv -T "$2" "$aside"; fi && mkdir_like "$aside" "$2"
 }
 
 # The leftovers of a failed first start must not be mistaken for a member's data.
-discard_part() {
+discard_data_dir() {
   [ ! -d "$2" ] || rmdir "$2" 2>/dev/null || mv -T --backup=numbered "$2" "$2.$began-unused"
 }
 
-undo_empty_part() {
+undo_empty_data_dir() {
   local aside=$2.$began
-  [ ! -d "$aside" ] || { discard_part "$@" && mv -T "$aside" "$2"; }
+  [ ! -d "$aside" ] || { discard_data_dir "$@" && mv -T "$aside" "$2"; }
 }
 
-chown_part() {
+chown_data_dir() {
   [ ! -d "$2" ] || chown -R -- "$user:$(id -g -- "$user")" "$2"
 }
 
 # Makes the service's user the owner of its data.
 chown_data() {
-  [ -z "${user-}" ] || each_part chown_part "$directories" "$directories"
+  [ -z "${user-}" ] || each_data_dir chown_data_dir "$directories" "$directories"
 }
 
 print_moved_aside() {
@@ -124,17 +123,18 @@ print_moved_aside() {
 
 list_kept_data() {
   local path
-  local -a part_paths=()
-  each_part add_part "$directories" "$directories"
-  for path in "${part_paths[@]}"; do ! has_entries "$path" || echo "kept $service $path"; done
+  local -a data_dirs=()
+  each_data_dir add_data_dir "$directories" "$directories"
+  for path in "${data_dirs[@]}"; do ! has_entries "$path" || echo "kept $service $path"; done
 }
 
-# Reports the parts that a reboot erases, as on a tmpfs (status 0 of `volatile_storage`), or for which that is unknown (status 2).
+# Reports the data directories that a reboot erases, as on a tmpfs (status 0 of `volatile_storage`), or for which that is unknown
+# (status 2).
 list_volatile_data() {
   local path reason
-  local -a part_paths=()
-  each_part add_part "$directories" "$directories"
-  for path in "${part_paths[@]}"; do
+  local -a data_dirs=()
+  each_data_dir add_data_dir "$directories" "$directories"
+  for path in "${data_dirs[@]}"; do
     has_entries "$path" || continue
     reason=$(volatile_storage "$path")
     case $? in
@@ -150,18 +150,18 @@ print_directories() {
 
 # Prints the current data directories. An interrupted change may have moved the data.
 data_directories() {
-  if [ -e "$work/directories" ]; then cat "$work/directories"; else as_deployed print_directories; fi
+  if [ -e "$work/directories" ]; then cat "$work/directories"; else with_deployed_variables print_directories; fi
 }
 
 # Prints `present`, or a problem and its path: `unmounted`, `lost` since the last start, `none`, or `unknown`.
 # $1 has the current directories. The mounts of the new ones are checked too, because the data is about to move there.
 data_state() {
   local directory found first
-  local -a part_paths=() current recorded=()
-  each_part add_part "$1" "$1"
-  current=("${part_paths[@]}") first=${part_paths[0]-}
-  each_part add_part "$directories" "$directories"
-  for directory in "${part_paths[@]}"; do
+  local -a data_dirs=() current recorded=()
+  each_data_dir add_data_dir "$1" "$1"
+  current=("${data_dirs[@]}") first=${data_dirs[0]-}
+  each_data_dir add_data_dir "$directories" "$directories"
+  for directory in "${data_dirs[@]}"; do
     found=$(missing_mount "$directory")
     case $? in
       0) echo "unmounted $found"; return ;;
@@ -188,30 +188,29 @@ has_entries() {
   return 1
 }
 
-# Adds a directory to `part_paths`, unless it is already listed.
-add_part() {
+add_data_dir() {
   local path
-  for path in "${part_paths[@]}"; do [ "$path" != "$1" ] || return 0; done
-  part_paths+=("$1")
+  for path in "${data_dirs[@]}"; do [ "$path" != "$1" ] || return 0; done
+  data_dirs+=("$1")
 }
 
-first_part() {
-  local -a part_paths=()
-  each_part add_part "$1" "$1"
-  printf '%s\n' "${part_paths[0]-}"
+first_data_dir() {
+  local -a data_dirs=()
+  each_data_dir add_data_dir "$1" "$1"
+  printf '%s\n' "${data_dirs[0]-}"
 }
 
 read_data_id() {
   local id
-  read -r id 2>/dev/null <"$(first_part "$1")/$stamp" && [ -n "$id" ] && echo "$id"
+  read -r id 2>/dev/null <"$(first_data_dir "$1")/$stamp" && [ -n "$id" ] && echo "$id"
 }
 
 # A member with a different ID has the data of another cluster.
 write_data_id() {
   local directory
   if [ -z "${data_id-}" ] || [ -z "$data" ]; then return 0; fi
-  directory=$(first_part "$directories")
-  [ ! -d "$directory" ] || store "$directory/$stamp" echo "$data_id"
+  directory=$(first_data_dir "$directories")
+  [ ! -d "$directory" ] || write_atomically "$directory/$stamp" echo "$data_id"
 }
 
 # Deletes the start guard's marker, so that the next start counts as a first one. The guard then writes a new marker.

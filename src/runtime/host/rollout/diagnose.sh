@@ -57,7 +57,7 @@ diagnose() {
   [ ! -e "$records/$service.paused" ] || report_fact paused yes
   ! grep -qs '^State:.T' "/proc/${now#running }/status" || report_fact suspended "${now#running }"
   log_of_run | errors_in 0 | report_each error
-  [ ! -e "$records/$service.facts" ] || as_deployed report_surroundings
+  [ ! -e "$records/$service.facts" ] || with_deployed_variables report_surroundings
 }
 
 # Reads the lines of `list_ends`, newest first, and reports on the run before each end. It reads at most 20 lines, of which only
@@ -177,7 +177,7 @@ report_surroundings() {
   [ -z "${port-}" ] || report_intruder
   [ -n "${data-}" ] || return 0
   report_data
-  each_part report_disk "$(data_directories)" "$(data_directories)"
+  each_data_dir report_disk "$(data_directories)" "$(data_directories)"
   while read -r node host peer_port; do
     [ -z "$node" ] || report_unreached "$node" "$host" "$peer_port" </dev/null &
   done <<<"${peers-}"

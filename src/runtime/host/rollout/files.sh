@@ -8,15 +8,14 @@
 #: reads record resumed service work
 #: internal gone made
 
-# Writes the output of a command to a file atomically.
-store() {
+# write_atomically FILE COMMAND…
+write_atomically() {
   local file=$1
   shift
   "$@" >"$file.part" && mv -f "$file.part" "$file"
 }
 
-# Prints the contents of the given files, and skips missing ones.
-print() {
+cat_existing() {
   local file
   for file; do
     [ ! -e "$file" ] || cat "$file" || return
@@ -35,7 +34,7 @@ contents() (
 # take precedence from elsewhere, such as a systemd drop-in.
 own_paths() (
   set -o pipefail
-  { print "$service.files" "$work/tried" && unmanaged_options "$(<"$work/new.files")" && overriding_files && own_links; } | sort -ru
+  { cat_existing "$service.files" "$work/tried" && unmanaged_options "$(<"$work/new.files")" && overriding_files && own_links; } | sort -ru
 )
 
 # Lists the runlevel links if the SysV script in place is a generated one, or if the new files have such links. Otherwise, the
@@ -59,8 +58,8 @@ place() {
   local path list
   local -a paths new_paths=() old_paths=() made=() gone=()
   local -A wanted=() leaves=() near=()
-  store "$work/new.files" contents "$1" && store "$work/own" own_paths || return
-  store "$work/tried" print "$work/tried" "$work/new.files" || return
+  write_atomically "$work/new.files" contents "$1" && write_atomically "$work/own" own_paths || return
+  write_atomically "$work/tried" cat_existing "$work/tried" "$work/new.files" || return
   # Services share files, so others may still need some of them.
   for list in "$work/new.files" *.files; do
     if [ "$list" = "$service.files" ] || [ ! -e "$list" ]; then continue; fi
@@ -159,7 +158,7 @@ undo_swap() {
 
 # pack ARCHIVE LIST: archives the existing files that the file LIST names, without directories.
 pack() {
-  store "$1.paths" existing_files "$2" && tar -C / -cf "$1.part" -T "$1.paths" && mv -f "$1.part" "$1"
+  write_atomically "$1.paths" existing_files "$2" && tar -C / -cf "$1.part" -T "$1.paths" && mv -f "$1.part" "$1"
 }
 
 existing_files() {

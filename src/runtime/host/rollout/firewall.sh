@@ -1,8 +1,7 @@
 # Manages the temporary rules that a firewall has during a rollout. Its bundle loads them with its own rules, also at boot.
 # The executor writes them (firewall_rules.py). A comment has the same rules as JSON, so that a later run can extend them.
 #
-# A bundle is a set of files that changes without a restart (bundles.sh), and to deliver it is to put its new files into effect.
-# Here, $service is a bundle's name, such as `bundle@prod-firewall`.
+# Here, $service is the name of the firewall's bundle of files (bundles.sh), such as `bundle@prod-firewall`.
 #: reads planned_bundles records same service
 #: sets owner resumed service work
 
@@ -67,13 +66,13 @@ open_ports() {
 }
 
 store_temporary_rules() {
-  store "new/$service.nft" cat && "$(command -v nft || echo /usr/sbin/nft)" -c -f "new/$service.nft" || return
+  write_atomically "new/$service.nft" cat && "$(command -v nft || echo /usr/sbin/nft)" -c -f "new/$service.nft" || return
   # This records the bundle, so that the next run finds the rules through it if the delivery is interrupted.
   [ -z "$owner" ] || save_bundle || return
-  mkdir -p /etc/mesosc && store "$(temporary_rules)" synced_copy "new/$service.nft" && rm "new/$service.nft" && sync
+  mkdir -p /etc/mesosc && write_atomically "$(temporary_rules)" synced_copy "new/$service.nft" && rm "new/$service.nft" && sync
 }
 
-# `store` renames its file afterward. If the content weren't on the disk by then, a power cut could leave an empty file.
+# `write_atomically` renames its file afterward. If the content weren't on the disk by then, a power cut could leave an empty file.
 synced_copy() {
   cat "$1" && sync
 }

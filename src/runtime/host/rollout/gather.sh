@@ -3,7 +3,7 @@
 #: reads address certificate key_store login port record records rewritten same service tls tls_endpoint winning
 #: sets certificate key_store planned_bundles same service tls_endpoint
 
-# Runs a command with the facts in the file $1, if that exists. These facts are shell variables that describe a service.
+# Runs a command with the service variables in the file $1, if that exists.
 with_facts() (
   if [ -e "$1" ]; then
     local planned_key_store=${key_store-} planned_certificate=${certificate-}
@@ -15,8 +15,8 @@ with_facts() (
   "${@:2}"
 )
 
-# In the facts of mesosc 0.5 and older, only the record shows that a service accepts TLS in addition to plaintext.
-# Those facts also lack its key and certificate, which are $1 and $2.
+# In the variables of mesosc 0.5 and older, only the record shows that a service accepts TLS in addition to plaintext. Those
+# variables also lack its key and certificate, which are $1 and $2.
 infer_tls_endpoint() {
   if [[ ${record-} =~ \"(LIBPROCESS_)?SSL_ENABLED\":\"(true|1)\" ]]; then
     tls_endpoint=$address:$port key_store=$1 certificate=$2
@@ -31,12 +31,13 @@ recorded_value() {
   if [[ ${record-} =~ $pattern ]]; then echo "${BASH_REMATCH[1]}"; else echo "${2-}"; fi
 }
 
-# Runs a command with the facts of the last rollout, because that is how the service runs now.
-as_deployed() {
-  if is_imported; then as_imported "$@"; else with_facts "$records/$service.facts" "$@"; fi
+# Until its restart, a service runs with the settings of the last rollout.
+with_deployed_variables() {
+  if is_imported; then with_imported_variables "$@"; else with_facts "$records/$service.facts" "$@"; fi
 }
 
-# Takes the lock unless $holder is empty; a review only reads it. Prints a line for each finding. mesosc_rollout/facts/facts.py reads them.
+# Takes the lock unless $holder is empty; a review only reads it. Prints a line for each finding. mesosc_rollout/facts/facts.py
+# reads them.
 #   problem TEXT                    the facts can't be gathered
 #   unwritable                      that problem is a full or read-only disk
 #   locked TIME HOLDER AGE          another run has the lock, and renewed it this many seconds ago
@@ -49,7 +50,7 @@ as_deployed() {
 #   left SERVICE                    it is still here, and leaves the cluster
 #   obstacle TEXT                   why a predecessor can't be stopped (predecessor.sh)
 #   old-scripts SERVICE             its files are in sync, except for mesosc's own code (scripts.sh)
-#   outdated SERVICE                its files are in sync, but its stored facts or its owner are not
+#   outdated SERVICE                its files are in sync, but its stored variables or its owner are not
 #   disabled SERVICE                its files are in sync, but it doesn't start at boot (boot.sh)
 #   deployed JSON                   its deployed configuration, if that differs from the cluster file
 #   pending JSON                    the configuration of an interrupted change
@@ -77,10 +78,10 @@ as_deployed() {
 #   preflight …                     with `with_preflight=True`, the output of the preflight script on standard input
 #   end                             the facts are complete
 #
-# There are five arguments for each service and bundle: its name, the digests for `needs_only_scripts` (or `off` or `left`), the files that
-# it changes itself, the files that would override those in the archive (see `overriding_files`), and a digest of its configuration.
-# The digests are `SHA256[,SIZE:SHA256]…`, of which the first is that of the new archive. For example, on a host without a
-# rollout, `gather zookeeper SHA256 '' '' DIGEST` prints `new zookeeper`, a line `here …`, and `end`.
+# There are five arguments for each service and bundle: its name, the digests for `needs_only_scripts` (or `off` or `left`), the
+# files that it changes itself, the files that would override those in the archive (see `overriding_files`), and a digest of its
+# configuration. The digests are `SHA256[,SIZE:SHA256]…`, of which the first is that of the new archive. For example, on a host
+# without a rollout, `gather zookeeper SHA256 '' '' DIGEST` prints `new zookeeper`, a line `here …`, and `end`.
 gather() {
   local same=" " wanted=" " busy="" planned_bundles="" service problem
   # On a new host, there is nothing to compare, and an install command may still bring these programs.
@@ -167,10 +168,10 @@ list_services() {
   for file in *.program; do
     [ -e "$file" ] || continue
     service=${file%.program}
-    [[ $same == *" $service "* ]] || as_deployed print_record deployed
+    [[ $same == *" $service "* ]] || with_deployed_variables print_record deployed
     [ ! -e "$service.change/former.tar" ] || { with_facts "$service.change/facts" print_record pending && list_placed_voters; }
     [ "${with_storage-}" != True ] || with_facts "$service.facts" list_volatile_data
-    if [[ $wanted == *" $service "* ]] && [ -e "$service.facts" ]; then as_deployed report current_state; fi
+    if [[ $wanted == *" $service "* ]] && [ -e "$service.facts" ]; then with_deployed_variables report current_state; fi
   done
   for file in *.displaced; do [ ! -e "$file" ] || echo "displaced $(<"$file")"; done
 }
@@ -179,12 +180,12 @@ print_record() {
   echo "$1 ${record-}"
 }
 
-# Some packages read each option from a file with its name. A custom target can use any spelling that the daemon accepts.
-# This searches the deployed files, and those that the interrupted change has tried to place. `print` skips a missing list. A line
-# of the result is `placed zookeeper server.1=192.0.2.1:2888:3888`.
+# Some packages read each option from a file with its name. A custom target can use any spelling that the daemon accepts. This
+# searches the deployed files, and those that the interrupted change has tried to place. A line of the result is
+# `placed zookeeper server.1=192.0.2.1:2888:3888`.
 list_placed_voters() {
   local path
-  print "$service.files" "$service.change/tried" | sort -u | while IFS= read -r path; do
+  cat_existing "$service.files" "$service.change/tried" | sort -u | while IFS= read -r path; do
     case $path in */quorum) echo "--quorum=$(cat "/$path")" ;; *) cat "/$path" && echo ;; esac
   done 2>/dev/null | LC_ALL=C sed -nE -e '/^\s*#/d' -e "s/^\s*(server\.[0-9]+)\s*[=:]\s*/placed $service \1=/p" \
     -e "s/.*(--quorum|MESOS_QUORUM)[=:] ?[\"']?([0-9]+).*/placed $service quorum=\2/p"

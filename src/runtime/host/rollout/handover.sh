@@ -1,17 +1,9 @@
 # Stops and disables the predecessor of a service, and restores it in a rollback. Each function is idempotent.
 #
-# The predecessor is whatever runs an imported daemon until its first rollout. Its launcher, if it has one, is the service or
-# supervisor that starts it, such as a unit `zk.service`. `imported KEY` prints a fact about it. `inspect_predecessor` sets:
+# The predecessor is the imported daemon and its launcher, such as a unit `zk.service`, which the generated service replaces. The
+# launcher is only stopped and disabled if it runs nothing else. `inspect_predecessor` (predecessor.sh) finds both.
 #
-#   pid            the daemon's process; empty if it is down
-#   launcher       the type of the launcher, such as `systemd` or `runit`
-#   leader         the launcher's main process; `members` has all its processes
-#   stranger       a member that has nothing to do with the daemon
-#   is_dedicated   the launcher runs only the daemon, so it is stopped and disabled too. Any other launcher is left alone.
-#
-# `as_imported` and `as_deployed` run a command with the user, port and directories from before the change. $data is empty for a
-# service without data, and a part is one directory of the data. `9>&-` keeps a process from inheriting the file lock. The
-# executor replaces `[[again]]` with advice on how to retry.
+# $data is empty for a service without data. `9>&-` keeps a process from inheriting the file lock.
 #
 # Until the run that completes the handover ends, /var/lib/mesosc/SERVICE.predecessor has:
 #
@@ -24,7 +16,7 @@
 #   notes       messages for the operator
 #   script      a copy of the running script, for `resume_predecessor`
 #: environment tries
-#: reads data directories is_dedicated launcher leader members pid records service stranger
+#: reads data directories is_dedicated launcher launcher_main_pid launcher_pids pid records service unrelated_pid
 #: sets advice launcher name outcome resumed work
 #: internal saved
 
@@ -39,28 +31,28 @@ disable_predecessor() {
   inspect_predecessor
   obstacle=$(describe_obstacle)
   [ -z "$obstacle" ] || { echo "$service can't be handed over: $obstacle"; return 1; }
-  mkdir -p "$saved" && store "$saved/imported" imported_lines && save_predecessor && sync || return
+  mkdir -p "$saved" && write_atomically "$saved/imported" imported_lines && save_predecessor && sync || return
   [ -z "$is_dedicated" ] || { launcher_disable && sync; }
 }
 
 save_predecessor() {
-  [ -e "$saved/owners" ] || store "$saved/owners" as_imported print_owners || return
+  [ -e "$saved/owners" ] || write_atomically "$saved/owners" with_imported_variables print_owners || return
   if [ -n "$pid" ] || [ ! -e "$saved/notes" ]; then
-    store "$saved/notes" print_notes || return
+    write_atomically "$saved/notes" print_notes || return
   fi
   [ -n "$pid" ] || return 0
   if is_launched; then : >"$saved/launched"; else rm -f "$saved/launched"; fi
   if [ -z "$(imported image)" ]; then save_process; return; fi
-  [ -e "$saved/policy" ] || store "$saved/policy" in_container '{{.HostConfig.RestartPolicy.Name}}' || return
-  store "$saved/container" find_container
+  [ -e "$saved/policy" ] || write_atomically "$saved/policy" in_container '{{.HostConfig.RestartPolicy.Name}}' || return
+  write_atomically "$saved/container" find_container
 }
 
 # Whether the daemon runs under a dedicated launcher. A container's processes belong to the engine, and are never among the
-# members. For a container, it is therefore enough that the launcher has a main process.
+# launcher's. For a container, it is therefore enough that the launcher has a main process.
 is_launched() {
   [ -n "$is_dedicated" ] || return
-  ! is_among "$pid" "$members" || return 0
-  [ -n "$(imported image)" ] && [ -n "$leader" ]
+  ! is_among "$pid" "$launcher_pids" || return 0
+  [ -n "$(imported image)" ] && [ -n "$launcher_main_pid" ]
 }
 
 print_notes() {
@@ -69,7 +61,7 @@ print_notes() {
   if [ -n "$is_dedicated" ]; then
     echo "Disabled $title."
   # A shared service is one like cron, which starts processes on behalf of others.
-  elif [ -n "$stranger" ] || is_shared_service; then
+  elif [ -n "$unrelated_pid" ] || is_shared_service; then
     echo "Warning: $title also runs other programs, so it stays enabled. Remove $service from it."
   elif [ -n "$launcher" ]; then
     echo "Warning: $title wasn't found, so it wasn't disabled. Make sure that it doesn't start at boot."
@@ -93,11 +85,11 @@ print_owners() {
   local path
   [ -n "${data-}" ] || return 0
   while IFS= read -r path; do stat -Lc '-- %u:%g %n/' "$path"; done <<<"$directories" 2>/dev/null
-  each_part print_part_owner "$directories" "$directories"
+  each_data_dir print_data_dir_owner "$directories" "$directories"
 }
 
-# The daemon's user can replace a part with a symbolic link, so neither `stat` nor `chown -R` may follow one.
-print_part_owner() {
+# The daemon's user can replace a data directory with a symbolic link, so neither `stat` nor `chown -R` may follow one.
+print_data_dir_owner() {
   stat -c '-R %u:%g %n' "$1" 2>/dev/null || true
 }
 
@@ -106,9 +98,9 @@ edit() {
   local file
   file=$(readlink -m "$1")
   keep_original "$file" && mkdir -p "${file%/*}" && rm -f "$file.part" || return
-  # `store` then keeps the mode and the owner.
+  # `write_atomically` then keeps the mode and the owner.
   [ ! -e "$file" ] || cp -p "$file" "$file.part" || return
-  print "$file" | store "$file" "${@:2}"
+  cat_existing "$file" | write_atomically "$file" "${@:2}"
 }
 
 keep_original() {
@@ -120,7 +112,7 @@ keep_original() {
 }
 
 stop_predecessor() {
-  local saved pid name launcher leader members stranger is_dedicated parent started
+  local saved pid name launcher launcher_main_pid launcher_pids unrelated_pid is_dedicated parent started
   has_predecessor || return 0
   disable_predecessor || return
   parent=$(parent_of "$pid") started=$(start_time_of "$pid")
@@ -197,10 +189,10 @@ has_taken_over() {
 enable_predecessor() {
   local option owner path is_restored=yes saved=$records/$service.predecessor
   has_predecessor && [ -e "$saved/imported" ] || return 0
-  while read -r option owner path; do chown "$option" "$owner" "$path"; done < <(print "$saved/owners")
+  while read -r option owner path; do chown "$option" "$owner" "$path"; done < <(cat_existing "$saved/owners")
   while IFS= read -r path; do
     restore_original "$path" || is_restored=""
-  done < <(print "$saved/changed")
+  done < <(cat_existing "$saved/changed")
   if [ -e "$saved/container" ] && ! control_container update "--restart=$(<"$saved/policy")"; then
     echo "Warning: the container's restart policy ($(<"$saved/policy")) couldn't be restored, so it may not start at boot."
   fi
@@ -298,7 +290,7 @@ restore_limits() {
 describe_handover() {
   local file
   [ -e "$records/$service.predecessor/imported" ] || return 0
-  print "$records/$service.predecessor/notes"
+  cat_existing "$records/$service.predecessor/notes"
   imported boot_file | while IFS= read -r file; do
     if grep -sv '^[[:space:]]*#' "$file" | grep -qF -f <(imported mention); then
       echo "Warning: $file still starts $service. Remove that entry."
@@ -317,15 +309,15 @@ add_boot_hook() {
   local script=$records/$service.predecessor/script hook=mesosc-handover-$service units=/etc/systemd/system
   has_predecessor || return 0
   # Copies the running script, up to the line after which its archive follows.
-  mkdir -p "${script%/*}" && store "$script" sed '/^# The archive$/q' "$0" || return
+  mkdir -p "${script%/*}" && write_atomically "$script" sed '/^# The archive$/q' "$0" || return
   if has_systemd; then
-    store "$units/$hook.service" printf '%s\n' "# Generated by mesosc: it exists only during the handover of $service." \
+    write_atomically "$units/$hook.service" printf '%s\n' "# Generated by mesosc: it exists only during the handover of $service." \
       "[Unit]" "ConditionPathExists=$script" "Wants=network-online.target" "After=network-online.target remote-fs.target $service.service" \
       "[Service]" "ExecStart=$BASH $script resume_predecessor" KillMode=process &&
       mkdir -p "$units/multi-user.target.wants" && ln -sf "$units/$hook.service" "$units/multi-user.target.wants/"
   elif [ -d /etc/cron.d ]; then
     # cron can start before the services do.
-    store "/etc/cron.d/$hook" echo "@reboot root sleep 30; $BASH $script resume_predecessor >>/var/log/$service.log 2>&1"
+    write_atomically "/etc/cron.d/$hook" echo "@reboot root sleep 30; $BASH $script resume_predecessor >>/var/log/$service.log 2>&1"
   fi
 }
 
@@ -340,10 +332,10 @@ resume_predecessor() {
   # former.tar has the previous files of an unfinished change. With $resumed, `place` always puts them back.
   has_predecessor && [ -e "$work/former.tar" ] && [ ! -e "$service.paused" ] && [ "$(process)" = stopped ] || return 0
   [ -e "$saved/changed" ] || [ -e "$saved/container" ] || return 0
-  now=$(as_deployed print_directories)
+  now=$(with_deployed_variables print_directories)
   if [ -n "${data-}" ]; then
     # The change must have neither moved the data nor set it aside. Otherwise, the predecessor would start without it.
-    [ "$(data_directories)" = "$now" ] && [ ! -e "$work/emptied" ] && [ "$(as_deployed data_state "$now")" = present ] || return 0
+    [ "$(data_directories)" = "$now" ] && [ ! -e "$work/emptied" ] && [ "$(with_deployed_variables data_state "$now")" = present ] || return 0
   fi
   place "$work/former.tar" && enable_predecessor || return
   ! had_predecessor || start_predecessor || { echo "$outcome"; return 1; }

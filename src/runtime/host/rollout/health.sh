@@ -1,7 +1,8 @@
-# Checks the health of a service, as a client would. The facts define the requests, and the meaning of the responses.
+# Checks the health of a service, as a client would. The service's variables define the requests, and the meaning of the
+# responses.
 #: environment unchecked
-#: reads address answer client_gets client_sends empty forwarding identity identity_pages leads leads_port port records
-#: reads request service sole sole_page starting works
+#: reads address answer client_gets client_sends empty forwarding identity identity_pages leads leads_port port records request
+#: reads service sole sole_page starting works
 
 # Prints one of these:
 #   working, leading       it is healthy; it may be the leader

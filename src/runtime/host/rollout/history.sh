@@ -1,4 +1,5 @@
-# The last 100 deployments of each cluster, as lines of `FORMAT CLUSTER RUN OUTCOME JSON`. mesosc_rollout/inputs/deployment.py reads them.
+# The last 100 deployments of each cluster, as lines of `FORMAT CLUSTER RUN OUTCOME JSON`. mesosc_rollout/inputs/deployment.py
+# reads them.
 #
 # They are in /var/lib/mesosc/history-CLUSTER. In the JSON, `goal` is a digest of the deployed configuration. The outcome is
 # `undone` if none of the run's steps remains in effect.
@@ -13,11 +14,11 @@ record_deployment() {
   file=$records/history-$cluster
   # A run without effect only updates its existing line, which it has on the hosts where it has tried to change something.
   [ "$outcome" != undone ] || grep -qsF " $cluster $run " "$file" || return 0
-  store "$file" updated_history "$file" " $cluster $run " 2>/dev/null || rm -f "$file.part"
+  write_atomically "$file" updated_history "$file" " $cluster $run " 2>/dev/null || rm -f "$file.part"
 }
 
 updated_history() {
-  print "$1" | grep -avF "$2" | tail -n 99 && printf '%s\n' "$deployment"
+  cat_existing "$1" | grep -avF "$2" | tail -n 99 && printf '%s\n' "$deployment"
 }
 
 # Prints `history LINE` for the latest deployment of each cluster that had an effect. It runs in /var/lib/mesosc.

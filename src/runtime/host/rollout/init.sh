@@ -1,7 +1,6 @@
 # Starts and stops a service with systemd, upstart or SysV scripts.
 #
-# A predecessor is whatever runs an imported daemon until its first rollout (handover.sh). $data is empty unless the service has
-# replicated data, as ZooKeeper servers and Mesos masters do.
+# $data is empty unless the service has replicated data, as ZooKeeper servers and Mesos masters do.
 #: reads data service
 
 stop_now() {

@@ -5,7 +5,7 @@
 # install.log has the last command's output, and `installed` has the start and the end of each installation.
 #
 # The commands run in /var/lib/mesosc, where NAME.program exists once mesosc has begun to deploy the service NAME. They hold a
-# file lock on descriptor 9, and exit with 2 for a refusal and 4 for a failure. The `#:` lines declare the shared variables.
+# file lock on descriptor 9, and exit with 2 for a refusal and 4 for a failure.
 #: environment daemon_command daemon_packages daemon_services new_users system_packages
 #: sets may_lack_flock service
 
@@ -59,7 +59,7 @@ begin_installation() {
 end_installation() {
   local name
   remove_policy || return
-  for name in $(print installing); do disable_packaged_service "$name" || return; done
+  for name in $(cat_existing installing); do disable_packaged_service "$name" || return; done
   if [ -s installing ] && has_systemd; then systemctl daemon-reload; fi
   echo "$(stat -c %Y installing) $(date +%s)" >>installed
   # Otherwise, a power cut could leave incomplete files without a marker.

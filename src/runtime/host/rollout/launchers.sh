@@ -1,13 +1,11 @@
-# Controls what launches a predecessor: a service of the init system, a supervisor, or a container engine.
+# Controls what launches an imported daemon: a service of the init system, a supervisor, or a container engine.
 #
 # $launcher is the result of `launcher_type`, and $name the service or program. To disable it, only files are changed, so that
 # `keep_original` (handover.sh) can undo that for every launcher.
 #
-# A predecessor is whatever runs an imported daemon until its first rollout. `imported KEY` prints a fact about it, such as `zk`
-# for `name`. $pid is the daemon, $leader the launcher's main process, and $members all its processes. $is_dedicated means that
-# the launcher runs nothing else. `edit FILE FILTER` rewrites a file through a command, and keeps the original. `9>&-` keeps a
-# process from inheriting the file lock.
-#: reads is_dedicated launcher leader members name pid records service
+# $pid is the daemon's process, and $is_dedicated means that the launcher runs nothing else. `edit FILE FILTER` rewrites a file
+# through a command, and keeps the original. `9>&-` keeps a process from inheriting the file lock.
+#: reads is_dedicated launcher launcher_main_pid launcher_pids name pid records service
 #: sets service
 
 # Prints nothing for a process or a container without a launcher.
@@ -53,7 +51,7 @@ is_shared_service() {
   is_shared_name "$name" || { [ -n "$(imported image)" ] && in_container '{{.Config.Labels}}' | grep -qF compose.project; }
 }
 
-launcher_leader() {
+find_launcher_main_pid() {
   case $launcher in
     systemd) unit_property "$name" MainPID ;;
     upstart | sysv) service=$name process | sed -n 's/^running //p' ;;
@@ -63,17 +61,17 @@ launcher_leader() {
 }
 
 # Without systemd, the other processes of an init script can only be recognized by their session.
-launcher_members() {
+list_launcher_pids() {
   local session
   if [ "$launcher" = systemd ]; then
     # Below user@UID.service, a user can have a unit of the same name.
     grep -sHF -e "/$name.service" /proc/[0-9]*/cgroup | grep -v /user@ | cut -d / -f 3 | sort -u
   # The script reports that it is running, but names no PID whose descendants could be listed.
-  elif [ "$launcher" = sysv ] && [ -z "$leader" ] && [ -n "$pid" ] && [[ $(service=$name process) == running* ]]; then
+  elif [ "$launcher" = sysv ] && [ -z "$launcher_main_pid" ] && [ -n "$pid" ] && [[ $(service=$name process) == running* ]]; then
     session=$(session_of "$pid")
     process_table /proc/[0-9]*/stat | awk -v session="$session" '$5 == session { print $1 }'
   else
-    family_of "$leader"
+    family_of "$launcher_main_pid"
   fi
 }
 
@@ -91,8 +89,8 @@ launcher_stop() {
   case $launcher in
     # Units that require it, such as Kafka's, keep running.
     systemd) systemctl stop --ignore-dependencies "$name.service" ;;
-    # Without members, the launcher isn't running. If the daemon runs anyway, the caller ends it.
-    upstart | sysv) [ -z "$members" ] || service=$name stop_now ;;
+    # Without processes, the launcher isn't running. If the daemon runs anyway, the caller ends it.
+    upstart | sysv) [ -z "$launcher_pids" ] || service=$name stop_now ;;
     runit) control_runit d ;;
     supervisor) supervisor_control stop "$(supervisor_status | cut -d ' ' -f 1)" ;;
   esac >/dev/null 2>&1
@@ -215,7 +213,7 @@ find_container() {
   local engine id
   # During the change, the service itself may run the same image. The container that the handover has saved is used then.
   if [ -e "$records/$service.change" ] && [ "$(process)" != stopped ]; then
-    print "$records/$service.predecessor/container"
+    cat_existing "$records/$service.predecessor/container"
     return
   fi
   for engine in docker podman; do

@@ -27,7 +27,7 @@ take_lock() (
   exec 8<"$records"
   if has_flock; then for_lock flock -w 20 8; else for_lock claim_free_lock; fi
   can_take_lock || exit
-  for_lock store "$records/rollout" echo "$holder $(date +%FT%T)"
+  for_lock write_atomically "$records/rollout" echo "$holder $(date +%FT%T)"
 )
 
 has_flock() {
@@ -72,11 +72,11 @@ drop_lock() (
 
 # For the next run, which may find this one's lock on a host that can't be reached now.
 note_release() {
-  store "$records/released" released_holders
+  write_atomically "$records/released" released_holders
 }
 
 released_holders() {
-  print "$records/released" | tail -n 49 && echo "$holder"
+  cat_existing "$records/released" | tail -n 49 && echo "$holder"
 }
 
 # Whether another process is changing a service. Waits up to $1 seconds for its end.

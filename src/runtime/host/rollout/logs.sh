@@ -26,11 +26,10 @@ log_since() {
   done <<<"$1"
 }
 
-# Some daemons log their command line. $secrets has the secrets of the new files, and the deployed ones are hidden too.
-# The longest secret is replaced first, because it may contain another one. Very short lines are punctuation in files with secrets.
-# `as_deployed` sets $secrets from the variables that the last rollout has stored. If there are none, it stays empty.
+# Some daemons log their command line. $secrets has the secrets of the new files, and the deployed ones are hidden too. The
+# longest secret is replaced first, because it may contain another one. Very short lines are punctuation in files with secrets.
 hide_secrets() {
-  secrets=${secrets-}$'\n'$(secrets='' as_deployed print_secrets) awk '
+  secrets=${secrets-}$'\n'$(secrets='' with_deployed_variables print_secrets) awk '
     BEGIN { count = split(ENVIRON["secrets"], secrets, "\n") }
     {
       do {

@@ -1,4 +1,5 @@
-# The commands of `mesosc restart`, `stop` and `start`, and for a leaving voter. They use the stored facts of a service, and get no archive.
+# The commands of `mesosc restart`, `stop` and `start`, and for a leaving voter. They use the stored variables of a service, and
+# get no archive.
 #
 # /var/lib/mesosc has:
 #
@@ -8,10 +9,9 @@
 #   maintenance.pid   its process, while it runs
 #
 # The commands run in that directory ($records). They exit with 2 for a refusal, 3 for an unhealthy service, and 4 for another
-# failure. `as_deployed` loads the stored facts, which are the variables that describe a service. `retire` shuts down an agent and
-# its tasks if the executor has requested that, and otherwise does nothing. The `#:` lines declare the shared variables.
+# failure. `retire` shuts down an agent and its tasks if the executor has requested that.
 #: environment absence new_record progress server_line stopped_by
-#: reads outcome reached records service
+#: reads last_state outcome records service
 #: sets down_since service
 
 note_progress() {
@@ -30,7 +30,7 @@ record_progress() {
 # then `9f2c.zookeeper 1000 1060 running BOOT_ID`. The `""` makes awk compare strings, even if a key looks like a number.
 updated_progress() {
   local now
-  now=$(host_clock) && print maintenance | awk -v key="${progress%% *}" '$1 "" != key' | tail -n 49 && echo "$progress $1 ${now% *}"
+  now=$(host_clock) && cat_existing maintenance | awk -v key="${progress%% *}" '$1 "" != key' | tail -n 49 && echo "$progress $1 ${now% *}"
 }
 
 list_progress() {
@@ -136,24 +136,24 @@ facts_with_record() {
 # A leader that is leaving stays down for $absence seconds, so that it can't win the election again.
 restart_as_deployed() {
   local known
-  known=$(as_deployed identity)
+  known=$(with_deployed_variables identity)
   reload_and_stop
   stop_and_wait && await_free_port || exit 4
   sleep "${absence:-0}"
-  as_deployed start_and_await "$known"
+  with_deployed_variables start_and_await "$known"
 }
 
 start_service() {
   local service=$1
   open_under_lock
   allow_start || exit 4
-  as_deployed start_and_await ""
+  with_deployed_variables start_and_await ""
 }
 
 # $1 is the ID that an agent has to keep.
 start_and_await() {
-  # `await` counts from $down_since, and sets $reached to the last state, and $outcome to the reason for a failure.
-  local since refusal outcome="" reached down_since=$SECONDS
+  # `await` reads $down_since, and sets $last_state and $outcome.
+  local since refusal outcome="" last_state down_since=$SECONDS
   since=$(log_position)
   # The init system ignores a start while it waits to restart the service, or takes a SysV script's dead daemon for active.
   case $(process) in
@@ -167,7 +167,7 @@ start_and_await() {
     print_logged "$since"
     exit 3
   fi
-  report_process "$reached"
+  report_process "$last_state"
   report_identity
   report_host
 }
@@ -189,18 +189,18 @@ is_out_of_service() {
 }
 
 # Blocks the service with the marker SERVICE.stopped, whose content is $1. SysV scripts read it themselves, and so do start
-# guards, the scripts that run before a daemon. But a framework has no guard, and systemd would retry a guard forever, so units
-# and upstart jobs get a file too. No generated file changes, so this isn't drift.
+# guards. But a framework has no guard, and systemd would retry a guard forever, so units and upstart jobs get a file too. No
+# generated file changes, so this isn't drift.
 prevent_start() {
   if has_systemd; then
     mkdir -p "/etc/systemd/system/$service.service.d" &&
-      store "/etc/systemd/system/$service.service.d/mesosc-stopped.conf" printf '%s\n' "[Unit]" "ConditionPathExists=!$records/$service.stopped" &&
+      write_atomically "/etc/systemd/system/$service.service.d/mesosc-stopped.conf" printf '%s\n' "[Unit]" "ConditionPathExists=!$records/$service.stopped" &&
       systemctl daemon-reload
   elif has_job; then
     # Upstart 0.6 has no override files. A job waits for the tasks that its `starting` event starts.
-    store "/etc/init/mesosc-stopped-$service.conf" printf '%s\n' "start on starting $service" task \
+    write_atomically "/etc/init/mesosc-stopped-$service.conf" printf '%s\n' "start on starting $service" task \
       "exec /bin/sh -c '[ ! -e $records/$service.stopped ] || initctl stop --no-wait $service'" && initctl reload-configuration
-  fi && { is_out_of_service || store "$records/$service.stopped" printf '%s\n' "$1"; } && sync
+  fi && { is_out_of_service || write_atomically "$records/$service.stopped" printf '%s\n' "$1"; } && sync
 }
 
 allow_start() {

@@ -2,7 +2,8 @@
 #: reads address leads members_frameworks members_leader members_pages port records refusals request tls_endpoint works
 #: sets address answer port possible_tls_endpoint tls_endpoint
 
-# Prints the leader's view of the cluster for mesosc_rollout/facts/master_state.py, with the lists that the arguments name: `agents`, `frameworks`, `tasks`.
+# Prints the leader's view of the cluster for mesosc_rollout/facts/master_state.py, with the lists that the arguments name: `agents`,
+# `frameworks`, `tasks`.
 #
 #   leader ADDRESS:PORT      it has recovered the registry
 #   clock SECONDS            its time
@@ -12,10 +13,10 @@
 #
 # Without a leader, the last line is `silent`, `leaderless` or `refused`, followed by a sentence.
 roster() {
-  as_deployed print_roster "$@"
+  with_deployed_variables print_master_state "$@"
 }
 
-print_roster() {
+print_master_state() {
   local answer list
   find_leader || return 0
   echo "leader $address:$port"
@@ -92,7 +93,7 @@ unanswered() {
 # Asks the leader to drain the agents with these IDs, and prints `drain ID STATUS BODY` with each of its answers.
 drain() {
   check_permit
-  as_deployed request_drains "$@"
+  with_deployed_variables request_drains "$@"
 }
 
 request_drains() {

@@ -3,9 +3,9 @@
 # The data is complete in both places while the files are replaced, so the service finds it whenever the power fails. It may then
 # boot and accept writes in either place, so SERVICE.change/switch lists both copies, and the next run detects which one was used.
 #
-# FROM and TO have one directory setting on each line, such as /srv/zk and /srv/zk-log. A part is the data of one setting.
-# `each_part FUNCTION FROM TO` (data.sh) calls the function for each, with the old directory, the new one, and the patterns of the
-# file names: `/srv/zk-log/version-2 /data/zk-log/version-2 'log.*'`.
+# FROM and TO have one directory setting on each line, such as /srv/zk and /srv/zk-log. `each_data_dir FUNCTION FROM TO` (data.sh)
+# calls the function for each, with the old directory, the new one, and the patterns of the file names:
+# `/srv/zk-log/version-2 /data/zk-log/version-2 'log.*'`.
 #: reads found service work
 
 # Puts the files of an archive in place, and moves the data: ARCHIVE FROM TO.
@@ -13,13 +13,13 @@ place_and_move() {
   local result
   if [ "$2" = "$3" ]; then place "$1"; return; fi
   stop_and_wait || return
-  each_part copy_part "$2" "$3" && begin_switch "$@" && place "$1"
+  each_data_dir copy_data_dir "$2" "$3" && begin_switch "$@" && place "$1"
   result=$?
   case $result in
-    0) ! end_switch "$3" || each_part remove_part "$2" "$3" ;;
+    0) ! end_switch "$3" || each_data_dir remove_copied_data "$2" "$3" ;;
     # `place` has left a mixture of old and new files, which could name either location. So both copies stay.
     99) ;;
-    *) ! rm -rf "$work/switch" || each_part remove_part "$3" "$2" ;;
+    *) ! rm -rf "$work/switch" || each_data_dir remove_copied_data "$3" "$2" ;;
   esac
   return $result
 }
@@ -28,26 +28,26 @@ begin_switch() {
   local part=$work/switch.part
   rm -rf "$part" "$work/switch" && mkdir "$part" && cp "$1" "$part/files.tar" || return
   printf '%s\n' "$2" >"$part/from" && printf '%s\n' "$3" >"$part/to" || return
-  each_part list_part "$2" "$3" >"$part/from.list" && each_part list_part "$3" "$2" >"$part/to.list" || return
+  each_data_dir list_data_dir "$2" "$3" >"$part/from.list" && each_data_dir list_data_dir "$3" "$2" >"$part/to.list" || return
   sync && mv -T "$part" "$work/switch"
 }
 
 # The files must be on the disk before the old copy is deleted.
 # The start guard's list of the old directories (its marker) is deleted. Renaming `switch` ends the switch in one atomic step.
 end_switch() {
-  sync && store "$work/directories" printf '%s\n' "$1" && forget_marker && sync && rm -rf "$work/switch.part" &&
+  sync && write_atomically "$work/directories" printf '%s\n' "$1" && forget_marker && sync && rm -rf "$work/switch.part" &&
     mv -T "$work/switch" "$work/switch.part"
 }
 
 # Lists files with their inodes, so that a file that was recreated under the same name is detected.
-list_part() {
+list_data_dir() {
   local -a found
   [ ! "$1" -ef "$2" ] || return 0
   find_data "$1" "$3"
   [ ${#found[@]} = 0 ] || stat -c '%i %n' "${found[@]}"
 }
 
-# Completes or abandons the switch of an interrupted run. Returns 98 if the service must stay stopped until the operator decides.
+# Completes or abandons the move of an interrupted run. Returns 98 if the service must stay stopped until the operator decides.
 settle_switch() {
   local from to old new switch=$work/switch
   # Version 0.4 recorded only the directories, so any data counts as new.
@@ -57,16 +57,16 @@ settle_switch() {
   fi
   [ -e "$switch/from" ] || return 0
   stop_and_wait && from=$(<"$switch/from") && to=$(<"$switch/to") || return
-  old=$(each_part list_part "$from" "$to") && new=$(each_part list_part "$to" "$from") || return
+  old=$(each_data_dir list_data_dir "$from" "$to") && new=$(each_data_dir list_data_dir "$to" "$from") || return
   if has_new_lines "$old" "$switch/from.list" && has_new_lines "$new" "$switch/to.list"; then
     echo "Moving the data was interrupted, and $service has used both copies since: ${from%%$'\n'*} and ${to%%$'\n'*}."
     echo "Move the outdated one away."
     return 98
   # The move is abandoned if the service has used the old copy, or if the new copy is unused and has lost files.
   elif has_new_lines "$old" "$switch/from.list" || { ! has_new_lines "$new" "$switch/to.list" && [ "$new" != "$(<"$switch/to.list")" ]; }; then
-    store "$work/directories" printf '%s\n' "$from" && rm -rf "$switch"
+    write_atomically "$work/directories" printf '%s\n' "$from" && rm -rf "$switch"
   else
-    { [ ! -e "$switch/files.tar" ] || place "$switch/files.tar"; } && end_switch "$to" && each_part remove_part "$from" "$to"
+    { [ ! -e "$switch/files.tar" ] || place "$switch/files.tar"; } && end_switch "$to" && each_data_dir remove_copied_data "$from" "$to"
   fi
 }
 

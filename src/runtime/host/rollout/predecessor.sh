@@ -2,7 +2,7 @@
 #
 # $imported has lines of the form `SERVICE NAME VALUE` (src/operations/deploy/imported-facts.ts). A name can be repeated:
 #
-#   user, port, directory   the facts that a rollout would have stored
+#   user, port, directory   the variables that a rollout would have stored
 #   kind, name, title       the predecessor; see launchers.sh. The remaining names only apply if there is one
 #   definition              the file of a supervised program
 #   image                   the daemon runs in a container
@@ -12,12 +12,10 @@
 #   has_tasks               other processes that the daemon has started must keep running
 #   boot_file, mention      a file that the operator has to edit, and a word with which it would start the daemon
 #
-# With the line `zookeeper name zk`, `imported name` prints `zk`. The launcher is the service or supervisor that starts the
-# daemon, and the handover replaces both with the generated service. In messages, the executor replaces `[[again]]` and
-# `[[limit]]` with its own command and flag. The `#:` lines declare the variables that are shared with the other scripts.
+# With the line `zookeeper name zk`, `imported name` prints `zk`.
 #: environment imported
 #: reads directories port records service user
-#: sets directories is_dedicated launcher leader members name pid port service stranger user
+#: sets directories is_dedicated launcher launcher_main_pid launcher_pids name pid port service unrelated_pid user
 
 # Whether the service runs as it was imported. An interrupted handover has stored the lines, so it needs no state file.
 is_imported() {
@@ -27,7 +25,7 @@ is_imported() {
 }
 
 imported_lines() {
-  if [[ $'\n'${imported-} == *$'\n'"$service "* ]]; then echo "$imported"; else print "$records/$service.predecessor/imported"; fi
+  if [[ $'\n'${imported-} == *$'\n'"$service "* ]]; then echo "$imported"; else cat_existing "$records/$service.predecessor/imported"; fi
 }
 
 imported() {
@@ -38,7 +36,7 @@ imported() {
 }
 
 # Runs a command with the user, port and directories of the imported daemon, where the import has recorded them.
-as_imported() {
+with_imported_variables() {
   local old_user old_port old_directories
   old_user=$(imported user) old_port=$(imported port) old_directories=$(imported directory)
   (user=${old_user:-${user-}} port=${old_port:-${port-}} directories=${old_directories:-${directories-}} "$@")
@@ -136,23 +134,23 @@ names_data() {
   return 1
 }
 
-# Sets $pid, and these facts about the launcher: its main process ($leader), all its processes ($members), and whether it runs
-# nothing but the daemon, so that it may be stopped and disabled ($is_dedicated).
+# Sets $pid to the daemon's process, or to nothing if it is down, and describes its launcher, such as a unit. A launcher that runs
+# nothing but the daemon may be stopped and disabled ($is_dedicated).
 inspect_predecessor() {
-  pid=$(predecessor_pid) name=$(imported name) launcher=$(launcher_type) leader="" members="" stranger="" is_dedicated=""
+  pid=$(predecessor_pid) name=$(imported name) launcher=$(launcher_type) launcher_main_pid="" launcher_pids="" unrelated_pid="" is_dedicated=""
   [ -n "$launcher" ] && launcher_exists || return 0
-  leader=$(launcher_leader) members=$(launcher_members) stranger=$(first_stranger)
-  [ -n "$stranger" ] || is_shared_service || is_dedicated=yes
+  launcher_main_pid=$(find_launcher_main_pid) launcher_pids=$(list_launcher_pids) unrelated_pid=$(find_unrelated_pid)
+  [ -n "$unrelated_pid" ] || is_shared_service || is_dedicated=yes
 }
 
-# Prints the first member that is neither the daemon, one of its tasks, nor a shell or logger around it.
-first_stranger() {
+# Prints the launcher's first process that is neither the daemon, one of its tasks, nor a shell or logger around it.
+find_unrelated_pid() {
   local member own tasks=""
   if [ -n "$(imported has_tasks)" ]; then
     tasks=$(grep -lszE '^MESOS_(SANDBOX|EXECUTOR_ID|CONTAINERIZER_\w+)=' /proc/[0-9]*/environ | tr -cd '0-9\n')
   fi
   own=$(family_of "$pid"$'\n'"$tasks")
-  for member in $members; do
+  for member in $launcher_pids; do
     if ! is_among "$member" "$own" && ! is_wrapper "$member"; then echo "$member" && return; fi
   done
 }
@@ -184,35 +182,35 @@ describe_obstacle() {
   elif [ -n "$(imported image)" ]; then
     describe_container_obstacle "$advice"
   # A shared launcher is never stopped. That is only acceptable if the daemon has detached from it, and can be ended by itself.
-  elif [ -z "$is_dedicated" ] && descends_from "$pid" "$leader"; then
-    echo "$title also runs ${stranger:+$(describe_process "$stranger") and perhaps }other programs, so it can't be stopped. $advice"
-  elif ! is_among "$pid" "$members" && other=$(unit_that_depends_on "$pid"); then
+  elif [ -z "$is_dedicated" ] && descends_from "$pid" "$launcher_main_pid"; then
+    echo "$title also runs ${unrelated_pid:+$(describe_process "$unrelated_pid") and perhaps }other programs, so it can't be stopped. $advice"
+  elif ! is_among "$pid" "$launcher_pids" && other=$(unit_that_depends_on "$pid"); then
     echo "$(describe_process "$pid") now belongs to the service $other, which the plan doesn't cover. Import the host again."
   elif [ -n "$is_dedicated" ] && other=$(bound_units); then
     echo "stopping $title would also stop $other (BindsTo=). $advice"
   fi
 }
 
-# A predecessor that is down is no obstacle, unless something else is in its place.
+# A predecessor that is down doesn't block the handover, unless something else is in its place.
 describe_absence() {
   local other advice="If it has replaced that daemon, import the host again. Otherwise, stop it, and [[again]]."
   for other in $(daemons); do
     if holds_port "$other"; then
       echo "$(describe_process "$other") has the port, but is not the imported daemon: $(mismatch "$other"). $advice"
       return
-    # The launcher runs a daemon without the port. It wasn't recognized as the predecessor, so it counts as the stranger.
-    elif [ "$other" = "$stranger" ]; then
+    # The launcher runs a daemon without the port. It wasn't recognized as the predecessor, so it counts as unrelated.
+    elif [ "$other" = "$unrelated_pid" ]; then
       echo "$(imported title) is running, but doesn't have the port. If it is starting, [[again]]."
       return
     fi
   done
-  if [ "$(process)" = stopped ] && as_imported is_port_taken; then
-    echo "$(as_imported describe_port_holder), which is not the imported daemon. $advice"
+  if [ "$(process)" = stopped ] && with_imported_variables is_port_taken; then
+    echo "$(with_imported_variables describe_port_holder), which is not the imported daemon. $advice"
   fi
 }
 
 predecessor_obstacle() {
-  local pid name launcher leader members stranger is_dedicated
+  local pid name launcher launcher_main_pid launcher_pids unrelated_pid is_dedicated
   has_predecessor || return 0
   inspect_predecessor
   describe_name_clash || describe_obstacle
@@ -225,7 +223,7 @@ describe_name_clash() {
   # After an interrupted change, the running service may be the generated one.
   [ -n "$pid" ] && [ ! -e "$records/$service.change" ] || return
   main=$(process | sed -n 's/^running //p')
-  [ -n "$main" ] && [ "$main" != "$leader" ] && ! descends_from "$pid" "$main" || return
+  [ -n "$main" ] && [ "$main" != "$launcher_main_pid" ] && ! descends_from "$pid" "$main" || return
   echo "a service with that name already runs $(describe_process "$main"), which is not the imported daemon." \
     "If you need that service, import it too. Otherwise, stop it, and [[again]]."
 }

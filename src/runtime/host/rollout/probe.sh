@@ -6,11 +6,8 @@
 #   patience=30   wait this many seconds until it is healthy
 #   proves=True   a standby also has to reach its leader
 #   rejoin=True   also check that it could reach its peers after a restart
-#   retained=True   check its data and its peers with the stored facts, because it is leaving and has no new ones
+#   retained=True   check its data and its peers with the stored variables, because it is leaving and has no new ones
 #   archives=GLOB   also report whether such files exist
-#
-# Facts are the variables that describe a service, such as $port. `as_deployed` runs a command with those that the last rollout
-# has stored, instead of the new ones. The `#:` lines declare the variables that are shared with the other scripts.
 #: environment archives patience proves rejoin retained
 #: reads address data empty identity_pages log_corruption members_leader peer_host peer_tls peers port position probe_seconds
 #: reads records request service sole_page switched_off verified_tls
@@ -20,7 +17,7 @@ probe() {
   [ -z "${archives-}" ] || ! compgen -G "$archives" >/dev/null || report_fact archives
   # The service is `busy` if a change on this host doesn't end within 5 s.
   if is_busy 5; then report_fact status busy && report_host
-  elif [ "${retained-}" = True ]; then as_deployed report awaited_state
+  elif [ "${retained-}" = True ]; then with_deployed_variables report awaited_state
   else report awaited_state
   fi
 }
@@ -35,14 +32,14 @@ report() {
   report_data &
   if id=$(stored_identity); then report_fact identity "$id"; fi
   if [ "${rejoin-}" = True ] && has_health_check; then report_blockers & fi
-  as_deployed report_expiry &
+  with_deployed_variables report_expiry &
   now=$("$1")
   # A server with a stalled log acknowledges no write, so it doesn't count toward the quorum. But it still serves clients and may
   # be the leader, so it isn't known to be down either.
-  if is_healthy "$now" && ! as_deployed report_log "$now"; then now=unknown; fi
+  if is_healthy "$now" && ! with_deployed_variables report_log "$now"; then now=unknown; fi
   report_process "$now" &
-  as_deployed report_advertised &
-  if is_healthy "$now"; then as_deployed report_contents; as_deployed report_mismatches; else as_deployed report_corruption; fi
+  with_deployed_variables report_advertised &
+  if is_healthy "$now"; then with_deployed_variables report_contents; with_deployed_variables report_mismatches; else with_deployed_variables report_corruption; fi
   wait
   report_host
 }
@@ -53,7 +50,7 @@ report_process() {
   report_fact status "$1"
   ! is_out_of_service || report_fact stopped "$(head -n 1 "$records/$service.stopped")"
   [[ $process != "running "?* ]] || report_fact pid "${process#* }"
-  [[ $process == running* ]] || as_deployed report_intruder
+  [[ $process == running* ]] || with_deployed_variables report_intruder
 }
 
 report_host() {
@@ -65,8 +62,8 @@ report_host() {
 # After an interrupted change, the service runs with the deployed files or with the new ones.
 current_state() {
   local deployed pending work=$records/$service.change
-  if [ ! -e "$work/former.tar" ]; then as_deployed state; return 0; fi
-  deployed=$(as_deployed state)
+  if [ ! -e "$work/former.tar" ]; then with_deployed_variables state; return 0; fi
+  deployed=$(with_deployed_variables state)
   if ! is_healthy "$deployed" && pending=$(with_facts "$work/facts" state) && is_healthy "$pending"; then
     echo "$pending"
   else
@@ -91,7 +88,7 @@ is_settling() {
     # A standby that can't reach its leader yet.
     forwarding) [ "${proves-}" = True ] ;;
     # A master that is healthy, but not the leader. If its flags ($sole_page) have a quorum of 1, it is about to be elected.
-    working) [ -n "${sole_page-}" ] && as_deployed is_sole ;;
+    working) [ -n "${sole_page-}" ] && with_deployed_variables is_sole ;;
     *) return 1 ;;
   esac
 }
@@ -106,8 +103,8 @@ report_intruder() {
   report_fact intruder "$(describe_port_holder)"
 }
 
-# Reports where the other masters connect to a master; only masters have $members_leader. The stored facts don't show that for an
-# imported master, or for one that may be running with the files of an interrupted change.
+# Reports where the other masters connect to a master; only masters have $members_leader. The stored variables don't show that for
+# an imported master, or for one that may be running with the files of an interrupted change.
 report_advertised() {
   local host number
   if [ -z "${members_leader-}" ] || is_imported || [ -e "$records/$service.change/former.tar" ]; then return; fi
@@ -136,7 +133,7 @@ report_contents() {
 report_corruption() {
   local work=$records/$service.change
   [ -n "${log_corruption-}" ] || return 0
-  if has_logged_corruption "$(first_part "$(data_directories)")"; then report_fact corrupt; fi
+  if has_logged_corruption "$(first_data_dir "$(data_directories)")"; then report_fact corrupt; fi
 }
 
 # $data is empty for a service without data. `data_directories` reads $work/directories if an interrupted change has moved the
@@ -146,8 +143,9 @@ report_data() {
   if [ -z "${data-}" ]; then report_fact data unused; return; fi
   now=$(data_directories)
   if [ -z "$now" ] && [ -e "$work/directories" ]; then report_fact data "unknown can't read $work/directories"; return; fi
-  # A service has no data yet if this change sets its first directory. `as_deployed true` rules out that `as_deployed` has failed.
-  if [ -z "$now" ] && as_deployed true; then report_fact data unused; return; fi
+  # A service has no data yet if this change sets its first directory. `with_deployed_variables true` rules out that
+  # `with_deployed_variables` has failed.
+  if [ -z "$now" ] && with_deployed_variables true; then report_fact data unused; return; fi
   report_fact data "$(data_state "$now")"
   if id=$(read_data_id "$now"); then report_fact data-id "$id"; fi
   report_restore "$now"
@@ -177,11 +175,11 @@ report_own_blocker() {
 
 report_peer_blocker() {
   if [ "$(connection "$2" "$3")" != accepted ]; then report_fact peer "$1" "$2:$3 doesn't accept connections"; return; fi
-  uses_peer_tls || as_deployed uses_peer_tls || return 0
+  uses_peer_tls || with_deployed_variables uses_peer_tls || return 0
   case $(expiry_at "$2" "$3") in
     expired) report_fact expired-peer "$1" && report_fact peer "$1" "the certificate at $2:$3 has expired" ;;
     # Until this server uses TLS, its peers may have no certificate.
-    unknown) ! as_deployed uses_peer_tls || report_fact peer "$1" "openssl can't read the certificate at $2:$3, so its expiry is unknown" ;;
+    unknown) ! with_deployed_variables uses_peer_tls || report_fact peer "$1" "openssl can't read the certificate at $2:$3, so its expiry is unknown" ;;
   esac
 }
 

@@ -23,14 +23,14 @@ has_epochs() {
 
 # Prints the highest epoch in the data directories $1, 0 without data, or `unknown`.
 # $1 has dataDir and dataLogDir, one on each line. With a currentEpoch of 3 and the file log.500000001, the result is 5.
-# `each_part` visits the version-2 directory of each. It takes a source and a target, which are the same here.
+# `each_data_dir` visits the version-2 directory of each. It takes a source and a target, which are the same here.
 highest_epoch() {
   local highest=0
-  if each_part raise_to_epoch_of_part "$1" "$1"; then echo "$highest"; else echo unknown; fi
+  if each_data_dir raise_to_epoch_of_dir "$1" "$1"; then echo "$highest"; else echo unknown; fi
 }
 
 # A standalone server has no epoch files, but the names of its snapshots and logs are zxids.
-raise_to_epoch_of_part() {
+raise_to_epoch_of_dir() {
   local file found
   for file in "$1"/{accepted,current}Epoch "$1"/{snapshot,log}.*; do
     [ -e "$file" ] || continue

@@ -100,7 +100,7 @@ unpack_backup() {
 # Moves the copy into the new epoch. The executor derives that epoch from the current time, among other things.
 complete_staged() {
   local highest=0
-  if ! raise_to_epoch_of_part "$snapshots$staged" || ! raise_to_epoch_of_part "$logs$staged" || [ "$highest" -ge "$epoch" ]; then
+  if ! raise_to_epoch_of_dir "$snapshots$staged" || ! raise_to_epoch_of_dir "$logs$staged" || [ "$highest" -ge "$epoch" ]; then
     echo "The backup's own epoch isn't below $epoch. Check the controller's clock."
     return 1
   fi

@@ -6,8 +6,7 @@
 #   restore_revert     reverting, reverted   puts the previous data and files back
 #   restore_restart    undone                starts the service as it was before
 #
-# A former server that the restore has removed is `retired`, and continues with restore_revert. The start guard is a script that
-# refuses to start a paused service. `as_deployed` runs a command with the settings of the last rollout.
+# A former server that the restore has removed is `retired`, and continues with restore_revert.
 #
 # Until a restore has ended, /var/lib/mesosc/SERVICE.restore/previous has:
 #
@@ -25,7 +24,7 @@
 # `keep_previous`, so the restore can't be undone.
 #: environment restore
 #: reads epoch found outcome phase records restored_mark restoring service since staged
-#: sets backup down_since epoch identifies outcome reason restoring resumed service who work
+#: sets agent_id backup down_since epoch identifies outcome reason restoring resumed service work
 #: internal state
 
 kept_records="facts files tar next.tar owner program ended data change predecessor"
@@ -36,9 +35,9 @@ keep_previous() {
   rm -rf "$work" "$restoring/previous" && mkdir -p "$work/records" || return
   for kind in $kept_records; do [ ! -e "$service.$kind" ] || cp -a "$service.$kind" "$work/records/$kind" || return; done
   # `own_paths` reads `new.files` and `tried`, the paths of an interrupted change, and lists the files that the service has.
-  "$1" >"$work/new.files" && print "$service.change/tried" >"$work/tried" && own_paths >"$work/own" &&
+  "$1" >"$work/new.files" && cat_existing "$service.change/tried" >"$work/tried" && own_paths >"$work/own" &&
     sort -u "$work/own" "$work/new.files" >"$work/all" && pack "$work/files.tar" "$work/all" || return
-  [ "$(print "$service.intact")" != paused ] || : >"$work/paused" || return
+  [ "$(cat_existing "$service.intact")" != paused ] || : >"$work/paused" || return
   ! is_out_of_service || cp "$service.stopped" "$work/stopped" || return
   existing_data >"$work/data" && printf '%s\n' "${@:2}" >"$work/restored" || return
   sync && mv -T "$work" "$restoring/previous" && flush "$restoring"
@@ -50,7 +49,7 @@ planned_paths() {
 
 existing_data() {
   local path
-  print "$restoring/aside" | sed 1d | while IFS= read -r path; do [ ! -e "$path" ] || printf '%s\n' "$path" || return; done
+  cat_existing "$restoring/aside" | sed 1d | while IFS= read -r path; do [ ! -e "$path" ] || printf '%s\n' "$path" || return; done
 }
 
 # For a former server that `stop` removes. $restore has the backup and the epoch. No files are written, so the command is `true`.
@@ -67,7 +66,7 @@ keep_retired() {
 #   unknown    the restored data is missing or unreadable
 undo_state() {
   local path suffix state=possible restoring=$records/$service.restore
-  epoch=$2 each_part examine_restored_part "$1" "$1"
+  epoch=$2 each_data_dir examine_restored_dir "$1" "$1"
   if [ $state != possible ]; then echo $state; return; fi
   { [ -d "$restoring/previous" ] && read -r suffix <"$restoring/aside"; } || { echo unkept; return; }
   while IFS= read -r path; do [ -d "$path$suffix" ] || state=unkept; done <"$restoring/previous/data"
@@ -76,7 +75,7 @@ undo_state() {
 
 # After each start, ZooKeeper begins a new log, and names it after its first transaction. All restored logs, including the one
 # that the restore adds (restore-epoch.sh), have names from earlier epochs. Purging never deletes the newest log.
-examine_restored_part() {
+examine_restored_dir() {
   local file found
   [ "$(cat "$1/$restored_mark" 2>/dev/null)" = "$epoch" ] || { state=unknown; return 1; }
   for file in "$1"/log.*; do
@@ -95,7 +94,7 @@ restore_withdraw() {
   advance_to withdrawn
 }
 
-# The cluster file may have changed since the swap, so these commands don't depend on the planned facts.
+# The cluster file may have changed since the swap, so these commands don't depend on the planned variables.
 open_undo() {
   backup=$1 epoch=$2 service=$3 restoring=$3.restore work=$3.change
   trap '' HUP PIPE
@@ -107,13 +106,13 @@ restore_revert() {
   local problem reason="no server started with it"
   open_undo "$@"
   require_phase withdrawn retired reverting reverted undone
-  print "$restoring/failure" | sed 's/^/failure /'
+  cat_existing "$restoring/failure" | sed 's/^/failure /'
   # The failed start has logged corrupt data, so the backup is recorded as unloadable.
   if grep -qsxF "cause data" "$restoring/failure"; then echo "unloadable $reason" && remember_unloadable; fi
   [[ $phase != reverted && $phase != undone ]] || end_restore_command
   # The operator may have overridden the start guard, and let the server accept writes. Only `used` is refused: `unknown` means a
   # disk that was lost since the withdrawal, which only requires a resync.
-  if [ "$phase" = withdrawn ] && [ "$(as_deployed undo_state "$(data_directories)" "$epoch")" = used ]; then
+  if [ "$phase" = withdrawn ] && [ "$(with_deployed_variables undo_state "$(data_directories)" "$epoch")" = used ]; then
     refuse_restore "$service has logged transactions with the restored data."
   fi
   problem=$(require_previous_mounts) || refuse_restore "The previous data can't be put back:" "$problem"
@@ -134,7 +133,7 @@ require_previous_mounts() {
       0) echo "$found is not mounted."; return 1 ;;
       2) echo "Its mounts can't be checked: $found"; return 1 ;;
     esac
-  done < <(print "$restoring/previous/restored" "$restoring/previous/data")
+  done < <(cat_existing "$restoring/previous/restored" "$restoring/previous/data")
 }
 
 # The restored data has nothing that the archive lacks, so it is deleted. An atomic rename to the suffix $staged comes first.
@@ -143,7 +142,7 @@ revert_data() {
   [ -e "$restoring/aside" ] || return 0
   read -r suffix <"$restoring/aside" || return
   while IFS= read -r path; do
-    if [ "$(print "$path/$restored_mark")" = "$epoch" ]; then rm -rf "$path$staged" && mv -T "$path" "$path$staged" || return; fi
+    if [ "$(cat_existing "$path/$restored_mark")" = "$epoch" ]; then rm -rf "$path$staged" && mv -T "$path" "$path$staged" || return; fi
     rm -rf "$path$staged" || return
   done <"$restoring/previous/restored"
   while IFS= read -r path; do
@@ -172,7 +171,7 @@ revert_files() {
 }
 
 restore_restart() {
-  local since outcome="" who="" down_since=$SECONDS
+  local since outcome="" agent_id="" down_since=$SECONDS
   open_undo "$@"
   require_phase reverted undone
   [ "$phase" = reverted ] || end_restore_command
@@ -181,7 +180,7 @@ restore_restart() {
   # The service is only started if it was deployed here, or ran as an imported daemon. With `identifies=''`, it needs no agent ID.
   if [ ! -e "$service.paused" ] && ! is_out_of_service && { [ -e "$service.files" ] || had_predecessor; }; then
     register_or_warn
-    is_daemon_running || outcome=$(identifies='' as_deployed start_previous)
+    is_daemon_running || outcome=$(identifies='' with_deployed_variables start_previous)
   fi
   record_phase undone
   rm -rf "$restoring/previous" "$restoring/reverting"

@@ -18,16 +18,14 @@
 #   failure    why the server didn't start
 #   previous   see restore-undo.sh
 #
-# From `stopped` until `started`, and from `withdrawn` until `undone`,
-# SERVICE.paused contains `restore`. The start guard blocks the service, and `change` refuses it.
-# The start guard is a script that runs before each start. From the stop until the swap, SERVICE.intact has `running` or `paused`,
-# and shows that no earlier restore was left unfinished here. Only then does the swap save the previous state for an undo.
+# From `stopped` until `started`, and from `withdrawn` until `undone`, SERVICE.paused contains `restore`. The start guard blocks
+# the service, and `change` refuses it. From the stop until the swap, SERVICE.intact has `running` or `paused`, and shows that no
+# earlier restore was left unfinished here. Only then does the swap save the previous state for an undo.
 #
 # Locals that seem unused, such as $owner, $began and $resumed, are for the functions of change.sh, which these commands reuse.
 #: environment data_id
-#: reads backup directories epoch outcome reached records restoring rewritten service since stamp user
-#: sets backup before down_since epoch logs owner phase probed restored_mark restoring resumed snapshots staged
-#: sets stopped work
+#: reads backup directories epoch last_state outcome records restoring rewritten service since stamp user
+#: sets backup down_since epoch logs owner phase probed restored_mark restoring resumed snapshots staged state_before stopped work
 
 # The suffix of the directories with the unpacked backup.
 staged=.mesosc-restore
@@ -46,8 +44,8 @@ open_restore() {
     refuse_restore "A restore needs the checksum of a backup and an epoch up to 2147000000, not '$backup' and '$epoch'."
   fi
   open_records
-  # Lists the two version-2 directories. `each_part` takes a source and a target, which are the same here.
-  mapfile -t parts < <(each_part print_real_part "$directories" "$directories")
+  # Lists the two version-2 directories. `each_data_dir` takes a source and a target, which are the same here.
+  mapfile -t parts < <(each_data_dir print_real_data_dir "$directories" "$directories")
   snapshots=${parts[0]} logs=${parts[1]}
   read_phase
   # If this restore has removed the server, and the cluster file now declares it again, its restore starts from the beginning.
@@ -61,7 +59,7 @@ read_phase() {
 }
 
 # If the data directory is a symbolic link, the link stays, and its target is replaced.
-print_real_part() {
+print_real_data_dir() {
   readlink -m -- "$1"
 }
 
@@ -160,13 +158,13 @@ end_restore_command() {
 }
 
 restore_stop() {
-  local problem highest before=running
+  local problem highest state_before=running
   open_restore "$1" "$2"
   require_phase staged stopped swapping swapped started finished
   [ "$phase" = staged ] || end_restore_command
   refuse_later_epoch
-  [ ! -e "$service.paused" ] || before=paused
-  is_held_for_restore || problem=$(store_durably "$service.intact" echo "$before" 2>&1) ||
+  [ ! -e "$service.paused" ] || state_before=paused
+  is_held_for_restore || problem=$(store_durably "$service.intact" echo "$state_before" 2>&1) ||
     fail_restore "$records can't be written:" "$problem"
   hold_for_restore
   stop_for_restore
@@ -186,9 +184,9 @@ hold_for_restore() {
 
 # A package that was installed since the last command may have started the service again, or one under another name.
 stop_for_restore() {
-  local problem before="" stopped=""
+  local problem state_before="" stopped=""
   # If the service was never deployed here, `stop_others` may stop all services that the packages have started.
-  [ -e "$service.files" ] || before=new
+  [ -e "$service.files" ] || state_before=new
   problem=$(stop_and_wait 2>&1) || fail_restore "$service could not be stopped:" "$problem"
   stop_others
   # A process outside the service could be writing to the data.
@@ -196,7 +194,7 @@ stop_for_restore() {
 }
 
 restore_swap() {
-  local problem owner=$3 began before who joined resumed=""
+  local problem owner=$3 began state_before agent_id initial_fresh resumed=""
   open_restore "$1" "$2"
   require_phase stopped swapping swapped started finished
   [[ $phase == stopped || $phase == swapping ]] || { print_previous_data; end_restore_command; }
@@ -224,7 +222,7 @@ require_restored_data() {
   local target
   for target in "$snapshots" "$logs"; do
     if [[ $phase == staged || $phase == stopped ]] || [ -d "$target$staged" ]; then target=$target$staged; fi
-    [ "$(print "$target/$restored_mark")" = "$epoch" ] && continue
+    [ "$(cat_existing "$target/$restored_mark")" = "$epoch" ] && continue
     echo "The unpacked backup is missing from $target."
     return 1
   done
@@ -234,8 +232,8 @@ require_restored_data() {
 list_previous_data() {
   local each
   date +.before-restore-%Y%m%d-%H%M%S || return
-  for each in "$directories" "$(data_directories)" "$(as_deployed print_directories)" "$(print "$work/switch/from")" "$(print "$work/switch/to")"; do
-    [ -z "$each" ] || each_part print_real_part "$each" "$each"
+  for each in "$directories" "$(data_directories)" "$(with_deployed_variables print_directories)" "$(cat_existing "$work/switch/from")" "$(cat_existing "$work/switch/to")"; do
+    [ -z "$each" ] || each_data_dir print_real_data_dir "$each" "$each"
   done | sort -u
 }
 
@@ -287,7 +285,7 @@ print_previous_data() {
 }
 
 restore_start() {
-  local problem since outcome="" reached down_since=$SECONDS
+  local problem since outcome="" last_state down_since=$SECONDS
   open_restore "$1" "$2"
   require_phase swapped started withdrawn finished
   if [[ $phase == swapped || $phase == withdrawn ]]; then
@@ -306,7 +304,7 @@ restore_start() {
     } | tee "$restoring/failure"
     exit 3
   fi
-  report_process "$reached"
+  report_process "$last_state"
   end_restore_command
 }
 

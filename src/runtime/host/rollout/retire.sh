@@ -1,14 +1,13 @@
 # Shuts an agent down permanently. Just stopping its service would leave its tasks running.
 #
-# $identity_file is the link to an agent's ID, such as /var/lib/mesos/meta/slaves/latest. It is one of the facts, the variables
-# with which a service's script begins. `as_deployed` runs a command with the facts that the last rollout has stored. If the host
-# has none, the executor passes the link as $former_identity_file.
+# $identity_file is the link to an agent's ID, such as /var/lib/mesos/meta/slaves/latest. If the host has no stored variables, the
+# executor passes the link as $former_identity_file.
 #: environment drain_seconds drained former_identity_file
 #: reads identity_file service
 
 # The link that is named after the ID of the deployed agent; empty for other services.
 deployed_identity_file() {
-  if [ -n "${former_identity_file-}" ]; then echo "$former_identity_file"; else as_deployed print_identity_file; fi
+  if [ -n "${former_identity_file-}" ]; then echo "$former_identity_file"; else with_deployed_variables print_identity_file; fi
 }
 
 print_identity_file() {
@@ -18,16 +17,16 @@ print_identity_file() {
 # Unlike `identity`, this also works for an agent that is down, or doesn't answer.
 stored_identity() {
   local target
-  # The variable is empty for other services. The shared script has no facts, so there it is unset, and the stored facts decide.
+  # The variable is empty for other services. The shared script describes no service, so there it is unset, and the stored
+  # variables decide.
   [ -n "${identity_file-unknown}" ] && target=$(readlink "$(deployed_identity_file)") && echo "${target##*/}"
 }
 
-# On SIGUSR1, an agent kills its tasks, unregisters and exits. Afterward, it can only start with a new ID.
-# Callers run this for every service, so it does nothing unless the executor has requested it with $drain_seconds, the time limit.
-# The executor replaces the placeholders in `[[…]]` with its own flag and command.
+# On SIGUSR1, an agent kills its tasks, unregisters and exits. Afterward, it can only start with a new ID. Callers run this for
+# every service, so it does nothing unless the executor has requested it with $drain_seconds, the time limit.
 retire() {
   # The variables up to $is_dedicated are for `disable_predecessor`, which keeps an imported agent from being restarted.
-  local saved pid name launcher leader members stranger is_dedicated file running deadline=$((SECONDS + ${drain_seconds:-0}))
+  local saved pid name launcher launcher_main_pid launcher_pids unrelated_pid is_dedicated file running deadline=$((SECONDS + ${drain_seconds:-0}))
   file=$(deployed_identity_file)
   [ -n "${drain_seconds-}" ] && [ -n "$file" ] || return 0
   disable_predecessor || return

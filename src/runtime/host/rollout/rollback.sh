@@ -1,20 +1,17 @@
 # Restores the previous files of a service. These functions share the variables of `change` (change.sh):
 #
-#   before     the service's state before the change: a healthy one, `starting`, `restarting`, `refused` or `unknown`, or else
-#              `new` (never deployed), `stopped` or `paused` (stopped by the rollout). It is empty if the change has failed
-#              before it could record that state.
-#   reached    its state with the new files; `outcome` describes the failure, and `advice` may say what to do
-#   fresh      True if it joins as a new member, so that its earlier data was moved aside
-#   data       empty for a service without data
-#   who        the ID that an agent has to keep; with `identifies`, it has to have any ID
-#   retired    the agent was shut down together with its tasks
-#   resumed    an earlier run began this change, so the files in place may not be the previous ones
-#   stopped    the other services that the change has stopped
-#
-# `as_deployed` runs a command with the settings of the last rollout. A predecessor is whatever runs an imported daemon until its
-# first rollout: `has_predecessor` if there is one, and `had_predecessor` if it was running. `[[again]]` becomes advice to retry.
+#   state_before   a healthy state, `starting`, `restarting`, `refused` or `unknown`, or else `new` (never deployed), `stopped` or
+#                  `paused` (stopped by the rollout). It is empty if the change has failed before it could record that state.
+#   last_state     the state with the new files; `outcome` describes the failure, and `advice` may say what to do
+#   fresh          True if the service joins as a new member, so that its earlier data was moved aside
+#   data           empty for a service without data
+#   agent_id       the ID that an agent has to keep; with `identifies`, it has to have any ID
+#   retired        the agent was shut down together with its tasks
+#   resumed        an earlier run began this change, so the files in place may not be the previous ones
+#   stopped        the other services that the change has stopped
 #: environment fresh
-#: reads advice before data directories former fresh outcome problem reached records resumed retired service since stopped who work
+#: reads advice agent_id data directories former_directories fresh last_state outcome problem records resumed retired service
+#: reads since state_before stopped work
 #: sets deadline down_since identifies resumed service silent_deadline work
 
 advice=""
@@ -25,22 +22,22 @@ fail_and_roll_back() {
   local status=1 result=0 verdict="is not healthy" is_unknown=false
   # If the predecessor has come back, this sets $outcome to say so.
   has_taken_over
-  if may_serve "${reached-}"; then verdict="can't be checked" is_unknown=true; fi
+  if may_serve "${last_state-}"; then verdict="can't be checked" is_unknown=true; fi
   echo "$service $verdict with its new files. $outcome"
   print_logged "$since"
   # This rollback would leave a member stopped, or discard the writes that it has acknowledged.
-  if $is_unknown && [[ ${fresh-} == True || $before =~ new|stopped|paused ]] && [ -n "$data" ]; then
+  if $is_unknown && [[ ${fresh-} == True || $state_before =~ new|stopped|paused ]] && [ -n "$data" ]; then
     echo "It keeps running, because clients or other members may already depend on it."
     exit 5
   fi
   roll_back || result=$? status=3
   # The service was healthy before the change, but now can't be checked even with its previous files.
-  if $is_unknown && [ $result = 5 ] && is_healthy "$before"; then
+  if $is_unknown && [ $result = 5 ] && is_healthy "$state_before"; then
     echo "The check fails with both sets of files, so the change may not be at fault."
     exit 5
   fi
   # If the previous files work, the data is intact, and only the new version or settings can't read it.
-  if { [ $status = 3 ] || ! is_healthy "$before"; } && log_since "$since" | shows_corruption; then report_fact corrupt
+  if { [ $status = 3 ] || ! is_healthy "$state_before"; } && log_since "$since" | shows_corruption; then report_fact corrupt
   elif [ -n "$advice" ]; then echo "$advice"
   fi
   exit $status
@@ -53,17 +50,18 @@ may_serve() {
 
 # Undoes a change that has succeeded on this host, because the step has failed elsewhere.
 revert() {
-  local problem kind work=$service.change began before who joined former stopped="" resumed="" outcome="" reached down_since=$SECONDS
+  local problem kind work=$service.change began state_before agent_id initial_fresh former_directories stopped="" resumed="" outcome="" last_state down_since=$SECONDS
   trap '' HUP PIPE
   open_records
   # From here on, this looks like an interrupted change to the next run.
   problem=$(rm -rf "$work" 2>&1 && mv -T "$service.undo" "$work" 2>&1) || { explain "$service can't be rolled back:" "$problem"; exit 2; }
   for kind in tar files facts; do
-    if [ -e "$work/records/$kind" ]; then store "$service.$kind" cat "$work/records/$kind"; else rm -f "$service.$kind"; fi || exit 4
+    if [ -e "$work/records/$kind" ]; then write_atomically "$service.$kind" cat "$work/records/$kind"; else rm -f "$service.$kind"; fi || exit 4
   done
-  # This loads $before and $who, as `change` has recorded them. It also sets $began and $joined, which are therefore local.
+  # This loads $state_before and $agent_id, as `change` has recorded them. It also sets $began and $initial_fresh, which are
+  # therefore local.
   read_beginning
-  former=$(as_deployed print_directories)
+  former_directories=$(with_deployed_variables print_directories)
   roll_back || exit 3
   report current_state
 }
@@ -73,7 +71,7 @@ roll_back() {
   # The deadlines of `await` leave time for a rollback, so they are turned off for the rollback itself.
   local problem other result=0 deadline=0 silent_deadline=0
   stop_now
-  [ "$before" != paused ] || : >"$service.paused"
+  [ "$state_before" != paused ] || : >"$service.paused"
   if ! problem=$(restore_files 2>&1); then
     # The service was stopped above, so it is started with whichever files are in place.
     restart
@@ -81,12 +79,12 @@ roll_back() {
     return 2
   fi
   # If the change gave the data to a new user, the previous user gets it back. For a predecessor, `enable_predecessor` does that.
-  has_predecessor || ! changes_user || as_deployed chown_data
-  [ "$before" = paused ] || enable_predecessor
+  has_predecessor || ! changes_user || with_deployed_variables chown_data
+  [ "$state_before" = paused ] || enable_predecessor
   # A generated SysV script is registered again to start at boot.
   register_or_warn
   for other in $stopped; do service=$other restart; done
-  case $before in
+  case $state_before in
     new | stopped | paused) echo "Rolled back; the service is stopped, as before." ;;
     starting | restarting)
       start_as_before
@@ -101,43 +99,43 @@ roll_back() {
 
 # Also moves the data back to its previous directories. A new member instead gets back the data that was set aside.
 restore_files() {
-  if [ "${fresh-}" != True ]; then place_and_move "$work/former.tar" "$directories" "$former"; return; fi
+  if [ "${fresh-}" != True ]; then place_and_move "$work/former.tar" "$directories" "$former_directories"; return; fi
   place "$work/former.tar" && undo_start_empty
 }
 
 await_previous() {
   local since outcome result=1 verdict="is not healthy with its previous files either"
   since=$(log_position)
-  # An agent that had an ID must get it back ($who). One that had none isn't required to get one with its previous files.
-  if outcome=$(identifies='' as_deployed start_previous); then
+  # An agent that had an ID must get it back ($agent_id). One that had none isn't required to get one with its previous files.
+  if outcome=$(identifies='' with_deployed_variables start_previous); then
     echo "Rolled back; the service is healthy."
     return
   fi
-  if ! is_healthy "$before" && [ "$(as_deployed state)" = refused ]; then
+  if ! is_healthy "$state_before" && [ "$(with_deployed_variables state)" = refused ]; then
     echo "Rolled back; the service runs, but rejects the health check's credentials, so its health is still unknown."
     return
   fi
-  if as_deployed may_serve "$(as_deployed state)"; then verdict="can't be checked with its previous files" result=5; fi
+  if with_deployed_variables may_serve "$(with_deployed_variables state)"; then verdict="can't be checked with its previous files" result=5; fi
   echo "Rolled back, but the service $verdict. $outcome"
   explain_if_any "Its first errors since the rollback:" "$(first_errors "$since")"
   return $result
 }
 
 start_previous() {
-  if had_predecessor; then start_predecessor; else restart_cleanly; fi && await "$who" && return
+  if had_predecessor; then start_predecessor; else restart_cleanly; fi && await "$agent_id" && return
   echo "$outcome"
   return 1
 }
 
 # The new files aren't in place. $1 is 99 if the previous ones aren't complete either, and 98 if the service must stay stopped.
-give_up() {
+abort_change() {
   local now=""
   explain "The new files of $service could not be put in place:" "$problem"
   [ "${1-}" != 98 ] || exit 4
   # The predecessor isn't enabled after an interrupted change, because its files and data may not be in place. A paused service
-  # has to stay stopped, and with an empty $before, this run hasn't changed anything.
-  [ -n "$resumed" ] || [ "${before:-paused}" = paused ] || enable_predecessor
-  case $before in
+  # has to stay stopped, and with an empty $state_before, this run hasn't changed anything.
+  [ -n "$resumed" ] || [ "${state_before:-paused}" = paused ] || enable_predecessor
+  case $state_before in
     new | stopped | paused) now=" $service is stopped, as before." ;;
     ?*)
       # Unlike `is_running`, these checks include a predecessor. `start_as_before` starts the predecessor if it was running,

@@ -1,8 +1,8 @@
 # Updates mesosc's own code in the files of a running service: its libraries, or the scripts into which version 0.5 copied them.
-# The daemon reads none of these files, so this requires the lock, but no permit (the executor's approval of a disruption).
+# The daemon reads none of these files, so this requires the lock, but no permit.
 #
-# `archive` prints the tar archive of the new files, and `facts` prints the variables that describe the service. `contents` lists
-# an archive's paths, and `store FILE COMMAND…` writes a command's output atomically. SERVICE.tar is the deployed archive.
+# `archive` prints the tar archive of the new files, and `facts` the variables that describe the service. SERVICE.tar is the
+# deployed archive.
 #: reads records service
 
 is_library() {
@@ -21,7 +21,7 @@ needs_only_scripts() {
   return 1
 }
 
-# $1 is the cluster that owns the service. Exits with 2 for a refusal, and 4 for a failure. `[[again]]` becomes advice to retry.
+# $1 is the cluster that owns the service. Exits with 2 for a refusal, and 4 for a failure.
 update_scripts() {
   local problem
   open_under_lock
@@ -40,14 +40,14 @@ update_scripts() {
 # the replaced files are no drift. Files that are the same in both archives stay, because the daemon may have rewritten them.
 replace_scripts() {
   local path list next=$service.next.tar
-  store "$next" archive && list=$(contents "$next") || return
+  write_atomically "$next" archive && list=$(contents "$next") || return
   while IFS= read -r path; do
     [[ $path != */ ]] || continue
     is_library "$path" || ! cmp -s <(tar -xOf "$service.tar" "$path") <(tar -xOf "$next" "$path") || continue
     replace_file "$next" "$path" || return
   done <<<"$list"
-  store "$service.files" contents "$next" && sync && mv -f "$next" "$service.tar" &&
-    store "$service.facts" facts && store "$service.owner" echo "$1" && sync
+  write_atomically "$service.files" contents "$next" && sync && mv -f "$next" "$service.tar" &&
+    write_atomically "$service.facts" facts && write_atomically "$service.owner" echo "$1" && sync
 }
 
 # A running shell keeps reading the previous file.
