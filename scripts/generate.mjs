@@ -175,7 +175,7 @@ const outputs = {
   "src/operations/ports/ports.schema.generated.json": ["ports", "src/operations/ports/ports-json.ts", "PortsJson"],
   "src/operations/status/status.schema.generated.json": [
     "status",
-    "src/operations/status/status-json.ts",
+    "src/operations/status/output/status-json.ts",
     "StatusJson",
   ],
 };

@@ -233,7 +233,7 @@ const areaParts: readonly Part[] = [
     contents: "certificates and lost keys",
     area: [
       "src/{compiler/model/tls,operations/certs}/**",
-      "src/operations/status/tls-ports.ts",
+      "src/operations/status/probe/tls-ports.ts",
       "src/operations/plan/{certificates,clients,strategy}/**",
       `${executor}/run/clients.py`,
     ],

@@ -5,7 +5,7 @@ import type { Node } from "../e2e/boot/node.ts";
 import { installPackages } from "../e2e/boot/packages.ts";
 import { lacks, rollouts } from "../helpers/needs.ts";
 import { contractVersions } from "../integration/simulators/real-daemons.ts";
-import type { StatusJson } from "../../src/operations/status/status-json.ts";
+import type { StatusJson } from "../../src/operations/status/output/status-json.ts";
 import { assertSucceeded } from "./harness/assertions.ts";
 import { nodeRange } from "./harness/cluster-files.ts";
 import { applyWithoutDowntime, defaultTimeout, playbook, type Driver } from "./harness/driver.ts";

@@ -1,7 +1,7 @@
 // Queries the mode of servers, and writes to them as an ordinary client.
 import { setTimeout as pause } from "node:timers/promises";
 import zookeeper, { type Client } from "node-zookeeper-client";
-import { openConnection } from "../../src/operations/status/connection.ts";
+import { openConnection } from "../../src/operations/status/probe/connection.ts";
 import type { Server } from "./server.ts";
 
 /**

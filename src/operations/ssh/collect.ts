@@ -14,9 +14,9 @@ import { createNodeFiles, type FileStore } from "../../readers/hosts/files/node-
 import { isAddress, isReachable, shortName } from "../../readers/import/nodes/host-names.ts";
 import type { NodeSource } from "../../readers/import/nodes/imported-node.ts";
 import { addressesIn } from "../../readers/import/nodes/node-facts.ts";
-import type { Relay } from "../status/host-connection.ts";
-import { collectorRequest } from "../status/presented-certificates.ts";
-import { readHosts, type CollectedHosts } from "../status/read-hosts.ts";
+import type { Relay } from "../status/probe/host-connection.ts";
+import { collectorRequest } from "../status/probe/presented-certificates.ts";
+import { readHosts, type CollectedHosts } from "../status/hosts/read-hosts.ts";
 import { readArchiveBytes } from "../../readers/hosts/stores/read-archive.ts";
 import { groupBy } from "../../support/group-by.ts";
 import { Slots } from "../../support/slots.ts";

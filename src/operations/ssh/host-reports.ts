@@ -10,7 +10,7 @@ import type { InputPart, SharedCode } from "./session-input.ts";
 import { groupBy } from "../../support/group-by.ts";
 import { destinationOf } from "./run-scripts.ts";
 import type { Sessions } from "./sessions.ts";
-import { parseReport, type HostReport, type HostReports } from "../status/host-report.ts";
+import { parseReport, type HostReport, type HostReports } from "../status/events/host-report.ts";
 import { isHealthy, type ClusterStatus, type ServiceStatus } from "../status/status.ts";
 
 interface Request {

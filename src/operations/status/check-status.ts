@@ -2,13 +2,13 @@
 //
 // Suppose that the kernel has killed z3, one of three ZooKeeper servers. `mesosc status --ssh` passes through these files:
 //
-//     read-hosts.ts       reads each host's files and processes   z3 has no ZooKeeper process
-//     inspect-hosts.ts    compares them with the cluster file     the problem `service-down` on z3: "it isn't running"
-//     probe-hosts.ts      sends the health checks                 z1 leads, and z2 follows
-//     explain-status.ts   reads how each service has ended        "killed by the kernel's OOM killer"
-//     allow-problems.ts   applies the `allow` comments            the problem remains open
+//     hosts/read-hosts.ts          reads each host's files and processes   z3 has no ZooKeeper process
+//     hosts/inspect-hosts.ts       compares them with the cluster file     the problem `service-down` on z3: "it isn't running"
+//     hosts/probe-hosts.ts         sends the health checks                 z1 leads, and z2 follows
+//     causes/explain-status.ts     reads how each service has ended        "killed by the kernel's OOM killer"
+//     problems/allow-problems.ts   applies the `allow` comments            the problem remains open
 //
-// The result is a `ClusterStatus` (status.ts). print-status.ts prints it, and starts with the verdict from verdict.ts:
+// The result is a `ClusterStatus` (status.ts). output/print-status.ts prints it, starting with the verdict:
 //
 //     degraded: ensemble main is serving, but tolerates no more failures; z3 is down
 //
@@ -24,21 +24,21 @@ import { setTimeout as pause } from "node:timers/promises";
 import type { CheckedCluster, Node } from "../../compiler/model/cluster.ts";
 import type { ClusterRecord } from "../../compiler/record/record.ts";
 import type { FileSyntax } from "../../compiler/syntax/syntax.ts";
-import { allowProblems, type AnnotatedStatus } from "./allow-problems.ts";
-import { withCertificateProblems } from "./certificate-problems.ts";
+import { allowProblems, type AnnotatedStatus } from "./problems/allow-problems.ts";
+import { withCertificateProblems } from "./problems/certificate-problems.ts";
 import { withCounterProblems } from "./counters/counter-problems.ts";
 import { withDigestMismatches } from "./counters/digest-mismatches.ts";
 import { withCounters, type Sampling } from "./counters/sample-counters.ts";
-import { explainStatus } from "./explain-status.ts";
-import type { Relay } from "./host-connection.ts";
-import type { HostReports } from "./host-report.ts";
-import { inspectHosts } from "./inspect-hosts.ts";
+import { explainStatus } from "./causes/explain-status.ts";
+import type { Relay } from "./probe/host-connection.ts";
+import type { HostReports } from "./events/host-report.ts";
+import { inspectHosts } from "./hosts/inspect-hosts.ts";
 import { probeCluster } from "./probe-cluster.ts";
-import { probeHosts } from "./probe-hosts.ts";
-import { probeWrites, withWrites } from "./probe-writes.ts";
-import { testConnections, withConnections } from "./reachability.ts";
-import type { CollectedHosts } from "./read-hosts.ts";
-import type { TlsIdentity } from "./service.ts";
+import { probeHosts } from "./hosts/probe-hosts.ts";
+import { probeWrites, withWrites } from "./members/probe-writes.ts";
+import { testConnections, withConnections } from "./members/reachability.ts";
+import type { CollectedHosts } from "./hosts/read-hosts.ts";
+import type { TlsIdentity } from "./probe/service.ts";
 import type { ClusterStatus } from "./status.ts";
 
 export interface StatusRequest {

@@ -4,17 +4,17 @@ import type { ClusterRecord } from "../../compiler/record/record.ts";
 import { compareServices } from "../../readers/records/compare-settings.ts";
 import { Slots } from "../../support/slots.ts";
 import { TextUnknown } from "../../support/secret.ts";
-import { probeCertificates } from "./presented-certificates.ts";
-import { probeService } from "./probe-service.ts";
-import { probeWhereDeployed, recordFinder, withDeployed } from "./deployed-service.ts";
-import { divergedServers } from "./diverged-servers.ts";
-import { ownProblems, roleProblems } from "./find-problems.ts";
-import { withRegisteredLeaders } from "./registrations.ts";
-import { buildRunningRecord } from "./running-record.ts";
-import { hostNameIn, servicesOf, type LiveService, type TlsIdentity } from "./service.ts";
-import { withSilentLeaders } from "./silent-leader.ts";
+import { probeCertificates } from "./probe/presented-certificates.ts";
+import { probeService } from "./probe/probe-service.ts";
+import { probeWhereDeployed, recordFinder, withDeployed } from "./probe/deployed-service.ts";
+import { divergedServers } from "./members/diverged-servers.ts";
+import { ownProblems, roleProblems } from "./problems/find-problems.ts";
+import { withRegisteredLeaders } from "./members/registrations.ts";
+import { buildRunningRecord } from "./settings/running-record.ts";
+import { hostNameIn, servicesOf, type LiveService, type TlsIdentity } from "./probe/service.ts";
+import { withSilentLeaders } from "./members/silent-leader.ts";
 import type { ClusterStatus, ServiceStatus } from "./status.ts";
-import { tlsDifference } from "./tls-mode.ts";
+import { tlsDifference } from "./probe/tls-mode.ts";
 
 /** More concurrent probes are no faster, and their responses would time out while waiting to be read. */
 export const maxConcurrency = 100;

@@ -2,15 +2,15 @@
 import type { Diagnostic } from "../../compiler/diagnostics/code.ts";
 import type { Cluster } from "../../compiler/model/cluster.ts";
 import type { Change } from "../../readers/records/compare-settings.ts";
-import { counterCodes, type CounterData } from "./counters/codes.ts";
+import { counterCodes, type CounterData } from "./counter-codes.ts";
 import { dataDiverged, type DivergenceData } from "./codes.ts";
 import type { ServiceRecord } from "../../compiler/record/record.ts";
 import type { BackupListing, UnknownListing } from "../backup/listing.ts";
-import type { Samples } from "./counters/sample.ts";
-import type { PresentedCertificate } from "./presented-certificates.ts";
-import type { ProbeResult } from "./probe-result.ts";
-import type { LiveService } from "./service.ts";
-import type { TlsDifference } from "./tls-mode.ts";
+import type { Samples } from "./probe/counter-sample.ts";
+import type { PresentedCertificate } from "./probe/presented-certificates.ts";
+import type { ProbeResult } from "./probe/probe-result.ts";
+import type { LiveService } from "./probe/service.ts";
+import type { TlsDifference } from "./probe/tls-mode.ts";
 
 export interface ServiceStatus {
   readonly service: LiveService;

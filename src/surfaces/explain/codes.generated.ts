@@ -11,7 +11,7 @@ import * as targetsCodes from "../../compiler/targets/codes.ts";
 import * as planCodes from "../../operations/plan/codes.ts";
 import * as preflightCodes from "../../operations/preflight/codes.ts";
 import * as statusCodes from "../../operations/status/codes.ts";
-import * as countersCodes from "../../operations/status/counters/codes.ts";
+import * as statusCounterCodes from "../../operations/status/counter-codes.ts";
 import * as lintCodes from "../../readers/lint/codes.ts";
 
 export const codes = indexCodes([
@@ -26,6 +26,6 @@ export const codes = indexCodes([
   ...collectCodes("plan", planCodes),
   ...collectCodes("preflight", preflightCodes),
   ...collectCodes("status", statusCodes),
-  ...collectCodes("status", countersCodes),
+  ...collectCodes("status", statusCounterCodes),
   ...collectCodes("lint", lintCodes),
 ]);

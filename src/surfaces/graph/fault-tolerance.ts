@@ -2,7 +2,7 @@
 import type { Cluster } from "../../compiler/model/cluster.ts";
 import { countDomains, failureDomains } from "../../compiler/model/failure-domains.ts";
 import { majority } from "../../compiler/model/voters.ts";
-import type { FaultTolerance } from "../../operations/status/fault-tolerance.ts";
+import type { FaultTolerance } from "../../operations/status/members/fault-tolerance.ts";
 import { nodeNames } from "./short-names.ts";
 
 export interface Verdict {

@@ -3,7 +3,7 @@ import { groupBy } from "../../support/group-by.ts";
 import { portsOf, type Port } from "../../compiler/model/network/ports.ts";
 import { membersOn, type Cluster, type Member, type Node } from "../../compiler/model/cluster.ts";
 import { countDomains, failureDomains } from "../../compiler/model/failure-domains.ts";
-import { faultToleranceOf } from "../../operations/status/fault-tolerance.ts";
+import { faultToleranceOf } from "../../operations/status/members/fault-tolerance.ts";
 import type { DiagramFinding } from "./findings.ts";
 import { serviceName } from "./short-names.ts";
 

@@ -5,7 +5,7 @@ import type { Cluster, Node, Role } from "../../compiler/model/cluster.ts";
 import type { Span } from "../../compiler/text/source.ts";
 import { groupBy } from "../../support/group-by.ts";
 import { arrowsOf, type Arrow } from "./arrows.ts";
-import { faultToleranceOf, type FaultTolerance } from "../../operations/status/fault-tolerance.ts";
+import { faultToleranceOf, type FaultTolerance } from "../../operations/status/members/fault-tolerance.ts";
 import { verdictsOf, type Verdict } from "./fault-tolerance.ts";
 import { findingsOf, type DiagramFinding } from "./findings.ts";
 import { hostsOf, type Hosts } from "./hosts.ts";

@@ -3,11 +3,11 @@ import { spawn } from "node:child_process";
 import { buffer, text } from "node:stream/consumers";
 import { plain } from "../../../src/compiler/diagnostics/palette.ts";
 import { hostScript } from "../../../src/operations/runtime-files.ts";
-import type { Relay } from "../../../src/operations/status/host-connection.ts";
-import { printStatus } from "../../../src/operations/status/print-status.ts";
-import { probeHosts } from "../../../src/operations/status/probe-hosts.ts";
-import { emptyProbeResult } from "../../../src/operations/status/probe-result.ts";
-import { servicesOf } from "../../../src/operations/status/service.ts";
+import type { Relay } from "../../../src/operations/status/probe/host-connection.ts";
+import { printStatus } from "../../../src/operations/status/output/print-status.ts";
+import { probeHosts } from "../../../src/operations/status/hosts/probe-hosts.ts";
+import { emptyProbeResult } from "../../../src/operations/status/probe/probe-result.ts";
+import { servicesOf } from "../../../src/operations/status/probe/service.ts";
 import { analysisOf } from "../../helpers/analyze.ts";
 import { unwrapped } from "../../helpers/status-output.ts";
 

@@ -3,7 +3,7 @@ import { chmodSync } from "node:fs";
 import { join } from "node:path";
 import { Ajv } from "ajv";
 import { afterEach, describe, expect, test } from "vitest";
-import type { StatusJson } from "../../../src/operations/status/status-json.ts";
+import type { StatusJson } from "../../../src/operations/status/output/status-json.ts";
 import schema from "../../../src/operations/status/status.schema.generated.json" with { type: "json" };
 import { temporaryFolder } from "../../helpers/folder.ts";
 import { lacks } from "../../helpers/needs.ts";

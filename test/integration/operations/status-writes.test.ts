@@ -2,10 +2,10 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { openConnection, type Endpoint } from "../../../src/operations/status/connection.ts";
-import { openHostConnection } from "../../../src/operations/status/host-connection.ts";
+import { openConnection, type Endpoint } from "../../../src/operations/status/probe/connection.ts";
+import { openHostConnection } from "../../../src/operations/status/probe/host-connection.ts";
 import { probeCluster } from "../../../src/operations/status/probe-cluster.ts";
-import { probeWrites } from "../../../src/operations/status/probe-writes.ts";
+import { probeWrites } from "../../../src/operations/status/members/probe-writes.ts";
 import { analysisOf } from "../../helpers/analyze.ts";
 import { temporaryFolder } from "../../helpers/folder.ts";
 import { lacks } from "../../helpers/needs.ts";

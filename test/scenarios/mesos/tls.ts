@@ -1,7 +1,7 @@
 // Deploys and checks `tls = true`. That needs the real daemons: the simulators have no TLS.
 import { X509Certificate } from "node:crypto";
 import { assert } from "vitest";
-import type { StatusJson } from "../../../src/operations/status/status-json.ts";
+import type { StatusJson } from "../../../src/operations/status/output/status-json.ts";
 import { assertSucceeded } from "../harness/assertions.ts";
 import { assertInSync } from "../harness/collector.ts";
 import { defaultTimeout } from "../harness/driver.ts";

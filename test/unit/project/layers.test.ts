@@ -18,10 +18,9 @@ const layers = [
   ...inside("src/compiler", "codes.generated.ts reporting.ts analysis.ts workspace emit shell.ts output"),
   "src/formatter",
   ...inside("src/readers", "records hosts import lint"),
-  ...inside(
-    "src/operations",
-    "runtime-files.ts state clients certs ports export preflight plan deploy backup logs status",
-  ),
+  ...inside("src/operations", "runtime-files.ts state clients certs ports export preflight plan deploy backup logs"),
+  ...inside("src/operations/status", "codes.ts counter-codes.ts probe status.ts settings members problems"),
+  ...inside("src/operations/status", "probe-cluster.ts hosts counters events causes check-status.ts output monitoring"),
   ...inside("src/operations", "output ssh rollout restore"),
   ...inside("src/surfaces", "explain graph library lsp cli"),
 ];
@@ -102,7 +101,7 @@ const allowedImports: readonly { readonly name: RegExp; readonly may: RegExp; re
   { name: /^commander$/, may: /^src\/\w+\/cli\//, why: "only the CLI parses arguments" },
   {
     name: /^(node:)?(fs|fs\/promises|os|child_process|process|tty|readline|net|http|https)$/,
-    may: /^src\/\w+\/(git\.ts|emit\/|hosts\/stores\/|backup\/read-backup|certs\/(directory|exposure|journal|stray-keys)|workspace\/(real-disk|glob|builtin-targets)|runtime-files\.ts|status\/connection|lsp\/temporary-files|(state|output|ssh|rollout|restore|cli)\/)/,
+    may: /^src\/\w+\/(git\.ts|emit\/|hosts\/stores\/|backup\/read-backup|certs\/(directory|exposure|journal|stray-keys)|workspace\/(real-disk|glob|builtin-targets)|runtime-files\.ts|status\/probe\/connection|lsp\/temporary-files|(state|output|ssh|rollout|restore|cli)\/)/,
     why: "the stages between parsing and emitting must not use the disk, clock, environment or console",
   },
   {
@@ -112,7 +111,7 @@ const allowedImports: readonly { readonly name: RegExp; readonly may: RegExp; re
   },
   {
     name: /^(node:)?(path|path\/posix|stream|stream\/promises|url|util|events|buffer)$/,
-    may: /^src\/\w+\/(git|emit|hosts\/stores|backup\/read-backup|status\/connection|runtime-files|certs|targets|settings|workspace|state|output|ssh|rollout|restore|cli|lsp|library)[/.]/,
+    may: /^src\/\w+\/(git|emit|hosts\/stores|backup\/read-backup|status\/probe\/connection|runtime-files|certs|targets|settings|workspace|state|output|ssh|rollout|restore|cli|lsp|library)[/.]/,
     why: "only the outer layers may handle local paths",
   },
 ];
@@ -343,7 +342,7 @@ describe("layers", () => {
 
   test("secrets are only revealed by the code that validates or writes them", () => {
     const allowed =
-      /^src\/\w+\/(secret\.ts|pem\.ts|catalog\/types|link\/(values\/size-limit|roles\/sections)\.ts|generate\/(quoter|service-view)\.ts|hosts\/files\/node-files\.ts|import\/settings\/extracted-files\.ts|model\/java\/jaas\.ts|checks\/zookeeper\/quorum-rules\.ts|deploy\/logged-secrets\.ts|record\/(access-parts|peer-credentials|tls-stores)\.ts|status\/(host-)?connection\.ts|cli\/hosts\/read-ahead-worker\.ts|ssh\/(run-scripts|host-reports)\.ts|emit\/output\.ts|hosts\/stores\/create-files\.ts|certs\/match-secrets\.ts|preflight\/software\.ts)/;
+      /^src\/\w+\/(secret\.ts|pem\.ts|catalog\/types|link\/(values\/size-limit|roles\/sections)\.ts|generate\/(quoter|service-view)\.ts|hosts\/files\/node-files\.ts|import\/settings\/extracted-files\.ts|model\/java\/jaas\.ts|checks\/zookeeper\/quorum-rules\.ts|deploy\/logged-secrets\.ts|record\/(access-parts|peer-credentials|tls-stores)\.ts|status\/probe\/(host-)?connection\.ts|cli\/hosts\/read-ahead-worker\.ts|ssh\/(run-scripts|host-reports)\.ts|emit\/output\.ts|hosts\/stores\/create-files\.ts|certs\/match-secrets\.ts|preflight\/software\.ts)/;
     const revealing = files.filter((file) => /\breveal(Outline)?\b/.test(readFileSync(join(root, file), "utf8")));
     expect(revealing.filter((file) => !allowed.test(file))).toEqual([]);
   });

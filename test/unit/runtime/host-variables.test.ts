@@ -9,8 +9,8 @@ import { buildListScript } from "../../../src/operations/backup/restore/find-cop
 import { listSites } from "../../../src/operations/backup/restore/sites.ts";
 import { serviceScripts } from "../../../src/operations/deploy/service-script.ts";
 import { resourcesCall } from "../../../src/operations/status/counters/host-resources.ts";
-import { relayCall } from "../../../src/operations/status/host-connection.ts";
-import { collectorRequest } from "../../../src/operations/status/presented-certificates.ts";
+import { relayCall } from "../../../src/operations/status/probe/host-connection.ts";
+import { collectorRequest } from "../../../src/operations/status/probe/presented-certificates.ts";
 import { reveal } from "../../../src/support/secret.ts";
 import { analysisOf } from "../../helpers/analyze.ts";
 import { scopesOf } from "./shell-scopes.ts";

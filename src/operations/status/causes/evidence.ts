@@ -1,9 +1,9 @@
 // Gathers the evidence for one service's diagnosis from its probe, its peers and its host's report.
 import type { Observations } from "../../logs/known-messages.ts";
-import { chooseApplyCommand } from "../apply-command.ts";
-import { exitsOf, isOutOfMemory, type Announcements, type Exit } from "../exits.ts";
-import type { HostReport } from "../host-report.ts";
-import { troubleOf, type Situation, type Trouble } from "../logged-trouble.ts";
+import { chooseApplyCommand } from "./apply-command.ts";
+import { exitsOf, isOutOfMemory, type Announcements, type Exit } from "../events/exits.ts";
+import type { HostReport } from "../events/host-report.ts";
+import { troubleOf, type Situation, type Trouble } from "../events/logged-trouble.ts";
 import { isHealthy, type Diagnosis, type RunEnd, type ServiceStatus } from "../status.ts";
 import { maskPasswords } from "../../../support/plain-passwords.ts";
 

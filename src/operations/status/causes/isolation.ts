@@ -1,8 +1,8 @@
 // Explains an outage by a server's separation from its peers: it is misconfigured, its peers are down, or the network fails.
 import { formatList } from "../../../compiler/diagnostics/wording.ts";
 import { isQuorum, quorumOf } from "../../../compiler/model/quorum.ts";
-import type { Trouble } from "../logged-trouble.ts";
-import { misplacedServer } from "../misplaced-servers.ts";
+import type { Trouble } from "../events/logged-trouble.ts";
+import { misplacedServer } from "./misplaced-servers.ts";
 import type { ServiceStatus } from "../status.ts";
 import { splitFirstWord, type Evidence, type Explanation } from "./evidence.ts";
 

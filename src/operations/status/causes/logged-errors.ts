@@ -6,9 +6,9 @@
 import type { Member } from "../../../compiler/model/cluster.ts";
 import { healthOf } from "../../../compiler/model/health.ts";
 import { firstKnownMessage, messagesIn, remedyIn, type KnownMessage } from "../../logs/known-messages.ts";
-import { isOutOfMemory, type Exit } from "../exits.ts";
-import type { Trouble } from "../logged-trouble.ts";
-import { isStillRelevant } from "../past-trouble.ts";
+import { isOutOfMemory, type Exit } from "../events/exits.ts";
+import type { Trouble } from "../events/logged-trouble.ts";
+import { isStillRelevant } from "../events/past-trouble.ts";
 import type { RunEnd, ServiceStatus } from "../status.ts";
 import { isWarning, type Evidence, type Explanation } from "./evidence.ts";
 

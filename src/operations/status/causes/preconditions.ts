@@ -2,7 +2,7 @@
 import { usesEnsemble } from "../../../compiler/model/clients/zk-uses.ts";
 import type { Cluster, Role } from "../../../compiler/model/cluster.ts";
 import type { Observations } from "../../logs/known-messages.ts";
-import { isRecognized } from "../probe-result.ts";
+import { isRecognized } from "../probe/probe-result.ts";
 import { isHealthy, type ServiceStatus } from "../status.ts";
 
 /** `peers` are the other members that were checked. */

@@ -5,13 +5,13 @@
 // if its number covers the whole time since the server's start, so that the trouble may be over.
 import { diagnose } from "../../../compiler/diagnostics/code.ts";
 import { formatList } from "../../../compiler/diagnostics/wording.ts";
-import * as codes from "./codes.ts";
+import * as codes from "../counter-codes.ts";
 import type { CounterThresholds } from "../../../compiler/targets/target.ts";
 import { formatAge, formatSize } from "../../backup/amounts.ts";
 import type { ClusterStatus, Problem, ServiceStatus } from "../status.ts";
 import { findResponseLimit } from "./response-limit.ts";
 import { measureHeap, type HeapUse } from "./measure-heap.ts";
-import { defaultPause, measureGrowth, type Samples } from "./sample.ts";
+import { defaultPause, measureGrowth, type Samples } from "../probe/counter-sample.ts";
 import { stallSeconds } from "./stalled-log.ts";
 
 interface Server {

@@ -1,10 +1,10 @@
 // Reads the free space and the heap of a server on its host, through src/runtime/host/resources.sh.
 import { quoteShell } from "../../../compiler/generate/quote/shell.ts";
 import { groupBy } from "../../../support/group-by.ts";
-import type { Relay } from "../host-connection.ts";
+import type { Relay } from "../probe/host-connection.ts";
 import type { ServiceStatus } from "../status.ts";
-import { readHeap } from "./perf-data.ts";
-import type { Disk, HostResources } from "./sample.ts";
+import { readHeap } from "../probe/perf-data.ts";
+import type { Disk, HostResources } from "../probe/counter-sample.ts";
 
 /** Undefined if the host doesn't respond. The `pid` of an earlier sample saves the search for the process. */
 export async function readResources(status: ServiceStatus, relay: Relay, pid = 0): Promise<HostResources | undefined> {

@@ -1,6 +1,6 @@
 // Measures the use of the heap and the time in garbage collection, from the host's samples or else the server's own.
-import type { Heap } from "./perf-data.ts";
-import { measureGrowth, type Samples } from "./sample.ts";
+import type { Heap } from "../probe/perf-data.ts";
+import { measureGrowth, type Samples } from "../probe/counter-sample.ts";
 
 export interface HeapUse {
   /** Of the old generation, in bytes. */

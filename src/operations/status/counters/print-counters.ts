@@ -3,7 +3,7 @@ import type { Palette } from "../../../compiler/diagnostics/palette.ts";
 import { visible } from "../../../compiler/diagnostics/visible.ts";
 import { formatList } from "../../../compiler/diagnostics/wording.ts";
 import { joinNames } from "../../../compiler/link/names/collapse-ranges.ts";
-import { counterCodes, type CounterData } from "./codes.ts";
+import { counterCodes, type CounterData } from "../counter-codes.ts";
 import { wrapRow, wrapTable } from "../../../support/wrap.ts";
 import { groupBy } from "../../../support/group-by.ts";
 import { openProblems, readExcess, type ClusterStatus, type Problem } from "../status.ts";

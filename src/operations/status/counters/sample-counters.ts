@@ -13,11 +13,11 @@
 import { setTimeout as pause } from "node:timers/promises";
 import type { Node } from "../../../compiler/model/cluster.ts";
 import { healthOf } from "../../../compiler/model/health.ts";
-import type { Relay } from "../host-connection.ts";
-import { probeService } from "../probe-service.ts";
+import type { Relay } from "../probe/host-connection.ts";
+import { probeService } from "../probe/probe-service.ts";
 import { isResponding, withServices, type ClusterStatus, type ServiceStatus } from "../status.ts";
 import { readResources } from "./host-resources.ts";
-import { defaultPause, hasValues, parseCounter, type Sample } from "./sample.ts";
+import { defaultPause, hasValues, parseCounter, type Sample } from "../probe/counter-sample.ts";
 import { isLogStalled, type LogProbe } from "./stalled-log.ts";
 
 export interface Sampling {

@@ -3,7 +3,7 @@
 //
 // src/runtime/host/rollout/stalled-log.sh has the same rule. test/helpers/stalled-logs.ts has the cases that both must pass.
 import { setTimeout as pause } from "node:timers/promises";
-import type { Sample } from "./sample.ts";
+import type { Sample } from "../probe/counter-sample.ts";
 
 /** A busy disk can take seconds for one `fsync`. This is also how long the health check of a rollout waits for a write. */
 export const stallSeconds = 10;

@@ -3,11 +3,11 @@
 // Without `--ssh`, the result includes { subject: "heap", remedy: "use `--ssh`" }. If ZooKeeper rejects the command `mntr`, it
 // includes { subject: "watches", remedy: "deploy a `4lw.commands.whitelist` with `mntr`" }.
 import type { CounterFacts } from "../../../compiler/targets/target.ts";
-import { explainSkippedCommit } from "../probe-writes.ts";
-import { hasSilentLeader } from "../silent-leader.ts";
+import { explainSkippedCommit } from "../members/probe-writes.ts";
+import { hasSilentLeader } from "../members/silent-leader.ts";
 import { isResponding, type ClusterStatus, type ServiceStatus } from "../status.ts";
 import { measureHeap } from "./measure-heap.ts";
-import { hasValues, type Samples } from "./sample.ts";
+import { hasValues, type Samples } from "../probe/counter-sample.ts";
 import { findResponseLimit } from "./response-limit.ts";
 
 export interface UnknownCounter {

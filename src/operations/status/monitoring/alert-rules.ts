@@ -16,7 +16,7 @@
 import { dump } from "js-yaml";
 import type { Cluster, Member, Role } from "../../../compiler/model/cluster.ts";
 import { formatTime } from "../../../compiler/model/timing.ts";
-import { tlsPortsOf } from "../tls-ports.ts";
+import { tlsPortsOf } from "../probe/tls-ports.ts";
 import { certificateRules } from "./certificate-rules.ts";
 import { availabilityRules, availableName } from "./availability-rules.ts";
 import { loadRules } from "./load-rules.ts";

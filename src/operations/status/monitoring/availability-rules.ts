@@ -5,7 +5,7 @@ import { effectiveValue, numericValue } from "../../../compiler/model/member-set
 import { portsOf } from "../../../compiler/model/network/ports.ts";
 import { readGroups } from "../../../compiler/model/quorum.ts";
 import { majority } from "../../../compiler/model/voters.ts";
-import { reportsLeader } from "../find-problems.ts";
+import { reportsLeader } from "../problems/find-problems.ts";
 import {
   alertNode,
   endpointNames,

@@ -2,7 +2,7 @@
 import type { Member } from "../../../compiler/model/cluster.ts";
 import { effectiveValue, numericValue } from "../../../compiler/model/member-settings.ts";
 import { maxBufferOf } from "../../../compiler/model/java/jvm-limits.ts";
-import * as codes from "../counters/codes.ts";
+import * as codes from "../counter-codes.ts";
 import type { CounterThresholds, LoadSeries } from "../../../compiler/targets/target.ts";
 import {
   alertNode,

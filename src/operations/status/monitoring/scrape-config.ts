@@ -7,7 +7,7 @@ import { featureLimit } from "../../../compiler/model/conditions.ts";
 import { isLoopback, isWildcard } from "../../../compiler/model/network/loopback.ts";
 import { metricsPortOf } from "../../../compiler/model/network/metrics.ts";
 import { nodeNames, roleTitle } from "../../../compiler/model/role-title.ts";
-import { tlsPortsOf, type TlsPort } from "../tls-ports.ts";
+import { tlsPortsOf, type TlsPort } from "../probe/tls-ports.ts";
 import { groupBy } from "../../../support/group-by.ts";
 import { TRUST } from "../../certs/layout.ts";
 import { jobName, monitoredRoles, roleLabel } from "./series.ts";

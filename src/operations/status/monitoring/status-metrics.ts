@@ -2,10 +2,10 @@
 import type { Measurement } from "../../../compiler/targets/target.ts";
 import { groupBy } from "../../../support/group-by.ts";
 import { isOverdue, lastBackup, type BackupListing } from "../../backup/listing.ts";
-import { parseCounter } from "../counters/sample.ts";
-import { leadersOf, reportsLeader } from "../find-problems.ts";
-import { isKnownCertificate } from "../presented-certificates.ts";
-import { mayLeadSilently } from "../silent-leader.ts";
+import { parseCounter } from "../probe/counter-sample.ts";
+import { leadersOf, reportsLeader } from "../problems/find-problems.ts";
+import { isKnownCertificate } from "../probe/presented-certificates.ts";
+import { mayLeadSilently } from "../members/silent-leader.ts";
 import {
   isAdvisory,
   isHealthy,

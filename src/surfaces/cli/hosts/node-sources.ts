@@ -9,7 +9,7 @@ import { readNodeFacts } from "../../../compiler/output/read-output.ts";
 import { archiveName, readArchive } from "../../../readers/hosts/stores/read-archive.ts";
 import type { NodeSource } from "../../../readers/import/nodes/imported-node.ts";
 import { maxNodes } from "../../../support/limits.ts";
-import { readHosts, type CollectedHosts } from "../../../operations/status/read-hosts.ts";
+import { readHosts, type CollectedHosts } from "../../../operations/status/hosts/read-hosts.ts";
 import type { CheckedCluster } from "../../../compiler/model/cluster.ts";
 import type { Targets } from "../../../compiler/targets/target.ts";
 import { readAhead } from "./read-ahead.ts";

@@ -13,7 +13,7 @@ import { certificateFiles } from "../../../compiler/model/tls/certificates.ts";
 import type { Cluster } from "../../../compiler/model/cluster.ts";
 import { realDisk } from "../../../compiler/workspace/real-disk.ts";
 import { companionsOf, PREVIOUS, RECOVERED } from "../../../operations/certs/layout.ts";
-import type { TlsIdentity } from "../../../operations/status/service.ts";
+import type { TlsIdentity } from "../../../operations/status/probe/service.ts";
 import { issuerKeyOf } from "../../../support/certificate-issuer.ts";
 import { certificatesIn } from "../../../support/pem-text.ts";
 import { firstOfEach } from "../../../support/group-by.ts";

@@ -2,7 +2,7 @@
 import { createServer, type RequestListener } from "node:http";
 import type { Server, Socket } from "node:net";
 import { onTestFinished } from "vitest";
-import { servicesOf, type LiveService } from "../../../../src/operations/status/service.ts";
+import { servicesOf, type LiveService } from "../../../../src/operations/status/probe/service.ts";
 import { printRecordValue } from "../../../../src/compiler/record/value.ts";
 import { analysisOf } from "../../../helpers/analyze.ts";
 import { loadFlags } from "../../../integration/simulators/mesos/flags.ts";

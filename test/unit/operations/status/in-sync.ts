@@ -3,8 +3,8 @@ import { expect } from "vitest";
 import { describe } from "../../../../src/compiler/diagnostics/describe.ts";
 import type { CheckedCluster } from "../../../../src/compiler/model/cluster.ts";
 import { otherFiles } from "../../../../src/compiler/record/record.ts";
-import { inspectHosts } from "../../../../src/operations/status/inspect-hosts.ts";
-import { readHosts } from "../../../../src/operations/status/read-hosts.ts";
+import { inspectHosts } from "../../../../src/operations/status/hosts/inspect-hosts.ts";
+import { readHosts } from "../../../../src/operations/status/hosts/read-hosts.ts";
 import { generatedHosts } from "../../../helpers/import-again.ts";
 import { targets } from "../../../helpers/init.ts";
 

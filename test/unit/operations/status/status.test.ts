@@ -8,7 +8,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { plain } from "../../../../src/compiler/diagnostics/palette.ts";
 import schema from "../../../../src/operations/status/status.schema.generated.json" with { type: "json" };
 import { recordOf } from "../../../../src/compiler/record/record-of.ts";
-import { printPendingRemovals } from "../../../../src/operations/status/pending-removals.ts";
+import { printPendingRemovals } from "../../../../src/operations/status/members/pending-removals.ts";
 import { analysisOf } from "../../../helpers/analyze.ts";
 import { printUnreached } from "../../../../src/operations/plan/unreachable-hosts.ts";
 import { mesosc } from "../../../helpers/cli.ts";

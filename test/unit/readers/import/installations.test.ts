@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { storeOf } from "../../../../src/readers/hosts/files/node-files.ts";
 import { importCluster } from "../../../../src/readers/import/import-cluster.ts";
 import { readNode, type NodeSource } from "../../../../src/readers/import/nodes/imported-node.ts";
-import { readHosts } from "../../../../src/operations/status/read-hosts.ts";
+import { readHosts } from "../../../../src/operations/status/hosts/read-hosts.ts";
 import { analysisOf } from "../../../helpers/analyze.ts";
 import { importAgain } from "../../../helpers/import-again.ts";
 import { targets } from "../../../helpers/init.ts";

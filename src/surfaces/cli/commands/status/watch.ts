@@ -2,11 +2,11 @@
 import { setTimeout } from "node:timers/promises";
 import { describe } from "../../../../compiler/diagnostics/describe.ts";
 import { visible } from "../../../../compiler/diagnostics/visible.ts";
-import type { AnnotatedStatus } from "../../../../operations/status/allow-problems.ts";
-import { printStatus } from "../../../../operations/status/print-status.ts";
-import { headline } from "../../../../operations/status/print-verdict.ts";
-import { summarySentence } from "../../../../operations/status/summarize.ts";
-import { verdictOf } from "../../../../operations/status/verdict.ts";
+import type { AnnotatedStatus } from "../../../../operations/status/problems/allow-problems.ts";
+import { printStatus } from "../../../../operations/status/output/print-status.ts";
+import { headline } from "../../../../operations/status/output/print-verdict.ts";
+import { summarySentence } from "../../../../operations/status/output/summarize.ts";
+import { verdictOf } from "../../../../operations/status/problems/verdict.ts";
 import { defaultWidth } from "../../../../support/wrap.ts";
 import { openProblems, readExcess, type Problem } from "../../../../operations/status/status.ts";
 import { terminalWidth, type Stream } from "../../../../compiler/shell.ts";
