@@ -1,4 +1,4 @@
-# Sends one request of `mesosc status --ssh` to a service on this host. src/operations/status/host-connection.ts reads the result.
+# Sends one request of `mesosc status --ssh` to a service on this host. src/operations/status/probe/host-connection.ts reads the result.
 #: reads address certificate key_store login password password_file port probe_seconds service tls
 #: sets login probe_seconds
 

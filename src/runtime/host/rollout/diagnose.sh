@@ -1,4 +1,4 @@
-# Reports the evidence for `mesosc status --ssh`, and changes nothing. src/operations/status/host-report.ts reads the lines.
+# Reports the evidence for `mesosc status --ssh`, and changes nothing. src/operations/status/events/host-report.ts reads the lines.
 #: environment leader_ports
 #: reads data log_levels peers port records
 #: sets service work

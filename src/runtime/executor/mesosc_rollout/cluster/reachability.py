@@ -1,7 +1,7 @@
 """Which Mesos masters count toward the quorum, given the connections that have failed between them.
 
 A master sends its requests and its responses over connections that it opens itself, so two masters only replicate their log if
-each can connect to the other. src/operations/status/reachability.ts has the same rule, and test/helpers/reachability.json has
+each can connect to the other. src/operations/status/members/reachability.ts has the same rule, and test/helpers/reachability.json has
 the cases that both must pass.
 """
 
