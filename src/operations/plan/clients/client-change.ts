@@ -5,7 +5,7 @@ import { citeStep } from "../steps/citations.ts";
 export interface ClientChange {
   /** The name in its `client` declaration. */
   readonly client: string;
-  /** `earlier-settings`: the baseline doesn't record the client, so any of its own settings may have changed. @open */
+  /** `earlier-settings`: the baseline doesn't record the client, so any of its own settings may have changed. */
   readonly subject:
     | "addresses"
     | "credentials"

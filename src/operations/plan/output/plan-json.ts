@@ -1,4 +1,5 @@
 // The output of `mesosc plan --format json`. `npm run generate` derives its JSON Schema from these types.
+// They are public, so they refer to none of the planner's types, and each field is copied by name.
 import { messageOf } from "../../../compiler/diagnostics/describe.ts";
 import { printSettingName } from "../../../readers/records/setting-name.ts";
 import type { RecordValue } from "../../../compiler/record/record.ts";
@@ -8,14 +9,18 @@ import type { BundleChange } from "../changes/bundle-changes.ts";
 import { manualActionText } from "../steps/citations.ts";
 import { clientChangeText, type ClientChange } from "../clients/client-change.ts";
 import { withHiddenValues, withoutPasswords } from "../changes/hidden-values.ts";
-import type { ManualAction, Risk, Step } from "../steps/step.ts";
+import type { Step } from "../steps/step.ts";
 import type { Plan } from "../plan.ts";
 import type { PlannedChange } from "../changes/planned-change.ts";
 import { stepText } from "../steps/step-text.ts";
 
 export interface PlanJson {
   /** The nodes whose services or node-level files change. */
-  readonly nodes: Plan["nodes"];
+  readonly nodes: {
+    readonly added: readonly string[];
+    readonly changed: readonly string[];
+    readonly removed: readonly string[];
+  };
   /** One entry for each service on each node, in start order. */
   readonly changes: readonly ChangeJson[];
   /** The changes to node-level files, such as backup timers. They follow the steps, and restart no service. Omitted if empty. */
@@ -27,7 +32,7 @@ export interface PlanJson {
   /** The changes to declared clients. Omitted if empty. */
   readonly clients?: readonly ClientChangeJson[];
   /** Manual actions outside the cluster file, such as reconfiguring ZooKeeper's clients. */
-  readonly outside: readonly ManualAction[];
+  readonly outside: readonly ManualActionJson[];
   /** Changes that require manual action, unless the playbook performs it. `mesosc explain CODE` describes what to do. */
   readonly decisions: readonly { readonly code: string; readonly message: string }[];
   /** Secrets and file contents that can't be compared, because a secret or the digest key is missing. Omitted if empty. */
@@ -40,7 +45,12 @@ export interface PlanJson {
   }[];
 }
 
-interface ChangeJson extends Pick<PlannedChange, "kind"> {
+interface ChangeJson {
+  /**
+   * `refused`: the service can't restart with the change, and must be replaced by a new one. `stateless`: after the change,
+   * the service can't find its state.
+   */
+  readonly kind: "added" | "changed" | "removed" | "refused" | "stateless";
   readonly node: string;
   readonly service: string;
   /** The changed settings; empty for services that are added or removed. */
@@ -56,12 +66,21 @@ interface ChangeJson extends Pick<PlannedChange, "kind"> {
    * `drifted`: the host is out of sync, as after a manual edit, a reinstallation or a missed restore.
    * `unknown`: the settings are the same, and the deployed files weren't recorded.
    */
-  readonly files?: PlannedChange["files"];
+  readonly files?: unknown; // The published schema accepts any value here.
   /** What runs the imported daemon until a step hands it over to the service. */
   readonly predecessor?: PredecessorJson;
 }
 
-interface BundleJson extends Pick<BundleChange, "node" | "name" | "kind" | "files" | "reloads"> {
+type FilesReasonJson = "changed" | "drifted" | "unknown";
+
+interface BundleJson {
+  readonly node: string;
+  readonly name: string;
+  readonly kind: "added" | "changed" | "removed";
+  /** A reason for the change other than `differences`. `unknown` also applies if the host may not have the bundle yet. */
+  readonly files?: FilesReasonJson;
+  /** Whether the new files are activated with commands. */
+  readonly reloads: boolean;
   /** The changed settings; empty for bundles that are added or removed. */
   readonly differences: readonly {
     readonly name: string;
@@ -72,15 +91,59 @@ interface BundleJson extends Pick<BundleChange, "node" | "name" | "kind" | "file
   }[];
 }
 
-interface AbandonedJson extends Pick<AbandonedData, "name" | "service" | "nodes" | "backupNodes" | "replacedBy"> {
+interface AbandonedJson {
+  /** The name that confirms the change: an ensemble's, or `masters`. */
+  readonly name: string;
+  readonly service: string;
+  /** The members that stop. The data stays on their hosts. */
+  readonly nodes: readonly string[];
+  /** The members that have a backup script. */
+  readonly backupNodes: readonly string[];
+  /** The nodes that start without this data in its place. */
+  readonly replacedBy: readonly string[];
   /** The warning. */
   readonly text: string;
 }
 
-interface ClientChangeJson extends ClientChange {
+interface ClientChangeJson {
+  /** The name in its `client` declaration. */
+  readonly client: string;
+  /** `earlier-settings`: the baseline doesn't record the client, so any of its own settings may have changed. @open */
+  readonly subject:
+    | "addresses"
+    | "credentials"
+    | "certificate"
+    | "ca"
+    | "tls-version"
+    | "path"
+    | "buffer"
+    | "timeout"
+    | "alerts"
+    | "earlier-settings";
+  /** `must`: the client is cut off otherwise. `should`: it keeps working. `verify`: the effect is unknown. */
+  readonly urgency: "must" | "should" | "verify";
+  /** The new settings work after this step. Steps are numbered from 1, and 0 means that the settings already work. */
+  readonly after: number;
+  /** The step that ends the old settings; 0 if they already fail. If it isn't later than `after`, the client has downtime. */
+  readonly before?: number | undefined;
+  /** What to change. */
+  readonly action: string;
   /** The urgency, the steps and the action as a sentence. */
   readonly text: string;
 }
+
+/** A manual action outside the cluster file, such as reconfiguring clients. */
+interface ManualActionJson {
+  readonly service: string;
+  /** `clients of the API need the new port`. */
+  readonly text: string;
+}
+
+/**
+ * An upstream version number: `0.23.0`, `1.5.1.1`, `1.11.0-0.9.0`.
+ * @pattern ^\d+([.-]\d+)*$
+ */
+type VersionJson = string;
 
 interface PredecessorJson {
   /** `process` belongs to no service. `service` is a service of the init system with a different name. @open */
@@ -92,11 +155,40 @@ interface PredecessorJson {
 }
 
 /** A step, with all the information needed to perform it manually. */
-interface StepJson extends Pick<Step, "action" | "wait" | "service" | "nodes" | "needs"> {
+interface StepJson {
+  /**
+   * `copy`: the only existing member stops, and its state is copied to the nodes. `pause`: the nodes stop until the next step.
+   * `replace`: agents are drained, and then started as new agents. `backup`: running servers save their data.
+   * `open`: firewalls admit the new connections too. `close`: they admit only those. `install`: hosts get missing software.
+   * `extend`: a leaving server restarts with one more voter in its list. `yield`: the node that leads restarts.
+   * @open
+   */
+  readonly action:
+    | "start"
+    | "copy"
+    | "restart"
+    | "replace"
+    | "pause"
+    | "stop"
+    | "backup"
+    | "open"
+    | "close"
+    | "install"
+    | "extend"
+    | "yield";
+  /**
+   * `each`: each node must be healthy before the next one follows. `together`: the nodes need each other to become healthy.
+   * `later`: the nodes become healthy during the next step.
+   */
+  readonly wait: "each" | "together" | "later";
+  readonly service: string;
+  readonly nodes: readonly string[];
+  /** Before a node stops, `count` other nodes from `of` must be healthy. */
+  readonly needs: { readonly of: readonly string[]; readonly count: number };
   /** The step as a sentence. */
   readonly text: string;
   /** The versions to install on the nodes first. Omitted if empty. */
-  readonly installs?: Step["installs"];
+  readonly installs?: readonly VersionJson[];
   /** What `install = true` installs in this step, where it is missing. Omitted if empty. */
   readonly software?: readonly string[];
   /** For `copy`: the node whose state is copied to the others. */
@@ -116,7 +208,7 @@ interface StepJson extends Pick<Step, "action" | "wait" | "service" | "nodes" | 
   /** The nodes whose predecessor this step stops and disables; see `changes`. Omitted if empty. */
   readonly handovers?: readonly string[];
   /** For `backup`: the kind of change that it precedes, as in the names of its archives. Omitted before a removal. @open */
-  readonly reason?: Risk;
+  readonly reason?: "upgrade" | "data-move" | "membership";
   /** Whether each master's replicated log is backed up while the step has stopped that master. Omitted if not. */
   readonly savesLogs?: true;
   /** The declared clients for which the playbook stops after this step. Omitted if empty. */
@@ -131,16 +223,21 @@ export function planJson(plan: Plan): PlanJson {
     ({ node, service, name }) => ({ node, service, name, possiblyChanged: true }) as const,
   );
   return {
-    nodes,
+    nodes: { added: nodes.added, changed: nodes.changed, removed: nodes.removed },
     changes: changes.map(changeJson),
     ...(bundles.length > 0 && { bundles: bundles.map(bundleJson) }),
     steps: steps.map(stepJson),
     ...(abandoned.length > 0 && { abandoned: abandoned.map(abandonedJson) }),
-    ...(clients.length > 0 && { clients: clients.map((each) => ({ ...each, text: clientChangeText(each) })) }),
+    ...(clients.length > 0 && { clients: clients.map(clientChangeJson) }),
     outside: outside.map((each) => ({ service: each.service, text: manualActionText(each) })),
     decisions: decisions.map((each) => ({ code: each.code.code, message: messageOf(each) })),
     ...(secrets.length > 0 && { notCompared: secrets }),
   };
+}
+
+function clientChangeJson(change: ClientChange): ClientChangeJson {
+  const { client, subject, urgency, after, before, action } = change;
+  return { client, subject, urgency, after, before, action, text: clientChangeText(change) };
 }
 
 function abandonedJson(data: AbandonedData): AbandonedJson {
@@ -161,7 +258,7 @@ function changeJson({ node, kind, service, previous, target, changes, files, mem
     service: service.name,
     kind,
     differences,
-    ...(files !== undefined && { files }),
+    ...(files !== undefined && { files: files satisfies FilesReasonJson }),
     ...(predecessor !== undefined && {
       predecessor: { kind: predecessor.kind, name: predecessor.name, image: predecessor.image },
     }),
@@ -190,7 +287,7 @@ function stepJson(step: Step): StepJson {
     wait,
     service,
     nodes,
-    needs,
+    needs: { of: needs.of, count: needs.count },
     text: stepText(step),
     ...(installs.length > 0 && { installs }),
     ...(step.software !== undefined && step.software.length > 0 && { software: step.software }),

@@ -13,7 +13,6 @@ export interface Step {
    * `replace`: agents are drained, and then started as new agents. `backup`: running servers save their data.
    * `open`: firewalls admit the new connections too. `close`: they admit only those. `install`: hosts get missing software.
    * `extend`: a leaving server restarts with one more voter in its list. `yield`: the node that leads restarts.
-   * @open
    */
   readonly action:
     | "start"
