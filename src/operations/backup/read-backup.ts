@@ -6,7 +6,7 @@
 //     metadata.ts        parses the first one, with the cluster, the ensemble, the version and the last zxid
 //     verify.ts          checks that the archive is complete and unmodified
 //     compatibility.ts   chooses the ensemble, and decides whether its servers can start from the backup
-//     restore/           plans the restore. restore/situation.ts explains how a copy is chosen if the user names none.
+//     restore/           plans the restore. restore/copy-inventory.ts explains how a copy is chosen if the user names none.
 //
 // `mesosc backups` downloads no archive. listing.ts parses each host's list of backups, and print-backups.ts shows it.
 import { createHash } from "node:crypto";

@@ -19,7 +19,7 @@ import {
   type Entry,
   type Inventory,
 } from "./inventory.ts";
-import { companionsOf } from "./layout.ts";
+import { relatedFilesOf } from "./layout.ts";
 import { isSignedWithSha1, keyPem, missingKeyUsages, publicKeyOf } from "./x509.ts";
 import { Duplex, PassThrough } from "node:stream";
 import { connect, createServer, type TLSSocket } from "node:tls";
@@ -63,9 +63,9 @@ export async function acceptCertificates(
   for (const { file, certificate: leaf } of delivered) {
     const owner = owners.get(keyId(leaf.publicKey));
     if (owner === undefined) {
-      const reason = `the certificate "${shortName(leaf.subject)}" matches no key in ${directory.shown()}`;
+      const reason = `the certificate "${shortName(leaf.subject)}" matches no key in ${directory.displayPath()}`;
       if (!leaf.ca)
-        reject(inventory, file, { reason, help: `have the requests in ${directory.shown("requests")} signed` });
+        reject(inventory, file, { reason, help: `have the requests in ${directory.displayPath("requests")} signed` });
       continue;
     }
     const candidate = { ...owner, leaf, path: buildPath(leaf, issuers, trusted) };
@@ -124,7 +124,7 @@ function keyId(key: KeyObject): string {
 function ownersByKey({ directory, entries }: Inventory): ReadonlyMap<string, Owner> {
   const owners = new Map<string, Owner>();
   for (const entry of entries) {
-    for (const key of [entry.key, readKey(directory, companionsOf(entry.required.file).requestKey)])
+    for (const key of [entry.key, readKey(directory, relatedFilesOf(entry.required.file).requestKey)])
       if (key !== undefined) owners.set(keyId(key), { entry, key });
   }
   return owners;
@@ -148,7 +148,7 @@ async function verify(
   }
   const { state, reason = "" } = assess(required, path, trusted, policy);
   if (state === "untrusted" && !trusted.some(isRoot)) {
-    const file = directory.shown(certificateFiles.ca);
+    const file = directory.displayPath(certificateFiles.ca);
     return {
       reason: `${reason}, but ${file} ${trusted.length === 0 ? "is missing" : "has only intermediate CAs"}`,
       help: "put the root CA in that file, or add --new-ca to trust the root that you pass",
@@ -156,7 +156,7 @@ async function verify(
   }
   if (state === "untrusted") {
     const help = "to replace the CA, accept all certificates in one command, with --new-ca";
-    return { reason: `${reason}, which is not in ${directory.shown(certificateFiles.ca)}`, help };
+    return { reason: `${reason}, which is not in ${directory.displayPath(certificateFiles.ca)}`, help };
   }
   if (state === "not-yet-valid") return { reason, help: "accept it after that time, or check this machine's clock" };
   if (state === "expired") return { reason, help: "ask your CA for a current certificate and chain" };
@@ -183,7 +183,7 @@ function adoptRoots(inventory: Inventory, chosen: ReadonlyMap<Entry, Candidate>)
   const left = entries.filter((entry) => entry.chain.length > 0 && !chosen.has(entry));
   if (left.length === 0) replaceCa(inventory, roots);
   else {
-    reject(inventory, directory.shown(certificateFiles.ca), {
+    reject(inventory, directory.displayPath(certificateFiles.ca), {
       reason: `can't replace the CA without new certificates for ${formatList(left.map(({ required }) => required.name))}`,
       help: "accept all certificates in one command; `mesosc certs --new-ca` writes the requests",
     });
@@ -196,7 +196,7 @@ function installCandidate(inventory: Inventory, { entry, key, path }: Candidate)
   const isUsable = state === "valid" || state === "expiring";
   // The certificate was accepted before, or is older than the current one.
   if (key === entry.key && isUsable && expiryOf(path) <= expiryOf(pathOf(entry, inventory))) return;
-  const { request, requestKey } = companionsOf(entry.required.file);
+  const { request, requestKey } = relatedFilesOf(entry.required.file);
   // A request with a different key may still be at the CA.
   const isAnswered = key !== entry.key;
   install(inventory, entry, key, path.slice(0, -1));

@@ -58,7 +58,7 @@ export class CertificateDirectory {
   }
 
   /** The path for messages. */
-  shown(file = ""): string {
+  displayPath(file = ""): string {
     return this.shownPath(this.pathOf(file));
   }
 
@@ -127,7 +127,7 @@ export class CertificateDirectory {
   }
 
   damaged(file: string, reason: string, help?: string): OutputError {
-    return new OutputError(outputProblem(damaged, { path: this.shown(file), reason, help }));
+    return new OutputError(outputProblem(damaged, { path: this.displayPath(file), reason, help }));
   }
 
   /** The entries of a subdirectory on disk. */
@@ -176,7 +176,7 @@ export class CertificateDirectory {
     this.writable(root);
     const pid = this.lock();
     if (pid !== undefined)
-      throw new OutputError(outputProblem(busy, { directory: this.shown(), pid, lock: this.shown(LOCK) }));
+      throw new OutputError(outputProblem(busy, { directory: this.displayPath(), pid, lock: this.displayPath(LOCK) }));
     try {
       discardStaged(root);
       completeCommit(root, rootOf);

@@ -17,8 +17,8 @@ export function rejectOutputDirectory(directory: CertificateDirectory, defaultOu
   for (let path = root; path !== dirname(path); path = dirname(path)) {
     if (path !== physicalPath(defaultOutput) && !existsSync(join(path, KEY)) && !existsSync(path + STATE_SUFFIX))
       continue;
-    const output = directory.shown(relative(directory.root, path));
-    throw new OutputError(outputProblem(containsCertificates, { path: directory.shown(), output }));
+    const output = directory.displayPath(relative(directory.root, path));
+    throw new OutputError(outputProblem(containsCertificates, { path: directory.displayPath(), output }));
   }
 }
 
@@ -29,14 +29,14 @@ const gitListings = [
 
 export function findExposedKeys(directory: CertificateDirectory): readonly OutputProblem[] {
   const report = (code: typeof keyExposed, files: readonly string[]): readonly OutputProblem[] =>
-    files.length === 0 ? [] : [outputProblem(code, { paths: files.map((file) => directory.shown(file)) })];
+    files.length === 0 ? [] : [outputProblem(code, { paths: files.map((file) => directory.displayPath(file)) })];
   const exposed = report(keyExposed, directory.exposedFiles());
   const inGit: OutputProblem[] = [];
   const listings = directory.roots.flatMap((root) => gitListings.map((listing) => ({ ...listing, root })));
   for (const { code, flags, root } of listings) {
     const files = root === directory.root || existsSync(root) ? unencryptedFiles(root, flags) : [];
     if ("reason" in files)
-      return [outputProblem(gitFailed, { path: directory.shown(), reason: files.reason }), ...exposed];
+      return [outputProblem(gitFailed, { path: directory.displayPath(), reason: files.reason }), ...exposed];
     inGit.push(...report(code, files.filter(isPrivate)));
   }
   return [...inGit, ...exposed];

@@ -1,8 +1,8 @@
-// Reads a node's secrets from the archives that rollouts leave in /var/lib/mesosc. Unlike the live files, those match the records.
+// Reads a node's secrets from the archives that rollouts leave in /var/lib/mesosc. Unlike the live files, those match the digests
+// in the deployed state.
 //
 // This is for `mesosc certs --recover`. `requestFor` lists the files to read, `scriptFor` prints them on the host, and
-// `readHostSecrets` parses that output. A record is a service's deployed configuration, with only a digest for each secret. Each
-// service has an archive, and so does each bundle: a set of the node's files outside the services, such as the backup script.
+// `readHostSecrets` parses that output. Each service has an archive, and so does each bundle of node-level files.
 import { contentPath } from "../../compiler/generate/arguments.ts";
 import { generateNode, type NodeCache } from "../../compiler/generate/generate.ts";
 import type { Installation } from "../../compiler/generate/installation.ts";

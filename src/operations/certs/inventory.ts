@@ -9,7 +9,7 @@ import { assess, buildPath, distinct, type Assessment, type Certificates, type P
 import type { CertificateJson, StoresJson } from "./certs-json.ts";
 import { readCertificates } from "./containers.ts";
 import type { CertificateDirectory } from "./directory.ts";
-import { companionsOf, PREVIOUS, TRUST } from "./layout.ts";
+import { relatedFilesOf, PREVIOUS, TRUST } from "./layout.ts";
 import { keyPem } from "./x509.ts";
 
 export interface Entry {
@@ -65,7 +65,7 @@ export function readKey(directory: CertificateDirectory, file: string): KeyObjec
 export function readEntry(directory: CertificateDirectory, required: RequiredCertificate): Entry {
   const { file } = required;
   const key = readKey(directory, file);
-  const chain = readChain(directory, key === undefined ? companionsOf(file).chain : file);
+  const chain = readChain(directory, key === undefined ? relatedFilesOf(file).chain : file);
   if (key !== undefined && chain[0]?.checkPrivateKey(key) !== true)
     throw directory.damaged(file, "has a key that doesn't match its certificate");
   if (key !== undefined) rejectStaleKeyFile(directory, file, chain);
@@ -74,12 +74,12 @@ export function readEntry(directory: CertificateDirectory, required: RequiredCer
 
 /** Git updates the .crt file, but not the file with the key. Overwriting the former would undo a renewal. */
 function rejectStaleKeyFile(directory: CertificateDirectory, file: string, chain: Certificates): void {
-  const committed = companionsOf(file).chain;
+  const committed = relatedFilesOf(file).chain;
   const content = directory.read(committed);
   if (content === undefined || content.toString() === chainPem(chain)) return;
   const certificates = readCertificates(content);
   if (certificates.length === 0) {
-    const help = `restore it from Git; if ${directory.shown(file)} is known to be current, delete the .crt file instead`;
+    const help = `restore it from Git; if ${directory.displayPath(file)} is known to be current, delete the .crt file instead`;
     throw directory.damaged(committed, "has no readable certificate, so a renewal could go unnoticed", help);
   }
   if (isNewer(certificates, chain)) {
@@ -87,7 +87,7 @@ function rejectStaleKeyFile(directory: CertificateDirectory, file: string, chain
       "if it was issued in a different checkout, copy that checkout's keys here, or run `mesosc certs --recover`",
       "if your CA signed it, move it elsewhere and pass it to --accept; to keep the older certificate, delete the .crt file",
     ].join("\n");
-    throw directory.damaged(committed, `has a newer certificate than ${directory.shown(file)}`, help);
+    throw directory.damaged(committed, `has a newer certificate than ${directory.displayPath(file)}`, help);
   }
 }
 
@@ -107,7 +107,7 @@ export function install(inventory: Inventory, entry: Entry, key: KeyObject, chai
   const { directory } = inventory;
   archive(inventory, entry.required.file);
   directory.write(entry.required.file, keyPem(key) + chainPem(chain));
-  directory.write(companionsOf(entry.required.file).chain, chainPem(chain));
+  directory.write(relatedFilesOf(entry.required.file).chain, chainPem(chain));
   entry.replaced = entry.chain[0];
   entry.key = key;
   entry.chain = chain;
@@ -115,7 +115,7 @@ export function install(inventory: Inventory, entry: Entry, key: KeyObject, chai
 
 /** The files of all nodes and clients, including those that the cluster no longer has, and mesosc's own. */
 export function issuedFiles(directory: CertificateDirectory): readonly string[] {
-  const own = [certificateFiles.mesosc, companionsOf(certificateFiles.mesosc).chain];
+  const own = [certificateFiles.mesosc, relatedFilesOf(certificateFiles.mesosc).chain];
   const files = [...directory.list("nodes"), ...directory.list("clients"), ...own];
   return files.filter((file) => /\.(?:pem|crt)$/.test(file) && directory.has(file));
 }

@@ -53,7 +53,7 @@ export async function issueCertificates(inventory: Inventory, { renew, newCa, pr
 function requireOwnCertificate({ required, chain }: Entry, { cluster, directory }: Inventory): void {
   const owner = /^O=([\w.-]+)\nOU=node\n/.exec(chain[0]?.subject ?? "")?.[1];
   if (owner !== undefined && owner !== cluster.slice(0, 64))
-    throw new OutputError(outputProblem(otherCluster, { path: directory.shown(required.file), owner, cluster }));
+    throw new OutputError(outputProblem(otherCluster, { path: directory.displayPath(required.file), owner, cluster }));
 }
 
 function isDue(entry: Entry, inventory: Inventory): boolean {
@@ -78,7 +78,7 @@ async function installNewCa(inventory: Inventory): Promise<void> {
 function readIssuer({ directory, trusted, policy }: Inventory): Issuer {
   const { ca, caKey } = certificateFiles;
   const unavailable = (file: string, reason: string): OutputError =>
-    new OutputError(outputProblem(caUnavailable, { path: directory.shown(file), reason }));
+    new OutputError(outputProblem(caUnavailable, { path: directory.displayPath(file), reason }));
   if (trusted.length === 0) throw unavailable(ca, "is missing");
   const key = readKey(directory, caKey);
   if (key === undefined) throw unavailable(caKey, "is missing");
@@ -86,5 +86,7 @@ function readIssuer({ directory, trusted, policy }: Inventory): Issuer {
   if (certificate === undefined) throw unavailable(caKey, `is not the key of a root CA in ${ca}`);
   const { state, reason = "" } = assessDates([certificate], policy);
   if (state === "valid" || state === "expiring") return { key, certificate };
-  throw new OutputError(outputProblem(caDates, { path: directory.shown(ca), reason, isEarly: state !== "expired" }));
+  throw new OutputError(
+    outputProblem(caDates, { path: directory.displayPath(ca), reason, isEarly: state !== "expired" }),
+  );
 }

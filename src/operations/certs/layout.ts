@@ -7,7 +7,7 @@ export const PREVIOUS = "previous";
 export const RECOVERED = "recovered-";
 export const TRUST = "trust.pem";
 
-export interface CompanionFiles {
+export interface RelatedFiles {
   readonly chain: string;
   readonly request: string;
   readonly requestKey: string;
@@ -18,7 +18,7 @@ export interface CompanionFiles {
 }
 
 /** The files that belong to a certificate's PEM file. */
-export function companionsOf(file: string): CompanionFiles {
+export function relatedFilesOf(file: string): RelatedFiles {
   const stem = file.replace(/\.pem$/, "");
   return {
     chain: chainFile(file),

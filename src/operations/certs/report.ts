@@ -10,7 +10,7 @@ import { tryTo } from "../../support/try-to.ts";
 import { assess, assessDates, namesIn, shortName, type Certificates, type Assessment } from "./assess.ts";
 import type { CertificateJson, CertsJson } from "./certs-json.ts";
 import { issuedFiles, pathOf, readChain, type Entry, type Inventory } from "./inventory.ts";
-import { companionsOf } from "./layout.ts";
+import { relatedFilesOf } from "./layout.ts";
 
 /** The JSON report, and what only the text needs. */
 export interface CertsReport extends CertsJson {
@@ -28,7 +28,7 @@ export function reportOf(inventory: Inventory, check: boolean): CertsReport {
   const changed = check ? "outdated" : "written";
   return {
     cluster,
-    directory: directory.shown(),
+    directory: directory.displayPath(),
     keyDirectory: directory.shownPath(directory.keyRoot),
     ...(strayKeys.length > 0 && { strayKeys: { files: strayKeys, moved: !check } }),
     issuer: policy.issuer,
@@ -78,7 +78,7 @@ function entryRow(entry: Entry, inventory: Inventory): CertificateRow {
   const { kind, name, file } = entry.required;
   const path = pathOf(entry, inventory);
   const { state, reason, isOwnExpiry = false } = assess(entry.required, path, trusted, policy);
-  const { request } = companionsOf(file);
+  const { request } = relatedFilesOf(file);
   const { replaced } = entry;
   return {
     ...row({ kind, name, file, state, hasKey: entry.key !== undefined }, path),
@@ -104,7 +104,7 @@ function unusedRows({ directory, entries }: Inventory): readonly CertificateJson
     if (name === undefined) return [];
     const hasKey = directory.has(file);
     // The .pem file has the key and the certificates. A checkout without keys has only the .crt file.
-    const { chain: crtFile, request } = companionsOf(file);
+    const { chain: crtFile, request } = relatedFilesOf(file);
     const path = tryTo(() => readChain(directory, hasKey ? file : crtFile));
     return {
       ...row({ kind: kind as Identity["kind"], name, file, state: "unused", hasKey }, path ?? []),

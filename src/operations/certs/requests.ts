@@ -1,13 +1,12 @@
 // Writes signing requests for a company's CA.
 //
-// An entry is a certificate that the cluster requires, with its current key and chain, if any. For nodes/zk1.pem, this writes the
-// request requests/nodes/zk1.csr, and its key nodes/zk1.pending.key. `companionsOf` returns those names.
+// For nodes/zk1.pem, this writes the request requests/nodes/zk1.csr, and its key nodes/zk1.pending.key.
 import { outputProblem } from "../../compiler/emit/problem.ts";
 import { certificateFiles } from "../../compiler/model/tls/certificates.ts";
 import { keyMissing } from "./codes.ts";
 import { assessEntry, chainPem, forEachEntry, readKey, type Entry, type Inventory } from "./inventory.ts";
 import type { IssueOptions } from "./issue.ts";
-import { companionsOf } from "./layout.ts";
+import { relatedFilesOf } from "./layout.ts";
 import { createKey, createRequest, keyPem, subjectOf, type Subject } from "./x509.ts";
 
 /** A request keeps its key until `mesosc certs --accept` installs a certificate for it. Current certificates aren't touched. */
@@ -21,7 +20,7 @@ export async function writeRequests(
   const ownCa = caKey && inventory.trusted.find((each) => each.checkPrivateKey(caKey));
   const isFromOwnCa = ({ chain }: Entry): boolean => ownCa !== undefined && chain[0]?.checkIssued(ownCa) === true;
   const previousSubject = (entry: Entry): Subject | undefined => {
-    const request = directory.read(companionsOf(entry.required.file).request);
+    const request = directory.read(relatedFilesOf(entry.required.file).request);
     if (request !== undefined) return subjectOf("request", request.toString());
     return entry.chain.length === 0 || isFromOwnCa(entry) ? undefined : subjectOf("certificate", chainPem(entry.chain));
   };
@@ -32,7 +31,7 @@ export async function writeRequests(
   const lost: string[] = [];
   const due: Entry[] = [];
   for (const entry of entries) {
-    const { request, requestKey } = companionsOf(entry.required.file);
+    const { request, requestKey } = relatedFilesOf(entry.required.file);
     if (options.newCa || options.renew.has(entry.required) || directory.has(requestKey)) {
       // A change of the CA needs new certificates for all. A pending request is written again, in case its names have changed.
       due.push(entry);
@@ -46,10 +45,11 @@ export async function writeRequests(
       due.push(entry);
     }
   }
-  if (lost.length > 0) problems.push(outputProblem(keyMissing, { paths: lost.map((file) => directory.shown(file)) }));
+  if (lost.length > 0)
+    problems.push(outputProblem(keyMissing, { paths: lost.map((file) => directory.displayPath(file)) }));
 
   await forEachEntry(due, options.progress, async (entry) => {
-    const { request, requestKey } = companionsOf(entry.required.file);
+    const { request, requestKey } = relatedFilesOf(entry.required.file);
     const key = readKey(directory, requestKey) ?? (await createKey());
     const text = await createRequest(entry.required, key, subject ?? previousSubject(entry) ?? defaultSubject);
     if (directory.read(request)?.toString() !== text) entry.action ??= "requested";

@@ -6,9 +6,6 @@
 //     issue.ts       creates a CA, and issues them                  a company's CA needs requests.ts and accept.ts instead
 //     directory.ts   commits the files                              certificates in certs/prod, keys in secrets/certs/prod
 //     report.ts      describes the result                           a row for the CA and for each certificate, all "issued"
-//
-//     companions   the files that belong to nodes/zk1.pem, which has the key: the public nodes/zk1.crt, a request, and so on
-//     stray keys   private files that mesosc 0.5 wrote next to the certificates, although the others are in secrets/
 import { outputProblem } from "../../compiler/emit/problem.ts";
 import {
   certificateFiles,
@@ -24,7 +21,7 @@ import { CertificateDirectory } from "./directory.ts";
 import { findExposedKeys, rejectOutputDirectory } from "./exposure.ts";
 import { chainPem, readChain, readEntry, updateClientTrust, type Entry, type Inventory } from "./inventory.ts";
 import { issueCertificates, type IssueOptions } from "./issue.ts";
-import { companionsOf } from "./layout.ts";
+import { relatedFilesOf } from "./layout.ts";
 import { restoreDeployed, type DeployedFile } from "./restore-deployed.ts";
 import { reportOf, type CertsReport } from "./report.ts";
 import { writeRequests } from "./requests.ts";
@@ -35,7 +32,7 @@ import { findStrayKeys } from "../compat/certs/stray-keys.ts";
 
 export interface CertsOptions extends IssueOptions {
   /** The path of the certificate directory, for messages. */
-  readonly shown: string;
+  readonly displayPath: string;
   /** The absolute path of the default output directory. */
   readonly output: string;
   readonly now: number;
@@ -50,7 +47,11 @@ export interface CertsOptions extends IssueOptions {
 
 /** Throws `OutputError` or a system error if the directory can't be used. */
 export async function runCerts(cluster: Cluster, options: CertsOptions): Promise<CertsReport> {
-  const directory = new CertificateDirectory(cluster.certificates.root, options.shown, cluster.certificates.keys?.root);
+  const directory = new CertificateDirectory(
+    cluster.certificates.root,
+    options.displayPath,
+    cluster.certificates.keys?.root,
+  );
   rejectOutputDirectory(directory, options.output);
   const required = requiredCertificates(cluster);
   // A cluster that needs no certificates must not get a CA or a directory.
@@ -64,7 +65,7 @@ export async function runCerts(cluster: Cluster, options: CertsOptions): Promise
       policy: { ...cluster.certificates, now: options.now },
       trusted: readChain(directory, certificateFiles.ca),
       entries: required.map((each) => readEntry(directory, each)),
-      problems: directory.isInterrupted ? [outputProblem(interrupted, { path: directory.shown() })] : [],
+      problems: directory.isInterrupted ? [outputProblem(interrupted, { path: directory.displayPath() })] : [],
     };
     if (!check) await updateCertificates(inventory, options);
     const cas = updateClientTrust(inventory);
@@ -91,18 +92,18 @@ async function updateCertificates(inventory: Inventory, options: CertsOptions): 
     await writeRequests(inventory, { ...options, newCa: newCa && accept.length === 0 }, subject);
   }
   for (const { required, key, chain } of inventory.entries)
-    if (key !== undefined) inventory.directory.write(companionsOf(required.file).chain, chainPem(chain));
+    if (key !== undefined) inventory.directory.write(relatedFilesOf(required.file).chain, chainPem(chain));
 }
 
 /** Reports certificates without ca.pem, as in a checkout to which that file was never committed. */
 function requireCa({ directory, entries, trusted, problems }: Inventory): void {
   if (trusted.length > 0 || entries.every(({ chain }) => chain.length === 0)) return;
-  const path = directory.shown(certificateFiles.ca);
+  const path = directory.displayPath(certificateFiles.ca);
   problems.push(outputProblem(damaged, { path, reason: "is missing", help: "restore and commit it: it has no key" }));
 }
 
 function checkCaDates({ directory, entries, trusted, policy, problems }: Inventory): void {
-  const path = directory.shown(certificateFiles.ca);
+  const path = directory.displayPath(certificateFiles.ca);
   for (const ca of trusted) {
     const { state, reason } = assessDates([ca], policy);
     if (reason !== undefined && entries.some(({ chain }) => chain.at(-1)?.checkIssued(ca)))
@@ -121,7 +122,7 @@ async function updateStores(
   { isRequested, check }: { readonly isRequested: boolean; readonly check: boolean },
 ): Promise<void> {
   const { required, key, chain } = entry;
-  const { keyStore, trustStore, password: passwordFile } = companionsOf(required.file);
+  const { keyStore, trustStore, password: passwordFile } = relatedFilesOf(required.file);
   if (!directory.has(passwordFile)) {
     if (!isRequested && !directory.has(keyStore)) return;
     directory.write(passwordFile, randomBytes(18).toString("hex"));

@@ -38,10 +38,10 @@ export function playbookView(plan: ExecutorPlan, bundles: readonly string[] = []
     // A new server can take over the ID of a `replaced` one: it starts, and then the others restart. If the old server can't be
     // removed first, the executor exchanges those two steps (replaced_servers.py).
     if (plan.steps.slice(index, index + 2).some(({ replaced }) => replaced !== undefined))
-      return { service, name: surveyedName(index, `${service}: replace a server`) };
+      return { service, name: stepNameLookup(index, `${service}: replace a server`) };
     // A membership change (`isWhole`) may need the vote of a leaving server. If it is unhealthy, the `fallback` steps run.
     if (isWhole && plan.groups.some((each) => each.name === group && each.fallback !== undefined))
-      return { service, name: surveyedName(index, `${service}: change the voters`) };
+      return { service, name: stepNameLookup(index, `${service}: change the voters`) };
     // Without a state file, the only steps are possible backups, which `mesosc plan` hasn't numbered.
     const name = number === 0 ? text : `step ${number} of ${plan.outline.length}: ${text}`;
     if (action !== "backup") return { service, name };
@@ -83,12 +83,12 @@ function spareSlots({ steps, groups }: ExecutorPlan): readonly Slot[] {
   }
   return [...slots, { service: "others", name: "Remove leftover services" }].map(({ service, name }, index) => ({
     service,
-    name: surveyedName(steps.length + index, name),
+    name: stepNameLookup(steps.length + index, name),
   }));
 }
 
 /** The name of the step that the executor has assigned to the play after reading the hosts, or `otherwise` if there is none. */
-function surveyedName(index: number, otherwise: string): string {
+function stepNameLookup(index: number, otherwise: string): string {
   return `{{ lookup('mesosc', 'step_name', ${String(index)}) or '${otherwise}' }}`;
 }
 

@@ -1,7 +1,7 @@
 // Writes an Ansible project: the playbook, and a directory for each node with a script for each of its services and bundles.
 //
-// A bundle is a set of node-level files, such as a firewall. The libraries (`isSourced`) are mesosc's shell code in
-// /etc/mesosc/lib. An option folder is a directory in which the daemon reads every file as an option.
+// A bundle has node-level files, such as a firewall. The shell libraries in /etc/mesosc/lib are packed separately. In an option
+// folder, the daemon reads every file as an option.
 import { isSourced } from "../../compiler/generate/library.ts";
 import type { ClusterTrees, NodeTree, TreeFile } from "../../compiler/generate/tree.ts";
 import { bundleId, type FileDigests } from "../../compiler/record/record.ts";

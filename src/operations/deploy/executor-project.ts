@@ -1,22 +1,14 @@
-// Generates the executor's input: the plan, each node's scripts, and the playbook.
+// Generates the input of the Python program that runs a rollout (src/runtime/executor): the plan, the scripts, and the playbook.
 //
 // For an ensemble on z1, z2 and z3, `mesosc compile --format ansible` writes these files, in addition to each node's own:
 //
-//     plan-file.ts          plan.json                   the steps, and the groups that they apply to
+//     plan-file.ts          plan.json                   the steps, and the services that they apply to
 //     ansible-playbook.ts   rollout.yml                 a play for each step
 //     service-script.ts     z1/.services/zookeeper.sh   the service's facts as shell variables, such as `port=2181`
 //     ansible.ts            z1/.services/gather         the digests that a run compares with the host
 //
 // ansible.ts also appends the archive of the service's files to its script. `mesosc apply` generates the same project, and
 // exchanges the messages in protocol.ts with the executor.
-//
-//     executor    the Python program that runs a rollout (src/runtime/executor)
-//     group       the services of one role that have the same name, and are rolled out together
-//     bundle      node-level files that change without a restart, such as a firewall
-//     record      the configuration of one service or bundle on one host, as a line of JSON
-//     phase       an interim configuration, in a change that takes several restarts
-//     imported    deployed by other means. Its "predecessor" runs the daemon until the first rollout.
-//     review      a dry run, whose steps the operator approves
 import type { AnsibleParts, PhaseFiles } from "./ansible.ts";
 import { sha256 } from "../../compiler/emit/digest.ts";
 import type { Output } from "../../compiler/emit/output.ts";

@@ -1,11 +1,5 @@
-// `plan.json`, for the executor: the steps of `mesosc plan`, and steps for hosts whose deployed state is unknown.
-//
-// The executor is the Python program that runs a rollout. A group is the services of one role that have the same name, and its
-// voters are the members that count toward the quorum. Each step has these fields from the planner:
-//
-//     wait      when a node must be healthy: before the next ("each"), with the others ("together"), or "later"
-//     needs     before a node stops, `count` other nodes from `of` must be healthy
-//     isWhole   all nodes must be reachable, as in a membership change
+// `plan.json`, from which src/runtime/executor runs a rollout: the steps of `mesosc plan`, and steps for hosts whose deployed
+// state is unknown. The keys are stored, so they keep their names.
 import { weightedQuorumOf, type Quorum } from "../../compiler/model/quorum.ts";
 import type { Diagnostic } from "../../compiler/diagnostics/code.ts";
 import { describe, messageOf } from "../../compiler/diagnostics/describe.ts";
@@ -14,7 +8,7 @@ import { rowsOf } from "../plan/output/print-plan.ts";
 import { backupStepsOn } from "../plan/steps/backup-steps.ts";
 import { withDependents } from "../plan/steps/dependents.ts";
 import { backupFacts, changeId, type BackupFacts } from "./backup-risks.ts";
-import { watchedOwnSettings, watchedSettings } from "../plan/strategy/transition-rules.ts";
+import { ownTriggerSettings, triggerSettings } from "../plan/strategy/transition-rules.ts";
 import { reminderText, timingText } from "../plan/clients/client-change.ts";
 import { groupOf } from "../plan/groups.ts";
 import { importedFacts } from "./imported-facts.ts";
@@ -271,10 +265,10 @@ function plannedGroup(group: ServiceGroup, all: readonly ServiceGroup[], plan: P
     ...taskProtection(group, all, plan?.downtime ?? group.downtime),
     ...backupFacts(group, plan),
     files: plan?.strategies.get(id)?.phases.map((_, index) => phaseDirectory(index)) ?? [],
-    watched: watchedSettings(target, members),
+    watched: triggerSettings(target, members),
     // Only ZooKeeper servers have an `id`. Each watches that and its own line: `{ z1: ["id", "server.1"], … }`.
     watchedOn: Object.fromEntries(
-      members.flatMap((member) => (member.id === undefined ? [] : [[member.node.name, watchedOwnSettings(member)]])),
+      members.flatMap((member) => (member.id === undefined ? [] : [[member.node.name, ownTriggerSettings(member)]])),
     ),
     inAdvance: advanceSteps(group, plan !== undefined),
     ...(plan && overlapFacts(group, voters, plan)),

@@ -1,6 +1,7 @@
-// Generates the script that the executor runs for each service and bundle: its facts, and a reference to the code in src/runtime/host/rollout.
+// Generates the script that the executor runs for each service and each bundle of node-level files: its variables, and a
+// reference to the code in src/runtime/host/rollout.
 //
-// A bundle is a set of node-level files, such as a firewall. The script for a ZooKeeper server begins like this, shortened:
+// The script for a ZooKeeper server begins like this, shortened:
 //
 //     #!/bin/bash
 //     # Rolls out zookeeper on z1, for rollout.yml.

@@ -4,12 +4,7 @@
 //
 //     { text: "UnknownHostException", clues: ["parseProperties"], cause: "the hostname in … cannot be resolved" }
 //
-//     clues          text near the message, such as a stack frame, that points to this cause
-//     needsClue      the clues are part of the message itself, so even a single line without them rules this cause out
-//     general        another message usually has the actual reason
-//     inconclusive   the message is routine, so it is never named as the cause
-//     exitsAfter     "election" or "outage": the daemon exits by design after such an event
-//     requires       a fact about the cluster that the cause presumes, and the cause that applies `otherwise`
+// `MessageFacts` in src/compiler/catalog/message.ts documents the keys.
 import type { MessageFacts, Precondition } from "../../compiler/catalog/message.ts";
 import { inVersionRange, type Version } from "../../compiler/catalog/version.ts";
 import type { DaemonTarget } from "../../compiler/targets/target.ts";

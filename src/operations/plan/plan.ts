@@ -3,9 +3,7 @@
 // If `maxClientCnxns` changes on z1, z2 and z3, the plan has three `changes`, one for each service, and one step: "zookeeper:
 // rolling restart of z[1..3], leader last".
 //
-// A group is the services of one role that have the same name, and a bundle is a set of node-level files, such as a firewall. A
-// blocker is a `problem` for which no order of steps is safe, with the manual action that has to come `first`. It is reported
-// with the code `wayUnsafe`.
+// If no order of steps is safe, the plan reports `way-unsafe`, with the manual action that has to come first.
 import type { Analysis } from "../../compiler/analysis.ts";
 import { applyAllows } from "../../compiler/checks/apply-allows.ts";
 import { checks } from "../../compiler/checks/checks.ts";

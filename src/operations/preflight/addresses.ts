@@ -1,7 +1,6 @@
 // Requires that the node has its address, and that its names resolve.
 //
-// The keys of `failures` are outcomes of the host's test, and `{detail}` is what the host has found. The second argument of
-// `failure` selects an error (true) or a warning.
+// The keys of `failures` are outcomes of the host's test, and `{detail}` is what the host has found.
 import { addressMissing, nameUnresolved } from "./codes.ts";
 import { settingOf, type Cluster, type Member, type Node } from "../../compiler/model/cluster.ts";
 import { listenAddress, withoutBrackets } from "../../compiler/model/network/listen-addresses.ts";
@@ -9,7 +8,7 @@ import { healthOf } from "../../compiler/model/health.ts";
 import { isLoopback, isWildcard } from "../../compiler/model/network/loopback.ts";
 import { settingSpan } from "../../compiler/model/spans.ts";
 import type { Span } from "../../compiler/text/source.ts";
-import { failure, type Failure, type Requirement, type ServiceContext } from "./requirement.ts";
+import { errorIf, failure, type Failure, type Requirement, type ServiceContext } from "./requirement.ts";
 import { variableOf } from "./software.ts";
 import { listensOnAllAddresses, ownPeerHost } from "./peer-address.ts";
 
@@ -78,7 +77,7 @@ const correctAddress = "correct the address; behind NAT, use the host's private 
 function ownAddress({ host, span, service }: OwnAddress): Requirement {
   const missing = failure(
     addressMissing,
-    service !== undefined,
+    errorIf(service !== undefined),
     `no interface has the address ${host}`,
     correctAddress,
   );
@@ -93,7 +92,7 @@ function ownName({ host, span, service }: OwnAddress, peer: string | undefined):
   const isBound = service !== undefined;
   const failures = {
     unresolved: unresolved(host, isBound),
-    remote: failure(addressMissing, false, `${host} resolves to {detail}, which no interface has`, correctAddress),
+    remote: failure(addressMissing, "warning", `${host} resolves to {detail}, which no interface has`, correctAddress),
     ...(peer !== undefined &&
       !isLoopback(host) && { loopback: loopback(host, isBound), "both-loopback": loopback(host, false) }),
   };
@@ -109,12 +108,12 @@ function ownName({ host, span, service }: OwnAddress, peer: string | undefined):
 
 /** With `isCertain`, this and `loopback` are errors, and otherwise warnings. */
 export function unresolved(name: string, isCertain: boolean): Failure {
-  return failure(nameUnresolved, isCertain, `${name} doesn't resolve`, "add the name to DNS or to /etc/hosts");
+  return failure(nameUnresolved, errorIf(isCertain), `${name} doesn't resolve`, "add the name to DNS or to /etc/hosts");
 }
 
 export function loopback(name: string, isCertain: boolean): Failure {
   const message = `${name} resolves to the loopback address {detail}, which other hosts can't reach`;
-  return failure(nameUnresolved, isCertain, message, "remove the name from that line of /etc/hosts");
+  return failure(nameUnresolved, errorIf(isCertain), message, "remove the name from that line of /etc/hosts");
 }
 
 /** Without an address, libprocess advertises the one that the host's own name resolves to. */
@@ -124,8 +123,8 @@ function hostNameRequirement(context: ServiceContext): readonly Requirement[] {
   if (!usesLibprocess || hasAdvertisedAddress(member) || libprocessAddress(context) !== undefined) return [];
   const remedy = "map the name to the host's address in /etc/hosts, or declare the node `at` an IPv4 address";
   const failures = {
-    unresolved: failure(nameUnresolved, false, "the host's name {detail} doesn't resolve", remedy),
-    loopback: failure(nameUnresolved, false, "the host's name {detail} resolves to a loopback address", remedy),
+    unresolved: failure(nameUnresolved, "warning", "the host's name {detail} doesn't resolve", remedy),
+    loopback: failure(nameUnresolved, "warning", "the host's name {detail} resolves to a loopback address", remedy),
   };
   const span = spanOfAddress(member.node);
   return [

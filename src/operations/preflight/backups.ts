@@ -26,7 +26,7 @@ function destinationRequirements(
 ): readonly ServiceRequirement[] {
   const span = written.get("to")?.valueSpan ?? section;
   const fails = (code: Code, reason: string, remedy: string): Failure =>
-    breaking(failure(code, false, `backups to ${to} will fail: ${reason}`, remedy));
+    breaking(failure(code, "warning", `backups to ${to} will fail: ${reason}`, remedy));
   const unmounted = "{detail} is in fstab or has a mount unit, but is not mounted";
   const freeSpace = "delete other files, or enlarge the file system";
   const enlarge = "lower `keep`, or enlarge the file system";
@@ -51,9 +51,9 @@ function destinationRequirements(
       claim: `${to} has space for backups`,
       failures: {
         // A backup first deletes the archives beyond `keep`, so `backup_space` determines whether it fails.
-        full: failure(diskFull, false, `the file system for the backups in ${to} is full`, freeSpace),
+        full: failure(diskFull, "warning", `the file system for the backups in ${to} is full`, freeSpace),
         "no-inodes": fails(diskFull, "the file system has no free inodes", freeSpace),
-        low: failure(diskFull, false, `the file system for the backups in ${to} has only {detail} free`, enlarge),
+        low: failure(diskFull, "warning", `the file system for the backups in ${to} has only {detail} free`, enlarge),
       },
       span,
     },
@@ -86,7 +86,7 @@ function destinationRequirements(
 function cronRequirement({ span }: BackupSettings, { member }: ServiceContext): ServiceRequirement {
   const name = member.node.platform.family === "redhat" ? "cronie" : "cron";
   const idle = (reason: string, remedy: string): Failure =>
-    breaking(softwareFailure(softwareMissing, false, `no scheduled backup will run: ${reason}`, remedy));
+    breaking(softwareFailure(softwareMissing, "warning", `no scheduled backup will run: ${reason}`, remedy));
   const failures = {
     missing: { ...idle("cron is not installed", `install the package ${name}`), installs: { package: name } },
     stopped: idle("cron is not running", "start it, and enable it at boot"),

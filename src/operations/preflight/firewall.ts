@@ -1,9 +1,7 @@
 // Requires that firewalld or ufw on the host admits the cluster's ports. With `firewall = nftables`, it also requires the command
 // `nft`, and that the node connects to its peers from an address that their rules admit.
 //
-// The keys of `failures` are outcomes of the host's test, and `{detail}` is what the host has found. The second argument of
-// `failure` selects an error (true) or a warning. `isForFirewall` makes a failure stop even a rollout that only updates a
-// firewall.
+// The keys of `failures` are outcomes of the host's test, and `{detail}` is what the host has found.
 import { portFiltered } from "./codes.ts";
 import { membersOn, type Cluster, type Node } from "../../compiler/model/cluster.ts";
 import { addressKind, sourceAddressesOf } from "../../compiler/model/network/connection-sources.ts";
@@ -11,7 +9,7 @@ import { ownPortsOn, restrictedPorts, type OwnPort } from "../../compiler/model/
 import { isLoopback } from "../../compiler/model/network/loopback.ts";
 import { firstOfEach, groupBy } from "../../support/group-by.ts";
 import { memoize } from "../../support/memoize.ts";
-import { failure, type Requirement } from "./requirement.ts";
+import { errorIf, failure, type Requirement } from "./requirement.ts";
 import { toolRequirement } from "./tools.ts";
 
 /** `isNew` is false if the state file has services on the node. */
@@ -39,8 +37,8 @@ function hostRequirements(cluster: Cluster, node: Node, isNew: boolean): readonl
   const entries = ["firewalld", "ufw"].flatMap((name) => {
     const message = `${name} blocks ports that other nodes or clients connect to`;
     return [
-      [name, failure(portFiltered, false, message, remedy)] as const,
-      [`${name}!`, failure(portFiltered, isNew, message, remedy)] as const,
+      [name, failure(portFiltered, "warning", message, remedy)] as const,
+      [`${name}!`, failure(portFiltered, errorIf(isNew), message, remedy)] as const,
     ];
   });
   const [claim, failures] = ["the host's firewall admits the cluster's ports", Object.fromEntries(entries)];
@@ -70,7 +68,7 @@ function routeRequirements(cluster: Cluster, node: Node): readonly Requirement[]
       arguments: [host, ...admitted.map(({ text }) => text)],
       claim: `connections to ${host} come from a declared address`,
       failures: {
-        undeclared: failure(portFiltered, false, message, "add that address to the node's `source_addresses`"),
+        undeclared: failure(portFiltered, "warning", message, "add that address to the node's `source_addresses`"),
       },
       service: undefined,
       isForFirewall: true,

@@ -10,7 +10,7 @@ import { jvmArguments } from "../../compiler/model/service-settings.ts";
 import { settingSpan } from "../../compiler/model/spans.ts";
 import type { Span } from "../../compiler/text/source.ts";
 import { accessRequirement, type Access } from "./paths.ts";
-import { softwareFailure, type Failure, type ServiceContext, type ServiceRequirement } from "./requirement.ts";
+import { errorIf, softwareFailure, type Failure, type ServiceContext, type ServiceRequirement } from "./requirement.ts";
 import { daemonInstallation, searchPathOf } from "./software.ts";
 import { javaPackageOf } from "./packages.ts";
 
@@ -21,7 +21,7 @@ export function javaRequirements(context: ServiceContext): readonly ServiceRequi
   const java = javaCommand(context);
   const range = supported === undefined ? "Java" : formatJavaRange(supported);
   const remedy = `install ${range}, or set \`jvm { home = … }\` to its directory`;
-  const problem = (message: string, help = remedy): Failure => softwareFailure(softwareMissing, true, message, help);
+  const problem = (message: string, help = remedy): Failure => softwareFailure(softwareMissing, "error", message, help);
   const javaPackage = javaPackageOf(member);
   const selection = [java, searchPathOf(context), service.user];
   const version: ServiceRequirement = {
@@ -37,7 +37,7 @@ export function javaRequirements(context: ServiceContext): readonly ServiceRequi
       broken: problem(`${java} doesn't run: {detail}`),
       unsupported: softwareFailure(
         javaMismatch,
-        supported?.newest === undefined || !addsClasses(context),
+        errorIf(supported?.newest === undefined || !addsClasses(context)),
         `${daemonTitle(member)} requires ${range}, but ${java} is Java {detail}`,
         remedy,
       ),
@@ -73,7 +73,7 @@ function launchRequirements(context: ServiceContext): readonly ServiceRequiremen
   if (jar || !classpath) return paths;
   const remedy = `install ${daemonTitle(member)}, or correct \`jvm { classpath }\``;
   const problem = (isCertain: boolean, message: string): Failure =>
-    softwareFailure(softwareMissing, isCertain, message, remedy);
+    softwareFailure(softwareMissing, errorIf(isCertain), message, remedy);
   // Java skips missing entries, and the class paths of start scripts have some. A JAR's manifest can add more.
   const failures = {
     empty: {
@@ -110,7 +110,7 @@ function optionRequirements(selection: readonly string[], context: ServiceContex
   const hasFile = [...words, ...others].some((word) => /^(?:@|-XX:(?:Flags|VMOptionsFile)=)/.test(word));
   const rejected = softwareFailure(
     jvmOptionRejected,
-    !hasFile,
+    errorIf(!hasFile),
     "Java rejects the JVM options: {detail}",
     "correct `jvm { options }`, or select a different Java with `jvm { home = … }`",
   );

@@ -1,7 +1,6 @@
 // Requires that the keystores and truststores on the host are usable. `check` inspects those that mesosc copies.
 //
-// The keys of `failures` are outcomes of the host's test. The second argument of `failure` and `softwareFailure` selects an error
-// (true) or a warning, and an install command may still correct a `softwareFailure`.
+// The keys of `failures` are outcomes of the host's test.
 import type { CertificateFacts } from "../../compiler/catalog/option.ts";
 import { keystoreUnusable } from "./codes.ts";
 import { settingOf, settingsOf, type Member } from "../../compiler/model/cluster.ts";
@@ -14,7 +13,14 @@ import { settingSpan } from "../../compiler/model/spans.ts";
 import type { Span } from "../../compiler/text/source.ts";
 import { isKnown, mapText, Secret, type Text } from "../../support/secret.ts";
 import { isHostPath } from "./paths.ts";
-import { failure, softwareFailure, type Failure, type ServiceContext, type ServiceRequirement } from "./requirement.ts";
+import {
+  errorIf,
+  failure,
+  softwareFailure,
+  type Failure,
+  type ServiceContext,
+  type ServiceRequirement,
+} from "./requirement.ts";
 import { writtenSpan } from "./software.ts";
 
 /** A certificate that expires within this many days is a warning. */
@@ -73,7 +79,12 @@ function storesInVariables(member: Member): readonly Keystore[] {
 
 /** An error if the members need the store to connect to each other, and otherwise a warning. */
 function unusable({ isBetweenPeers }: Keystore, { role }: Member, message: string, remedy: string): Failure {
-  return softwareFailure(keystoreUnusable, isBetweenPeers === true && role.members.length > 1, message, remedy);
+  return softwareFailure(
+    keystoreUnusable,
+    errorIf(isBetweenPeers === true && role.members.length > 1),
+    message,
+    remedy,
+  );
 }
 
 /** Adds the store's password to the arguments of a test, and the failure if it is wrong. */
@@ -152,16 +163,16 @@ function keyRequirement(store: Keystore, member: Member): ServiceRequirement {
       // self-signed certificate that is itself in the truststore.
       premature: failure(
         keystoreUnusable,
-        false,
+        "warning",
         `${certificate} is not valid before {detail}`,
         "check the host's clock",
       ),
       expired: unusable(store, member, `${certificate} expired on {detail}`, renew),
-      "expired-self-signed": failure(keystoreUnusable, false, `${certificate} expired on {detail}`, renew),
-      expiring: failure(keystoreUnusable, false, `${certificate} expires on {detail}`, renew),
+      "expired-self-signed": failure(keystoreUnusable, "warning", `${certificate} expired on {detail}`, renew),
+      expiring: failure(keystoreUnusable, "warning", `${certificate} expires on {detail}`, renew),
       address: failure(
         keystoreUnusable,
-        false,
+        "warning",
         `${certificate} is for {detail}, not for ${address}`,
         `create one with \`subjectAltName = ${kind}:${address}\``,
       ),

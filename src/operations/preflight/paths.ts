@@ -1,7 +1,6 @@
 // Requires the service's user, the files that it reads, and the directories and disks that it writes to.
 //
-// The keys of `failures` are outcomes of the host's test. The second argument of `failure` and `softwareFailure` selects an error
-// (true) or a warning, and an install command may still correct a `softwareFailure`. `deployed` is the service in the state file.
+// The keys of `failures` are outcomes of the host's test.
 import { fillPath } from "../../compiler/generate/placeholders.ts";
 import { quoteShell } from "../../compiler/generate/quote/shell.ts";
 import {
@@ -29,7 +28,14 @@ import type { ClusterRecord, ServiceRecord } from "../../compiler/record/record.
 import { groupBy } from "../../support/group-by.ts";
 import { memoize } from "../../support/memoize.ts";
 import type { Span } from "../../compiler/text/source.ts";
-import { failure, softwareFailure, type Failure, type ServiceContext, type ServiceRequirement } from "./requirement.ts";
+import {
+  errorIf,
+  failure,
+  softwareFailure,
+  type Failure,
+  type ServiceContext,
+  type ServiceRequirement,
+} from "./requirement.ts";
 import { writtenSpan } from "./software.ts";
 
 export function userRequirements(context: ServiceContext): ServiceRequirement[] {
@@ -37,7 +43,7 @@ export function userRequirements(context: ServiceContext): ServiceRequirement[] 
   const { user } = context.service;
   const exists = (name: string) => ({ test: "user", arguments: [name], claim: `the user ${name} exists` });
   const remedy = `install the package that creates it, or run \`useradd --system ${user}\``;
-  const missing = softwareFailure(userMissing, true, `the user ${user} doesn't exist`, remedy);
+  const missing = softwareFailure(userMissing, "error", `the user ${user} doesn't exist`, remedy);
   const own = {
     ...exists(user),
     failures: { missing: { ...missing, installs: { user } } },
@@ -50,7 +56,12 @@ export function userRequirements(context: ServiceContext): ServiceRequirement[] 
     return {
       ...exists(name),
       failures: {
-        missing: softwareFailure(taskUserMissing, !isUnchanged, message, `create the user, or change \`${option}\``),
+        missing: softwareFailure(
+          taskUserMissing,
+          errorIf(!isUnchanged),
+          message,
+          `create the user, or change \`${option}\``,
+        ),
       },
       framework: layoutOf(framework)?.service.name,
       span: settingSpan(settingOf(framework, option), framework.role),
@@ -66,7 +77,7 @@ function imageUserRequirements({
 }: ServiceContext): ServiceRequirement[] {
   if (isImage !== true || id === undefined) return [];
   const message = `the data and any keys belong to the image's user ${id}, which is the login user {detail} on the host`;
-  const taken = failure(userShared, false, message, `give {detail} a different ID, or use \`packaging = tarball\``);
+  const taken = failure(userShared, "warning", message, `give {detail} a different ID, or use \`packaging = tarball\``);
   return [
     { test: "login", arguments: [id], claim: `user ${id} can't log in`, failures: { taken }, span: member.role.span },
   ];
@@ -153,10 +164,15 @@ export function accessRequirement(
   const mayGetOwner = isInOwnDirectory(path, context) && context.deployed?.user !== user;
   const denied = "correct the owner and permissions of the file and of the directories above it";
   const failures = {
-    missing: softwareFailure(pathInaccessible, isCertain, `${path} doesn't exist`, "create it, or correct the path"),
+    missing: softwareFailure(
+      pathInaccessible,
+      errorIf(isCertain),
+      `${path} doesn't exist`,
+      "create it, or correct the path",
+    ),
     denied: softwareFailure(
       pathInaccessible,
-      isCertain && !mayGetOwner,
+      errorIf(isCertain && !mayGetOwner),
       `the user ${user} can't ${access} ${path}`,
       denied,
     ),
@@ -220,7 +236,7 @@ function writable(
   const isNested = isInOwnDirectory(path, context);
   const closed = softwareFailure(
     pathInaccessible,
-    isCreated && !isNested,
+    errorIf(isCreated && !isNested),
     `the user ${user} can't enter {detail}`,
     "correct the permissions of that directory and of those above it",
   );
@@ -231,13 +247,13 @@ function writable(
     failures: {
       "not-directory": failure(
         pathInaccessible,
-        isCreated,
+        errorIf(isCreated),
         "{detail} is not a directory",
         "move it, or change the path",
       ),
       "read-only": failure(
         pathInaccessible,
-        isCreated,
+        errorIf(isCreated),
         `${path} is on a read-only file system`,
         "check the disk, and remount it",
       ),
@@ -245,7 +261,7 @@ function writable(
       ...(!(isNested && creator === "root") && { closed }),
       unwritable: softwareFailure(
         pathInaccessible,
-        isCertain,
+        errorIf(isCertain),
         `the user ${user} can't write to {detail}`,
         isCreated ? `run \`chown -R ${user}: ${quoteShell(path)}\`` : `create ${path}, and make ${user} its owner`,
       ),
@@ -264,15 +280,15 @@ function stateRequirements({ base, below, setting }: StateDirectory, context: Se
   const span = settingSpan(setting, member.role);
   const mount = failure(
     mountMissing,
-    true,
+    "error",
     "{detail} is in fstab or has a mount unit, but is not mounted",
     "mount it; if the disk is gone for good, remove its entry",
   );
   const enlarge = "enlarge the file system, or delete files other than the service's data";
   const space = {
-    full: failure(diskFull, true, `the file system of ${base} is full`, enlarge),
-    "no-inodes": failure(diskFull, true, `the file system of ${base} has no free inodes`, enlarge),
-    low: failure(diskFull, false, `the file system of ${base} has only {detail} free`, enlarge),
+    full: failure(diskFull, "error", `the file system of ${base} is full`, enlarge),
+    "no-inodes": failure(diskFull, "error", `the file system of ${base} has no free inodes`, enlarge),
+    low: failure(diskFull, "warning", `the file system of ${base} has only {detail} free`, enlarge),
   };
   const limits = [String(lowSpace.percent), String(lowSpace.megabytes)];
   // The rollout gives the data to a new user.
@@ -304,7 +320,7 @@ function storageRequirements({ member, service, deployed }: ServiceContext): Ser
         ...(all.find((each) => each.base === base) === directory && storageWarnings(`the data in ${base}`, remedy)),
         moves: failure(
           storageVolatile,
-          true,
+          "error",
           `the data would move to ${base}, which a reboot erases: {detail}`,
           remedy,
         ),
@@ -318,8 +334,8 @@ function storageRequirements({ member, service, deployed }: ServiceContext): Ser
 export function storageWarnings(files: string, remedy: string): Readonly<Record<string, Failure>> {
   const doubt = `it is unknown whether a reboot erases ${files}: {detail}`;
   return {
-    volatile: failure(storageVolatile, false, `a reboot erases ${files}: {detail}`, remedy),
-    unidentified: failure(storageVolatile, false, doubt, `if it does, ${remedy}`),
+    volatile: failure(storageVolatile, "warning", `a reboot erases ${files}: {detail}`, remedy),
+    unidentified: failure(storageVolatile, "warning", doubt, `if it does, ${remedy}`),
   };
 }
 
@@ -356,7 +372,7 @@ function placementRequirements({ member, service, deployed, deployedCluster }: S
         failures: {
           found: failure(
             dataMisplaced,
-            !mayJoin,
+            errorIf(!mayJoin),
             `${path} has ${pattern} files, which belong in \`${option}\``,
             remedy,
           ),

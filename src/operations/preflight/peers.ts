@@ -1,6 +1,6 @@
 // Requires that the names of a service's peers resolve, and that their ports aren't filtered.
 //
-// The keys of `failures` are outcomes of the host's test. All of them are warnings here, which is what `false` selects.
+// The keys of `failures` are outcomes of the host's test.
 import { portFiltered } from "./codes.ts";
 import { settingOf, type Cluster, type Member, type Role } from "../../compiler/model/cluster.ts";
 import { connectionsOf, restrictedPorts } from "../../compiler/model/network/connections.ts";
@@ -52,7 +52,7 @@ export function peerRequirements(context: ServiceContext): readonly ServiceRequi
       const remedy = `check that ${host} is up, and that its firewalls admit all ports in \`mesosc ports\``;
       const unreachable = failure(
         portFiltered,
-        false,
+        "warning",
         `can't reach port ${port} (${purpose}) of ${host}: {detail}`,
         remedy,
       );

@@ -81,12 +81,16 @@ export interface ServiceContext extends InstalledService {
   readonly deployed: ServiceRecord | undefined;
 }
 
-/** An error if `isCertain` to break the service, and otherwise a warning. */
-export function failure({ code }: Code, isCertain: boolean, message: string, remedy: string): Failure {
-  return { code, severity: isCertain ? "error" : "warning", software: false, message, remedy };
+/** An error if the failure is certain to break the service, and otherwise a warning. */
+export function errorIf(isCertain: boolean): Severity {
+  return isCertain ? "error" : "warning";
+}
+
+export function failure({ code }: Code, severity: Severity, message: string, remedy: string): Failure {
+  return { code, severity, software: false, message, remedy };
 }
 
 /** A failure that an install command may correct. */
-export function softwareFailure(code: Code, isCertain: boolean, message: string, remedy: string): Failure {
-  return { ...failure(code, isCertain, message, remedy), software: true };
+export function softwareFailure(code: Code, severity: Severity, message: string, remedy: string): Failure {
+  return { ...failure(code, severity, message, remedy), software: true };
 }

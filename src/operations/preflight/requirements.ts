@@ -8,9 +8,7 @@
 //     results.ts         looks up the host's outcome, such as `held`, in `failures`: "port 2181 (clients) is held by {detail}"
 //     print-results.ts   prints that finding, with the host's detail, here the process, in place of `{detail}`
 //
-// An outcome that `failures` doesn't list passes. The second argument of `failure` and `softwareFailure` selects an error,
-// which is certain to break the service, or a warning. Installing software may correct a `softwareFailure`. `deployed` is
-// from the state file.
+// An outcome that `failures` doesn't list passes.
 import { daemonFiles } from "../../compiler/generate/daemon-files.ts";
 import { servicesOn, type InstalledService } from "../../compiler/generate/node-drafts.ts";
 import { Quoter } from "../../compiler/generate/quoter.ts";
@@ -28,6 +26,7 @@ import { keystoreRequirements } from "./keystores.ts";
 import { directoryRequirements, fileRequirements, userRequirements } from "./paths.ts";
 import { peerRequirements } from "./peers.ts";
 import {
+  errorIf,
   failure,
   softwareFailure,
   type Requirement,
@@ -137,7 +136,7 @@ function withInstallation(requirement: Requirement, { install }: Cluster): Requi
 
 function withUnknown({ ifUnknown = "correct that, or check it manually", ...requirement }: Requirement): Requirement {
   const message = `can't check that ${requirement.claim}: {detail}`;
-  const unknown = softwareFailure(requirementUnknown, false, message, ifUnknown);
+  const unknown = softwareFailure(requirementUnknown, "warning", message, ifUnknown);
   return { ...requirement, failures: { ...requirement.failures, unknown } };
 }
 
@@ -151,13 +150,13 @@ function portRequirements(context: ServiceContext): readonly ServiceRequirement[
     const remedy = `stop that process, or change \`${key}\``;
     // A `managed` process belongs to a service that this rollout may remove. One that is `elsewhere` listens on a different
     // address, which only conflicts if this service listens on all addresses.
-    const uncertain = failure(portTaken, false, message, remedy);
+    const uncertain = failure(portTaken, "warning", message, remedy);
     return {
       test: "port",
       arguments: [String(port), withoutBrackets(bound ?? member.node.address?.text ?? member.node.name), ...owners],
       claim: `port ${port} is free or held by ${context.service.name}`,
       failures: {
-        held: failure(portTaken, !optional, message, remedy),
+        held: failure(portTaken, errorIf(!optional), message, remedy),
         managed: uncertain,
         ...(bound === undefined && { elsewhere: uncertain }),
       },

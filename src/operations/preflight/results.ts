@@ -99,7 +99,7 @@ function unreachable(
   { address, span }: Node,
   { reason, help = "check that `ssh` can connect" }: ScriptFailure,
 ): PreflightFinding {
-  const found = failure(hostUnreachable, true, reason, help);
+  const found = failure(hostUnreachable, "error", reason, help);
   return { ...found, service: undefined, span: address?.span ?? span, unknown: reason };
 }
 

@@ -1,7 +1,6 @@
 // Requires the daemon in its planned version, and the other software that it depends on.
 //
-// The keys of `failures` are outcomes of the host's test. The second argument of `softwareFailure` selects an error (true) or
-// a warning.
+// The keys of `failures` are outcomes of the host's test.
 //
 // A `layout` describes how a packaging installs the daemon, and `layout.installed` names its executable or JAR. The packaging
 // `custom` has `layout.launch` instead: the cluster file gives the executable or the class path, which `launchOf` returns.
@@ -21,6 +20,7 @@ import { listOf } from "../../compiler/catalog/condition.ts";
 import type { DependencyFacts } from "../../compiler/targets/target.ts";
 import type { Span } from "../../compiler/text/source.ts";
 import {
+  errorIf,
   softwareFailure,
   type DaemonPackages,
   type Failure,
@@ -68,7 +68,7 @@ function executableRequirement(path: string, context: ServiceContext): ServiceRe
       missing: notInstalled(`${path} doesn't exist`, context),
       denied: softwareFailure(
         softwareMissing,
-        true,
+        "error",
         `the user ${user} can't run ${path}`,
         "correct the permissions of the file and of the directories above it, and check for a `noexec` mount",
       ),
@@ -79,7 +79,7 @@ function executableRequirement(path: string, context: ServiceContext): ServiceRe
 
 function notInstalled(message: string, context: ServiceContext, isCertain = true): Failure {
   const installs = isCertain ? daemonInstallation(context) : undefined;
-  return { ...softwareFailure(softwareMissing, isCertain, message, howToInstall(context)), installs };
+  return { ...softwareFailure(softwareMissing, errorIf(isCertain), message, howToInstall(context)), installs };
 }
 
 /** What to install if the daemon is missing. */
@@ -110,7 +110,7 @@ function packageRequirements(context: ServiceContext): readonly ServiceRequireme
   const { cluster, member } = context;
   const span = settingSpan(member.software?.written.get("packages"), member.role);
   return (cluster.install === true ? namedPackages(member) : []).map((name) => {
-    const missing = softwareFailure(softwareMissing, true, `the package ${name} is not installed`, "install it");
+    const missing = softwareFailure(softwareMissing, "error", `the package ${name} is not installed`, "install it");
     const failures = { missing: { ...missing, installs: packageInstallation(context) } };
     return { test: "package", arguments: [name], claim: `the package ${name} is installed`, failures, span };
   });
@@ -140,7 +140,7 @@ function versionRequirements(context: ServiceContext): readonly ServiceRequireme
   const alternative = isUpgrade ? howToUpgrade : "set the installed version in `versions`";
   const mismatch = softwareFailure(
     versionMismatch,
-    isUpgrade,
+    errorIf(isUpgrade),
     `${member.role.target.title} {detail} is installed, not ${version}`,
     `install ${daemonTitle(member)}, or ${alternative}`,
   );
@@ -148,7 +148,7 @@ function versionRequirements(context: ServiceContext): readonly ServiceRequireme
   // The executable is empty if `packaging = custom` requires one, but the cluster file doesn't give it.
   if (executable !== undefined && executable !== "") {
     const path = fillPath(executable, context);
-    const broken = softwareFailure(softwareMissing, true, `${path} doesn't run: {detail}`, "install its libraries");
+    const broken = softwareFailure(softwareMissing, "error", `${path} doesn't run: {detail}`, "install its libraries");
     // The requirement for the command reports a missing executable.
     const missing = executablesOf(context).includes(path)
       ? {}
@@ -202,7 +202,7 @@ function commandRequirement(facts: DependencyFacts, context: ServiceContext): re
   // The init system starts the services that this one needs, so they may be stopped until then.
   const failed = softwareFailure(
     softwareMissing,
-    service.needs === undefined && onlyFor === undefined,
+    errorIf(service.needs === undefined && onlyFor === undefined),
     `${title} doesn't respond: {detail}`,
     `install and start ${title}`,
   );
@@ -213,7 +213,9 @@ function commandRequirement(facts: DependencyFacts, context: ServiceContext): re
   // The requirement for the service's command reports a missing executable.
   const missing = executablesOf(context).includes(executable)
     ? {}
-    : { missing: softwareFailure(softwareMissing, exits || onlyFor === undefined, message, `install ${title}`) };
+    : {
+        missing: softwareFailure(softwareMissing, errorIf(exits || onlyFor === undefined), message, `install ${title}`),
+      };
   const option = listOf(facts.when).find((condition) => condition.option !== undefined)?.option;
   return [
     {
@@ -245,7 +247,7 @@ function libraryRequirement(facts: DependencyFacts, context: ServiceContext): re
   ];
   const [variable] = variables;
   const remedy = `install ${title}${variable === undefined ? "" : `, or set ${variable} in \`environment\` to its path`}`;
-  const problem = (message: string, help: string): Failure => softwareFailure(softwareMissing, true, message, help);
+  const problem = (message: string, help: string): Failure => softwareFailure(softwareMissing, "error", message, help);
   return [
     {
       test: "library",

@@ -1,6 +1,6 @@
 // Requires enough memory, the declared operating system, init system and cgroups version, and a clock that agrees with the others.
 //
-// The keys of `failures` are outcomes of the host's test. The second argument of `failure` selects an error (true) or a warning.
+// The keys of `failures` are outcomes of the host's test.
 import { clockSkewed, memoryInsufficient, platformMismatch } from "./codes.ts";
 import type { Member, Node } from "../../compiler/model/cluster.ts";
 import { applies } from "../../compiler/model/conditions.ts";
@@ -8,7 +8,7 @@ import { heapOf } from "../../compiler/model/java/jvm-limits.ts";
 import { daemonTitle } from "../../compiler/model/role-title.ts";
 import { settingSpan } from "../../compiler/model/spans.ts";
 import type { Cgroups, CgroupsLimit } from "../../compiler/targets/target.ts";
-import { failure, type Requirement, type ServiceContext, type ServiceRequirement } from "./requirement.ts";
+import { errorIf, failure, type Requirement, type ServiceContext, type ServiceRequirement } from "./requirement.ts";
 
 /** In seconds. */
 const clockTolerance = 2;
@@ -17,13 +17,13 @@ export function systemRequirements(node: Node, services: readonly ServiceContext
   const { platform, span } = node;
   const other = failure(
     platformMismatch,
-    false,
+    "warning",
     `the host runs {detail}, not ${platform.title}`,
     "set `os` to the host's system",
   );
   const skewed = failure(
     clockSkewed,
-    false,
+    "warning",
     "the clock is {detail} the other hosts",
     "synchronize it, for example with chrony",
   );
@@ -55,7 +55,7 @@ function memoryRequirement(members: readonly Member[]): readonly Requirement[] {
   if (largest === undefined || total === 0) return [];
   const subject = total > Math.ceil(configuredMegabytes(largest)) ? "the heaps add up to" : "the heap is";
   const message = `${subject} ${total} MB, but the host has {detail} of memory`;
-  const less = failure(memoryInsufficient, false, message, "reduce `jvm { heap }`, or add memory");
+  const less = failure(memoryInsufficient, "warning", message, "reduce `jvm { heap }`, or add memory");
   const span = settingSpan(largest.jvm.get("heap") ?? largest.jvm.get("options"), largest.role);
   const claim = "the heaps fit into memory";
   return [{ test: "memory", arguments: [String(total)], claim, failures: { less }, service: undefined, span }];
@@ -73,7 +73,7 @@ export function initRequirements({ member, deployed }: ServiceContext): readonly
     const message = actual === "none" ? `the host doesn't run ${name}` : `the host runs ${actual}, not ${name}`;
     const remedy = `set \`os\` and \`init\` to match the host, or boot it with ${name}`;
     // A service that is already deployed with this setting runs anyway, through its package's init script, so that is a warning.
-    return [actual, failure(platformMismatch, deployed === undefined || isChange, message, remedy)] as const;
+    return [actual, failure(platformMismatch, errorIf(deployed === undefined || isChange), message, remedy)] as const;
   });
   const claim = `the host runs ${name}`;
   return [{ test: "init", arguments: [], claim, failures: Object.fromEntries(entries), span: member.node.span }];
@@ -100,7 +100,7 @@ export function cgroupsRequirements({ member }: ServiceContext): readonly Servic
       const message = `the host has cgroups ${actual}, not ${declared}${isFatal ? `, so ${daemonTitle(member)} doesn't start` : ""}`;
       const options = node.platform.kernelOptions?.[declared];
       const remedy = `set \`cgroups = ${actual}\`${options === undefined ? "" : `, or boot with the kernel options \`${options}\``}`;
-      return [actual, failure(platformMismatch, isFatal, message, remedy)] as const;
+      return [actual, failure(platformMismatch, errorIf(isFatal), message, remedy)] as const;
     });
   const claim = `the host has cgroups ${declared}`;
   return [{ test: "cgroups", arguments: [], claim, failures: Object.fromEntries(entries), span: node.span }];

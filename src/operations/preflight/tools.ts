@@ -5,7 +5,13 @@ import type { Cluster, Node } from "../../compiler/model/cluster.ts";
 import { daemonSoftware } from "../../compiler/model/software.ts";
 import packages from "../../compiler/targets/tools.generated.json" with { type: "json" };
 import type { Span } from "../../compiler/text/source.ts";
-import { softwareFailure, type Requirement, type ServiceContext, type ServiceRequirement } from "./requirement.ts";
+import {
+  errorIf,
+  softwareFailure,
+  type Requirement,
+  type ServiceContext,
+  type ServiceRequirement,
+} from "./requirement.ts";
 import { daemonPackages } from "./software.ts";
 
 export function nodeToolRequirements({ install }: Cluster, { span }: Node): readonly Requirement[] {
@@ -41,14 +47,14 @@ export function toolRequirement(
 ): ServiceRequirement {
   const message = `${subject} needs ${tool}, which is not installed`;
   const missing = {
-    ...softwareFailure(softwareMissing, isCertain, message, `install the package ${packages[tool]}`),
+    ...softwareFailure(softwareMissing, errorIf(isCertain), message, `install the package ${packages[tool]}`),
     installs: { package: packages[tool] },
   };
   return { test: "tool", arguments: [tool], claim: `${tool} is installed`, failures: { missing }, span };
 }
 
 function finishedInstallation(span: Span): ServiceRequirement {
-  const failure = softwareFailure(softwareMissing, true, "an installation was interrupted", "run `mesosc apply`");
+  const failure = softwareFailure(softwareMissing, "error", "an installation was interrupted", "run `mesosc apply`");
   const failures = { interrupted: { ...failure, installs: { resumes: true } } };
   return { test: "installation", arguments: [], claim: "the last installation has finished", failures, span };
 }
@@ -57,7 +63,7 @@ function finishedInstallation(span: Span): ServiceRequirement {
 function finishedDaemonInstallation(context: ServiceContext): ServiceRequirement {
   const { name } = context.service;
   const remedy = `\`mesosc apply\` finishes it when it next starts the service; to do that now, add \`--set restart=${name}\``;
-  const failure = softwareFailure(softwareMissing, true, `the installation of ${name} was interrupted`, remedy);
+  const failure = softwareFailure(softwareMissing, "error", `the installation of ${name} was interrupted`, remedy);
   return {
     test: "installation",
     arguments: [name],

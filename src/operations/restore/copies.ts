@@ -1,8 +1,7 @@
 // Reads the copies of an ensemble's data over SSH, lets the operator choose one, and fetches it as an archive.
 //
-// A copy is a backup or a data directory, and a site is a present or former server. The `Situation` has their copies, the
-// ensemble's health, and the `recommended` copy. If an interrupted restore can resume (`unfinished`), the copy that it began
-// with is recommended.
+// The copies are the backups and data directories of present and former servers. If an interrupted restore can resume, the copy
+// that it began with is recommended.
 import { existsSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { visible } from "../../compiler/diagnostics/visible.ts";
@@ -17,9 +16,15 @@ import {
   type FoundCopy,
   type HostCopies,
 } from "../backup/restore/find-copies.ts";
-import type { Site } from "../backup/restore/sites.ts";
+import type { ServerHost } from "../backup/restore/server-hosts.ts";
 import { isUsable, operandOf } from "../backup/restore/recommend.ts";
-import { formatZxid, laterWrites, serverCopy, situationOf, type Situation } from "../backup/restore/situation.ts";
+import {
+  formatZxid,
+  laterWrites,
+  serverCopy,
+  buildCopyInventory,
+  type CopyInventory,
+} from "../backup/restore/copy-inventory.ts";
 import type { Text } from "../../support/secret.ts";
 import { withTemporaryDirectory } from "../rollout/temporary-directory.ts";
 import type { SshSettings } from "../ssh/settings.ts";
@@ -32,7 +37,7 @@ export interface Connection {
   readonly shell: Shell;
 }
 
-function remote({ host, destination }: Site, script: Text): RemoteScript {
+function remote({ host, destination }: ServerHost, script: Text): RemoteScript {
   return { name: host, destination, interpreter: "bash", script };
 }
 
@@ -44,33 +49,36 @@ function failureOf(result: RemoteResult | undefined, { sudo }: SshSettings): str
   return result.exitCode === rootRequired && !sudo ? `${reason} (${rootHelp})` : reason;
 }
 
-export async function readCopies(sites: readonly Site[], { ssh, shell }: Connection): Promise<Situation> {
-  const scripts = sites.map((site) => remote(site, buildListScript(site)));
+export async function readCopies(
+  serverHosts: readonly ServerHost[],
+  { ssh, shell }: Connection,
+): Promise<CopyInventory> {
+  const scripts = serverHosts.map((serverHost) => remote(serverHost, buildListScript(serverHost)));
   const results = await runOverSsh(scripts, ssh, shell, "Looking for copies");
-  const hosts = sites.map((site, index) => {
+  const hosts = serverHosts.map((serverHost, index) => {
     const result = results[index];
     const failure = failureOf(result, ssh);
-    if (failure !== undefined || result?.kind !== "output") return unreachable(site, failure ?? "");
-    return parseCopies(site, result.stdout.toString());
+    if (failure !== undefined || result?.kind !== "output") return unreachable(serverHost, failure ?? "");
+    return parseCopies(serverHost, result.stdout.toString());
   });
-  return situationOf(hosts);
+  return buildCopyInventory(hosts);
 }
 
 /**
  * Whether the operand has to be looked up with `readCopies`. That applies to a directory, such as `z1:/var/lib/zookeeper`, and to
  * any path on a former server. An archive on a node, such as `z1:/backup/a.tar`, can be fetched directly.
  */
-export function mayNameCopy(operand: string, sites: readonly Site[], { shell }: Connection): boolean {
-  const site = sites.find(({ host }) => operand.startsWith(`${host}:/`));
-  if (site === undefined || existsSync(resolve(shell.folder, operand))) return false;
+export function mayNameCopy(operand: string, serverHosts: readonly ServerHost[], { shell }: Connection): boolean {
+  const serverHost = serverHosts.find(({ host }) => operand.startsWith(`${host}:/`));
+  if (serverHost === undefined || existsSync(resolve(shell.folder, operand))) return false;
   // A former server has no node name.
-  const isNamedByAddress = site.host === site.destination;
+  const isNamedByAddress = serverHost.host === serverHost.destination;
   return isNamedByAddress || !/\.(tar|t?gz)$/.test(operand);
 }
 
 /** A survivor can regain its quorum at any time until the restore stops it. Returns a clause about the writes since `before`. */
 export async function laterWritesSince(
-  before: Situation | undefined,
+  before: CopyInventory | undefined,
   zxid: bigint,
   connection: Connection,
 ): Promise<string | undefined> {
@@ -79,7 +87,7 @@ export async function laterWritesSince(
   // "own" data is the ensemble's current history, as opposed to foreign data, or data that an earlier restore has replaced.
   const survivors = before.hosts
     .filter((host) => serverCopy(host, before.copies)?.origin === "own")
-    .map(({ site }) => site);
+    .map(({ serverHost }) => serverHost);
   const later = laterWrites(before, await readCopies(survivors, connection), zxid);
   if (later === undefined) return undefined;
   const where = `${visible(operandOf(later))} has them, up to ${formatZxid(later.zxid ?? 0n)}`;
@@ -92,29 +100,29 @@ export async function laterWritesSince(
  * Loading takes as long as a server's start, so it is limited to that copy and the servers' own data, on which the recommendation
  * depends. For an unfinished restore, the choice is already made.
  */
-export async function withCheckedAdvice(found: Situation, connection: Connection): Promise<Situation> {
-  let situation = found;
+export async function withCheckedAdvice(found: CopyInventory, connection: Connection): Promise<CopyInventory> {
+  let copyInventory = found;
   for (;;) {
-    const { recommended, copies, unfinished } = situation;
-    if (recommended === undefined) return situation;
+    const { recommended, copies, unfinished } = copyInventory;
+    if (recommended === undefined) return copyInventory;
     const servers = copies.filter((copy) => copy.kind === "server" && isUsable(copy) && unfinished === undefined);
     // A host can spare the memory for only one check.
     const byHost = new Map([...servers, recommended].filter(({ check }) => !check).map((copy) => [copy.host, copy]));
-    if (byHost.size === 0) return situation;
-    situation = await withChecks(situation, [...byHost.values()], connection);
+    if (byHost.size === 0) return copyInventory;
+    copyInventory = await withChecks(copyInventory, [...byHost.values()], connection);
   }
 }
 
 async function withChecks(
-  situation: Situation,
+  copyInventory: CopyInventory,
   copies: readonly FoundCopy[],
   { ssh, shell }: Connection,
-): Promise<Situation> {
+): Promise<CopyInventory> {
   const outputs = copies.map((): Buffer[] => []);
   const scripts = copies.map((copy, index) => {
-    const site = siteOf(situation, copy);
+    const serverHost = serverHostOf(copyInventory, copy);
     return {
-      ...remote(site, buildCheckScript(site, copy)),
+      ...remote(serverHost, buildCheckScript(serverHost, copy)),
       receive: (bytes: Buffer) => void outputs[index]?.push(bytes),
     };
   });
@@ -126,17 +134,19 @@ async function withChecks(
     const check = { ...parsed, reason: failureOf(results[index], ssh) ?? parsed.reason };
     return { ...copy, check, damage: check.verdict === "no" ? check.reason : copy.damage };
   };
-  return situationOf(situation.hosts.map((host): HostCopies => ({ ...host, copies: host.copies.map(checked) })));
+  return buildCopyInventory(
+    copyInventory.hosts.map((host): HostCopies => ({ ...host, copies: host.copies.map(checked) })),
+  );
 }
 
-function siteOf({ hosts }: Situation, copy: FoundCopy): Site {
-  const found = hosts.find(({ site }) => site.host === copy.host);
+function serverHostOf({ hosts }: CopyInventory, copy: FoundCopy): ServerHost {
+  const found = hosts.find(({ serverHost }) => serverHost.host === copy.host);
   if (found === undefined) throw new Error(`${copy.host} wasn't read`);
-  return found.site;
+  return found.serverHost;
 }
 
 /** Also accepts `dataDir` itself. An interrupted restore may have moved the directory that its command names. */
-export function findCopy({ hosts, unfinished, recommended }: Situation, operand: string): FoundCopy | undefined {
+export function findCopy({ hosts, unfinished, recommended }: CopyInventory, operand: string): FoundCopy | undefined {
   const given = operand.replace(/\/+$/, "");
   const copies = hosts.flatMap((host) => host.copies);
   for (const name of [given, `${given}/version-2`]) {
@@ -149,8 +159,11 @@ export function findCopy({ hosts, unfinished, recommended }: Situation, operand:
 }
 
 /** Undefined if the operator chooses none. */
-export async function askForCopy(situation: Situation, ask: NonNullable<Shell["ask"]>): Promise<FoundCopy | undefined> {
-  const { copies, recommended } = situation;
+export async function askForCopy(
+  copyInventory: CopyInventory,
+  ask: NonNullable<Shell["ask"]>,
+): Promise<FoundCopy | undefined> {
+  const { copies, recommended } = copyInventory;
   if (copies.length === 0) return undefined;
   const usual = copies.findIndex((copy) => recommended !== undefined && operandOf(copy) === operandOf(recommended));
   const choices = `Type its number, or press Enter ${usual === -1 ? "to quit" : `for ${usual + 1}`}: `;
@@ -159,7 +172,7 @@ export async function askForCopy(situation: Situation, ask: NonNullable<Shell["a
     const answer = (await ask(`${question} ${choices}`)).trim();
     if (answer === "") return recommended;
     if (/^(q|quit|n|no)$/i.test(answer)) break;
-    const copy = /^\d+$/.test(answer) ? copies[Number(answer) - 1] : findCopy(situation, answer);
+    const copy = /^\d+$/.test(answer) ? copies[Number(answer) - 1] : findCopy(copyInventory, answer);
     if (copy !== undefined && copy.damage === undefined) return copy;
     question = copy === undefined ? `There is no copy "${visible(answer)}".` : "That copy is damaged.";
   }
@@ -168,7 +181,7 @@ export async function askForCopy(situation: Situation, ask: NonNullable<Shell["a
 
 /** Calls `use` with the path of a local archive, and then deletes it. */
 export async function withFetchedCopy<Result>(
-  situation: Situation,
+  copyInventory: CopyInventory,
   chosen: FoundCopy,
   connection: Connection,
   use: (path: string) => Promise<Result>,
@@ -177,24 +190,24 @@ export async function withFetchedCopy<Result>(
   const operand = operandOf(chosen);
   // The check also chooses the snapshot. The restore itself checks an archive.
   const isReady = chosen.check !== undefined || chosen.damage !== undefined || chosen.kind === "backup";
-  const checked = isReady ? situation : await withChecks(situation, [chosen], connection);
+  const checked = isReady ? copyInventory : await withChecks(copyInventory, [chosen], connection);
   const copy = checked.hosts.flatMap(({ copies }) => copies).find((each) => operandOf(each) === operand) ?? chosen;
   if (copy.damage !== undefined)
     throw new UsageError(
       `${visible(operand)} is damaged: ${visible(copy.damage)}`,
       "`mesosc restore` lists the other copies",
     );
-  const { unfinished, recommended } = situation;
+  const { unfinished, recommended } = copyInventory;
   // An unfinished restore, if there is one, resumes only with the recommended copy, which it began with.
   const isRecommended = recommended !== undefined && operandOf(recommended) === operand;
-  const site = siteOf(situation, copy);
-  const script = buildFetchScript(site, copy, isRecommended ? unfinished : undefined);
+  const serverHost = serverHostOf(copyInventory, copy);
+  const script = buildFetchScript(serverHost, copy, isRecommended ? unfinished : undefined);
   return withTemporaryDirectory(shell, async (directory) => {
     const path = join(directory, "copy.tar");
     const receive = (bytes: Buffer): void => writeFileSync(path, bytes, { flag: "a" });
     try {
       receive(Buffer.alloc(0));
-      const [result] = await runOverSsh([{ ...remote(site, script), receive }], ssh, shell, "Fetching the copy");
+      const [result] = await runOverSsh([{ ...remote(serverHost, script), receive }], ssh, shell, "Fetching the copy");
       const failure = failureOf(result, ssh);
       if (failure !== undefined) throw new UsageError(`cannot fetch ${visible(operand)}: ${visible(failure)}`);
     } catch (error) {

@@ -8,9 +8,7 @@
 //     ../rollout             runs the restore over SSH, unless the connection requires Ansible (run-playbook.ts)
 //     reverted-settings.ts   finds a colleague's settings that the restore would replace
 //
-// A copy is a backup, or a data directory of a present or former server. A site is such a server, and the `Situation` is what the
-// sites have reported: their copies, the ensemble's health, and the recommended copy. The review is the executor's dry run on the
-// hosts, which lists the exact steps. If one follows (`precedesReview`), the plan that is printed here omits its own steps.
+// If the executor's dry run follows (`precedesReview`), it lists the exact steps, so the plan that is printed here omits its own.
 import { existsSync } from "node:fs";
 import { join, resolve } from "node:path";
 import type { Analysis } from "../../compiler/analysis.ts";
@@ -29,10 +27,10 @@ import { OutputError } from "../../compiler/emit/problem.ts";
 import { deployedRecord, type StateLine } from "../../compiler/record/state-file.ts";
 import { copiesJson, type CopiesJson } from "../backup/restore/copies-json.ts";
 import type { FoundCopy } from "../backup/restore/find-copies.ts";
-import { listSites } from "../backup/restore/sites.ts";
+import { listServerHosts } from "../backup/restore/server-hosts.ts";
 import { printCopies } from "../backup/restore/print-copies.ts";
 import { operandOf } from "../backup/restore/recommend.ts";
-import { lossWarnings, type Situation } from "../backup/restore/situation.ts";
+import { lossWarnings, type CopyInventory } from "../backup/restore/copy-inventory.ts";
 import { planRestore, type RestorePlan } from "../backup/restore/plan.ts";
 import { printRestore } from "../backup/restore/print-restore.ts";
 import { confirmation, restorePlaybook, withRestore, type RestoreArchive } from "../backup/restore/project.ts";
@@ -93,7 +91,7 @@ interface Source {
   readonly path: string;
   readonly candidates: readonly Ensemble[];
   /** Set if the hosts were read to find it. */
-  readonly situation?: Situation;
+  readonly copyInventory?: CopyInventory;
   /** Set if it was chosen from this list. */
   readonly listing?: CopiesJson;
 }
@@ -115,11 +113,11 @@ export async function restoreEnsemble(operand: string | undefined, request: Rest
   const context = { ...request, state };
   if (operand === undefined) return restoreChosenCopy(onlyEnsemble(candidates), context);
   for (const ensemble of candidates) {
-    const sites = listSites(cluster, ensemble, state);
-    if (!mayNameCopy(operand, sites, context)) continue;
-    const situation = await readCopies(sites, context);
-    const copy = findCopy(situation, operand);
-    if (copy !== undefined) return restoreCopy(copy, { candidates: [ensemble], situation }, context);
+    const serverHosts = listServerHosts(cluster, ensemble, state);
+    if (!mayNameCopy(operand, serverHosts, context)) continue;
+    const copyInventory = await readCopies(serverHosts, context);
+    const copy = findCopy(copyInventory, operand);
+    if (copy !== undefined) return restoreCopy(copy, { candidates: [ensemble], copyInventory }, context);
   }
   return withLocalArchive(operand, context, (path) => restoreArchive({ operand, path, candidates }, context));
 }
@@ -132,14 +130,17 @@ function onlyEnsemble([ensemble, ...others]: readonly Ensemble[]): Ensemble {
 
 async function restoreChosenCopy(ensemble: Ensemble, context: Context): Promise<ExitCode> {
   const { cluster, options, state, shell } = context;
-  const situation = await withCheckedAdvice(await readCopies(listSites(cluster, ensemble, state), context), context);
-  const listing = copiesJson(cluster.name, ensemble.name, situation);
+  const copyInventory = await withCheckedAdvice(
+    await readCopies(listServerHosts(cluster, ensemble, state), context),
+    context,
+  );
+  const listing = copiesJson(cluster.name, ensemble.name, copyInventory);
   const { isJson } = options;
   const ask = options.confirm === undefined ? shell.ask : undefined;
   const stream = isJson ? shell.messages : shell.results;
   if (!isJson || ask !== undefined) stream.write(`${printCopies(listing, stream.palette)}\n`);
-  const copy = ask === undefined ? situation.recommended : await askForCopy(situation, ask);
-  if (copy !== undefined) return restoreCopy(copy, { candidates: [ensemble], situation, listing }, context);
+  const copy = ask === undefined ? copyInventory.recommended : await askForCopy(copyInventory, ask);
+  if (copy !== undefined) return restoreCopy(copy, { candidates: [ensemble], copyInventory, listing }, context);
   if (isJson) shell.results.write(`${JSON.stringify(listing, undefined, 2)}\n`);
   const hint = ask === undefined && listing.copies.length > 0 ? " To choose a copy, run `mesosc restore COPY`." : "";
   shell.messages.write(`Nothing was changed.${hint}\n`);
@@ -148,10 +149,10 @@ async function restoreChosenCopy(ensemble: Ensemble, context: Context): Promise<
 
 function restoreCopy(
   copy: FoundCopy,
-  source: Omit<Source, "operand" | "path"> & { readonly situation: Situation },
+  source: Omit<Source, "operand" | "path"> & { readonly copyInventory: CopyInventory },
   context: Context,
 ): Promise<ExitCode> {
-  return withFetchedCopy(source.situation, copy, context, (fetched) =>
+  return withFetchedCopy(source.copyInventory, copy, context, (fetched) =>
     withLocalArchive(fetched, context, (path) =>
       restoreArchive({ ...source, operand: operandOf(copy), path }, context),
     ),
@@ -171,9 +172,9 @@ async function restoreArchive(source: Source, context: Context): Promise<ExitCod
   const plan = planRestore(cluster, ensemble, metadata, deployedRecord(state)?.nodes);
   const zxid = BigInt(metadata.zxid ?? 0);
 
-  const print = (situation: Situation | undefined, layout: { readonly precedesReview: boolean }): void => {
+  const print = (copyInventory: CopyInventory | undefined, layout: { readonly precedesReview: boolean }): void => {
     const { results, messages } = shell;
-    const warnings = situation && lossWarnings(situation, zxid);
+    const warnings = copyInventory && lossWarnings(copyInventory, zxid);
     const json = restoreJson(cluster.name, plan, backupJson(operand, bytes, metadata, Date.now()), warnings);
     if (!options.isJson) results.write(printRestore(json, results.palette, layout));
     else
@@ -184,11 +185,12 @@ async function restoreArchive(source: Source, context: Context): Promise<ExitCod
   const isOwn = metadata.cluster === cluster.name && metadata.ensemble === ensemble.name;
   // Reading the hosts only adds warnings about lost writes, so it is optional. An archive on a host requires SSH anyway. With
   // a local archive, the hosts are read only if the run goes on to use mesosc's own SSH connection.
-  const readSituation = async (mayConnect: boolean): Promise<Situation | undefined> =>
-    source.situation ?? (mayConnect && isOwn ? readCopies(listSites(cluster, ensemble, state), context) : undefined);
+  const readCopyInventory = async (mayConnect: boolean): Promise<CopyInventory | undefined> =>
+    source.copyInventory ??
+    (mayConnect && isOwn ? readCopies(listServerHosts(cluster, ensemble, state), context) : undefined);
   const isRemote = !existsSync(resolve(shell.folder, operand));
   if (options.isDryRun) {
-    print(await readSituation(isRemote), { precedesReview: false });
+    print(await readCopyInventory(isRemote), { precedesReview: false });
     shell.messages.write("This was a dry run: nothing was changed.\n");
     return 0;
   }
@@ -197,9 +199,9 @@ async function restoreArchive(source: Source, context: Context): Promise<ExitCod
   requireOwnOutput(output, cluster);
   const usesAnsible = ansibleArguments.length > 0 || dependsOnAnsible(context, output);
   const canConfirm = options.confirm !== undefined || shell.ask !== undefined;
-  const situation = await readSituation(isRemote || (canConfirm && !usesAnsible));
-  print(situation, { precedesReview: !usesAnsible && canConfirm });
-  const findLaterWrites = (): Promise<string | undefined> => laterWritesSince(situation, zxid, context);
+  const copyInventory = await readCopyInventory(isRemote || (canConfirm && !usesAnsible));
+  print(copyInventory, { precedesReview: !usesAnsible && canConfirm });
+  const findLaterWrites = (): Promise<string | undefined> => laterWritesSince(copyInventory, zxid, context);
   const archive = { path, sha256, bytes };
   const request = { ...context, ensemble, plan, archive, output, findLaterWrites };
   const exitCode = await (usesAnsible ? restoreWithAnsible(request) : restoreOverSsh(request));

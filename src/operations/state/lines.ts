@@ -1,7 +1,6 @@
 // Prints records as the lines of JSON that the hosts and the state file store.
 //
-// A record is the configuration of one service or bundle on one host. A bundle is a set of node-level files, such as a backup
-// script:
+// Each line has the configuration of one service on one host, or of a bundle of node-level files, such as a backup script:
 //
 //     {"node":"z1","address":"192.0.2.1","os":"debian12","cluster":"shop","format":3,"bundle":{"name":"zookeeper-backup",…}}
 //

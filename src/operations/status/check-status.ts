@@ -11,15 +11,6 @@
 // The result is a `ClusterStatus` (status.ts). output/print-status.ts prints it, starting with the verdict:
 //
 //     degraded: ensemble main is serving, but tolerates no more failures; z3 is down
-//
-//     probe       the requests to one service: its health check, and the queries for its version and settings
-//     collector   the script that copies a host's files and lists its processes (src/runtime/host/collect.sh)
-//     record      the configuration of one service, either desired or running
-//     report      a host's lines about its services' exits and logs, and about earlier runs of mesosc
-//     problem     a diagnostic about a service or the cluster. It is open unless a comment in the cluster file allows it.
-//     diagnosis   the cause of a service's failure, and its remedy
-//     trouble     similar warnings or errors that a service has logged in the last five minutes
-//     excess      a counter, such as the number of queued requests, that has reached its threshold
 import { setTimeout as pause } from "node:timers/promises";
 import type { CheckedCluster, Node } from "../../compiler/model/cluster.ts";
 import type { ClusterRecord } from "../../compiler/record/record.ts";

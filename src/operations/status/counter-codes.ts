@@ -7,7 +7,7 @@ export interface CounterData {
   /** The measured number, in the unit of `threshold`. */
   readonly value: number;
   readonly threshold: number;
-  /** Set if the number covers the whole time since the server's start, so that the trouble may have stopped. */
+  /** Set if the number covers the whole time since the server's start, so that the problem may have stopped. */
   readonly isPast?: boolean;
   /** A clause with both numbers. */
   readonly problem: string;

@@ -82,11 +82,11 @@ export interface Diagnosis {
   /** The command that shows its log on the host. */
   readonly log: string;
   /** The most telling of the warnings and errors of its last five minutes, even if it is healthy. Present trouble has precedence. */
-  readonly logged?: LoggedTrouble;
+  readonly logged?: LoggedError;
 }
 
 /** Entries of a log that differ only in their numbers. Secrets are hidden. */
-export interface LoggedTrouble {
+export interface LoggedError {
   /** The latest entry, without its time and its thread. */
   readonly line: string;
   readonly exception: string | null;
@@ -216,19 +216,19 @@ export function isHealthy(status: ServiceStatus): boolean | undefined {
 }
 
 /** The problems that no comment allows. */
-export function openProblems({ problems }: ClusterStatus): readonly Problem[] {
+export function unsuppressedProblems({ problems }: ClusterStatus): readonly Problem[] {
   return problems.filter(({ diagnostic }) => diagnostic.allowed === undefined);
 }
 
 /** Whether the problem is only a warning, which doesn't change the exit code and has its own alert. */
-export function isAdvisory(problem: Problem): boolean {
+export function isNonFailing(problem: Problem): boolean {
   const { code, severity } = problem.diagnostic.code;
-  if (readExcess(problem) !== undefined) return severity === "warning";
+  if (readThresholdViolation(problem) !== undefined) return severity === "warning";
   return ["certificate-expiring", "certificate-unknown"].includes(code);
 }
 
 /** The details of a counter that has reached its threshold; undefined for other problems. */
-export function readExcess({ diagnostic }: Problem): CounterData | undefined {
+export function readThresholdViolation({ diagnostic }: Problem): CounterData | undefined {
   return counterCodes.some(({ code }) => code === diagnostic.code.code) ? (diagnostic.data as CounterData) : undefined;
 }
 

@@ -6,7 +6,7 @@ import { generateNode } from "../../../src/compiler/generate/generate.ts";
 import type { CheckedCluster } from "../../../src/compiler/model/cluster.ts";
 import { hostScript, hostScriptParts, type HostScriptName } from "../../../src/operations/runtime-files.ts";
 import { buildListScript } from "../../../src/operations/backup/restore/find-copies.ts";
-import { listSites } from "../../../src/operations/backup/restore/sites.ts";
+import { listServerHosts } from "../../../src/operations/backup/restore/server-hosts.ts";
 import { serviceScripts } from "../../../src/operations/deploy/service-script.ts";
 import { resourcesCall } from "../../../src/operations/status/counters/host-resources.ts";
 import { relayCall } from "../../../src/operations/status/probe/host-connection.ts";
@@ -47,7 +47,7 @@ function generatedCode(): Readonly<Record<HostScriptName, string>> {
         bytes: 1,
       }) + resourcesCall(0, 1, "h", []),
     copies: cluster.ensembles
-      .flatMap((ensemble) => listSites(cluster, ensemble, []))
+      .flatMap((ensemble) => listServerHosts(cluster, ensemble, []))
       .map((site) => reveal(buildListScript(site)).replace(hostScript("copies"), ""))
       .join(""),
     guard: valuesIn("zookeeper-guard", "guard"),

@@ -2,7 +2,7 @@
 import { formatInstant } from "../../../support/instant.ts";
 import { operandOf } from "./recommend.ts";
 import type { RestoreJson } from "./restore-json.ts";
-import { adviceFor, formatZxid, type Situation } from "./situation.ts";
+import { adviceFor, formatZxid, type CopyInventory } from "./copy-inventory.ts";
 
 export interface CopiesJson {
   readonly cluster: string;
@@ -51,14 +51,14 @@ export interface CopyJson {
   readonly loaded: boolean;
 }
 
-export function copiesJson(cluster: string, ensemble: string, situation: Situation): CopiesJson {
-  const { health, hosts, copies, recommended, unfinished } = situation;
+export function copiesJson(cluster: string, ensemble: string, copyInventory: CopyInventory): CopiesJson {
+  const { health, hosts, copies, recommended, unfinished } = copyInventory;
   return {
     cluster,
     ensemble,
     health,
     unfinished: unfinished !== undefined,
-    hosts: hosts.map(({ site, state, problems }) => ({ host: site.host, state, problems })),
+    hosts: hosts.map(({ serverHost, state, problems }) => ({ host: serverHost.host, state, problems })),
     copies: copies.map((copy) => ({
       copy: operandOf(copy),
       host: copy.host,
@@ -71,6 +71,6 @@ export function copiesJson(cluster: string, ensemble: string, situation: Situati
       loaded: copy.check?.verdict === "yes",
     })),
     recommended: recommended === undefined ? null : operandOf(recommended),
-    advice: adviceFor(situation, hosts[0]?.site.service ?? "SERVICE"),
+    advice: adviceFor(copyInventory, hosts[0]?.serverHost.service ?? "SERVICE"),
   };
 }

@@ -27,7 +27,7 @@ export function declaredClients(
     ensemble.members.map(({ node }) => nodeRecord(cluster, node)),
     ensemble,
   );
-  const timeline = { states: [first, last], first, last, opens: 0, closes: 0 };
+  const timeline = { states: [first, last], first, last, openPortsStep: 0, closePortsStep: 0 };
   const actionOf = (next: ClientRecord): string => {
     const old = earlierClient(deployed, next);
     if (old === undefined)

@@ -9,7 +9,7 @@ import { quoteShell } from "../../../compiler/generate/quote/shell.ts";
 import { hostScript } from "../../runtime-files.ts";
 import { joinTexts, mapText, Secret, type Text } from "../../../support/secret.ts";
 import type { Copy } from "./recommend.ts";
-import type { Site } from "./sites.ts";
+import type { ServerHost } from "./server-hosts.ts";
 
 export interface FoundCopy extends Copy {
   /** The directory with the transaction logs. Undefined for a backup. */
@@ -31,7 +31,7 @@ export interface Check {
 }
 
 export interface HostCopies {
-  readonly site: Site;
+  readonly serverHost: ServerHost;
   /** A `waiting` server runs without a quorum. */
   readonly state: "serving" | "waiting" | "stopped" | "unknown" | "unreachable";
   /** Why the host, or one of its directories, can't be read. */
@@ -47,27 +47,35 @@ export interface LastRestore {
   readonly properties: Block;
 }
 
-export function buildListScript(site: Site): Text {
-  return buildScript(site, ["list_copies"]);
+export function buildListScript(serverHost: ServerHost): Text {
+  return buildScript(serverHost, ["list_copies"]);
 }
 
-export function buildCheckScript(site: Site, { path, logs }: FoundCopy): Text {
-  return buildScript(site, logs === undefined ? ["check_archive", path] : ["check_directories", path, logs]);
+export function buildCheckScript(serverHost: ServerHost, { path, logs }: FoundCopy): Text {
+  return buildScript(serverHost, logs === undefined ? ["check_archive", path] : ["check_directories", path, logs]);
 }
 
 /** The script prints the copy as an archive. `resumed` is an interrupted restore that began with this copy, if any. */
-export function buildFetchScript(site: Site, { path, logs, check }: FoundCopy, resumed: LastRestore | undefined): Text {
+export function buildFetchScript(
+  serverHost: ServerHost,
+  { path, logs, check }: FoundCopy,
+  resumed: LastRestore | undefined,
+): Text {
   if (logs === undefined) return `cat ${quoteShell(path)}`;
   // After the two directories, `pack_directories` takes the zxid of the snapshot, and optionally the last zxid to include.
-  if (resumed === undefined) return buildScript(site, ["pack_directories", path, logs, check?.snapshot ?? ""]);
+  if (resumed === undefined) return buildScript(serverHost, ["pack_directories", path, logs, check?.snapshot ?? ""]);
   // A restore can only resume with the same bytes, so the archive gets the same range of zxids and the same version.
   const range = ["snapshot", "zxid"].map((key) => String(parseZxid(resumed.properties.get(key)) ?? ""));
-  return buildScript(site, ["pack_directories", path, logs, ...range], {
+  return buildScript(serverHost, ["pack_directories", path, logs, ...range], {
     version: resumed.properties.get("version") ?? "",
   });
 }
 
-function buildScript({ variables }: Site, command: readonly string[], overrides: Site["variables"] = {}): Text {
+function buildScript(
+  { variables }: ServerHost,
+  command: readonly string[],
+  overrides: ServerHost["variables"] = {},
+): Text {
   const assignments = Object.entries({ ...variables, ...overrides }).map(([name, value]) =>
     typeof value === "string" || value instanceof Secret
       ? mapText(value, (text) => `${name}=${quoteShell(text)}`)
@@ -77,18 +85,18 @@ function buildScript({ variables }: Site, command: readonly string[], overrides:
 }
 
 /** The caller must have checked that `buildListScript` ran to its end. */
-export function parseCopies(site: Site, output: string): HostCopies {
+export function parseCopies(serverHost: ServerHost, output: string): HostCopies {
   const blocks = parseBlocks(output);
   const server = blocks.find((block) => block.has("state"));
-  if (server === undefined) return unreachable(site, "the script printed no result");
+  if (server === undefined) return unreachable(serverHost, "the script printed no result");
 
-  const ownPrefix = deriveDataIdPrefix(site, server);
+  const ownPrefix = deriveDataIdPrefix(serverHost, server);
   const copies = blocks
-    .flatMap((block) => parseCopy(block, site.host, Number(server.get("now"))) ?? [])
+    .flatMap((block) => parseCopy(block, serverHost.host, Number(server.get("now"))) ?? [])
     .map((copy) => (copy.dataId?.startsWith(ownPrefix) ? { ...copy, hasOwnId: true } : copy));
-  const isUnmanaged = isUnmanagedServer(site, server, copies);
+  const isUnmanaged = isUnmanagedServer(serverHost, server, copies);
   return {
-    site,
+    serverHost,
     state: parseServerState(server.get("state")),
     problems: [...new Set(blocks.flatMap((block) => block.get("unreadable") ?? []))],
     copies: copies.map((copy) => (isUnmanaged && copy.kind !== "backup" ? { ...copy, isUnmanaged } : copy)),
@@ -96,28 +104,29 @@ export function parseCopies(site: Site, output: string): HostCopies {
   };
 }
 
-export function unreachable(site: Site, reason: string): HostCopies {
-  return { site, state: "unreachable", problems: [reason], copies: [] };
+export function unreachable(serverHost: ServerHost, reason: string): HostCopies {
+  return { serverHost, state: "unreachable", problems: [reason], copies: [] };
 }
 
 /**
  * The first half of the data IDs that this ensemble creates, by which its copies get `hasOwnId`. It must match `first_data_id` in
  * the executor. `owner` identifies the cluster that deployed the server, and its first word is that cluster's name.
  */
-function deriveDataIdPrefix({ variables }: Site, server: Block): string {
+function deriveDataIdPrefix({ variables }: ServerHost, server: Block): string {
   const group = [server.get("owner"), variables["ensemble"], variables["service"]].join(" ");
   return sha256(group).slice(0, 6);
 }
 
 /** Whether the server's data may not be the ensemble's: this cluster didn't deploy it, or it runs standalone although it has peers. */
-function isUnmanagedServer(site: Site, server: Block, copies: readonly FoundCopy[]): boolean {
+function isUnmanagedServer(serverHost: ServerHost, server: Block, copies: readonly FoundCopy[]): boolean {
   const owningCluster = server.get("owner")?.split(" ")[0];
-  const isDeployed = site.isImported || owningCluster === site.cluster;
+  const isDeployed = serverHost.isImported || owningCluster === serverHost.cluster;
   if (!isDeployed) return true;
   // Without a state file, `hasPeers` comes from the cluster file, which may be adding the first peers to a single server.
   // A data ID shows that a rollout has set that server up, and not its package.
-  const mayBeAlone = !site.isRecorded && copies.some(({ kind, dataId }) => kind === "server" && dataId !== undefined);
-  return server.get("state") === "standalone" && site.hasPeers && !mayBeAlone;
+  const mayBeAlone =
+    !serverHost.isInStateFile && copies.some(({ kind, dataId }) => kind === "server" && dataId !== undefined);
+  return server.get("state") === "standalone" && serverHost.hasPeers && !mayBeAlone;
 }
 
 function parseServerState(state: string | undefined): HostCopies["state"] {

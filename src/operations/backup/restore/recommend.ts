@@ -83,18 +83,18 @@ function newestFirst(left: RankedCopy, right: RankedCopy): number {
   );
 }
 
-/** Determines the ensemble's data ID from the witnesses, which show its present state, and classifies each copy by it. */
+/** Determines the ensemble's data ID from its servers and its latest backup, and classifies each copy by it. */
 function originsIn(copies: readonly Copy[]): (copy: Copy) => Origin {
   const servers = copies.filter(({ kind, isUnmanaged }) => kind === "server" && !isUnmanaged);
-  const strays = strayBackups(copies);
-  const backups = copies.filter((copy) => copy.kind === "backup" && !strays.has(copy));
-  // Older backups are no witnesses, because they can be from an earlier history.
+  const unmanagedBackups = findUnmanagedBackups(copies);
+  const backups = copies.filter((copy) => copy.kind === "backup" && !unmanagedBackups.has(copy));
+  // Older backups don't count, because they can be from an earlier history.
   const latestBackup = backups.toSorted((left, right) => (right.time ?? 0) - (left.time ?? 0)).slice(0, 1);
-  const witnesses = [...servers, ...latestBackup];
-  const ids = likeliestIds(witnesses.length > 0 ? witnesses : copies.filter(({ isUnmanaged }) => !isUnmanaged));
+  const currentCopies = [...servers, ...latestBackup];
+  const ids = likeliestIds(currentCopies.length > 0 ? currentCopies : copies.filter(({ isUnmanaged }) => !isUnmanaged));
   const [id] = ids;
   const restoreEpoch = restoreEpochOf(id);
-  const identified = witnesses.filter(({ dataId }) => dataId === id);
+  const identified = currentCopies.filter(({ dataId }) => dataId === id);
   // A copy without an ID is compared with these. Servers have the current data, so the backup is used only without any.
   const trusted = identified.some(({ kind }) => kind === "server")
     ? identified.filter(({ kind }) => kind === "server")
@@ -102,7 +102,7 @@ function originsIn(copies: readonly Copy[]): (copy: Copy) => Origin {
 
   return (copy) => {
     const { kind, dataId, zxid } = copy;
-    const isUnmanaged = copy.isUnmanaged === true || strays.has(copy);
+    const isUnmanaged = copy.isUnmanaged === true || unmanagedBackups.has(copy);
     // If several IDs are equally likely, none is known to be the ensemble's.
     if (dataId !== undefined && ids.includes(dataId)) return ids.length === 1 ? "own" : "unknown";
     if (zxid !== undefined && epochOf(zxid) < restoreEpoch && !isUnmanaged) return "replaced";
@@ -124,12 +124,12 @@ function originsIn(copies: readonly Copy[]): (copy: Copy) => Origin {
  * The backups without an ID that may have been taken from an unmanaged server's data, and so are as doubtful as that data. If no
  * copy has an ID, none is doubted: each backup names this ensemble, and there is no better evidence.
  */
-function strayBackups(copies: readonly Copy[]): ReadonlySet<Copy> {
+function findUnmanagedBackups(copies: readonly Copy[]): ReadonlySet<Copy> {
   const unidentified = copies.filter(({ dataId }) => dataId === undefined);
   if (unidentified.length === copies.length) return new Set();
-  const doubtful = unidentified.filter(({ isUnmanaged }) => isUnmanaged);
+  const unmanagedData = unidentified.filter(({ isUnmanaged }) => isUnmanaged);
   return new Set(
-    unidentified.filter((copy) => copy.kind === "backup" && doubtful.some((data) => mayContinue(data, copy))),
+    unidentified.filter((copy) => copy.kind === "backup" && unmanagedData.some((data) => mayContinue(data, copy))),
   );
 }
 

@@ -1,9 +1,7 @@
-// For records of mesosc 0.7 and earlier, in which the digest of a bundle has no separate part for its libraries.
+// For records of mesosc 0.7 and earlier, in which the digest of node-level files has no separate part for mesosc's shell
+// libraries.
 // Such a digest can't show that only mesosc's own code has changed, so the plan treats any difference as such a change, provided
 // that the settings are equal. Without this, `plan --check` would fail after an upgrade of mesosc.
-//
-// A bundle is a set of a node's files outside its services, such as the backup script. Its libraries are the shell files of
-// mesosc that it sources.
 import { withoutLibraryDigest } from "../../../compiler/record/record.ts";
 
 /** False for today's format, `FILES_LIBRARIES`, and true for a digest without `_`. Only for a bundle that has libraries today. */

@@ -8,11 +8,8 @@
 //
 // The plan then has three rolling restarts, of which the last deploys the final files.
 //
-//     store          the certificate, the key and the truststore for one kind of connection, such as ZooKeeper's quorum TLS
-//     trust domain   the stores that have to accept each other's certificates: one kind in an ensemble, or all of Mesos
-//     group          the services of one role that have the same name
-//     outside        manual actions outside the cluster file, such as giving the clients the new truststore
-//     blocker        a `problem` that prevents the rollout, with the manual action that has to come `first`
+// Each kind of connection, such as ZooKeeper's quorum TLS, has its own keystore and truststore. The stores of one kind in an
+// ensemble, or of all of Mesos, must accept each other's certificates, so they form one trust domain.
 import { formatList } from "../../../compiler/diagnostics/wording.ts";
 import { certificatePath } from "../../../compiler/model/tls/certificates.ts";
 import type { Cluster } from "../../../compiler/model/cluster.ts";

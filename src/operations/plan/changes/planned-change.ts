@@ -9,11 +9,6 @@
 //   classify.ts                  makes it a `PlannedChange` of the kind "stateless", so that the rollout copies the data
 //
 // The other files find special cases, such as servers that move between ensembles, or software to install first.
-//
-//   record     the saved configuration of a service. `previous` is the deployed one, and `service` the new one.
-//   member     one role on one node, in the cluster file
-//   bundle     node-level files that change without a restart, such as a firewall
-//   handover   the first rollout of an imported daemon, which replaces whatever ran it (its predecessor)
 import { inVersionRange, type Version } from "../../../compiler/catalog/version.ts";
 import type { InvalidatedState } from "../../../compiler/checks/changes/state-invalidated.ts";
 import { membersOn, type Cluster, type Member } from "../../../compiler/model/cluster.ts";

@@ -55,12 +55,12 @@ function isPortChange(left: DeployedServer, right: DeployedServer): boolean {
 
 /** `groups` are node names, the largest group first. */
 function advice({ members }: Ensemble, [largest = [], ...others]: readonly (readonly string[])[]): string {
-  const strays = others.flat();
-  const remaining = members.filter(({ node, observer }) => !observer && !strays.includes(node.name));
+  const separateNodes = others.flat();
+  const remaining = members.filter(({ node, observer }) => !observer && !separateNodes.includes(node.name));
   const comment = remaining.length % 2 === 0 ? `, ${allowEvenAdvice("ensemble")}` : "";
   const keep = `if the data that you need is on ${formatList(largest)}`;
-  const remove = `take ${formatList(strays)} out of the ensemble for one rollout${comment}`;
-  return `${keep}, ${remove}. Then add ${strays.length === 1 ? "it" : "them"} again with the ensemble's ports, to join without data`;
+  const remove = `take ${formatList(separateNodes)} out of the ensemble for one rollout${comment}`;
+  return `${keep}, ${remove}. Then add ${separateNodes.length === 1 ? "it" : "them"} again with the ensemble's ports, to join without data`;
 }
 
 /**

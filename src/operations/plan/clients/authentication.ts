@@ -1,13 +1,9 @@
 // When a client needs other credentials, another certificate, or another CA.
 //
-// A change is found by testing the client's old and new settings in each state of the servers. `timingOf` summarizes that:
-//
-//   after     the step after which the new settings work; 0 if they already do
-//   before    the step that ends the old settings; 0 if they already fail, and undefined if they keep working
-//   urgency   "must" if the old settings certainly fail, "verify" if that is unknown, and "should" if they keep working
+// A change is found by testing the client's old and new settings in each state of the servers.
 //
 // For a new password that step 1 deploys, `sessionCredentials` returns `{ urgency: "must", after: 1, before: 1 }`, with the
-// action "use the new password of user `app`".
+// action "use the new password of user `app`": the new password works after step 1, which also ends the old one.
 import { accessParts, accessValue, type AccessFile } from "../../../compiler/record/access-parts.ts";
 import { isSameValue } from "../../../readers/records/compare-values.ts";
 import { kerberosPart } from "../../../compiler/record/peer-credentials.ts";

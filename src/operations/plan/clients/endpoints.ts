@@ -161,7 +161,7 @@ export function listText(endpoints: readonly Endpoint[]): string {
 
 /** Whether to assume that a client has used TLS. If the servers offer both modes, it may use the one that the rollout ends. */
 export function likelyTls({ first, last }: Timeline, purpose: Purpose, preferred: boolean): boolean {
-  const offered = [preferred, !preferred].filter((tls) => endpointsOf(first, purpose, tls).length > 0);
-  const ending = offered.find((tls) => countReachable(endpointsOf(first, purpose, tls), last, purpose) === 0);
-  return ending ?? offered[0] ?? preferred;
+  const available = [preferred, !preferred].filter((tls) => endpointsOf(first, purpose, tls).length > 0);
+  const ending = available.find((tls) => countReachable(endpointsOf(first, purpose, tls), last, purpose) === 0);
+  return ending ?? available[0] ?? preferred;
 }

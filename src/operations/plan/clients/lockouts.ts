@@ -10,11 +10,11 @@ import type { Server, Timeline } from "./timeline.ts";
 interface Lockout {
   /** What the clients can do before it. */
   readonly choice: string;
-  readonly offersChoice: (server: Server) => boolean;
+  readonly acceptsBoth: (server: Server) => boolean;
   readonly hasEnded: (server: Server) => boolean;
 }
 
-const offers = (server: Server, tls: boolean): boolean => endpointsOf([server], "session", tls).length > 0;
+const hasEndpoint = (server: Server, tls: boolean): boolean => endpointsOf([server], "session", tls).length > 0;
 const credentials = "servers accept clients with and without credentials";
 
 /** A JAAS file alone may be only for authentication between the servers. */
@@ -26,23 +26,23 @@ function acceptsLogins({ service, target }: Server): boolean {
 const lockouts: readonly Lockout[] = [
   {
     choice: credentials,
-    offersChoice: (server) => !requires(server, "credentials"),
+    acceptsBoth: (server) => !requires(server, "credentials"),
     hasEnded: (server) => requires(server, "credentials"),
   },
   {
     choice: credentials,
-    offersChoice: (server) => acceptsLogins(server) && !requires(server, "credentials"),
+    acceptsBoth: (server) => acceptsLogins(server) && !requires(server, "credentials"),
     hasEnded: (server) => !acceptsLogins(server),
   },
   {
     choice: "servers accept clients with and without a certificate",
-    offersChoice: (server) => offers(server, true) && !requires(server, "truststore"),
-    hasEnded: (server) => offers(server, true) && requires(server, "truststore"),
+    acceptsBoth: (server) => hasEndpoint(server, true) && !requires(server, "truststore"),
+    hasEnded: (server) => hasEndpoint(server, true) && requires(server, "truststore"),
   },
   {
     choice: "clients can connect with and without TLS",
-    offersChoice: (server) => offers(server, true) && offers(server, false),
-    hasEnded: (server) => !offers(server, true) || !offers(server, false),
+    acceptsBoth: (server) => hasEndpoint(server, true) && hasEndpoint(server, false),
+    hasEnded: (server) => !hasEndpoint(server, true) || !hasEndpoint(server, false),
   },
 ];
 
@@ -60,11 +60,11 @@ export function withLockouts(steps: readonly Step[], ensembles: readonly Timelin
     const groups = new Set(last.map(({ service }) => groupOf(service)));
     const index = steps.findIndex(({ group }) => groups.has(group));
     const step = steps[index];
-    const unannounced = lockouts.filter(({ offersChoice, hasEnded }) => {
+    const unannounced = lockouts.filter(({ acceptsBoth, hasEnded }) => {
       // `states[n]` follows step n, so step `end` completes the lockout. If `end` is below 1, the other tests fail anyway.
       const end = states.findIndex((servers) => servers.length > 0 && servers.every(hasEnded));
       const hasStop = steps.slice(0, end - 1).some(({ awaitsClients }) => awaitsClients !== undefined);
-      return first.some(offersChoice) && last.every(hasEnded) && !hasStop;
+      return first.some(acceptsBoth) && last.every(hasEnded) && !hasStop;
     });
     if (step !== undefined && unannounced.length > 0)
       result[index] = { ...step, presumesClients: unannounced.map(({ choice }) => choice).join(", ") };

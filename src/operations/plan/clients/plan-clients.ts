@@ -7,14 +7,7 @@
 //   sessions.ts         compares the client's old and new settings, with endpoints.ts for its addresses
 //   authentication.ts   finds that the new credentials work from state 1 on, and that connecting without any fails in state 2
 //   client-change.ts    turns that into `{ urgency: "must", after: 1, before: 2 }`
-//   this file           adds the client to the stop after step 1
-//
-//   stop            a pause of the rollout after a step (`awaitsClients`), in which the operator updates the clients
-//   after, before   the steps between which a client has to change, from 1. Without `before`, its old settings keep working.
-//   urgency         "must" if the client is cut off otherwise, "should" if it keeps working, and "verify" if that is unknown
-//   lockout         a step that ends one of two ways to connect, such as connecting without TLS (lockouts.ts)
-//   stale list      an outdated server list in a client, whose last server may stop (stale-lists.ts)
-//   alias           an external ensemble that lists the servers of a managed one under other addresses
+//   this file           makes the rollout pause for the client after step 1 (`awaitsClients`)
 import { needsExistingPath, type Client } from "../../../compiler/model/clients/client.ts";
 import type { Cluster, Role } from "../../../compiler/model/cluster.ts";
 import { clientRecords } from "../../../compiler/record/client-records.ts";
@@ -122,19 +115,19 @@ const useChanges = memoizeByText((timeline: Timeline, access): readonly Required
   const sample = last[0] ?? first[0];
   if (sample === undefined) return [];
   const title = `\`${sample.service.role ?? sample.service.name}\``;
-  const offers = (servers: Servers, tls: boolean): boolean => endpointsOf(servers, purpose, tls).length > 0;
+  const hasEndpoint = (servers: Servers, tls: boolean): boolean => endpointsOf(servers, purpose, tls).length > 0;
   const hadTls = likelyTls(timeline, purpose, false);
-  const tls = offers(last, hadTls) ? hadTls : !hadTls;
+  const tls = hasEndpoint(last, hadTls) ? hadTls : !hadTls;
   const [old, next] = [endpointsOf(first, purpose, hadTls), endpointsOf(last, purpose, tls)];
   const list = `its ${purpose === "metrics" ? "scrape targets" : "addresses"} for ${title}`;
   // If there is also a plaintext port, the client may not use TLS at all.
   const ifUsed = (change: RequiredChange): RequiredChange =>
-    offers(first, false) ? { ...change, urgency: "verify" } : change;
+    hasEndpoint(first, false) ? { ...change, urgency: "verify" } : change;
   const found = addressChange(old, next, timeline, purpose, list).map((each) => (hadTls ? ifUsed(each) : each));
   if (old.length === 0 || next.length === 0) return found;
   // ZooKeeper authenticates only sessions.
   if (sample.target.role !== "ensemble") found.push(...proofChange(timeline, "credentials", title));
-  if (!offers(first, true) || !offers(last, true)) return found;
+  if (!hasEndpoint(first, true) || !hasEndpoint(last, true)) return found;
   // The client has to trust the servers' CA, and may have to present a certificate that their truststore accepts.
   const certificates = [...caChange(timeline, title), ...proofChange(timeline, "truststore", title)];
   return [...found, ...certificates.map(ifUsed)];

@@ -1,11 +1,7 @@
 // The changes to a client's ZooKeeper session.
 //
-// A `Timeline` has an ensemble's servers before the rollout (`first`), after each step (`states`), and at the end (`last`).
-// `opens` and `closes` are the steps that open and close firewall ports, or 0. `timingOf(states, oldWorks, newWorks)` returns the
-// step `after` which the client's new settings work, and the step `before` which it has to change, if its old ones stop working.
-//
 // If step 1 changes `clientPort`, the result is one change, with `after: 1` and `before: 1`, and the action "in its server list,
-// change port 2181 to 2182".
+// change port 2181 to 2182". The new port works after that step, which also ends the old one.
 import { addressOf } from "../../clients/connection-settings.ts";
 import { accessValue } from "../../../compiler/record/access-parts.ts";
 import type { ClientRecord } from "../../../compiler/record/record.ts";
@@ -63,11 +59,17 @@ function move(from: Timeline, to: Timeline, next: ClientRecord): RequiredChange 
 
 /**
  * A firewall admits a client only at the port that it is declared to use, even if the servers keep its old port. So the client
- * has to change between the steps that open the new port and close the old one. `closes` is 0 if no port closes.
+ * has to change between the steps that open the new port and close the old one. `closePortsStep` is 0 if no port closes.
  */
-function behindFirewall(change: RequiredChange, { closes }: Timeline, { opens }: Timeline): RequiredChange {
-  const after = Math.max(change.after, opens);
-  return closes === 0 ? { ...change, after } : { ...change, urgency: "must", after, before: change.before ?? closes };
+function behindFirewall(
+  change: RequiredChange,
+  { closePortsStep }: Timeline,
+  { openPortsStep }: Timeline,
+): RequiredChange {
+  const after = Math.max(change.after, openPortsStep);
+  return closePortsStep === 0
+    ? { ...change, after }
+    : { ...change, urgency: "must", after, before: change.before ?? closePortsStep };
 }
 
 function serverChanges(
@@ -76,13 +78,13 @@ function serverChanges(
   hadTls: boolean,
   timeline: Timeline,
 ): readonly RequiredChange[] {
-  const offered = endpointsOf(timeline.first, "session", hadTls);
+  const available = endpointsOf(timeline.first, "session", hadTls);
   const wanted = endpointsOf(timeline.last, "session", next.tls);
   // After an interrupted rollout, some servers already have addresses that the client lacks.
-  const listed = offered.filter((each) => old?.servers.includes(addressOf(each)));
-  const switchesPort = hadTls !== next.tls && offered[0]?.port !== wanted[0]?.port;
+  const listed = available.filter((each) => old?.servers.includes(addressOf(each)));
+  const switchesPort = hadTls !== next.tls && available[0]?.port !== wanted[0]?.port;
   const [change] = addressChange(
-    listed.length > 0 ? [...listed, ...departed(old, next, listed)] : offered,
+    listed.length > 0 ? [...listed, ...departed(old, next, listed)] : available,
     wanted,
     timeline,
     "session",

@@ -25,9 +25,9 @@ export interface Timeline {
   readonly states: readonly Servers[];
   readonly first: Servers;
   readonly last: Servers;
-  /** The numbers of the steps that open and close ports on the role's hosts; 0 if there is no such step. */
-  readonly opens: number;
-  readonly closes: number;
+  /** Numbered from 1; 0 if no step opens or closes ports on the role's hosts. */
+  readonly openPortsStep: number;
+  readonly closePortsStep: number;
 }
 
 export interface Rollout {
@@ -73,7 +73,13 @@ export function timelineOf(kind: DaemonTarget["role"], name: string, rollout: Ro
   }
   const numberOf = (action: Step["action"]): number =>
     steps.findIndex((step) => step.action === action && step.nodes.some((node) => running.has(node))) + 1;
-  return { states, first, last: [...running.values()], opens: numberOf("open"), closes: numberOf("close") };
+  return {
+    states,
+    first,
+    last: [...running.values()],
+    openPortsStep: numberOf("open"),
+    closePortsStep: numberOf("close"),
+  };
 }
 
 /** If the role was renamed, its removed services have the old name. */

@@ -1,8 +1,6 @@
 // Finds the problems that occur while only some services have their new settings, by running the checks on each mixed state.
 //
-// A group is the services of one role. Its `GroupStates` has its state before the change, and after each stage: one stage for
-// each phase (interim settings), and a last one. `completed` counts the stages. A sample stands for the services with the same
-// change.
+// For example, if the masters stop accepting a role, the checks report the frameworks that still use it until their own step.
 import { diagnose, type Diagnostic } from "../../../compiler/diagnostics/code.ts";
 import { messageOf } from "../../../compiler/diagnostics/describe.ts";
 import type { CheckedCluster, Cluster } from "../../../compiler/model/cluster.ts";
@@ -25,9 +23,9 @@ export function findInterruptions(
   states: readonly GroupStates[],
   steps: readonly Step[],
 ): readonly Diagnostic[] {
-  // All states of a group have the same samples. A single one has no other changed service to conflict with.
-  const samples = states.flatMap(([state]) => state.samples);
-  if (samples.length < 2) return [];
+  // All states of a group have the same representatives. A single one has no other changed service to conflict with.
+  const representatives = states.flatMap(([state]) => state.representatives);
+  if (representatives.length < 2) return [];
   const problemsAfter = (count: number): readonly Diagnostic[] =>
     problemsIn(clusterAfter(steps.slice(0, count), cluster, states));
   // A problem that exists before or after the change isn't caused by its steps.
@@ -43,7 +41,7 @@ export function findInterruptions(
   }
   if (interruptions.size === 0) return [];
 
-  const version = intermediateVersion(cluster, samples.filter(isDeployed), unrelated);
+  const version = intermediateVersion(cluster, representatives.filter(isDeployed), unrelated);
   const first = version === undefined ? undefined : `roll out ${version} first, and then this change`;
   return [...interruptions].map(([message, { problem, from, until }]) =>
     diagnose(wayUnsafe, problem.span, { problem: `between steps ${from} and ${until}, ${message}`, first }),

@@ -18,21 +18,21 @@ import type { GroupChange } from "../strategy/strategy.ts";
 import { withRelease } from "../../../compiler/model/member-settings.ts";
 
 /** A service that represents all services of its group that have the same change. */
-export interface Sample {
+export interface Representative {
   /** After the change. */
   readonly member: Member;
   readonly change: PlannedChange;
 }
 
 /** The configuration of each service at one point in the rollout. */
-export type State = (sample: Sample) => Member;
+export type State = (representative: Representative) => Member;
 
 /** A group after some of its stages. */
 export interface GroupState {
   readonly group: GroupChange;
   readonly completed: number;
-  readonly samples: readonly Sample[];
-  /** The samples that run in this state, with their settings at that time. */
+  readonly representatives: readonly Representative[];
+  /** The representatives that run in this state, with their settings at that time. */
   readonly members: readonly Member[];
 }
 
@@ -40,56 +40,61 @@ export interface GroupState {
 export type GroupStates = readonly [GroupState, ...GroupState[]];
 
 export function statesOf(groups: readonly GroupChange[], cluster: CheckedCluster): readonly GroupStates[] {
-  const all = samplesOf(
+  const all = representativesOf(
     cluster,
     groups.flatMap(({ changes }) => changes),
   );
   const byGroup = groupBy(all, ({ change }) => groupOf(change.service));
   return groups.map((group) => {
-    const samples: readonly Sample[] = byGroup.get(group.group) ?? [];
+    const representatives: readonly Representative[] = byGroup.get(group.group) ?? [];
     const inPhases = group.strategy.phases.map((phase) =>
-      samples.map(({ member, change }) => withSettings(member, settingsIn(phase, change))),
+      representatives.map(({ member, change }) => withSettings(member, settingsIn(phase, change))),
     );
     const stateAfter = (completed: number, members: readonly Member[]): GroupState => ({
       group,
       completed,
-      samples,
+      representatives,
       members,
     });
-    const later = [...inPhases, samples.map(afterChange)].map((members, index) => stateAfter(index + 1, members));
-    return [stateAfter(0, samples.filter(isDeployed).map(beforeChange)), ...later];
+    const later = [...inPhases, representatives.map(afterChange)].map((members, index) =>
+      stateAfter(index + 1, members),
+    );
+    return [stateAfter(0, representatives.filter(isDeployed).map(beforeChange)), ...later];
   });
 }
 
 /** A removed service has no member to check. */
-export function samplesOf(cluster: CheckedCluster, changes: readonly PlannedChange[]): readonly Sample[] {
+export function representativesOf(
+  cluster: CheckedCluster,
+  changes: readonly PlannedChange[],
+): readonly Representative[] {
   const changeOf = changeFinder(changes.filter(({ kind }) => kind !== "removed"));
-  const all: Sample[] = [];
+  const all: Representative[] = [];
   for (const member of membersOf(cluster.roles)) {
     const change = changeOf(member);
     if (change !== undefined) all.push({ member, change });
   }
-  return firstOfEach(all, sampleKey);
+  return firstOfEach(all, representativeKey);
 }
 
-export function isDeployed({ change }: Sample): boolean {
+export function isDeployed({ change }: Representative): boolean {
   return change.kind !== "added";
 }
 
-function sampleKey({ member, change }: Sample): string {
+function representativeKey({ member, change }: Representative): string {
   const settings = change.changes.map(({ kind, name, before = "", after = "" }) =>
     [kind, name, printRecordValue(before), printRecordValue(after)].join(),
   );
   return [member.role.name, change.service.name, change.kind, ...settings].join("\0");
 }
 
-export function beforeChange({ member, change }: Sample): Member {
+export function beforeChange({ member, change }: Representative): Member {
   const settings = change.changes.map(previousSetting);
   const version = settings.find(({ kind }) => kind === "release")?.value ?? member.release;
   return withRelease(withSettings(member, settings), String(version));
 }
 
-export function afterChange({ member }: Sample): Member {
+export function afterChange({ member }: Representative): Member {
   return member;
 }
 

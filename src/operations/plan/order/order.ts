@@ -1,4 +1,5 @@
-// Chooses the order of the groups' stages: the default order if it is safe, and otherwise the first safe one that a search finds.
+// Chooses the order in which the groups of services, such as the masters and the agents, go through the stages of their changes:
+// the default order if it is safe, and otherwise the first safe one that a search finds.
 //
 // Suppose that the masters and the agents are upgraded from Mesos 1.8.0 to 1.9.0:
 //
@@ -9,12 +10,6 @@
 //
 // The default order, masters first, is safe here. If the masters instead stop accepting a role that the frameworks still use, it
 // isn't, and the search puts the masters last.
-//
-//   group           the services of one role with the same name, such as the masters
-//   phase           interim settings, for a change that takes several restarts, such as enabling TLS
-//   stage           one round of steps for a group: one for each phase, and a last one with the final settings
-//   sample          one service that stands for all in its group with the same change
-//   mixed cluster   the samples of all groups, each with the settings of the stage that its group has completed
 import { messageOf } from "../../../compiler/diagnostics/describe.ts";
 import type { Diagnostic } from "../../../compiler/diagnostics/code.ts";
 import type { CheckedCluster } from "../../../compiler/model/cluster.ts";
@@ -78,7 +73,7 @@ function rotatesTogether(groups: readonly GroupChange[]): Constraint {
 
 /** Checks compare two roles of different kinds at a time. */
 function pairsOf(states: readonly GroupStates[]): readonly Pair[] {
-  const kindOf = ([state]: GroupStates): string | undefined => state.samples[0]?.member.role.kind;
+  const kindOf = ([state]: GroupStates): string | undefined => state.representatives[0]?.member.role.kind;
   const compared = states.filter((each) => kindOf(each) !== undefined);
   return compared.flatMap((first, index) =>
     compared

@@ -1,7 +1,7 @@
-// The stages of a group's change: one for each phase, and a last one in which the services get their final settings.
+// The stages of the change to one role's services: one for each phase of interim settings, and a last one for the final settings.
 //
-// A group is the services of one role, and a phase is a set of interim settings. A new `maxClientCnxns` has no phases, so its
-// only stage restarts all servers. Adding `users` to an ensemble has one, in which authentication is optional, and so two stages.
+// A new `maxClientCnxns` has no phases, so its only stage restarts all servers. Adding `users` to an ensemble has one, in which
+// authentication is optional, and so two stages.
 import { majority } from "../../../compiler/model/voters.ts";
 import type { DaemonTarget } from "../../../compiler/targets/target.ts";
 import { nodesOf, type PlannedChange } from "../changes/planned-change.ts";
@@ -39,7 +39,7 @@ export interface Stage {
   /** The nodes that vote both before and after the stage, and therefore have the data. */
   readonly staying: readonly string[];
   /** The staying voters that remain until the end. The others leave later, and the cluster file has no health checks for them. */
-  readonly checkable: readonly string[];
+  readonly permanentVoters: readonly string[];
   /** Whether a rolling restart is impossible, regardless of the number of services. */
   readonly mustRestartTogether: boolean;
   /** Set if a leaving server keeps voting until the others have their final list. */
@@ -88,7 +88,7 @@ export function stagesFor({ changes, voters, strategy }: GroupChange): readonly 
       sufficientVoters: strategy.sufficientVoters,
       lowersQuorum: lowersQuorum(changes, voters, stayingVoters, [previous?.phase, phase]),
       staying: stayingVoters,
-      checkable: voters.filter((node) => before.includes(node) && after.includes(node)),
+      permanentVoters: voters.filter((node) => before.includes(node) && after.includes(node)),
       // Either there is no leader while one service is down, or services with the new settings can't talk to the old ones.
       mustRestartTogether: needsEveryVote || (strategy.splitsGroup && isFirst),
       overlap: strategy.overlap,

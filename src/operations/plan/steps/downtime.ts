@@ -8,7 +8,7 @@ import { wayUnsafe } from "../codes.ts";
 import type { DowntimeLimitFacts } from "../../../compiler/targets/target.ts";
 import { roleOfStep } from "./dependents.ts";
 import { serviceName } from "../groups.ts";
-import { beforeChange, isDeployed, samplesOf } from "../order/mixed-cluster.ts";
+import { beforeChange, isDeployed, representativesOf } from "../order/mixed-cluster.ts";
 import type { Blocker } from "../strategy/blockers.ts";
 import { memberOf, type PlannedChange } from "../changes/planned-change.ts";
 import type { Dependent, Step } from "./step.ts";
@@ -32,7 +32,7 @@ export type DowntimeLimits = ReadonlyMap<string, readonly DowntimeLimit[]>;
 
 /** A rollout is subject to the deployed timeouts and to the new ones. */
 export function downtimeLimits(cluster: CheckedCluster, changes: readonly PlannedChange[] = []): DowntimeLimits {
-  const deployed = changes.length === 0 ? [] : samplesOf(cluster, changes).filter(isDeployed).map(beforeChange);
+  const deployed = changes.length === 0 ? [] : representativesOf(cluster, changes).filter(isDeployed).map(beforeChange);
   const limitOfRole = (facts: DowntimeLimitFacts, own: Role): readonly DowntimeLimit[] => {
     const role = facts.of === "masters" ? cluster.masters : own;
     const planned = shortestLimit(facts, role?.members ?? []);

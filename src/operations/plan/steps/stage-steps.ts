@@ -1,17 +1,8 @@
 // The steps of one stage: the order of stops, starts and restarts, and the services that must be healthy meanwhile.
 //
 // A stage takes the services of one role to an interim configuration (its `phase`), or to the final one if `phase` is undefined.
-// `before` and `after` are the voters on either side of it, `staying` are in both, and `quorum` is the one before it. `checkable`
-// are the staying voters that no later stage removes. `stopping`, `starting` and `restarting` are the services' changes.
-// `mustRestartTogether` is set if the old and the new settings can't work together, or if a quorum needs a particular server.
 //
-// From z[1..3] to z[1..5], `stepsIn` returns: start z4, restart z[1..3] one at a time, start z5. Each step has these details:
-//
-//     needs     `count` of the nodes in `of` must be healthy before a node stops
-//     wait      the nodes become healthy "each" in turn, "together", or only "later", during the next step
-//     isWhole   all nodes must be reachable
-//
-// The action "yield" restarts a node only if it leads. "extend" restarts one with `line` added to its deployed list of servers.
+// From z[1..3] to z[1..5], `stepsIn` returns: start z4, restart z[1..3] one at a time, start z5.
 import { majority } from "../../../compiler/model/voters.ts";
 import { groupOf } from "../groups.ts";
 import {
@@ -51,9 +42,8 @@ export function stepsIn(stage: Stage): readonly Step[] {
   const { before, after, staying, target } = stage;
   if (after.length === 0) return withoutVoters(stage);
   if (stage.overlap !== undefined) return withFourVoters(stage, stage.overlap);
-  // `handover` means that the daemon's state must be copied to new members, as for a single master.
-  if (before.length === 1 && newVoters(stage).length > 0 && target.rollout.handover !== undefined)
-    return handOver(stage);
+  const needsStateCopy = target.rollout.handover !== undefined;
+  if (before.length === 1 && newVoters(stage).length > 0 && needsStateCopy) return copyStateToNewVoters(stage);
   if (staying.length === 0) return startFromScratch(stage);
   if (staying.length < majority(after.length)) return growFromOne(stage);
   if (allowsRollingRestart(stage)) return rollingRestart(stage);
@@ -84,7 +74,7 @@ function withoutVoters(stage: Stage): readonly Step[] {
 }
 
 /** The new voters would outvote the only old one, so they receive a copy of its state. */
-function handOver(stage: Stage): readonly Step[] {
+function copyStateToNewVoters(stage: Stage): readonly Step[] {
   const joining = newVoters(stage);
   return [
     ...makeStep("copy", joining, stage, { from: stage.before[0] }),
@@ -128,7 +118,7 @@ function rollingRestart(stage: Stage): readonly Step[] {
   const early = earlyVoters(stage);
   const rest = newVoters(stage).filter((change) => !early.includes(change));
   // The early voters must be healthy, because the others need their votes.
-  const required = [...stage.checkable, ...nodesOf(early)];
+  const required = [...stage.permanentVoters, ...nodesOf(early)];
   const count = changesVoters(stage) ? required.length - 1 : Math.max(stage.quorum, stage.sufficientVoters);
   const needs = { of: required, count };
   // After an interrupted `takeOverIds`, the new voter runs, but some servers still list its ID with the old host. They can't
@@ -179,9 +169,9 @@ function fullRestart(stage: Stage, cause: string | undefined): readonly Step[] {
   const late = unlistedVoters(stage);
   const together = stage.restarting.filter((change) => !late.includes(change));
   // A late server may be unable to rejoin until it has the final list.
-  const checkable = stage.checkable.filter((node) => !nodesOf(late).includes(node));
+  const permanentVoters = stage.permanentVoters.filter((node) => !nodesOf(late).includes(node));
   return [
-    ...leave({ ...stage, checkable }),
+    ...leave({ ...stage, permanentVoters }),
     ...makeStep("restart", together, stage, { needs, wait: "together", cause }),
     ...makeStep("restart", late, stage, { needs: allOthers(stage) }),
     ...join(newVoters(stage), stage),
@@ -300,13 +290,13 @@ function newObservers({ starting, after }: Stage): readonly PlannedChange[] {
 
 const noPeers: Needs = { of: [], count: 0 };
 
-function allVoters({ checkable }: Stage): Needs {
-  return { of: checkable, count: checkable.length };
+function allVoters({ permanentVoters }: Stage): Needs {
+  return { of: permanentVoters, count: permanentVoters.length };
 }
 
 /** All voters except the one that restarts. */
-function allOthers({ checkable }: Stage): Needs {
-  return { of: checkable, count: Math.max(0, checkable.length - 1) };
+function allOthers({ permanentVoters }: Stage): Needs {
+  return { of: permanentVoters, count: Math.max(0, permanentVoters.length - 1) };
 }
 
 /** Empty if there are no nodes. By default, the nodes change one at a time and require no healthy peers. */

@@ -1,7 +1,6 @@
 // The steps of all groups, for an order of their stages. `order.ts` chooses the order.
 //
-// A group is the services of one role, which are rolled out together. A phase is a restart with an interim configuration. A group
-// has one stage for each phase, and a last one for its final settings. When the ensemble z[1..3] grows to seven servers:
+// A group of services, such as an ensemble's servers, can need several stages. When the ensemble z[1..3] grows to seven servers:
 //
 //     ../strategy          plans the phases       one, with the voters z[1..5]
 //     ../order/stages.ts   lists the stages       from three voters to five, and from five to seven

@@ -1,8 +1,7 @@
-// Builds the cluster as it is after a phase, when some services have interim settings.
+// Builds the cluster as it is after one phase of a change that takes several restarts, when some services have interim settings.
 //
-// A phase is a restart with an interim configuration, in a change that takes several. It applies to a group: the services of one
-// role. If the cluster file has `enforce.auth.enabled = true`, and the ensemble's phase has `false`, the servers of the result
-// have `false`, and all of their other new settings. The phase's files are generated from that cluster.
+// If the cluster file has `enforce.auth.enabled = true`, and the ensemble's phase has `false`, the servers of the result have
+// `false`, and all of their other new settings. The phase's files are generated from that cluster.
 import { readText } from "../../../compiler/catalog/types.ts";
 import { makeSetting } from "../../../compiler/link/values/read-setting.ts";
 import type { CheckedCluster, Ensemble, EnsembleServer, Member, Role } from "../../../compiler/model/cluster.ts";

@@ -11,7 +11,7 @@ import {
   beforeChange,
   mixedCluster,
   problemsIn,
-  type Sample,
+  type Representative,
   type State,
 } from "../order/mixed-cluster.ts";
 import { changesVersion } from "../changes/planned-change.ts";
@@ -23,15 +23,15 @@ import { withRelease } from "../../../compiler/model/member-settings.ts";
  */
 export function intermediateVersion(
   cluster: CheckedCluster,
-  samples: readonly Sample[],
+  representatives: readonly Representative[],
   unrelated: ReadonlySet<string>,
 ): string | undefined {
   const works = (from: State, to: State): boolean =>
-    statesBetween(from, to, samples).every((state) => {
-      const mixed = mixedCluster(cluster, samples.map(state));
+    statesBetween(from, to, representatives).every((state) => {
+      const mixed = mixedCluster(cluster, representatives.map(state));
       return problemsIn(mixed).every((problem) => unrelated.has(messageOf(problem))) && areSupported(mixed.roles);
     });
-  const changing = samples.filter(({ change }) => changesVersion(change));
+  const changing = representatives.filter(({ change }) => changesVersion(change));
   let partial: string | undefined;
   for (const upgrade of firstOfEach(changing, softwareOf)) {
     const daemon = softwareOf(upgrade);
@@ -39,31 +39,34 @@ export function intermediateVersion(
       works(beforeChange, onlyUpgraded(daemon, version)),
     );
     const sufficient = reachable.filter((version) => works(onlyUpgraded(daemon, version), afterChange));
-    const complete = adviceFor(daemon, sufficient, samples);
+    const complete = adviceFor(daemon, sufficient, representatives);
     if (complete !== undefined) return complete;
     // Software that can be upgraded directly isn't the cause.
-    if (!reachable.includes(upgrade.member.version)) partial ??= adviceFor(daemon, reachable, samples);
+    if (!reachable.includes(upgrade.member.version)) partial ??= adviceFor(daemon, reachable, representatives);
   }
   return partial;
 }
 
 /** The states in which the groups change one after the other. */
-function statesBetween(from: State, to: State, samples: readonly Sample[]): readonly State[] {
-  const groups = [...new Set(samples.map(({ change }) => groupOf(change.service)))];
+function statesBetween(from: State, to: State, representatives: readonly Representative[]): readonly State[] {
+  const groups = [...new Set(representatives.map(({ change }) => groupOf(change.service)))];
   return groups.map((_, index): State => {
     const done = groups.slice(0, index + 1);
-    return (sample) => (done.includes(groupOf(sample.change.service)) ? to(sample) : from(sample));
+    return (representative) =>
+      done.includes(groupOf(representative.change.service)) ? to(representative) : from(representative);
   });
 }
 
 /** Other software and all settings stay unchanged until the final rollout. */
 function onlyUpgraded(daemon: string, version: Version): State {
-  return (sample) =>
-    softwareOf(sample) === daemon ? withRelease(beforeChange(sample), version) : beforeChange(sample);
+  return (representative) =>
+    softwareOf(representative) === daemon
+      ? withRelease(beforeChange(representative), version)
+      : beforeChange(representative);
 }
 
 /** The versions after the old one, up to and including the new one, newest first. */
-function candidateVersions(upgrade: Sample): readonly Version[] {
+function candidateVersions(upgrade: Representative): readonly Version[] {
   const old = beforeChange(upgrade).version;
   const { version: now, role } = upgrade.member;
   return role.target.releases
@@ -71,14 +74,18 @@ function candidateVersions(upgrade: Sample): readonly Version[] {
     .reverse();
 }
 
-function adviceFor(daemon: string, versions: readonly Version[], samples: readonly Sample[]): string | undefined {
-  const members = samples
-    .filter((sample) => softwareOf(sample) === daemon)
+function adviceFor(
+  daemon: string,
+  versions: readonly Version[],
+  representatives: readonly Representative[],
+): string | undefined {
+  const members = representatives
+    .filter((representative) => softwareOf(representative) === daemon)
     .flatMap(({ member }) => member.role.members);
   const advised = recommendedVersion(members, versions);
   return advised === undefined ? undefined : `${daemon} ${advised.version}${advised.remark}`;
 }
 
-function softwareOf({ member }: Sample): string {
+function softwareOf({ member }: Representative): string {
   return member.role.target.program;
 }

@@ -1,7 +1,6 @@
 // Membership changes of masters and ZooKeeper servers: the voters after each phase, the quorum, and weighted votes.
 //
-// A phase is a restart with an interim configuration, such as five voters on the way from three to seven. A stage is the part of
-// a rollout that leads to one phase, or, for the last stage, to the final configuration.
+// For example, an ensemble grows from three voters to seven through an interim phase with five.
 import type { RoleKind } from "../../../compiler/catalog/data-types.ts";
 import type { Cluster } from "../../../compiler/model/cluster.ts";
 import { faultTolerance, weightedQuorum } from "../../../compiler/model/quorum.ts";

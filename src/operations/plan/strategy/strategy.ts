@@ -1,6 +1,6 @@
-// The rollout strategy of a group: what its change requires beyond a rolling restart, which is usually nothing.
+// The rollout strategy for one role's services: what their change requires beyond a rolling restart, which is usually nothing.
 //
-// A group is the services of one role, which are rolled out together. Suppose that an ensemble begins to require authentication:
+// Suppose that an ensemble begins to require authentication:
 //
 //     transition-rules.ts   finds the rules for the change     "requiring client authentication", for `enforce.auth.enabled`
 //     membership.ts         plans the interim voters           none, because the members stay
@@ -10,9 +10,7 @@
 //
 // The plan then restarts the servers twice, and pauses in between, so that the clients can get their credentials.
 //
-// A transition rule is data in a daemon's target, about a change that a rolling restart can't make safely. A phase is a restart
-// with an interim configuration. A group has one stage for each phase, and a last one for its final settings. A rotation replaces
-// a CA. overlap.ts and succession.ts are the two ways to replace a ZooKeeper server without downtime.
+// overlap.ts and succession.ts are the two ways to replace a ZooKeeper server without downtime.
 import type { Change } from "../../../readers/records/compare-settings.ts";
 import { peerPortsOf } from "../../../compiler/record/server-address.ts";
 import { serverKey } from "../../../compiler/record/server-line.ts";

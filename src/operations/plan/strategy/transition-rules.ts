@@ -35,11 +35,11 @@ export function transitionRulesFor(change: PlannedChange, all: readonly PlannedC
   const versions = versionsOf(change);
   const changed = new Set(change.changes.flatMap((each) => namesOf(each, change.target)));
   const needed: TransitionRule[] = [];
-  for (const { rule, option, watched } of rulesOf(change.target)) {
+  for (const { rule, option, triggerSetting } of rulesOf(change.target)) {
     // A `refused` service can't restart with the change, and is replaced by a new one. It needs no rules other than the drain.
-    if (!changed.has(watched) || (change.kind === "refused" && rule.drains !== true)) continue;
+    if (!changed.has(triggerSetting) || (change.kind === "refused" && rule.drains !== true)) continue;
     if (!coversVersions(rule, versions)) continue;
-    if (!isTriggered(rule, option, changesOf(change, watched)) || !meetsConditions(rule, change, all)) continue;
+    if (!isTriggered(rule, option, changesOf(change, triggerSetting)) || !meetsConditions(rule, change, all)) continue;
     needed.push(withVersions(rule, `${versions.before} ${versions.after}`));
   }
   return needed;
@@ -196,26 +196,26 @@ const withVersions = memoizeByText((rule: TransitionRule, versions): TransitionR
  * The settings whose change can trigger a transition rule. Without a state file, a rollout has only steps that were planned in
  * advance, so it refuses to change any of these.
  */
-export function watchedSettings(target: DaemonTarget, members: readonly Member[]): readonly string[] {
+export function triggerSettings(target: DaemonTarget, members: readonly Member[]): readonly string[] {
   // The JAAS file also changes with the users of clients, which matters only if the servers authenticate to each other.
   const matters = ({ rule }: DeclaredRule): boolean =>
     rule.peerCredentials !== true || members.some((member) => effectiveSetting(member, rule.if ?? "") === "true");
-  // An "issued" rule depends on the deployed certificates, and not only on its option, so that option isn't watched.
+  // An "issued" rule depends on the deployed certificates, and not only on its option, so that option is no trigger.
   const names = rulesOf(target)
     .filter((each) => matters(each) && each.rule.certificates !== "issued")
-    .map(({ watched }) => watched);
+    .map(({ triggerSetting }) => triggerSetting);
   // With `tls = true`, replacing the CA takes several phases too. That shows as a change of `ca` and of the truststores.
   if (members.some((member) => featureOf(member, "tls")))
     names.push("ca", ...storesOf(target).map(({ truststore }) => truststore));
-  // A family such as `server.N` changes whenever a server joins or leaves. `watchedOwnSettings` has the line that matters.
+  // A family such as `server.N` changes whenever a server joins or leaves. `ownTriggerSettings` has the line that matters.
   return [...new Set(names)].filter((name) => !name.endsWith(".N"));
 }
 
 /**
- * A server's ID and its own `server.N` line, which has its ports and its observer flag. They are watched only on that server. On
- * the others, the line also changes when the server joins, and the steps that were planned in advance cover that.
+ * A server's ID and its own `server.N` line, which has its ports and its observer flag. They trigger a rule only on that server.
+ * On the others, the line also changes when the server joins, and the steps that were planned in advance cover that.
  */
-export function watchedOwnSettings({ id }: Member): readonly string[] {
+export function ownTriggerSettings({ id }: Member): readonly string[] {
   return id === undefined ? [] : ["id", serverKey(id)];
 }
 
@@ -228,12 +228,12 @@ export function lastPhasesOf(target: DaemonTarget): readonly PhaseFacts[] {
 interface DeclaredRule {
   readonly rule: TransitionRule;
   readonly option: OptionFacts;
-  readonly watched: string;
+  readonly triggerSetting: string;
 }
 
 const rulesOf = memoize(({ options, variables }: DaemonTarget): readonly DeclaredRule[] => {
   const all = [options, ...variables.map(({ known }) => known)].flatMap((list) => [...list.values()]);
   return all.flatMap((option) =>
-    (option.detours ?? []).map((rule) => ({ rule, option, watched: rule.changes ?? option.name })),
+    (option.detours ?? []).map((rule) => ({ rule, option, triggerSetting: rule.changes ?? option.name })),
   );
 });

@@ -3,7 +3,7 @@
 import { formatList } from "../../../compiler/diagnostics/wording.ts";
 import { isOutOfMemory, type Announcements, type Exit } from "../events/exits.ts";
 import type { HostReport } from "../events/host-report.ts";
-import { isCrashLoop, isRecurring } from "../events/past-trouble.ts";
+import { isCrashLoop, isRecurring } from "../events/ongoing-errors.ts";
 import type { Diagnosis, ServiceStatus } from "../status.ts";
 import { gatherEvidence, hasExited, type Evidence, type Explanation, type Surroundings } from "./evidence.ts";
 import { explainByHost } from "./host-faults.ts";
@@ -27,15 +27,15 @@ export function diagnoseService(
   announced: Announcements,
 ): Diagnosis {
   const evidence = gatherEvidence(status, surroundings, report, announced);
-  // `situation` has the health and the uptime. `facts(KEYWORD)` returns the rest of each line `report SERVICE KEYWORD …`:
+  // `logContext` has the health and the uptime. `facts(KEYWORD)` returns the rest of each line `report SERVICE KEYWORD …`:
   // `log` is the command that shows the log, and `deployed` is the time of the last rollout that changed the service's files.
-  const { situation, facts, logged } = evidence;
+  const { logContext, facts, logged } = evidence;
   // `exits` also has requested stops, and starts without a recorded end. `hasExited` is false for both.
   const recentExits = evidence.exits.filter(({ end }) => hasExited(end) && (end.ageSeconds ?? 0) < recentHours * 3600);
   const crashes = recentExits.filter(({ end }) => end.isCrash);
-  const exit = situation.isWorking ? crashes.at(-1) : findFatalExit(evidence);
+  const exit = logContext.isWorking ? crashes.at(-1) : findFatalExit(evidence);
   const unexplained: Diagnosis = {
-    uptimeSeconds: situation.uptimeSeconds,
+    uptimeSeconds: logContext.uptimeSeconds,
     crashes: crashes.length,
     expectedExits: recentExits.length - crashes.length,
     ended: exit?.end ?? null,
@@ -48,18 +48,18 @@ export function diagnoseService(
     isPast: false,
   };
   if (isOutOfServiceOnPurpose(evidence, report)) return unexplained;
-  const explanation = situation.isWorking
+  const explanation = logContext.isWorking
     ? explainCrashes(evidence, crashes, report.now)
     : explainOutage(evidence, exit);
   return { ...unexplained, ...explanation };
 }
 
 /** The exit from which an unhealthy service hasn't recovered. */
-function findFatalExit({ status, situation, exits }: Evidence): Exit | undefined {
+function findFatalExit({ status, logContext, exits }: Evidence): Exit | undefined {
   const last = exits.at(-1);
   if (last === undefined || status.probe.state === "down") return last;
   // A process may be running. The exit then matters only if that process is just the next attempt to start.
-  return hasExited(last.end) && isCrashLoop(last.end.ageSeconds, situation) ? last : undefined;
+  return hasExited(last.end) && isCrashLoop(last.end.ageSeconds, logContext) ? last : undefined;
 }
 
 /** Whether mesosc has stopped the service, has removed it, or has never started it. */

@@ -3,7 +3,7 @@ import type { Observations } from "../../logs/known-messages.ts";
 import { chooseApplyCommand } from "./apply-command.ts";
 import { exitsOf, isOutOfMemory, type Announcements, type Exit } from "../events/exits.ts";
 import type { HostReport } from "../events/host-report.ts";
-import { troubleOf, type Situation, type Trouble } from "../events/logged-trouble.ts";
+import { findRecentError, type LogContext, type RecentError } from "../events/recent-errors.ts";
 import { isHealthy, type Diagnosis, type RunEnd, type ServiceStatus } from "../status.ts";
 import { maskPasswords } from "../../../support/plain-passwords.ts";
 
@@ -29,13 +29,13 @@ export interface Evidence {
   readonly status: ServiceStatus;
   readonly peers: readonly ServiceStatus[];
   readonly facts: Facts;
-  readonly situation: Situation;
+  readonly logContext: LogContext;
   /** Oldest first. */
   readonly exits: readonly Exit[];
   /** The most significant recent warning or error of the running process, even if it is no longer logged. */
   readonly logged: Diagnosis["logged"];
-  /** The trouble that the running process is still logging. */
-  readonly trouble: Trouble | undefined;
+  /** The warning or error that the running process is still logging. */
+  readonly ongoingError: RecentError | undefined;
   /** The command that corrects drift in this situation. */
   readonly apply: string;
 }
@@ -49,19 +49,19 @@ export function gatherEvidence(
   const { peers } = surroundings;
   const facts: Facts = (keyword) =>
     report.after("report", status.service.desired.name, keyword).map((line) => maskPasswords(line));
-  const situation = describeSituation(status, surroundings, facts);
+  const logContext = describeSituation(status, surroundings, facts);
   const exits = exitsOf(status, report, announced).filter(({ end }) => !isLaunching(end));
-  const recent = status.probe.state === "down" ? undefined : troubleOf(status, report, announced, situation);
-  const trouble = recent?.logged.isPast === false ? recent : undefined;
+  const recent = status.probe.state === "down" ? undefined : findRecentError(status, report, announced, logContext);
+  const ongoingError = recent?.logged.isPast === false ? recent : undefined;
   const apply = chooseApplyCommand(status, [status, ...peers]);
-  return { status, peers, facts, situation, exits, logged: recent?.logged, trouble, apply };
+  return { status, peers, facts, logContext, exits, logged: recent?.logged, ongoingError, apply };
 }
 
 function describeSituation(
   status: ServiceStatus,
   { peers, isUnregistered, observed }: Surroundings,
   facts: Facts,
-): Situation {
+): LogContext {
   const [uptimeSeconds = null] = facts("uptime").map(Number);
   const hasHealthCheck = status.service.endpoint !== undefined;
   const failing = peers.filter((peer) => isHealthy(peer) !== true);

@@ -41,7 +41,7 @@ export function explainStatus(
       .filter(({ diagnostic }) => diagnostic.code.code === serviceUnregistered.code)
       .map((each) => each.status?.service),
   );
-  // The trouble that a healthy service logs can be the consequence of a peer's failure, so the failures come first.
+  // The errors that a healthy service logs can be the consequence of a peer's failure, so the failures come first.
   const withFailures = withDiagnoses(
     cluster,
     services,

@@ -1,7 +1,7 @@
 // Explains an outage by a server's separation from its peers: it is misconfigured, its peers are down, or the network fails.
 import { formatList } from "../../../compiler/diagnostics/wording.ts";
 import { isQuorum, quorumOf } from "../../../compiler/model/quorum.ts";
-import type { Trouble } from "../events/logged-trouble.ts";
+import type { RecentError } from "../events/recent-errors.ts";
 import { misplacedServer } from "./misplaced-servers.ts";
 import type { ServiceStatus } from "../status.ts";
 import { splitFirstWord, type Evidence, type Explanation } from "./evidence.ts";
@@ -12,7 +12,7 @@ export function explainIsolation(evidence: Evidence): Explanation | undefined {
 }
 
 /** A server can't finish starting unless it reaches a quorum of the voters, including the leader if there is one. */
-function explainMissingPeers({ status, peers, facts, trouble }: Evidence): Explanation | undefined {
+function explainMissingPeers({ status, peers, facts, ongoingError }: Evidence): Explanation | undefined {
   if (status.probe.state !== "starting") return undefined;
   const unreachedPortByNode = new Map(facts("unreached").map((line) => splitFirstWord(line)));
   const missing = peers.filter(({ service }) => unreachedPortByNode.has(service.node.name));
@@ -24,7 +24,7 @@ function explainMissingPeers({ status, peers, facts, trouble }: Evidence): Expla
   if (running.length === 0) return { cause: `it has no quorum without ${formatNodes(missing)}`, remedy: null };
 
   // A network failure is only a guess, which a specific message in the log outranks.
-  if (trouble !== undefined && hasOtherCause(trouble)) return undefined;
+  if (ongoingError !== undefined && hasOtherCause(ongoingError)) return undefined;
   const ports = formatList([...new Set(unreachedPortByNode.values())]);
   const verb = running.length === 1 ? "is" : "are";
   return {
@@ -47,7 +47,7 @@ function hasQuorumWithout(
 const networkSymptom = /timed out|refused|reset|No route to host|Failed connect/;
 
 /** Whether the log names a cause other than the network. */
-function hasOtherCause({ known, logged }: Trouble): boolean {
+function hasOtherCause({ known, logged }: RecentError): boolean {
   return known !== undefined && !networkSymptom.test(logged.exception ?? "");
 }
 

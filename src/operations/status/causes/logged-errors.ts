@@ -1,25 +1,24 @@
 // Explains a failure by the errors in the service's log, and by the way that its process ended.
 //
-// The errors are looked up in the daemon's catalog of known messages, which has a cause and a remedy for each. `evidence.trouble`
-// is the most telling warning or error that the running process is still logging, and `trouble.known` is its entry in the
-// catalog. For an exit without any error, the result is `{ error: null, cause: "unknown", remedy: "Read its log" }`.
+// The errors are looked up in the daemon's catalog of known messages, which has a cause and a remedy for each. For an exit
+// without any error, the result is `{ error: null, cause: "unknown", remedy: "Read its log" }`.
 import type { Member } from "../../../compiler/model/cluster.ts";
 import { healthOf } from "../../../compiler/model/health.ts";
 import { firstKnownMessage, messagesIn, remedyIn, type KnownMessage } from "../../logs/known-messages.ts";
 import { isOutOfMemory, type Exit } from "../events/exits.ts";
-import type { Trouble } from "../events/logged-trouble.ts";
-import { isStillRelevant } from "../events/past-trouble.ts";
+import type { RecentError } from "../events/recent-errors.ts";
+import { isStillRelevant } from "../events/ongoing-errors.ts";
 import type { RunEnd, ServiceStatus } from "../status.ts";
 import { isWarning, type Evidence, type Explanation } from "./evidence.ts";
 
-/** For a running, unhealthy process: tries its trouble, and then its first errors. Undefined if the catalog has neither. */
+/** For a running, unhealthy process: tries its ongoing error, and then its first errors. Undefined if the catalog has neither. */
 export function explainByCurrentLog(evidence: Evidence): Explanation | undefined {
-  return explainMessage(evidence.trouble?.known) ?? explainErrors(listRunErrors(evidence), evidence);
+  return explainMessage(evidence.ongoingError?.known) ?? explainErrors(listRunErrors(evidence), evidence);
 }
 
 /** The last resort, so it always returns an explanation, even without an `exit`. The cause may be `unknown`. */
 export function explainExit(evidence: Evidence, exit: Exit | undefined): Explanation {
-  const { status, trouble } = evidence;
+  const { status, ongoingError } = evidence;
   const ended = exit?.end ?? null;
   const errors = listErrorsBefore(exit, listRunErrors(evidence));
   const isRunning = ended === null && status.probe.state !== "down";
@@ -28,14 +27,14 @@ export function explainExit(evidence: Evidence, exit: Exit | undefined): Explana
     // The message with which a daemon exits on purpose, such as a master's "Lost leadership... committing suicide!".
     explainMessage(exit?.byDesign) ??
     explainErrors(errors, evidence, exit?.status) ??
-    explainUnknownCause(ended, isRunning ? listCurrentErrors(trouble, errors) : errors, status)
+    explainUnknownCause(ended, isRunning ? listCurrentErrors(ongoingError, errors) : errors, status)
   );
 }
 
 /** The first errors of the latest run. Warnings don't count, and neither do errors that the process has long survived. */
-function listRunErrors({ status, facts, situation }: Evidence): readonly string[] {
+function listRunErrors({ status, facts, logContext }: Evidence): readonly string[] {
   const isDown = status.probe.state === "down";
-  return facts("error").filter((line) => !isWarning(line) && (isDown || isStillRelevant(line, situation)));
+  return facts("error").filter((line) => !isWarning(line) && (isDown || isStillRelevant(line, logContext)));
 }
 
 /** SIGKILL is unrelated to the log, except that Java sends it to itself when it runs out of memory. */
@@ -48,11 +47,11 @@ function listErrorsBefore(exit: Exit | undefined, runErrors: readonly string[]):
 const exceptionLine = /^[\w.$]+Exception\b/;
 
 /**
- * The errors to quote for a running service: its trouble, if it has any. Otherwise, its warnings are routine or past, so the
+ * The errors to quote for a running service: its ongoing error, if any. Otherwise, its warnings are routine or past, so the
  * exceptions that follow them are omitted too.
  */
-function listCurrentErrors(trouble: Trouble | undefined, errors: readonly string[]): readonly string[] {
-  return trouble === undefined ? errors.filter((line) => !exceptionLine.test(line)) : [trouble.logged.line];
+function listCurrentErrors(ongoingError: RecentError | undefined, errors: readonly string[]): readonly string[] {
+  return ongoingError === undefined ? errors.filter((line) => !exceptionLine.test(line)) : [ongoingError.logged.line];
 }
 
 function explainStopOrOomKill(ended: RunEnd | null, { service }: ServiceStatus): Explanation | undefined {
@@ -68,7 +67,7 @@ function explainStopOrOomKill(ended: RunEnd | null, { service }: ServiceStatus):
 /** Looks the errors up in the daemon's catalog of known messages. */
 function explainErrors(
   errors: readonly string[],
-  { status: { service, probe }, situation: { observed } }: Evidence,
+  { status: { service, probe }, logContext: { observed } }: Evidence,
   exitStatus?: number,
 ): Explanation | undefined {
   const { target } = service.member.role;

@@ -2,7 +2,7 @@
 //
 // `Samples` is a pair of readings, about a second apart, and `measureGrowth` is a counter's increase between them. If a ZooKeeper
 // server has 400 and then 380 outstanding requests, `withCounterProblems` adds the problem `request-backlog`. A problem `isPast`
-// if its number covers the whole time since the server's start, so that the trouble may be over.
+// if its number covers the whole time since the server's start, so that the cause may be over.
 import { diagnose } from "../../../compiler/diagnostics/code.ts";
 import { formatList } from "../../../compiler/diagnostics/wording.ts";
 import * as codes from "../counter-codes.ts";
@@ -20,7 +20,7 @@ interface Server {
   readonly thresholds: CounterThresholds;
 }
 
-interface Excess extends Omit<codes.CounterData, "service" | "node"> {
+interface ThresholdViolation extends Omit<codes.CounterData, "service" | "node"> {
   readonly code: typeof codes.requestBacklog;
 }
 
@@ -32,7 +32,7 @@ export function withCounterProblems(status: ClusterStatus): ClusterStatus {
   const problems = servers.flatMap((server) => {
     const { node, desired, member } = server.status.service;
     const peers = servers.filter((each) => each !== server && each.status.service.member.role === member.role);
-    return findExcesses(server, peers).map(({ code, ...data }): Problem => ({
+    return findViolations(server, peers).map(({ code, ...data }): Problem => ({
       status: server.status,
       diagnostic: diagnose(code, member.span, { service: desired.name, node: node.name, ...data }),
     }));
@@ -40,7 +40,7 @@ export function withCounterProblems(status: ClusterStatus): ClusterStatus {
   return { ...status, problems: [...status.problems, ...problems] };
 }
 
-function findExcesses(server: Server, peers: readonly Server[]): readonly Excess[] {
+function findViolations(server: Server, peers: readonly Server[]): readonly ThresholdViolation[] {
   // Each of these causes the following ones.
   const [delay] = [
     ...findStalledLog(server),
@@ -64,7 +64,7 @@ function describeSockets({ service: { node, endpoint } }: ServiceStatus, flags: 
 
 const formatCount = (count: number): string => Math.round(count).toLocaleString("en-US");
 
-function* findStalledLog({ status }: Server): Iterable<Excess> {
+function* findStalledLog({ status }: Server): Iterable<ThresholdViolation> {
   if (status.isLogStalled !== true) return;
   const { name } = status.service.node;
   // A process can't exit while it waits for the disk, so its followers only notice the stop after a timeout.
@@ -85,7 +85,7 @@ function* findStalledLog({ status }: Server): Iterable<Excess> {
  * By Little's law, the mean number of outstanding requests is their rate times their wait. `writeTime` is the sum of the waits of
  * all writes, so if it grows by 300,000 ms within 1,000 ms, 300 writes were outstanding on average.
  */
-function* findBacklog({ status, samples, thresholds }: Server): Iterable<Excess> {
+function* findBacklog({ status, samples, thresholds }: Server): Iterable<ThresholdViolation> {
   const milliseconds = measureGrowth(samples, "uptime") ?? defaultPause;
   // A burst shows in one sample only. But a lasting backlog fluctuates too, so a sample can miss it.
   const lowest = Math.min(...samples.map(({ values }) => values.outstanding ?? 0));
@@ -113,7 +113,7 @@ function isFull(heap: HeapUse, { heapPercent }: CounterThresholds): boolean {
 
 const raiseHeap = "Raise `jvm { heap = … }`, but keep it below the host's memory, and run `mesosc apply`";
 
-function* findFullHeap({ samples, thresholds }: Server): Iterable<Excess> {
+function* findFullHeap({ samples, thresholds }: Server): Iterable<ThresholdViolation> {
   const heap = measureHeap(samples);
   if (heap === undefined || !isFull(heap, thresholds)) return;
   const [value, threshold, { values }] = [heap.usedPercent, thresholds.heapPercent, samples[1]];
@@ -130,7 +130,7 @@ function* findFullHeap({ samples, thresholds }: Server): Iterable<Excess> {
   };
 }
 
-function* findConstantCollection({ samples, thresholds }: Server): Iterable<Excess> {
+function* findConstantCollection({ samples, thresholds }: Server): Iterable<ThresholdViolation> {
   const heap = measureHeap(samples);
   if (heap === undefined) return;
   const [value, threshold] = [heap.pausedPercent, thresholds.collectionPercent];
@@ -147,7 +147,7 @@ function* findConstantCollection({ samples, thresholds }: Server): Iterable<Exce
   };
 }
 
-function* findManyWatches({ status, samples, thresholds }: Server): Iterable<Excess> {
+function* findManyWatches({ status, samples, thresholds }: Server): Iterable<ThresholdViolation> {
   const [value, threshold] = [samples[1].values.watches ?? samples[0].values.watches ?? 0, thresholds.watches];
   if (value < threshold) return;
   const growth = measureGrowth(samples, "watches") ?? 0;
@@ -162,7 +162,7 @@ function* findManyWatches({ status, samples, thresholds }: Server): Iterable<Exc
   };
 }
 
-function* findFullDisks({ samples: [first, second], thresholds }: Server): Iterable<Excess> {
+function* findFullDisks({ samples: [first, second], thresholds }: Server): Iterable<ThresholdViolation> {
   const threshold = thresholds.diskPercent;
   for (const { directories, usedPercent, freeBytes, usedInodesPercent } of (second.host ?? first.host)?.disks ?? []) {
     const value = Math.max(usedPercent, usedInodesPercent);
@@ -203,7 +203,7 @@ function measureOverallLatency({ samples: [, { values }] }: Server): Latency {
 }
 
 /** Reports a server whose mean latency is at least `milliseconds`, and `factor` times that of the slowest other voter. */
-function* findSlowness(server: Server, peers: readonly Server[]): Iterable<Excess> {
+function* findSlowness(server: Server, peers: readonly Server[]): Iterable<ThresholdViolation> {
   const { milliseconds, factor, recentWrites, overallRequests, warmUpSeconds } = server.thresholds.latency;
   const { uptime = Infinity } = server.samples[1].values;
   // Observers are often far from the voters on purpose.
@@ -223,7 +223,7 @@ function* findSlowness(server: Server, peers: readonly Server[]): Iterable<Exces
   const [value, threshold] = [Math.round(own.milliseconds), Math.round(Math.max(milliseconds, factor * usual))];
   if (value < threshold) return;
   const subject = isOverall ? `${describeStart(server)}, requests have taken` : "writes take";
-  // Even one slow write between the samples shows that the trouble continues. Without any write, the mean is NaN.
+  // Even one slow write between the samples shows that the slowness continues. Without any write, the mean is NaN.
   const isStillSlow = recent.milliseconds >= threshold;
   const isPast = isOverall && !isStillSlow;
   yield {
@@ -237,7 +237,7 @@ function* findSlowness(server: Server, peers: readonly Server[]): Iterable<Exces
   };
 }
 
-function* findLargeResponse(server: Server): Iterable<Excess> {
+function* findLargeResponse(server: Server): Iterable<ThresholdViolation> {
   const { status, samples, thresholds } = server;
   const limit = findResponseLimit(status);
   const { largestResponse: value = 0 } = samples[1].values;

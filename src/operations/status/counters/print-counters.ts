@@ -6,40 +6,45 @@ import { joinNames } from "../../../compiler/link/names/collapse-ranges.ts";
 import { counterCodes, type CounterData } from "../counter-codes.ts";
 import { wrapRow, wrapTable } from "../../../support/wrap.ts";
 import { groupBy } from "../../../support/group-by.ts";
-import { openProblems, readExcess, type ClusterStatus, type Problem } from "../status.ts";
+import { unsuppressedProblems, readThresholdViolation, type ClusterStatus, type Problem } from "../status.ts";
 import { explainUncheckedDigests, explainUncheckedLog, findUnknownCounters } from "./unknown-counters.ts";
 
 interface Group {
   readonly code: string;
   /** `backlog of requests on zk[1..2]` */
   readonly clause: string;
-  readonly excesses: readonly [CounterData, ...CounterData[]];
+  readonly violations: readonly [CounterData, ...CounterData[]];
 }
 
 type Time = "present" | "past";
 
 /** A group for each code. */
-function groupExcesses(problems: readonly Problem[], time: Time): readonly Group[] {
+function groupViolations(problems: readonly Problem[], time: Time): readonly Group[] {
   return counterCodes.flatMap(({ code, title }) => {
     const [first, ...others] = problems
-      .flatMap((each) => (each.diagnostic.code.code === code ? (readExcess(each) ?? []) : []))
+      .flatMap((each) => (each.diagnostic.code.code === code ? (readThresholdViolation(each) ?? []) : []))
       .filter(({ isPast = false }) => isPast === (time === "past"));
     if (first === undefined) return [];
-    const excesses = [first, ...others] as const;
-    const nodes = joinNames([...new Set(excesses.map(({ node }) => node))]);
-    return { code, clause: `${title} on ${nodes}${time === "past" ? ", possibly in the past" : ""}`, excesses };
+    const violations = [first, ...others] as const;
+    const nodes = joinNames([...new Set(violations.map(({ node }) => node))]);
+    return { code, clause: `${title} on ${nodes}${time === "past" ? ", possibly in the past" : ""}`, violations };
   });
 }
 
 export function listCounterClauses(problems: readonly Problem[], time: Time): readonly string[] {
-  return groupExcesses(problems, time).map(({ clause }) => clause);
+  return groupViolations(problems, time).map(({ clause }) => clause);
 }
 
 /** A paragraph for each code, with the numbers of all servers, and the remedy for the first one. */
-export function printExcesses(status: ClusterStatus, time: Time, palette: Palette, width: number): readonly string[] {
-  return groupExcesses(openProblems(status), time).map(({ code, clause, excesses }) => {
-    const [{ cause, remedy }] = excesses;
-    const numbers = [...groupBy(excesses, ({ problem }) => problem)].map(([problem, alike]) => [
+export function printThresholdViolations(
+  status: ClusterStatus,
+  time: Time,
+  palette: Palette,
+  width: number,
+): readonly string[] {
+  return groupViolations(unsuppressedProblems(status), time).map(({ code, clause, violations }) => {
+    const [{ cause, remedy }] = violations;
+    const numbers = [...groupBy(violations, ({ problem }) => problem)].map(([problem, alike]) => [
       joinNames(alike.map(({ node }) => node)),
       problem,
     ]);

@@ -1,7 +1,6 @@
 // Compares the files that were collected from a host with the files that mesosc generates for its services.
 //
-// A record is the configuration of one service. A library is a script in /etc/mesosc/lib that other scripts source (`isSourced`).
-// Files that the daemon rewrites while it runs (`rewrittenFiles`) are never compared.
+// Files that the daemon rewrites while it runs are never compared.
 import { fileDigests, serviceFiles } from "../../../compiler/emit/service-files.ts";
 import { isSourced } from "../../../compiler/generate/library.ts";
 import { servicesOn } from "../../../compiler/generate/node-drafts.ts";

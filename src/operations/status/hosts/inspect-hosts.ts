@@ -1,8 +1,8 @@
 // Compares the files of hosts with the cluster file, as `probeCluster` does for running services.
 //
-// A record is the configuration of one service. The hosts' files yield two: `record` is what the process runs with, and `next` is
-// what it would run with after a restart. If z1 runs with `tickTime=3000`, and the cluster file has 2000, the result has that
-// entry in the `changes` of z1's service, and the problem `service-differs`.
+// The hosts' files yield two configurations: `record` is what the process runs with, and `next` is what it would run with after a
+// restart. If z1 runs with `tickTime=3000`, and the cluster file has 2000, the result has that entry in the `changes` of z1's
+// service, and the problem `service-differs`.
 import { diagnose, type Diagnostic } from "../../../compiler/diagnostics/code.ts";
 import { groupBy } from "../../../support/group-by.ts";
 import { backupOf, isOnlyVoter } from "../../../compiler/model/backup.ts";

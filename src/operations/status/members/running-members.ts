@@ -1,8 +1,7 @@
 // Determines the members that a role runs with. They differ from the cluster file's in a stale checkout, or after an aborted change.
 //
 // If the cluster file declares z[1..5], but z4 and z5 are down, and the healthy servers list only z[1..3], the configurations
-// have three seats, and z4 and z5 are `nonMembers`. If it declares three, but the servers list five, `unlisted` is 2.
-// A witness is a service whose own settings (its `record`) are trusted to show the members.
+// have three entries, and z4 and z5 are `nonMembers`. If it declares three, but the servers list five, `unlisted` is 2.
 import { normalHost } from "../../../compiler/model/network/normal-host.ts";
 import type { Ensemble, EnsembleServer, Masters, Member, Role } from "../../../compiler/model/cluster.ts";
 import { derivationOf } from "../../../compiler/model/clients/zk-uses.ts";
@@ -17,7 +16,7 @@ import { isAt } from "../probe/service.ts";
 import { isHealthy, isResponding, type ServiceStatus } from "../status.ts";
 
 /** One member in the running configuration, such as a `server.N` line of ZooKeeper. */
-export interface Seat {
+export interface ServerEntry {
   readonly id: number | undefined;
   /** Undefined if the cluster file lacks it, so that it wasn't checked. */
   readonly member: Member | undefined;
@@ -26,9 +25,9 @@ export interface Seat {
 
 /** The members according to one service. */
 interface Configuration {
-  readonly seats: readonly Seat[];
+  readonly entries: readonly ServerEntry[];
   /** How many of these voters can fail, whichever they are. Negative if they aren't a quorum. */
-  countTolerated(voters: readonly Seat[]): number;
+  countTolerated(voters: readonly ServerEntry[]): number;
 }
 
 export interface RunningMembers {
@@ -46,18 +45,18 @@ export interface RunningMembers {
 export function findRunningMembers(role: Role, services: readonly ServiceStatus[]): RunningMembers {
   // A server that has failed to join or has missed a change has a configuration that isn't in force.
   const healthy = services.filter(isHealthy);
-  const witnesses = healthy.length > 0 ? healthy : services.filter(isOnItsHost);
-  const reported = witnesses
+  const sources = healthy.length > 0 ? healthy : services.filter(isOnItsHost);
+  const reported = sources
     .filter(({ collectionFailure }) => collectionFailure === undefined)
-    .flatMap((witness) => readConfiguration(role, witness, services) ?? []);
+    .flatMap((source) => readConfiguration(role, source, services) ?? []);
   const configurations = reported.length > 0 ? reported : [declaredConfiguration(role)];
-  const seated = new Set(configurations.flatMap(({ seats }) => seats.map(({ member }) => member)));
+  const listedMembers = new Set(configurations.flatMap(({ entries }) => entries.map(({ member }) => member)));
   return {
     configurations,
-    isLocated: witnesses.length > 0,
+    isLocated: sources.length > 0,
     // `isHealthy` is undefined if the health is unknown, as after a timeout.
-    nonMembers: services.filter((each) => !seated.has(each.service.member) && isHealthy(each) !== true),
-    unlisted: Math.max(...configurations.map(({ seats }) => seats.filter(({ member }) => !member).length)),
+    nonMembers: services.filter((each) => !listedMembers.has(each.service.member) && isHealthy(each) !== true),
+    unlisted: Math.max(...configurations.map(({ entries }) => entries.filter(({ member }) => !member).length)),
   };
 }
 
@@ -77,16 +76,16 @@ function isDeployed({ next, stop }: ServiceStatus): boolean {
 
 function readConfiguration(
   role: Role,
-  witness: ServiceStatus,
+  source: ServiceStatus,
   services: readonly ServiceStatus[],
 ): Configuration | undefined {
-  if (role.kind === "ensemble") return readServerList(role, witness, services);
-  return role.kind === "masters" ? inferMasters(role, witness, services) : undefined;
+  if (role.kind === "ensemble") return readServerList(role, source, services);
+  return role.kind === "masters" ? inferMasters(role, source, services) : undefined;
 }
 
 function declaredConfiguration(role: Role): Configuration {
   return {
-    seats: role.members.map(seatMember),
+    entries: role.members.map(toServerEntry),
     countTolerated: (voters) =>
       toleratedAmong(
         role,
@@ -95,7 +94,7 @@ function declaredConfiguration(role: Role): Configuration {
   };
 }
 
-function seatMember(member: Member): Seat {
+function toServerEntry(member: Member): ServerEntry {
   return { id: member.id, member, isVoter: !member.observer };
 }
 
@@ -118,22 +117,22 @@ function readServerList(
     .filter(isHealthy)
     .map(({ service }) => service.member)
     .filter((member) => !byAddress.some((server) => server?.member === member));
-  const seats = lines.map(({ id, address }, index) => ({
+  const entries = lines.map(({ id, address }, index) => ({
     id,
     member: byAddress[index]?.member ?? renamed.find((member) => member.id === id),
     isVoter: !isObserverAddress(address),
   }));
   const texts = votes.map(([name, value]) => [name, printRecordValue(value)] as const);
-  const { length: size } = seats.filter(({ isVoter }) => isVoter);
+  const { length: size } = entries.filter(({ isVoter }) => isVoter);
   const quorum = weightedQuorum(texts);
-  const countTolerated = (voters: readonly Seat[]): number =>
+  const countTolerated = (voters: readonly ServerEntry[]): number =>
     quorum === undefined
       ? voters.length - majority(size)
       : faultTolerance(
           quorum,
           voters.map(({ id }) => String(id)),
         );
-  return { seats, countTolerated };
+  return { entries, countTolerated };
 }
 
 /** Several servers can share a host. */
@@ -147,15 +146,15 @@ function isSameServer(server: EnsembleServer, id: number | undefined, address: S
 /** Masters have no list of members, but their quorum implies their number. */
 function inferMasters(
   masters: Masters,
-  witness: ServiceStatus,
+  source: ServiceStatus,
   services: readonly ServiceStatus[],
 ): Configuration | undefined {
   const option = Object.keys(masters.target.derived).find((key) => derivationOf(masters, key) === "quorum") ?? "";
-  const quorum = Number(printRecordValue(witness.record.options[option] ?? ""));
+  const quorum = Number(printRecordValue(source.record.options[option] ?? ""));
   if (!(quorum > 0)) return undefined;
   const isAsDeclared = quorum === faultToleranceOf(masters)?.quorum;
   const size = isAsDeclared ? masters.members.length : 2 * quorum - 1;
-  const isLedFromOutside = hasUnlistedLeader(masters, witness, services);
+  const isLedFromOutside = hasUnlistedLeader(masters, source, services);
 
   // A master that is down may be a former member. If its host's files were collected, they decide. Otherwise, it is a former
   // member only if the masters are complete without it, or if their leader isn't in the cluster file.
@@ -165,12 +164,12 @@ function inferMasters(
     return status.probe.state === "down" && (hasCollectedFiles ? !isDeployed(status) : mayBeReplaced);
   };
   const former = new Set(services.filter(isFormer).map(({ service }) => service.member));
-  const listed = masters.members.filter((member) => !former.has(member)).map(seatMember);
+  const listed = masters.members.filter((member) => !former.has(member)).map(toServerEntry);
   const unlisted = Math.max(size - listed.length, Number(isLedFromOutside));
   const others = Array.from({ length: unlisted }, () => ({ id: undefined, member: undefined, isVoter: true }));
   // The two differ only if the cluster file sets its own `quorum`. One below the majority doesn't count as more fault tolerance.
   const needed = Math.max(quorum, majority(size));
-  return { seats: [...listed, ...others], countTolerated: (voters) => voters.length - needed };
+  return { entries: [...listed, ...others], countTolerated: (voters) => voters.length - needed };
 }
 
 function hasUnlistedLeader(

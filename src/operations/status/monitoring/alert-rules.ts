@@ -10,9 +10,8 @@
 //
 // The other `…-rules.ts` files add more alerts, and scrape-config.ts lists the endpoints. series.ts has the shared names.
 //
-//     source    the label that tells the outputs of `status` apart: "hosts" with `--ssh`, and "services" without it
-//     fresh     an output that is recent enough. Rules ignore an older one, and MesoscStatusStale reports it.
-//     scope     the cluster and the role that a group of rules is about
+// The label `source` is "hosts" for an output of `status --ssh`, and "services" without `--ssh`. The rules ignore an outdated
+// output, and MesoscStatusStale reports it.
 import { dump } from "js-yaml";
 import type { Cluster, Member, Role } from "../../../compiler/model/cluster.ts";
 import { formatTime } from "../../../compiler/model/timing.ts";
@@ -27,13 +26,13 @@ import { serverRules } from "./server-rules.ts";
 export function alertRules(cluster: Cluster): string {
   const roles = monitoredRoles(cluster).filter(({ members }) => members.length > 0);
   const groups = roles.map((role) => {
-    const scope = { cluster, role };
+    const context = { cluster, role };
     const name = jobName(cluster, role);
     const rules = [
-      ...availabilityRules(scope),
-      ...(role.kind === "ensemble" ? [...serverRules(scope), ...loadRules(scope)] : []),
+      ...availabilityRules(context),
+      ...(role.kind === "ensemble" ? [...serverRules(context), ...loadRules(context)] : []),
     ];
-    return { name, rules: rules.map((rule) => ruleYaml(rule, name, labelsOf(scope))) };
+    return { name, rules: rules.map((rule) => ruleYaml(rule, name, labelsOf(context))) };
   });
   const required = requiredSources(roles);
   const ofStatus = required.flatMap((source) =>

@@ -16,9 +16,9 @@ import {
   nodeMatchers,
   statusSeries,
   type Alert,
-  type Recording,
+  type RecordingRule,
   type Rule,
-  type Scope,
+  type RuleContext,
 } from "./rule.ts";
 import { jobName, series } from "./series.ts";
 
@@ -32,15 +32,15 @@ const prefixes: Readonly<Record<Role["kind"], string>> = {
   framework: "MesosFramework",
 };
 
-export function* availabilityRules(scope: Scope): Iterable<Rule> {
-  const { cluster, role } = scope;
+export function* availabilityRules(context: RuleContext): Iterable<Rule> {
+  const { cluster, role } = context;
   // `status` can't probe a service without a port.
   if (role.members.some((member) => portsOf(member).length === 0)) return;
-  yield { record: availableName, expr: availability(scope) };
-  yield downAlert(scope);
-  if (role.kind !== "agents") yield* quorumRules(scope);
+  yield { record: availableName, expr: availability(context) };
+  yield downAlert(context);
+  if (role.kind !== "agents") yield* quorumRules(context);
   const count = role.members.length;
-  const unknown = `${count} - (count(${available(scope)}) or vector(0)) > 0`;
+  const unknown = `${count} - (count(${available(context)}) or vector(0)) > 0`;
   const hasEndpoint = endpointNames(role) !== undefined;
   yield {
     alert: `${prefixes[role.kind]}HealthUnknown`,
@@ -55,33 +55,33 @@ export function* availabilityRules(scope: Scope): Iterable<Rule> {
   };
 }
 
-function available(scope: Scope, members: readonly Member[] = scope.role.members): string {
-  return series(availableName, labelsOf(scope), ...nodeMatchers(scope, members));
+function available(context: RuleContext, members: readonly Member[] = context.role.members): string {
+  return series(availableName, labelsOf(context), ...nodeMatchers(context, members));
 }
 
-function availability(scope: Scope): string {
-  const { cluster, role } = scope;
+function availability(context: RuleContext): string {
+  const { cluster, role } = context;
   const names = endpointNames(role);
   if (names !== undefined) {
     // A server without a quorum still answers scrapes, but its gauges disappear.
-    const gauge = endpointSeries(scope, role.members.length > 1 ? names.inQuorum : names.serving);
-    return `group by (node) (${gauge})\nor 0 * group by (node) (${endpointSeries(scope, "up")})`;
+    const gauge = endpointSeries(context, role.members.length > 1 ? names.inQuorum : names.serving);
+    return `group by (node) (${gauge})\nor 0 * group by (node) (${endpointSeries(context, "up")})`;
   }
   const byPrecedence = [
-    ...(role.kind === "agents" ? [statusSeries(scope, "mesosc_agent_registered")] : []),
-    statusSeries(scope, "mesosc_service_healthy"),
+    ...(role.kind === "agents" ? [statusSeries(context, "mesosc_agent_registered")] : []),
+    statusSeries(context, "mesosc_service_healthy"),
     // A host that has lost power doesn't refuse connections, so its state is `unknown`.
-    `0 * ${statusSeries(scope, "mesosc_service_state", 'state=~"unknown|starting"')}`,
+    `0 * ${statusSeries(context, "mesosc_service_state", 'state=~"unknown|starting"')}`,
   ];
   return `max by (node) (${ifFresh(byPrecedence.join("\nor "), cluster)})`;
 }
 
-function downAlert(scope: Scope): Alert {
-  const { kind, members, target } = scope.role;
+function downAlert(context: RuleContext): Alert {
+  const { kind, members, target } = context.role;
   if (kind === "agents") {
     return {
       alert: "MesosAgentsMissing",
-      expr: `count(${available(scope)} == 0)`,
+      expr: `count(${available(context)} == 0)`,
       for: "5m",
       severity: "warning",
       summary: `Missing {{ $value }} of ${pluralize(members.length, "agent")}`,
@@ -90,7 +90,7 @@ function downAlert(scope: Scope): Alert {
   }
   return {
     alert: kind === "ensemble" ? "ZooKeeperServerDown" : `${prefixes[kind]}Down`,
-    expr: `${available(scope)} == 0`,
+    expr: `${available(context)} == 0`,
     for: "2m",
     severity: "warning",
     summary: `${target.title} on ${alertNode} is down, unreachable or not ready`,
@@ -100,18 +100,18 @@ function downAlert(scope: Scope): Alert {
 
 /** Conditions in PromQL. A voter whose health is unknown doesn't count as failed. */
 interface Quorum {
-  readonly recordings: readonly Recording[];
+  readonly recordingRules: readonly RecordingRule[];
   readonly lost: string;
   /** Undefined if the healthy role already tolerates no failure, which `check` reports. */
   readonly atRisk: string | undefined;
   readonly requires: string;
 }
 
-function* quorumRules(scope: Scope): Iterable<Rule> {
-  const { cluster, role } = scope;
+function* quorumRules(context: RuleContext): Iterable<Rule> {
+  const { cluster, role } = context;
   const voters = role.members.filter(({ observer }) => !observer);
-  const { recordings, lost, atRisk, requires } = weightedQuorum(scope, voters) ?? countedQuorum(scope, voters);
-  yield* recordings;
+  const { recordingRules, lost, atRisk, requires } = weightedQuorum(context, voters) ?? countedQuorum(context, voters);
+  yield* recordingRules;
   if (atRisk !== undefined && role.kind !== "framework") {
     yield {
       alert: `${prefixes[role.kind]}QuorumAtRisk`,
@@ -122,12 +122,12 @@ function* quorumRules(scope: Scope): Iterable<Rule> {
       description: `A quorum requires ${requires}. Don't restart a healthy member. Run \`mesosc status\`.`,
     };
   }
-  const leaders = `max(${ifFresh(statusSeries(scope, "mesosc_role_leaders"), cluster)})`;
+  const leaders = `max(${ifFresh(statusSeries(context, "mesosc_role_leaders"), cluster)})`;
   const ofOthers = reportsLeader(role) ? `${lost}\nor ${leaders} == 0` : lost;
   yield {
     alert: `${prefixes[role.kind]}NoLeader`,
     // A ZooKeeper server serves only while it has a leader, even one that Prometheus can't reach.
-    expr: role.kind === "ensemble" ? `${lost}\nunless max(${available(scope)}) == 1` : ofOthers,
+    expr: role.kind === "ensemble" ? `${lost}\nunless max(${available(context)}) == 1` : ofOthers,
     for: "1m",
     severity: "critical",
     summary: `${role.target.title} has no leader, or is unreachable`,
@@ -135,15 +135,15 @@ function* quorumRules(scope: Scope): Iterable<Rule> {
   };
 }
 
-function countedQuorum(scope: Scope, voters: readonly Member[]): Quorum {
-  const { kind } = scope.role;
+function countedQuorum(context: RuleContext, voters: readonly Member[]): Quorum {
+  const { kind } = context.role;
   const [first] = voters;
   const configured = first && numericValue(effectiveValue(first, "quorum"));
   const required = kind === "ensemble" ? majority(voters.length) : ((kind === "masters" ? configured : undefined) ?? 1);
   const tolerated = voters.length - required;
-  const failed = `count(${available(scope, voters)} == 0)`;
+  const failed = `count(${available(context, voters)} == 0)`;
   return {
-    recordings: [],
+    recordingRules: [],
     lost: `${failed} > ${tolerated}`,
     atRisk: tolerated > 0 ? `${failed} == ${tolerated}` : undefined,
     requires: `${required} of ${pluralize(voters.length, kind === "framework" ? "instance" : "voter")}`,
@@ -151,29 +151,29 @@ function countedQuorum(scope: Scope, voters: readonly Member[]): Quorum {
 }
 
 /** Undefined unless the ensemble has a hierarchical quorum. */
-function weightedQuorum(scope: Scope, voters: readonly Member[]): Quorum | undefined {
+function weightedQuorum(context: RuleContext, voters: readonly Member[]): Quorum | undefined {
   const options = Array.from(voters[0]?.settings ?? [], ([name, { text }]) => [name, text] as const);
   const { groups, weightOf } = readGroups(options);
-  if (scope.role.kind !== "ensemble" || groups.length === 0) return undefined;
+  if (context.role.kind !== "ensemble" || groups.length === 0) return undefined;
   const record = "mesosc:available_weight";
   const weighted = voters.filter(({ id }) => weightOf([String(id)]) > 0);
-  const recordings = weighted.map((voter) => ({
+  const recordingRules = weighted.map((voter) => ({
     record,
-    expr: `${weightOf([String(voter.id)])} * (max(${available(scope, [voter])}) or vector(1))`,
+    expr: `${weightOf([String(voter.id)])} * (max(${available(context, [voter])}) or vector(1))`,
     labels: { node: voter.node.name },
   }));
   const tallies = groups.map((ids) => {
     const members = weighted.filter(({ id }) => ids.includes(String(id)));
-    return { weights: series(record, labelsOf(scope), ...nodeMatchers(scope, members)), half: weightOf(ids) / 2 };
+    return { weights: series(record, labelsOf(context), ...nodeMatchers(context, members)), half: weightOf(ids) / 2 };
   });
   const majorities = tallies.map(({ weights, half }) => `(sum(${weights}) > bool ${half})`).join("\n+ ");
   // The group has its majority, and would lose it with its heaviest remaining server.
   const fragile = tallies.map(({ weights, half }) => `(sum(${weights}) > ${half}) - max(${weights}) <= ${half}`);
   const required = majority(groups.length);
   return {
-    recordings,
+    recordingRules,
     lost: `${majorities} < ${required}`,
-    atRisk: `${majorities} == ${required}\nand (${fragile.join("\nor ")})\nand min(${available(scope, weighted)}) == 0`,
+    atRisk: `${majorities} == ${required}\nand (${fragile.join("\nor ")})\nand min(${available(context, weighted)}) == 0`,
     requires: `more than half of the weight in ${required} of ${pluralize(groups.length, "group")}`,
   };
 }

@@ -14,12 +14,12 @@ import {
   perNaming,
   perThreshold,
   type Alert,
-  type Scope,
+  type RuleContext,
 } from "./rule.ts";
 import { series, type Source } from "./series.ts";
 
 interface Endpoint {
-  readonly scope: Scope;
+  readonly context: RuleContext;
   readonly names: LoadSeries;
   readonly thresholds: CounterThresholds;
 }
@@ -96,20 +96,21 @@ const conditions: readonly Condition[] = [
  *
  * The source `hosts` is `status --ssh`, and `services` is a plain `status`.
  */
-export function* loadRules(scope: Scope): Iterable<Alert> {
-  const { cluster, role } = scope;
+export function* loadRules(context: RuleContext): Iterable<Alert> {
+  const { cluster, role } = context;
   const thresholds = role.target.status.counters?.thresholds;
   if (thresholds === undefined) return;
   const names = endpointNames(role) && role.target.status.metrics?.loadSeries;
   const hasPeers = role.members.filter(({ observer }) => !observer).length > 1;
   for (const { alert, finding, source, includesPast, queryEndpoint, description } of conditions) {
     if (finding === codes.serverSlow && !hasPeers) continue;
-    const labels = { ...labelsOf(scope), code: finding.code, ...(includesPast ? {} : { past: "false" }) };
+    const labels = { ...labelsOf(context), code: finding.code, ...(includesPast ? {} : { past: "false" }) };
     const reported = ifFresh(series("mesosc_zookeeper_threshold_reached", labels), cluster, source);
-    const query = (named: Scope): string => (names && queryEndpoint?.({ scope: named, names, thresholds })) ?? reported;
+    const query = (named: RuleContext): string =>
+      (names && queryEndpoint?.({ context: named, names, thresholds })) ?? reported;
     yield {
       alert,
-      expr: `max by (node) (${perNaming(scope, query)})`,
+      expr: `max by (node) (${perNaming(context, query)})`,
       for: "5m",
       severity: finding.severity === "error" ? "critical" : "warning",
       summary: `${finding.title} on ${alertNode}`,
@@ -118,8 +119,8 @@ export function* loadRules(scope: Scope): Iterable<Alert> {
   }
 }
 
-function select({ scope, names }: Endpoint, name: keyof LoadSeries, ...matchers: readonly string[]): string {
-  return endpointSeries(scope, names[name], ...matchers);
+function select({ context, names }: Endpoint, name: keyof LoadSeries, ...matchers: readonly string[]): string {
+  return endpointSeries(context, names[name], ...matchers);
 }
 
 /** The cycles of ZGC and Shenandoah run beside the application. */
@@ -138,25 +139,25 @@ function queryHeap(endpoint: Endpoint): string {
 
 /** If the limit of a server is unknown, its threshold is infinite, so the alert never fires for it. */
 function queryResponses(endpoint: Endpoint): string {
-  const { scope, thresholds } = endpoint;
-  const option = scope.role.target.status.counters?.responseLimit ?? "";
+  const { context, thresholds } = endpoint;
+  const option = context.role.target.status.counters?.responseLimit ?? "";
   const findThreshold = (member: Member): number => {
     const limit = maxBufferOf(member) ?? numericValue(effectiveValue(member, option)) ?? Infinity;
     return Math.ceil((limit * thresholds.responsePercent) / 100);
   };
-  return perThreshold(scope.role.members, findThreshold, (members, threshold) => {
-    const largest = select(endpoint, "largestResponse", ...nodeMatchers(scope, members));
+  return perThreshold(context.role.members, findThreshold, (members, threshold) => {
+    const largest = select(endpoint, "largestResponse", ...nodeMatchers(context, members));
     return `${largest} >= ${threshold === Infinity ? "Inf" : threshold}`;
   });
 }
 
 /** Compares the slowest voter with the second slowest. Observers are often far from the voters on purpose. */
 function queryLatency(endpoint: Endpoint): string {
-  const { scope, thresholds } = endpoint;
+  const { context, thresholds } = endpoint;
   const { milliseconds, factor, overallRequests } = thresholds.latency;
-  const voters = scope.role.members.filter(({ observer }) => !observer);
+  const voters = context.role.members.filter(({ observer }) => !observer);
   const grow = (name: keyof LoadSeries): string =>
-    `increase(${select(endpoint, name, ...nodeMatchers(scope, voters))}[5m])`;
+    `increase(${select(endpoint, name, ...nodeMatchers(context, voters))}[5m])`;
   const mean = `${grow("writeTime")} / (${grow("writes")} >= ${overallRequests})`;
   return `topk(1, ${mean}) >= ${milliseconds}\n>= ${factor} * scalar(min(topk(2, ${mean})))`;
 }

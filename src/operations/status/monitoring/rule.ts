@@ -16,16 +16,15 @@ export interface Alert {
   readonly description: string;
 }
 
-export interface Recording {
+export interface RecordingRule {
   readonly record: string;
   readonly expr: string;
   readonly labels?: Labels;
 }
 
-export type Rule = Alert | Recording;
+export type Rule = Alert | RecordingRule;
 
-/** The subject of a group of rules. */
-export interface Scope {
+export interface RuleContext {
   readonly cluster: Cluster;
   readonly role: Role;
   /** The names that the endpoint uses instead of those in the target's `series` and `loadSeries`. */
@@ -41,7 +40,7 @@ export const sources: Readonly<Record<Source, { command: string; schedule: strin
 /** Prometheus replaces this with the node of an alert. */
 export const alertNode = "{{ $labels.node }}";
 
-export function labelsOf({ cluster, role }: Scope): Labels {
+export function labelsOf({ cluster, role }: RuleContext): Labels {
   return { cluster: cluster.name, role: roleLabel(cluster, role) };
 }
 
@@ -52,7 +51,7 @@ export function endpointNames({ members, target }: Role): MetricsFacts["series"]
 
 /** Targets without the label `node` can't be told apart, so they count as missing. */
 export function endpointSeries(
-  { cluster, role, renamed }: Scope,
+  { cluster, role, renamed }: RuleContext,
   name: string,
   ...matchers: readonly string[]
 ): string {
@@ -68,16 +67,16 @@ export function endpointSeries(
  * `… looking_count{…} … or … looking_count_total{…} …`. One selector for both names would fail after an upgrade, because
  * `increase` rejects two series that differ only in their names.
  */
-export function perNaming(scope: Scope, expression: (scope: Scope) => string): string {
-  const { members, target } = scope.role;
+export function perNaming(context: RuleContext, expression: (context: RuleContext) => string): string {
+  const { members, target } = context.role;
   const renames = target.status.metrics?.renames ?? [];
   const namings = new Set(members.map(({ version }) => entryForVersion(renames, version)?.names));
-  const expressions = new Set(Array.from(namings, (renamed) => expression({ ...scope, renamed })));
+  const expressions = new Set(Array.from(namings, (renamed) => expression({ ...context, renamed })));
   return [...expressions].join("\nor ");
 }
 
-export function statusSeries(scope: Scope, name: MetricName, ...matchers: readonly string[]): string {
-  return series(name, { ...labelsOf(scope), source: "services" }, ...matchers);
+export function statusSeries(context: RuleContext, name: MetricName, ...matchers: readonly string[]): string {
+  return series(name, { ...labelsOf(context), source: "services" }, ...matchers);
 }
 
 /** Has a sample for each exporter with recent output of `status`. */
@@ -96,7 +95,7 @@ export function ifFresh(expr: string, cluster: Cluster, source: Source = "servic
 }
 
 /** The matcher for some of the role's members; none for all of them. Only `.` is special in a node's name. */
-export function nodeMatchers({ role }: Scope, members: readonly Member[]): readonly string[] {
+export function nodeMatchers({ role }: RuleContext, members: readonly Member[]): readonly string[] {
   if (members.length === role.members.length) return [];
   return [`node=~"${members.map(({ node }) => node.name.replaceAll(".", "[.]")).join("|")}"`];
 }

@@ -19,15 +19,15 @@ import {
   perThreshold,
   statusSeries,
   type Alert,
-  type Scope,
+  type RuleContext,
 } from "./rule.ts";
 import { measurementMetrics, series } from "./series.ts";
 
-export function* serverRules(scope: Scope): Iterable<Alert> {
-  const { cluster, role } = scope;
+export function* serverRules(context: RuleContext): Iterable<Alert> {
+  const { cluster, role } = context;
   const hasEndpoint = endpointNames(role) !== undefined;
   const nearLimit = perThreshold(role.members, connectionLimit, (members, limit) => {
-    const gauge = measured(scope, "connections", members);
+    const gauge = measured(context, "connections", members);
     return `max by (node) (${hasEndpoint ? gauge : ifFresh(gauge, cluster)}) > 0.8 * ${limit}`;
   });
   yield {
@@ -40,11 +40,11 @@ export function* serverRules(scope: Scope): Iterable<Alert> {
   };
   const { counters } = role.target.status;
   if (hasEndpoint || role.members.some((member) => counters !== undefined && applies(counters, member)))
-    yield* counterRules(scope, hasEndpoint);
-  yield* backupRules(scope);
+    yield* counterRules(context, hasEndpoint);
+  yield* backupRules(context);
   yield {
     alert: "ZooKeeperDataCorrupt",
-    expr: `max by (node) (${ifFresh(series("mesosc_zookeeper_data_corrupt", labelsOf(scope)), cluster, "hosts")}) == 1`,
+    expr: `max by (node) (${ifFresh(series("mesosc_zookeeper_data_corrupt", labelsOf(context)), cluster, "hosts")}) == 1`,
     for: "1m",
     severity: "critical",
     summary: `The data on ${alertNode} is corrupt`,
@@ -52,11 +52,11 @@ export function* serverRules(scope: Scope): Iterable<Alert> {
   };
 }
 
-function* counterRules(scope: Scope, hasEndpoint: boolean): Iterable<Alert> {
-  const { members: all } = scope.role;
+function* counterRules(context: RuleContext, hasEndpoint: boolean): Iterable<Alert> {
+  const { members: all } = context.role;
   const slow = perThreshold(all, fsyncLimit, (members, limit) => {
-    const time = `${hasEndpoint ? "" : "1000 * "}rate(${measured(scope, "fsyncTime", members)}[5m])`;
-    return `max by (node) (${time}\n/ rate(${measured(scope, "fsyncs", members)}[5m])) > ${limit}`;
+    const time = `${hasEndpoint ? "" : "1000 * "}rate(${measured(context, "fsyncTime", members)}[5m])`;
+    return `max by (node) (${time}\n/ rate(${measured(context, "fsyncs", members)}[5m])) > ${limit}`;
   });
   yield {
     alert: "ZooKeeperSlowFsync",
@@ -68,17 +68,17 @@ function* counterRules(scope: Scope, hasEndpoint: boolean): Iterable<Alert> {
   };
   yield {
     alert: "ZooKeeperConnectionsRejected",
-    expr: `max by (node) (${increase(scope, "rejections", "5m")}) > 0`,
+    expr: `max by (node) (${increase(context, "rejections", "5m")}) > 0`,
     for: "10m",
     severity: "warning",
     summary: `${alertNode} keeps rejecting connections`,
     description: "One client address has reached `maxClientCnxns`, or the server has reached `maxCnxns`. See its log.",
   };
   if (all.length === 1) return;
-  const mismatches = perNaming(scope, (named) => measured(named, "digestMismatches", all));
+  const mismatches = perNaming(context, (named) => measured(named, "digestMismatches", all));
   yield {
     alert: "ZooKeeperDigestMismatch",
-    expr: `max by (node) (${hasEndpoint ? mismatches : ifFresh(mismatches, scope.cluster)}) > 0`,
+    expr: `max by (node) (${hasEndpoint ? mismatches : ifFresh(mismatches, context.cluster)}) > 0`,
     for: "5m",
     // Bugs in ZooKeeper can cause a mismatch on all servers.
     severity: "warning",
@@ -88,7 +88,7 @@ function* counterRules(scope: Scope, hasEndpoint: boolean): Iterable<Alert> {
   yield {
     alert: "ZooKeeperFrequentElections",
     // A rolling restart makes a server enter two elections: after its own restart, and after the leader's.
-    expr: `max by (node) (${increase(scope, "elections", "15m")}) > 5`,
+    expr: `max by (node) (${increase(context, "elections", "15m")}) > 5`,
     for: "5m",
     severity: "warning",
     summary: `${alertNode} entered more than 5 leader elections in 15 minutes`,
@@ -96,8 +96,8 @@ function* counterRules(scope: Scope, hasEndpoint: boolean): Iterable<Alert> {
   };
 }
 
-function* backupRules(scope: Scope): Iterable<Alert> {
-  const { cluster, role } = scope;
+function* backupRules(context: RuleContext): Iterable<Alert> {
+  const { cluster, role } = context;
   const intervals = new Set(role.members.flatMap((member) => backupOf(member, cluster)?.everySeconds ?? []));
   if (intervals.size === 0) return;
   const limits = [...intervals].map(
@@ -105,7 +105,7 @@ function* backupRules(scope: Scope): Iterable<Alert> {
   );
   yield {
     alert: "ZooKeeperBackupOverdue",
-    expr: `max by (node) (${ifFresh(series("mesosc_backup_overdue", labelsOf(scope)), cluster, "hosts")}) == 1`,
+    expr: `max by (node) (${ifFresh(series("mesosc_backup_overdue", labelsOf(context)), cluster, "hosts")}) == 1`,
     for: "1m",
     severity: "warning",
     summary: `The backup on ${alertNode} is overdue`,
@@ -113,15 +113,15 @@ function* backupRules(scope: Scope): Iterable<Alert> {
   };
 }
 
-function measured(scope: Scope, measurement: Measurement, members: readonly Member[]): string {
-  const name = endpointNames(scope.role)?.[measurement];
-  const matchers = nodeMatchers(scope, members);
-  if (name !== undefined) return endpointSeries(scope, name, ...matchers);
-  return statusSeries(scope, measurementMetrics[measurement].name, ...matchers);
+function measured(context: RuleContext, measurement: Measurement, members: readonly Member[]): string {
+  const name = endpointNames(context.role)?.[measurement];
+  const matchers = nodeMatchers(context, members);
+  if (name !== undefined) return endpointSeries(context, name, ...matchers);
+  return statusSeries(context, measurementMetrics[measurement].name, ...matchers);
 }
 
-function increase(scope: Scope, counter: Measurement, range: string): string {
-  return perNaming(scope, (named) => `increase(${measured(named, counter, scope.role.members)}[${range}])`);
+function increase(context: RuleContext, counter: Measurement, range: string): string {
+  return perNaming(context, (named) => `increase(${measured(named, counter, context.role.members)}[${range}])`);
 }
 
 /** Each connection takes a file descriptor. */

@@ -7,11 +7,11 @@ import { leadersOf, reportsLeader } from "../problems/find-problems.ts";
 import { isKnownCertificate } from "../probe/presented-certificates.ts";
 import { mayLeadSilently } from "../members/silent-leader.ts";
 import {
-  isAdvisory,
+  isNonFailing,
   isHealthy,
   knownBackups,
-  openProblems,
-  readExcess,
+  unsuppressedProblems,
+  readThresholdViolation,
   runningVersion,
   type ClusterStatus,
   type Problem,
@@ -48,10 +48,10 @@ export function statusMetrics(status: ClusterStatus, now: number): string {
 
 function* clusterSamples(status: ClusterStatus, now: number): Iterable<Sample> {
   yield ["mesosc_status_timestamp_seconds", Math.floor(now / 1000)];
-  const problems = openProblems(status);
+  const problems = unsuppressedProblems(status);
   for (const [code, { length }] of groupBy(problems, ({ diagnostic }) => diagnostic.code.code))
     yield ["mesosc_problems", length, { code }];
-  const problemsOf = groupBy(problems, (problem) => (isAdvisory(problem) ? undefined : problem.status));
+  const problemsOf = groupBy(problems, (problem) => (isNonFailing(problem) ? undefined : problem.status));
   const byLabel = groupBy(status.services, ({ service }) => roleLabel(status.cluster, service.member.role));
   for (const role of monitoredRoles(status.cluster)) {
     const label = roleLabel(status.cluster, role);
@@ -107,9 +107,9 @@ function* detailSamples(status: ServiceStatus, { agents, problems }: ClusterStat
 /** A server can have two full disks, but Prometheus rejects repeated series. */
 function* thresholdSamples(problems: readonly Problem[]): Iterable<Sample> {
   for (const [code, [first]] of groupBy(problems, ({ diagnostic }) => diagnostic.code.code)) {
-    const excess = readExcess(first);
-    if (excess !== undefined)
-      yield ["mesosc_zookeeper_threshold_reached", 1, { code, past: String(excess.isPast === true) }];
+    const violation = readThresholdViolation(first);
+    if (violation !== undefined)
+      yield ["mesosc_zookeeper_threshold_reached", 1, { code, past: String(violation.isPast === true) }];
   }
 }
 

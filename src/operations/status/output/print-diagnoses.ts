@@ -19,7 +19,7 @@ import { formatAgo } from "../../backup/amounts.ts";
 import { chooseApplyCommand } from "../causes/apply-command.ts";
 import { recentHours } from "../causes/diagnosis.ts";
 import { formatTime } from "../events/runs.ts";
-import { isHealthy, type Diagnosis, type LoggedTrouble, type RecordedRun, type ServiceStatus } from "../status.ts";
+import { isHealthy, type Diagnosis, type LoggedError, type RecordedRun, type ServiceStatus } from "../status.ts";
 import { wrapRow } from "../../../support/wrap.ts";
 
 type Rows = Readonly<Record<string, string | null>>;
@@ -130,7 +130,7 @@ function failureRows(diagnosis: Diagnosis, isFailing: boolean, log: string): Row
   };
 }
 
-function loggedRows({ line, exception, count, minutes, ageSeconds }: LoggedTrouble): Rows {
+function loggedRows({ line, exception, count, minutes, ageSeconds }: LoggedError): Rows {
   const last = formatAgo(ageSeconds);
   const logged = count === 1 ? `once, ${last}` : `${count} times in ${pluralize(minutes, "minute")}, last ${last}`;
   return { error: line, "": exception, logged };

@@ -9,8 +9,8 @@
 //     1 of 3 services down
 //
 // `status.from` is the source: "programs" for probes of the running services, "files" for the hosts' files (`--from`), or "both"
-// (`--ssh`), which adds causes and remedies before the last line. A problem is open unless a comment allows it. An excess is a
-// problem about a counter that has reached its threshold, such as a backlog of requests. Excesses get paragraphs of their own.
+// (`--ssh`), which adds causes and remedies before the last line. Threshold violations, such as a backlog of requests, get
+// paragraphs of their own.
 import { listUnknownSettings } from "../../../readers/records/compare-settings.ts";
 import { describeNotCompared } from "../../plan/changes/hidden-values.ts";
 import { groupBy } from "../../../support/group-by.ts";
@@ -23,21 +23,21 @@ import { formatAge, formatAgo } from "../../backup/amounts.ts";
 import { diagnosisParagraphs, repairAdvice } from "./print-diagnoses.ts";
 import { lastBackup } from "../../backup/listing.ts";
 import { formatDay } from "../problems/certificate-problems.ts";
-import { printExcesses, printUnknownCounters } from "../counters/print-counters.ts";
+import { printThresholdViolations, printUnknownCounters } from "../counters/print-counters.ts";
 import { isKnownCertificate } from "../probe/presented-certificates.ts";
 import {
-  isAdvisory,
+  isNonFailing,
   isHealthy,
   knownBackups,
-  openProblems,
-  readExcess,
+  unsuppressedProblems,
+  readThresholdViolation,
   runningVersion,
   type ClusterStatus,
   type ServiceStatus,
 } from "../status.ts";
 import { causalRank, printProblems } from "./print-problems.ts";
 import { printUnknownWrites, printUntestedConnections, printVerdict } from "./print-verdict.ts";
-import { conditionOfRole, summaryNotes, summarySentence } from "./summarize.ts";
+import { summarizeRole, summaryNotes, summarySentence } from "./summarize.ts";
 import { defaultWidth, wrapRow, wrapTable } from "../../../support/wrap.ts";
 
 export interface Layout {
@@ -48,24 +48,24 @@ export interface Layout {
 
 export function printStatus(status: ClusterStatus, palette: Palette, layout: Layout = {}): string {
   const { width = defaultWidth, details = "" } = layout;
-  const open = openProblems(status);
+  const unsuppressed = unsuppressedProblems(status);
   const wrap = (text: string): string => wrapRow("", text, width).join("\n");
   const paragraphs = [
     printVerdict(status, palette, width),
     details + printRoles(status, palette, width),
     printProblems(
-      open.filter((each) => readExcess(each) === undefined),
+      unsuppressed.filter((each) => readThresholdViolation(each) === undefined),
       width,
     ),
-    ...printExcesses(status, "present", palette, width),
-    ...(open.length > 0 && areAllDisabled(status)
+    ...printThresholdViolations(status, "present", palette, width),
+    ...(unsuppressed.length > 0 && areAllDisabled(status)
       ? [wrap(status.isStale === true ? updateFirst : applyFirst)]
       : explanations(status, palette, width)),
     ...(status.unfinished ?? []).map(({ message }) => wrap(visible(message))),
     printUnknownWrites(status, width),
     printUntestedConnections(status, width),
     printUnknownCounters(status, width),
-    ...printExcesses(status, "past", palette, width),
+    ...printThresholdViolations(status, "past", palette, width),
     ...diagnosisParagraphs(status.services, "past", palette, width),
     printSummary(status, palette, width),
   ];
@@ -88,7 +88,7 @@ function areAllDisabled({ from, services }: ClusterStatus): boolean {
 /** Why services have failed, and what to do. Without evidence, how to get it. */
 function explanations(status: ClusterStatus, palette: Palette, width: number): readonly string[] {
   const wrap = (text: string): string => wrapRow("", text, width).join("\n");
-  const failing = new Set(openProblems(status).flatMap((each) => each.status ?? []));
+  const failing = new Set(unsuppressedProblems(status).flatMap((each) => each.status ?? []));
   if (status.from !== "both") {
     const isAnyDown = [...failing].some((each) => isHealthy(each) === false && each.stop === undefined);
     return isAnyDown
@@ -127,20 +127,18 @@ export function printNotCompared({ services }: ClusterStatus): string {
     .join("");
 }
 
-/** If the table is too wide, the details wrap, and each condition follows them on a line of its own. */
+/** If the table is too wide, the details wrap, and each summary follows them on a line of its own. */
 function printRoles(status: ClusterStatus, palette: Palette, width: number): string {
   const roles = [...groupBy(status.services, ({ service }) => service.member.role).values()];
   const rows = roles.map((members) => roleRow(members, status));
-  const aligned = alignColumns(rows.map(({ names, details, condition }) => [...names, details, condition]));
-  const stacked = rows.flatMap(({ names, details, condition }) =>
-    [details, condition]
-      .filter(Boolean)
-      .map((text, index) => [...names.map((name) => (index === 0 ? name : "")), text]),
+  const aligned = alignColumns(rows.map(({ names, details, summary }) => [...names, details, summary]));
+  const stacked = rows.flatMap(({ names, details, summary }) =>
+    [details, summary].filter(Boolean).map((text, index) => [...names.map((name) => (index === 0 ? name : "")), text]),
   );
   const lines = aligned.every((line) => line.length <= width) ? aligned : wrapTable(stacked, width);
-  // Two kinds of conditions aren't colored as errors: `in sync …`, unless `; errors are being logged …` follows, and
-  // `1 unknown, allowed`. `conditionOfRole` in summarize.ts writes them.
-  const faults = rows.map(({ condition }) => condition).filter((each) => !/^in sync[^;]*$|, allowed$/.test(each));
+  // Two kinds of summaries aren't colored as errors: `in sync …`, unless `; errors are being logged …` follows, and
+  // `1 unknown, allowed`. `summarizeRole` in summarize.ts writes them.
+  const faults = rows.map(({ summary }) => summary).filter((each) => !/^in sync[^;]*$|, allowed$/.test(each));
   const paint = (line: string): string => {
     const fault = faults.find((each) => line.endsWith(`  ${each}`));
     return fault === undefined ? line : line.slice(0, -fault.length) + palette.error(fault);
@@ -152,7 +150,7 @@ interface RoleRow {
   /** The nodes, the service and its version. */
   readonly names: readonly string[];
   readonly details: string;
-  readonly condition: string;
+  readonly summary: string;
 }
 
 function roleRow(members: readonly ServiceStatus[], status: ClusterStatus): RoleRow {
@@ -170,7 +168,7 @@ function roleRow(members: readonly ServiceStatus[], status: ClusterStatus): Role
     details: [summaryOf(members, status), shortestUptime(members), newestBackup(members), earliestExpiry(members)]
       .filter((part) => part !== "")
       .join(", "),
-    condition: conditionOfRole(members, status),
+    summary: summarizeRole(members, status),
   };
 }
 
@@ -204,14 +202,14 @@ function earliestExpiry(members: readonly ServiceStatus[]): string {
 }
 
 function printSummary(status: ClusterStatus, palette: Palette, width: number): string {
-  const open = openProblems(status);
-  const allowed = status.problems.length - open.length;
+  const unsuppressed = unsuppressedProblems(status);
+  const allowed = status.problems.length - unsuppressed.length;
   const notes = summaryNotes(status);
   const clauses = [
     summarySentence(status),
     ...notes,
     ...(allowed > 0 ? [pluralize(allowed, "allowed difference")] : []),
   ];
-  const paint = !open.every(isAdvisory) ? palette.error : notes.length > 0 ? palette.warning : palette.strong;
+  const paint = !unsuppressed.every(isNonFailing) ? palette.error : notes.length > 0 ? palette.warning : palette.strong;
   return wrapRow("", clauses.join("; "), width).map(paint).join("\n");
 }

@@ -6,7 +6,13 @@ import { joinNames } from "../../../compiler/link/names/collapse-ranges.ts";
 import type { Role } from "../../../compiler/model/cluster.ts";
 import { listCounterClauses } from "../counters/print-counters.ts";
 import type { RunningMembers } from "../members/running-members.ts";
-import { divergedServices, isHealthy, openProblems, type ClusterStatus, type ServiceStatus } from "../status.ts";
+import {
+  divergedServices,
+  isHealthy,
+  unsuppressedProblems,
+  type ClusterStatus,
+  type ServiceStatus,
+} from "../status.ts";
 import { summaryClauses } from "./summarize.ts";
 import {
   cannotVote,
@@ -56,7 +62,7 @@ export function headline(verdict: Verdict, status: ClusterStatus): string {
         keepsCrashing(each) ||
         only.diverged.includes(each),
     ) === true;
-  const open = openProblems(status);
+  const open = unsuppressedProblems(status);
   // Counters at their thresholds, such as `backlog of requests on z1`. A "past" one may no longer apply, so it comes last.
   const ofCounters = listCounterClauses(open, "present");
   const needsReason = (level === "warning" || level === "degraded") && !namesReason && ofCounters.length === 0;
@@ -80,8 +86,8 @@ function clusterSentence(verdict: Verdict, { cluster, services }: ClusterStatus)
     return `${subject} ${state}, because ${faultClause(cause)}`;
   }
   if (serving === true) {
-    const isWhole = roles.every((each) => !hasQuorum(each.role) || failedIn(each).length === 0);
-    return `${subject} is serving, ${toleranceClause(verdict, { isWhole, isPlural: false })}`;
+    const hasAllVoters = roles.every((each) => !hasQuorum(each.role) || failedIn(each).length === 0);
+    return `${subject} is serving, ${toleranceClause(verdict, { hasAllVoters, isPlural: false })}`;
   }
   // The only fault that leaves `serving` unknown is a leader with too few healthy members for a quorum.
   const doubtful = roles.find(({ fault }) => fault !== undefined);
@@ -137,8 +143,8 @@ function stateClause(verdict: RoleVerdict): string {
   if (fault !== undefined) return faultClause(verdict);
   const isPlural = role.kind === "masters";
   const subject = `${subjectOf(role)} ${isPlural ? "are" : "is"}`;
-  const isWhole = failedIn(verdict).length === 0;
-  if (serving === true) return `${subject} serving, ${toleranceClause(verdict, { isWhole, isPlural })}`;
+  const hasAllVoters = failedIn(verdict).length === 0;
+  if (serving === true) return `${subject} serving, ${toleranceClause(verdict, { hasAllVoters, isPlural })}`;
   const wereAllChecked = services.length === role.members.length && running.unlisted === 0;
   // A server that is `starting` has found no quorum. That suggests an outage, unless members went unchecked. It is no proof,
   // so the verdict says "probably": the members that don't respond may have a quorum on the other side of a partition.
@@ -163,12 +169,11 @@ function faultClause({ role, fault, services }: RoleVerdict): string {
   return `${subject} ${fault ?? ""}${fault === "several leaders" ? ` (${namesOf(leaders)})` : ""}`;
 }
 
-/** `isWhole` is false if a voter has failed already. */
 function toleranceClause(
   { tolerates: { atLeast, atMost } }: Availability,
-  { isWhole, isPlural }: { readonly isWhole: boolean; readonly isPlural: boolean },
+  { hasAllVoters, isPlural }: { readonly hasAllVoters: boolean; readonly isPlural: boolean },
 ): string {
-  const [verb, failure] = [isPlural ? "tolerate" : "tolerates", isWhole ? "failure" : "more failure"];
+  const [verb, failure] = [isPlural ? "tolerate" : "tolerates", hasAllVoters ? "failure" : "more failure"];
   if (atMost === 0) return `but ${verb} no ${failure}s`;
   if (atLeast === 0) return "with unknown fault tolerance";
   return `and ${verb} ${atLeast < atMost ? "at least " : ""}${pluralize(atLeast, failure)}`;
@@ -181,7 +186,9 @@ function failedIn({ services, running, diverged }: RoleVerdict): readonly Servic
 }
 
 function hasVote({ service }: ServiceStatus, { configurations }: RunningMembers): boolean {
-  return configurations.some(({ seats }) => seats.some(({ member, isVoter }) => isVoter && member === service.member));
+  return configurations.some(({ entries }) =>
+    entries.some(({ member, isVoter }) => isVoter && member === service.member),
+  );
 }
 
 function namesOf(services: readonly ServiceStatus[]): string {

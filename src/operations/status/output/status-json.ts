@@ -16,7 +16,7 @@ import { isKnownCertificate, type PresentedCertificate } from "../probe/presente
 import {
   isHealthy,
   knownBackups,
-  readExcess,
+  readThresholdViolation,
   runningVersion,
   type ClusterStatus,
   type Diagnosis,
@@ -239,7 +239,7 @@ function counterJson({ value, threshold, isPast = false, cause, remedy }: Counte
 
 function problemJson(problem: Problem): ProblemJson {
   const { diagnostic } = problem;
-  const excess = readExcess(problem);
+  const violation = readThresholdViolation(problem);
   const { code, message } = describe(diagnostic);
   const { name, running, written, when } = diagnostic.data as Partial<DifferenceData>;
   return {
@@ -247,7 +247,7 @@ function problemJson(problem: Problem): ProblemJson {
     message,
     ...(name === undefined ? {} : { name, running: running ?? null, written: written ?? null }),
     ...(when === undefined ? {} : { when }),
-    ...(excess && { counter: counterJson(excess) }),
+    ...(violation && { counter: counterJson(violation) }),
     accepted: diagnostic.allowed ?? null,
     ...fileRange(diagnostic.span),
   };

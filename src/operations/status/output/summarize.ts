@@ -1,7 +1,4 @@
-// Counts the services of a role, or of the cluster, by their condition.
-//
-// A problem is open unless a comment in the cluster file allows it. An advisory is a problem that doesn't affect the exit code:
-// either a certificate that expires soon or can't be read, or a warning about a counter, such as a nearly full heap.
+// Counts the services of a role, or of the cluster, by category: `1 down, 2 out of sync`.
 import { describe } from "../../../compiler/diagnostics/describe.ts";
 import { visible } from "../../../compiler/diagnostics/visible.ts";
 import { pluralize } from "../../../compiler/diagnostics/wording.ts";
@@ -9,10 +6,10 @@ import { joinNames } from "../../../compiler/link/names/collapse-ranges.ts";
 import { groupBy } from "../../../support/group-by.ts";
 import { listCounterClauses } from "../counters/print-counters.ts";
 import {
-  isAdvisory,
+  isNonFailing,
   isHealthy,
-  openProblems,
-  readExcess,
+  unsuppressedProblems,
+  readThresholdViolation,
   type ClusterStatus,
   type Problem,
   type ServiceStatus,
@@ -20,7 +17,7 @@ import {
 import { keepsCrashing, logsErrors } from "../problems/verdict.ts";
 
 /** `in sync`, or `1 down, 2 out of sync` */
-export function conditionOfRole(members: readonly ServiceStatus[], status: ClusterStatus): string {
+export function summarizeRole(members: readonly ServiceStatus[], status: ClusterStatus): string {
   return [countInRole(members, status), ...loggingNote(members)].join("; ");
 }
 
@@ -31,17 +28,17 @@ function loggingNote(services: readonly ServiceStatus[]): readonly string[] {
 
 function countInRole(members: readonly ServiceStatus[], { problems, from }: ClusterStatus): string {
   const own = new Set(members);
-  const found = problems.filter((each) => each.status !== undefined && own.has(each.status) && !isAdvisory(each));
-  const open = found.filter(({ diagnostic }) => diagnostic.allowed === undefined);
-  if (open.length > 0) return countServices(open);
+  const found = problems.filter((each) => each.status !== undefined && own.has(each.status) && !isNonFailing(each));
+  const unsuppressed = found.filter(({ diagnostic }) => diagnostic.allowed === undefined);
+  if (unsuppressed.length > 0) return countServices(unsuppressed);
   const unknown = found.filter(isUnknown);
   if (unknown.length > 0) return `${countServices(unknown)}, allowed`;
-  const known = inSync(members, from);
+  const known = describeInSync(members, from);
   return found.length > 0 ? `${known}, with ${pluralize(found.length, "allowed difference")}` : known;
 }
 
 function isUnknown(problem: Problem): boolean {
-  return conditionFor(problem) === "unknown";
+  return categoryOf(problem) === "unknown";
 }
 
 /** Some daemons never report their settings, and others only if they are configured to. */
@@ -49,7 +46,7 @@ function reportsSettings({ service, probe }: ServiceStatus): boolean {
   return !probe.withholdsSettings && (probe.options.length > 0 || Object.keys(service.desired.options).length === 0);
 }
 
-function inSync(services: readonly ServiceStatus[], from: ClusterStatus["from"]): string {
+function describeInSync(services: readonly ServiceStatus[], from: ClusterStatus["from"]): string {
   const gaps: string[] = [];
   // `programs` means that the services were only probed, so the settings that they don't report weren't read from files either.
   if (from === "programs" && !services.every(reportsSettings)) gaps.push("not all settings reported");
@@ -59,7 +56,7 @@ function inSync(services: readonly ServiceStatus[], from: ClusterStatus["from"])
 }
 
 /** In the order in which they are printed. */
-const conditions = [
+const categories = [
   "unknown",
   "down",
   "stopped",
@@ -77,9 +74,9 @@ const conditions = [
   "with backup errors",
 ] as const;
 
-type Condition = (typeof conditions)[number];
+type StatusCategory = (typeof categories)[number];
 
-const conditionsByCode: Readonly<Record<string, Condition>> = {
+const conditionsByCode: Readonly<Record<string, StatusCategory>> = {
   "writes-stalled": "with stalled writes",
   "log-stalled": "unhealthy",
   "master-unreachable": "cut off",
@@ -104,7 +101,7 @@ const conditionsByCode: Readonly<Record<string, Condition>> = {
 };
 
 /** Undefined for a problem of the cluster as a whole. */
-function conditionFor({ status, diagnostic: { code } }: Problem): Condition | undefined {
+function categoryOf({ status, diagnostic: { code } }: Problem): StatusCategory | undefined {
   if (code.code !== "service-down") return conditionsByCode[code.code];
   if (status?.stop !== undefined) return "stopped";
   if (status?.probe.isStandalone) return "standalone";
@@ -116,11 +113,11 @@ function conditionFor({ status, diagnostic: { code } }: Problem): Condition | un
 
 /** `1 down, 2 out of sync` */
 function countServices(problems: readonly Problem[]): string {
-  const byCondition = groupBy(problems, conditionFor);
+  const byCategory = groupBy(problems, categoryOf);
   const counts: string[] = [];
-  for (const condition of conditions) {
-    const { size } = servicesWith(byCondition.get(condition) ?? []);
-    if (size > 0) counts.push(`${size} ${condition}`);
+  for (const category of categories) {
+    const { size } = servicesWith(byCategory.get(category) ?? []);
+    if (size > 0) counts.push(`${size} ${category}`);
   }
   return counts.join(", ");
 }
@@ -132,17 +129,17 @@ function servicesWith(problems: readonly Problem[]): ReadonlySet<ServiceStatus> 
 /** `2 of 12 services down, 1 out of sync, 1 unknown`. An unknown service never counts as in sync, even if a comment allows it. */
 function countProblems(status: ClusterStatus): string {
   const { services, problems } = status;
-  const open = openProblems(status).filter((problem) => !isAdvisory(problem));
-  const byCondition = groupBy([...open, ...problems.filter(isUnknown)], summaryCondition);
+  const unsuppressed = unsuppressedProblems(status).filter((problem) => !isNonFailing(problem));
+  const byCategory = groupBy([...unsuppressed, ...problems.filter(isUnknown)], summaryCondition);
   const all = pluralize(services.length, "service");
   const parts: string[] = [];
   const counted = new Set<ServiceStatus>();
-  for (const condition of summaryConditions) {
-    const found = [...servicesWith(byCondition.get(condition) ?? [])].filter((service) => !counted.has(service));
+  for (const category of summaryCategories) {
+    const found = [...servicesWith(byCategory.get(category) ?? [])].filter((service) => !counted.has(service));
     for (const service of found) counted.add(service);
-    if (found.length > 0) parts.push(`${found.length}${parts.length === 0 ? ` of ${all}` : ""} ${condition}`);
+    if (found.length > 0) parts.push(`${found.length}${parts.length === 0 ? ` of ${all}` : ""} ${category}`);
   }
-  parts.push(...clusterProblems(open));
+  parts.push(...clusterProblems(unsuppressed));
   return parts.join(", ");
 }
 
@@ -150,7 +147,10 @@ function countProblems(status: ClusterStatus): string {
 export function summarySentence(status: ClusterStatus): string {
   const { services, from } = status;
   const all = pluralize(services.length, "service");
-  return countProblems(status) || `${services.length === 1 ? `${all} is` : `all ${all} are`} ${inSync(services, from)}`;
+  return (
+    countProblems(status) ||
+    `${services.length === 1 ? `${all} is` : `all ${all} are`} ${describeInSync(services, from)}`
+  );
 }
 
 /**
@@ -158,17 +158,17 @@ export function summarySentence(status: ClusterStatus): string {
  * `nearly full heap on z1`, and a "past" one ends with `, possibly in the past`.
  */
 export function summaryNotes(status: ClusterStatus): readonly string[] {
-  const advisories = openProblems(status).filter(isAdvisory);
-  // `readExcess` recognizes the advisories about counters. All others are about certificates.
-  const warnings = advisories.filter((each) => readExcess(each) === undefined).length;
+  const nonFailing = unsuppressedProblems(status).filter(isNonFailing);
+  // Those that aren't threshold violations are about certificates.
+  const warnings = nonFailing.filter((each) => readThresholdViolation(each) === undefined).length;
   const crashing = status.services.filter(keepsCrashing).length;
   return [
     ...loggingNote(status.services),
-    ...listCounterClauses(advisories, "present"),
+    ...listCounterClauses(nonFailing, "present"),
     ...(warnings > 0 ? [pluralize(warnings, "certificate warning")] : []),
     ...(crashing > 0 ? [`${crashing} crashing repeatedly`] : []),
     ...(status.unfinished?.length ? ["a run is unfinished"] : []),
-    ...listCounterClauses(advisories, "past"),
+    ...listCounterClauses(nonFailing, "past"),
   ];
 }
 
@@ -184,7 +184,7 @@ export function summaryClauses(status: ClusterStatus): readonly string[] {
  * Each service counts once, under the first of these that applies. The summary is coarser than the row of a role: it counts
  * "diverged", "not registered" and "disabled" as "out of sync".
  */
-const summaryConditions: readonly Condition[] = [
+const summaryCategories: readonly StatusCategory[] = [
   "down",
   "stopped",
   "standalone",
@@ -199,15 +199,15 @@ const summaryConditions: readonly Condition[] = [
   "unknown",
 ];
 
-function summaryCondition(problem: Problem): Condition {
-  return summaryConditions.find((condition) => condition === conditionFor(problem)) ?? "out of sync";
+function summaryCondition(problem: Problem): StatusCategory {
+  return summaryCategories.find((category) => category === categoryOf(problem)) ?? "out of sync";
 }
 
 /** Problems that belong to no service in the cluster file: `2 services not in the cluster file`, `main has no leader`. */
-function clusterProblems(open: readonly Problem[]): readonly string[] {
+function clusterProblems(unsuppressed: readonly Problem[]): readonly string[] {
   const parts: string[] = [];
   let unlisted = 0;
-  for (const { status, diagnostic } of open) {
+  for (const { status, diagnostic } of unsuppressed) {
     if (status !== undefined) continue;
     if (["service-unknown", "agent-unknown"].includes(diagnostic.code.code)) unlisted++;
     else parts.push(visible(describe(diagnostic).message));

@@ -50,10 +50,10 @@ export interface ProbeResponse {
   readonly location: string | undefined;
 }
 
-/** Why a request failed. If `skipsRest` is set, as after a timeout, no further requests should be sent. */
+/** Why a request failed. `skipsRemainingRequests` is set after a timeout, for example. */
 export interface ProbeFailure {
   readonly why: string;
-  readonly skipsRest: boolean;
+  readonly skipsRemainingRequests: boolean;
   /**
    * What the failure proves about the port; most failures prove nothing. `no listener`: the host refused the connection.
    * `other protocol`: a different application listens. `tls server`: a TLS server listens, but it or mesosc rejected the
@@ -185,7 +185,7 @@ export async function requestChain(
     return socket;
   });
   if (chain.length > 0 || !("why" in result)) return chain;
-  return !hasConnected && result.skipsRest ? { ...result, isUnreachable: true } : result;
+  return !hasConnected && result.skipsRemainingRequests ? { ...result, isUnreachable: true } : result;
 }
 
 function chainOf(socket: TLSSocket): readonly Certificate[] {
@@ -294,7 +294,7 @@ function expectConnection(socket: Socket, host: string, { milliseconds }: Limits
     if (socket.connecting)
       settle({
         why: `no connection within ${String(most / 1000)} s`,
-        skipsRest: true,
+        skipsRemainingRequests: true,
         isTimeout: true,
         remedy: checkNetwork,
       });
@@ -303,13 +303,13 @@ function expectConnection(socket: Socket, host: string, { milliseconds }: Limits
 }
 
 export function tooLarge({ bytes }: Limits): ProbeFailure {
-  return { why: `its response exceeds ${String(Math.round(bytes / 1e6))} MB`, skipsRest: false };
+  return { why: `its response exceeds ${String(Math.round(bytes / 1e6))} MB`, skipsRemainingRequests: false };
 }
 
 export function silent({ milliseconds }: Limits): ProbeFailure {
   return {
     why: `no response within ${String(milliseconds / 1000)} s`,
-    skipsRest: true,
+    skipsRemainingRequests: true,
     isTimeout: true,
     remedy: "raise `--timeout`",
   };
@@ -320,12 +320,16 @@ const checkNetwork = "check the host and its firewall";
 /** A healthy service does this too, for example at its connection limit. */
 export const closed: ProbeFailure = {
   why: "it closed the connection",
-  skipsRest: false,
+  skipsRemainingRequests: false,
   isRejection: true,
   remedy: "check its log",
 };
-export const refused: ProbeFailure = { why: "connection refused", skipsRest: false, proves: "no listener" };
-const noRoute: ProbeFailure = { why: "no route to this address", skipsRest: true, remedy: checkNetwork };
+export const refused: ProbeFailure = {
+  why: "connection refused",
+  skipsRemainingRequests: false,
+  proves: "no listener",
+};
+const noRoute: ProbeFailure = { why: "no route to this address", skipsRemainingRequests: true, remedy: checkNetwork };
 const checkName = "run `status` where the name resolves";
 
 const failures: Readonly<Record<string, ProbeFailure>> = {
@@ -334,11 +338,11 @@ const failures: Readonly<Record<string, ProbeFailure>> = {
   EPIPE: closed,
   EHOSTUNREACH: noRoute,
   ENETUNREACH: noRoute,
-  ENOTFOUND: { why: "no such host name", skipsRest: true, remedy: checkName },
-  EAI_AGAIN: { why: "the name can't be resolved", skipsRest: true, remedy: checkName },
+  ENOTFOUND: { why: "no such host name", skipsRemainingRequests: true, remedy: checkName },
+  EAI_AGAIN: { why: "the name can't be resolved", skipsRemainingRequests: true, remedy: checkName },
   ERR_TLS_CERT_ALTNAME_INVALID: {
     why: "its certificate is for a different name",
-    skipsRest: false,
+    skipsRemainingRequests: false,
     proves: "tls server",
   },
 };
@@ -347,14 +351,20 @@ function reasonOf(error: NodeJS.ErrnoException, limits: Limits): ProbeFailure {
   const { code = "", message } = error;
   const known = code === "ETIMEDOUT" ? silent(limits) : failures[code];
   if (known !== undefined) return known;
-  if (code.startsWith("HPE_")) return { why: "it doesn't speak HTTP", skipsRest: false, proves: "other protocol" };
+  if (code.startsWith("HPE_"))
+    return { why: "it doesn't speak HTTP", skipsRemainingRequests: false, proves: "other protocol" };
   const alert = /(?:ssl|tls)[\w/.]* alert ([a-z ]+)/.exec(message)?.[1];
   if (alert !== undefined)
-    return { why: `it rejects the TLS handshake (${alert})`, skipsRest: true, isRejection: true, proves: "tls server" };
-  if (message.includes("wrong version number")) return { why: "it doesn't speak TLS", skipsRest: false };
+    return {
+      why: `it rejects the TLS handshake (${alert})`,
+      skipsRemainingRequests: true,
+      isRejection: true,
+      proves: "tls server",
+    };
+  if (message.includes("wrong version number")) return { why: "it doesn't speak TLS", skipsRemainingRequests: false };
   // Node 24 appends advice about its own flags.
   const [problem = ""] = message.split(/[\n;]/);
   if (/^(ERR_TLS_CERT|CERT_|DEPTH_|SELF_|UNABLE_)/.test(code))
-    return { why: `TLS: ${problem}`, skipsRest: false, proves: "tls server" };
-  return { why: /^(ERR_TLS|ERR_SSL)/.test(code) ? `TLS: ${problem}` : code || message, skipsRest: false };
+    return { why: `TLS: ${problem}`, skipsRemainingRequests: false, proves: "tls server" };
+  return { why: /^(ERR_TLS|ERR_SSL)/.test(code) ? `TLS: ${problem}` : code || message, skipsRemainingRequests: false };
 }

@@ -8,8 +8,6 @@
 //     reached 192.0.2.1     the service's IP address
 //     seconds 1             how long the exchange took
 //     problem TEXT          instead of all others, if the request can't be sent
-//
-// A failure with `skipsRest` makes the caller skip its remaining requests to the service.
 import { quoteShell } from "../../../compiler/generate/quote/shell.ts";
 import { ifKnown, reveal } from "../../../support/secret.ts";
 import {
@@ -48,7 +46,7 @@ export function openHostConnection(service: string, endpoint: Endpoint, relay: R
     const limits = { milliseconds: seconds * 1000, bytes };
     // Resolving the name and classifying a failure have their own timeouts.
     const output = await relay(relayCall(service, endpoint, request, isAuthenticated, limits), 3 * seconds);
-    if ("reason" in output) return { why: output.reason, skipsRest: true };
+    if ("reason" in output) return { why: output.reason, skipsRemainingRequests: true };
     state.seconds = Number(lineOf(output, "seconds") ?? 0);
     const result = await resultOf(output, request, limits);
     if ("why" in result) return result;
@@ -103,17 +101,22 @@ async function resultOf(output: RelayOutput, request: string, limits: Limits): P
   const { stdout: body } = output;
   const [status, connection] = [lineOf(output, "status"), lineOf(output, "connection")];
   if (status === undefined)
-    return { why: lineOf(output, "problem") ?? "the probe on its host gave no result", skipsRest: true };
+    return { why: lineOf(output, "problem") ?? "the probe on its host gave no result", skipsRemainingRequests: true };
   if (body.length > limits.bytes) return tooLarge(limits);
   // `openssl` prints this if the server rejects the handshake, which at least proves that a TLS server listens.
   const alert = /^.*(SSL alert number \d+)/.exec(body.toString("latin1", 0, 1000))?.[1];
   if (alert !== undefined)
-    return { why: `it rejects the TLS handshake (${alert})`, skipsRest: true, isRejection: true, proves: "tls server" };
+    return {
+      why: `it rejects the TLS handshake (${alert})`,
+      skipsRemainingRequests: true,
+      isRejection: true,
+      proves: "tls server",
+    };
   if (body.length > 0 && request.startsWith("/")) return parseHttp(body, limits);
   if (status === timedOut) return { ...silent(limits), received: body };
   const hasPassedConnectionTest = request === "" && connection === "accepted";
   // Protocols other than HTTP have no status, so each success counts as 200.
   if (body.length > 0 || hasPassedConnectionTest) return { status: 200, body, location: undefined };
-  if (connection === "unknown") return { why: "no connection from its own host", skipsRest: true };
+  if (connection === "unknown") return { why: "no connection from its own host", skipsRemainingRequests: true };
   return connection === "refused" ? refused : closed;
 }

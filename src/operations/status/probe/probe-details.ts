@@ -115,7 +115,7 @@ export function createPageReader(
   return async (page, bytes) => {
     const response = cache.get(page) ?? lastFailure ?? (await connection.ask(page, { milliseconds, bytes }));
     cache.set(page, response);
-    if ("skipsRest" in response && response.skipsRest) lastFailure = response;
+    if ("skipsRemainingRequests" in response && response.skipsRemainingRequests) lastFailure = response;
     return response;
   };
 }

@@ -19,7 +19,7 @@ interface ProbeRequest {
 interface Attempt {
   readonly probe: ProbeResult;
   /** Whether the first request failed in a way that makes further ones pointless, such as a timeout. */
-  readonly skipsRest?: boolean;
+  readonly skipsRemainingRequests?: boolean;
   /** Whether any response had status 401. */
   readonly wasChallenged?: boolean;
 }
@@ -37,8 +37,8 @@ export async function probeService(
   const { endpoint, otherEndpoint } = service;
   if (endpoint === undefined) return emptyProbeResult;
   const request = { milliseconds, firstPage, queries };
-  const { probe, skipsRest, wasChallenged } = await probeEndpoint({ ...service, endpoint }, request);
-  if (skipsRest === true || otherEndpoint === undefined) return probe;
+  const { probe, skipsRemainingRequests, wasChallenged } = await probeEndpoint({ ...service, endpoint }, request);
+  if (skipsRemainingRequests === true || otherEndpoint === undefined) return probe;
 
   // The other endpoint has TLS if the first has none, or the reverse. It is tried in two cases: the service may not have
   // the TLS mode of the cluster file, or it accepts both modes and requires credentials, which are then sent only over TLS.
@@ -62,7 +62,7 @@ async function probeEndpoint(
     const hasFailed = "why" in first;
     if (!hasFailed) return await completeProbe(first, service, connection, request);
     if (first.isRejection === true && untried.length > 0) return await probeEndpoint(service, request, untried);
-    return { probe: describeFailure(first, service, connection), skipsRest: first.skipsRest };
+    return { probe: describeFailure(first, service, connection), skipsRemainingRequests: first.skipsRemainingRequests };
   } finally {
     connection.close();
   }
@@ -96,7 +96,7 @@ function describeFailure(
   const crossesFirewall = service.node.firewall !== undefined && service.connectOnHost === undefined;
   const mayBeDropped = failure.isTimeout === true && !hasConnected && crossesFirewall;
   const remedy = mayBeDropped ? suggestFirewallRemedy(service) : probe.remedy;
-  return { ...probe, remedy, isUnreachable: failure.skipsRest && !hasConnected };
+  return { ...probe, remedy, isUnreachable: failure.skipsRemainingRequests && !hasConnected };
 }
 
 function suggestFirewallRemedy({ member }: LiveService): string {

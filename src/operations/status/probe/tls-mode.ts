@@ -41,9 +41,9 @@ export async function tlsDifference(
   // A server that rejects the handshake with a TLS alert speaks TLS too.
   const speaksTls = !("why" in result) || result.proves === "tls server";
   if (speaksTls) return isEnabled ? undefined : { running: "optional", written: "off" };
-  // A plaintext server closes the connection, or answers without TLS. A timeout or a missing route (`skipsRest`) shows nothing
-  // about the mode, and neither does a refused connection (`proves: "no listener"`).
-  const isPlaintextOnly = !result.skipsRest && result.proves === undefined;
+  // A plaintext server closes the connection, or answers without TLS. A timeout or a missing route (`skipsRemainingRequests`)
+  // shows nothing about the mode, and neither does a refused connection (`proves: "no listener"`).
+  const isPlaintextOnly = !result.skipsRemainingRequests && result.proves === undefined;
   return isEnabled && isPlaintextOnly ? { running: "off", written: "optional" } : undefined;
 }
 

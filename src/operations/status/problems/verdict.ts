@@ -6,14 +6,14 @@ import type { Role } from "../../../compiler/model/cluster.ts";
 import { serviceUnregistered } from "../codes.ts";
 import { groupBy } from "../../../support/group-by.ts";
 import { leadersOf } from "./find-problems.ts";
-import { findRunningMembers, type RunningMembers, type Seat } from "../members/running-members.ts";
+import { findRunningMembers, type RunningMembers, type ServerEntry } from "../members/running-members.ts";
 import {
   divergedServices,
-  isAdvisory,
+  isNonFailing,
   isHealthy,
   isResponding,
-  openProblems,
-  readExcess,
+  unsuppressedProblems,
+  readThresholdViolation,
   type ClusterStatus,
   type ServiceStatus,
 } from "../status.ts";
@@ -93,11 +93,13 @@ function levelOf(roles: readonly RoleVerdict[], status: ClusterStatus): Verdict[
   if (services.some((each) => isHealthy(each) === false && !nonMembers.has(each)) || roles.some(({ fault }) => fault))
     return "degraded";
   // A counter has reached a threshold that is an error, such as a backlog of requests or constant garbage collection.
-  const hasCounterError = openProblems(status).some((each) => readExcess(each) && !isAdvisory(each));
+  const hasCounterError = unsuppressedProblems(status).some(
+    (each) => readThresholdViolation(each) && !isNonFailing(each),
+  );
   if (hasCounterError || roles.some(({ diverged }) => diverged.length > 0)) return "degraded";
   if (services.some((each) => hasStalledWrite(each) || each.isCutOff)) return "degraded";
   const hasWarning =
-    openProblems(status).length > 0 ||
+    unsuppressedProblems(status).length > 0 ||
     unfinished.length > 0 ||
     services.some((each) => keepsCrashing(each) || logsErrors(each));
   return hasWarning ? "warning" : "ok";
@@ -137,20 +139,20 @@ export function logsErrors(status: ServiceStatus): boolean {
 function roleVerdict(role: Role, services: readonly ServiceStatus[], status: ClusterStatus): RoleVerdict {
   const running = findRunningMembers(role, services);
   const health = new Map(services.map((each) => [each.service.member, !cannotVote(each) && isHealthy(each)]));
-  // A seat is one member of a running configuration. Its health is unknown if the cluster file lacks that member.
-  const isSeatHealthy = ({ member }: Seat): boolean | undefined => member && health.get(member);
+  // The health is unknown if the cluster file lacks the member.
+  const isEntryHealthy = ({ member }: ServerEntry): boolean | undefined => member && health.get(member);
   // One number for each configuration, because the servers can disagree during a membership change. The number is negative if
   // the counted voters are no quorum. `atLeast` assumes that the voters of unknown health have failed, and `atMost` that they
   // haven't.
-  const countTolerated = (counts: (voter: Seat) => boolean): readonly number[] =>
+  const countTolerated = (counts: (voter: ServerEntry) => boolean): readonly number[] =>
     running.configurations.map((each) =>
-      each.countTolerated(each.seats.filter((seat) => seat.isVoter && counts(seat))),
+      each.countTolerated(each.entries.filter((entry) => entry.isVoter && counts(entry))),
     );
   const diverged = [...divergedServices(status).keys()].filter(({ service }) => service.member.role === role);
-  const hasData = ({ member }: Seat): boolean => !diverged.some(({ service }) => service.member === member);
-  const atLeast = Math.min(...countTolerated((voter) => isSeatHealthy(voter) === true && hasData(voter)));
-  const atMost = Math.max(...countTolerated((voter) => isSeatHealthy(voter) !== false && hasData(voter)));
-  const mayHaveQuorum = Math.max(...countTolerated((voter) => isSeatHealthy(voter) !== false)) >= 0;
+  const hasData = ({ member }: ServerEntry): boolean => !diverged.some(({ service }) => service.member === member);
+  const atLeast = Math.min(...countTolerated((voter) => isEntryHealthy(voter) === true && hasData(voter)));
+  const atMost = Math.max(...countTolerated((voter) => isEntryHealthy(voter) !== false && hasData(voter)));
+  const mayHaveQuorum = Math.max(...countTolerated((voter) => isEntryHealthy(voter) !== false)) >= 0;
   // `isLocated` is false if no member responds or is known to be deployed. If the hosts' files confirm that, the role may be
   // serving on other hosts. If only the ports were probed, an outage is far more likely.
   const hasReadFiles = status.from !== "programs";

@@ -8,7 +8,7 @@ import { drawCluster } from "../../graph/draw-cluster.ts";
 import { allowProblems } from "../../../operations/status/problems/allow-problems.ts";
 import { withCertificateProblems } from "../../../operations/status/problems/certificate-problems.ts";
 import { probeCluster } from "../../../operations/status/probe-cluster.ts";
-import { openProblems } from "../../../operations/status/status.ts";
+import { unsuppressedProblems } from "../../../operations/status/status.ts";
 import { analyzeFile, analyzeWithoutCertificates } from "../analyze-files.ts";
 import { printDiagnostics } from "../../../compiler/output/print-diagnostics.ts";
 import { clusterFileHelp, onlyClusterFile } from "../input-files.ts";
@@ -53,7 +53,7 @@ async function withLiveStatus(analysis: Analysis): Promise<Analysis> {
   if (checked === undefined) return analysis;
   const probed = await probeCluster(checked, undefined, undefined, readTlsIdentity(checked));
   const { status } = allowProblems(withCertificateProblems(probed, Date.now()), files);
-  return { ...analysis, diagnostics: openProblems(status).map(({ diagnostic }) => diagnostic) };
+  return { ...analysis, diagnostics: unsuppressedProblems(status).map(({ diagnostic }) => diagnostic) };
 }
 
 /** Selects the format by extension. Rejecting other extensions also protects unrelated files from being overwritten. */

@@ -12,7 +12,7 @@ import { join } from "node:path";
 import { certificateFiles } from "../../../compiler/model/tls/certificates.ts";
 import type { Cluster } from "../../../compiler/model/cluster.ts";
 import { realDisk } from "../../../compiler/workspace/real-disk.ts";
-import { companionsOf, PREVIOUS, RECOVERED } from "../../../operations/certs/layout.ts";
+import { relatedFilesOf, PREVIOUS, RECOVERED } from "../../../operations/certs/layout.ts";
 import type { TlsIdentity } from "../../../operations/status/probe/service.ts";
 import { issuerKeyOf } from "../../../support/certificate-issuer.ts";
 import { certificatesIn } from "../../../support/pem-text.ts";
@@ -40,6 +40,6 @@ export function readTlsIdentity({ certificates: { root, keys } }: Cluster): TlsI
     clientCertificates: onePerCa.map((pem) => new Secret(pem)),
     authorities: versionsOf(certificateFiles.ca).flatMap((pem) => readPem(pem).certificates),
     // The public copy of a node's certificate, without its key.
-    issuedChain: (node) => read(companionsOf(certificateFiles.node(node)).chain),
+    issuedChain: (node) => read(relatedFilesOf(certificateFiles.node(node)).chain),
   };
 }

@@ -65,7 +65,7 @@ export const certs: CliCommand = {
       newCa: options.newCa && !hasFailed,
       deployed: recovery?.stores,
       now,
-      shown: isAbsolute(directory) ? root : relative(folder, root) || root,
+      displayPath: isAbsolute(directory) ? root : relative(folder, root) || root,
       output: resolve(folder, dirname(file), defaultOutputDirectory),
       progress(done, total) {
         if (done % 100 === 0) messages.write(`prepared ${done} of ${total}\n`);

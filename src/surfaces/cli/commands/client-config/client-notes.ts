@@ -21,7 +21,7 @@ import { valueLiteral } from "../init/starter-file.ts";
 import { existsSync } from "node:fs";
 import { isAbsolute, join, relative } from "node:path";
 import { clientCertificate } from "../../../../compiler/model/tls/certificates.ts";
-import { companionsOf, isPrivate, TRUST } from "../../../../operations/certs/layout.ts";
+import { relatedFilesOf, isPrivate, TRUST } from "../../../../operations/certs/layout.ts";
 import { clientFiles, type ClientFiles } from "../../../../operations/clients/client-files.ts";
 
 /** An interactive client reads its files from the working directory, which must not be the checkout. */
@@ -160,7 +160,7 @@ function issuedNotes(
       notes.set(path, `to get a certificate for ${path}, ${step} and run \`mesosc certs\``);
     return notes;
   }
-  const { chain, keyStore, trustStore, password } = companionsOf(own);
+  const { chain, keyStore, trustStore, password } = relatedFilesOf(own);
   // `own` includes the private key, so it isn't in Git. Its public copy, the chain, also shows that the certificate was issued.
   const isIssued = [own, chain].some((file) => existsSync(join(root, file)));
   const firstStep = isIssued ? "" : "run `mesosc certs`, and ";

@@ -19,7 +19,7 @@ import { withStatus } from "../../../../operations/status/settings/save-status.t
 import { judgeCheckout } from "../../../../operations/rollout/staleness.ts";
 import type { CheckedCluster } from "../../../../compiler/model/cluster.ts";
 import { statusJson } from "../../../../operations/status/output/status-json.ts";
-import { isAdvisory, openProblems, type ClusterStatus } from "../../../../operations/status/status.ts";
+import { isNonFailing, unsuppressedProblems, type ClusterStatus } from "../../../../operations/status/status.ts";
 import { statusMetrics } from "../../../../operations/status/monitoring/status-metrics.ts";
 import { printPendingHandovers } from "../../../../readers/records/predecessor.ts";
 import { printPendingRemovals } from "../../../../operations/status/members/pending-removals.ts";
@@ -195,7 +195,7 @@ function outputOf({ flags, file }: StatusCall): string {
 }
 
 function hasSeriousProblems(found: ClusterStatus): boolean {
-  return !openProblems(found).every(isAdvisory);
+  return !unsuppressedProblems(found).every(isNonFailing);
 }
 
 /** Warns if the hosts have a change that this checkout lacks, and returns the status with `isStale`. */

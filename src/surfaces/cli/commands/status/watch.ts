@@ -8,7 +8,7 @@ import { headline } from "../../../../operations/status/output/print-verdict.ts"
 import { summarySentence } from "../../../../operations/status/output/summarize.ts";
 import { verdictOf } from "../../../../operations/status/problems/verdict.ts";
 import { defaultWidth } from "../../../../support/wrap.ts";
-import { openProblems, readExcess, type Problem } from "../../../../operations/status/status.ts";
+import { unsuppressedProblems, readThresholdViolation, type Problem } from "../../../../operations/status/status.ts";
 import { terminalWidth, type Stream } from "../../../../compiler/shell.ts";
 
 const intervalMilliseconds = 5000;
@@ -32,7 +32,7 @@ export async function watchStatus(check: () => Promise<AnnotatedStatus>, results
       const text = printStatus(status, results.palette, { width: terminalWidth(results, defaultWidth) });
       results.write(`${clearScreen}${text}\nchecked at ${time}\n`);
     } else {
-      const problems = new Map(openProblems(status).map(identifyProblem));
+      const problems = new Map(unsuppressedProblems(status).map(identifyProblem));
       const current = { verdict: headline(verdictOf(status), status), problems };
       const lines = listChanges(previous, current);
       if (isFirst && problems.size === 0) lines.push(summarySentence(status));
@@ -53,6 +53,6 @@ function listChanges(previous: Summary, current: Summary): string[] {
 /** The key is usually the message. A counter's message can't be its key, because the number in it changes with each sample. */
 function identifyProblem(problem: Problem): readonly [key: string, message: string] {
   const { code, message } = describe(problem.diagnostic);
-  const excess = readExcess(problem);
-  return [excess ? [code, excess.node, excess.service, excess.isPast].join() : message, visible(message)];
+  const violation = readThresholdViolation(problem);
+  return [violation ? [code, violation.node, violation.service, violation.isPast].join() : message, visible(message)];
 }

@@ -12,7 +12,7 @@ import { printStatus } from "../../../../../src/operations/status/output/print-s
 import { emptyProbeResult } from "../../../../../src/operations/status/probe/probe-result.ts";
 import { servicesOf } from "../../../../../src/operations/status/probe/service.ts";
 import { statusJson } from "../../../../../src/operations/status/output/status-json.ts";
-import { isAdvisory, openProblems, type ClusterStatus } from "../../../../../src/operations/status/status.ts";
+import { isNonFailing, unsuppressedProblems, type ClusterStatus } from "../../../../../src/operations/status/status.ts";
 import { analysisOf } from "../../../../helpers/analyze.ts";
 import { stalledLogCases } from "../../../../helpers/stalled-logs.ts";
 
@@ -282,7 +282,10 @@ describe("the output", () => {
     [{ mntr: { outstanding_requests: 383 }, comment: "# mesosc: allow request-backlog an import runs" }, "ok", true],
   ])("fails only while requests are delayed: %j", async (given, level, passes) => {
     const status = await check(given);
-    expect([statusJson(status).verdict.level, openProblems(status).every(isAdvisory)]).toEqual([level, passes]);
+    expect([statusJson(status).verdict.level, unsuppressedProblems(status).every(isNonFailing)]).toEqual([
+      level,
+      passes,
+    ]);
   });
 
   test.each<readonly [Case, string | undefined]>([

@@ -12,17 +12,16 @@ import type { StateLine } from "../../../compiler/record/state-file.ts";
 import { ifKnown, isKnown, type Text } from "../../../support/secret.ts";
 
 /** A present or former server. */
-export interface Site {
+export interface ServerHost {
   /** A node's name, or else the address. */
   readonly host: string;
   /** The address for SSH. */
   readonly destination: string;
   readonly service: string;
   readonly cluster: string;
-  /** Its part in the deployed ensemble. Without a state file, that is the one in the cluster file. */
-  readonly part: "voter" | "observer" | "new" | "removed";
-  /** Whether the state file has its service. */
-  readonly isRecorded: boolean;
+  /** In the deployed ensemble or, without a state file, in the cluster file. */
+  readonly membership: "voter" | "observer" | "new" | "removed";
+  readonly isInStateFile: boolean;
   /** Whether it runs without mesosc's records, because no rollout has followed the import. */
   readonly isImported: boolean;
   /** Whether its record, or else the cluster file, has other servers. Then it must not be standalone. */
@@ -34,7 +33,11 @@ export interface Site {
 }
 
 /** `ensemble` must have members. */
-export function listSites(cluster: Cluster, ensemble: Ensemble, state: readonly StateLine[]): readonly Site[] {
+export function listServerHosts(
+  cluster: Cluster,
+  ensemble: Ensemble,
+  state: readonly StateLine[],
+): readonly ServerHost[] {
   const services = ensemble.members.map((member) => installationOf(cluster, member).layout.service.name);
   // The two files are matched by address, because a node may have been renamed or moved to another host.
   const members = new Map(ensemble.members.map((member) => [toDestination(member.node), member]));
@@ -42,7 +45,7 @@ export function listSites(cluster: Cluster, ensemble: Ensemble, state: readonly 
   const lines = new Map(serverLines.map((line) => [line.node.address ?? line.node.name, line]));
   const backupDirectories = listBackupDirectories(ensemble, state, services);
 
-  const sites: Site[] = [];
+  const serverHosts: ServerHost[] = [];
   for (const destination of new Set([...members.keys(), ...lines.keys()])) {
     const member = members.get(destination);
     const line = lines.get(destination);
@@ -60,26 +63,26 @@ export function listSites(cluster: Cluster, ensemble: Ensemble, state: readonly 
       node: host,
       backup_directories: backupDirectories,
     };
-    const declaredPart = model.observer ? "observer" : "voter";
-    const part = lines.size === 0 ? declaredPart : findDeployedPart(line, member);
-    const isRecorded = record !== undefined;
-    const isImported = isRecorded && record.files === undefined;
-    const servers = isRecorded ? Object.keys(record.options).filter(isServerKey) : ensemble.members;
+    const declaredMembership = model.observer ? "observer" : "voter";
+    const membership = lines.size === 0 ? declaredMembership : findDeployedMembership(line, member);
+    const isInStateFile = record !== undefined;
+    const isImported = isInStateFile && record.files === undefined;
+    const servers = isInStateFile ? Object.keys(record.options).filter(isServerKey) : ensemble.members;
     const hasPeers = servers.length > 1;
-    sites.push({
+    serverHosts.push({
       host,
       destination,
       service,
       cluster: cluster.name,
-      part,
-      isRecorded,
+      membership,
+      isInStateFile,
       isImported,
       hasPeers,
       weights: weightedQuorumOf(ensemble.members),
       variables,
     });
   }
-  return sites;
+  return serverHosts;
 }
 
 function toDestination({ name, address }: Node): string {
@@ -111,13 +114,17 @@ function listBackupDirectories(
   return [...new Set([...declared, ...deployed])].filter((each) => typeof each === "string");
 }
 
-function findDeployedPart(line: StateLine | undefined, member: Member | undefined): Site["part"] {
+function findDeployedMembership(line: StateLine | undefined, member: Member | undefined): ServerHost["membership"] {
   if (line?.service === undefined || line.node.unreached !== undefined) return member === undefined ? "removed" : "new";
   return isObserverLine(ownLine(line.service)) ? "observer" : "voter";
 }
 
 /** The recorded settings take precedence, because the cluster file may have changed since the last rollout. */
-function buildServerVariables(cluster: Cluster, member: Member, record: ServiceRecord | undefined): Site["variables"] {
+function buildServerVariables(
+  cluster: Cluster,
+  member: Member,
+  record: ServiceRecord | undefined,
+): ServerHost["variables"] {
   const installation = installationOf(cluster, member);
   const [snapshots = [], logs = snapshots] = listDataDirectories(member, record);
   const endpoint = ifKnown(() => endpointOf(installation));

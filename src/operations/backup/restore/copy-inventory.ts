@@ -1,17 +1,13 @@
-// What the hosts show about an ensemble: whether it needs a restore, from which copy, and which writes that loses.
+// Lists the copies of an ensemble's data (data directories and backups), and decides whether the ensemble needs a restore, from
+// which copy, and which writes that loses.
 //
 // Suppose that zk1 runs without a quorum, and that zk2 and zk3 have lost their data. `mesosc restore` then takes these steps:
 //
-//     sites.ts         lists the present and former servers   zk1, zk2 and zk3
-//     find-copies.ts   lists the copies on each host          on zk1, data up to 0x100000063 and a backup up to 0x100000005
-//     recommend.ts     ranks the copies                       both are the ensemble's `own`, and the server's data is newer
-//     this file        judges the ensemble                    it is "down", so that data is `recommended`
-//     plan.ts          plans the restore of the chosen copy
-//
-//     copy      a server's current data, data that a restore or a resync has moved aside, or a backup
-//     zxid      the ID of a transaction. Its upper half is the epoch, and each restore begins a new, higher one.
-//     data ID   a label that the servers store with their data. Restored data gets `restore-EPOCH`.
-//     origin    whether a copy is the ensemble's: `own`, `replaced` by a restore, `foreign` or `unknown`
+//     server-hosts.ts   lists the present and former servers   zk1, zk2 and zk3
+//     find-copies.ts    lists the copies on each host          on zk1, data up to 0x100000063 and a backup up to 0x100000005
+//     recommend.ts      ranks the copies                       both are the ensemble's `own`, and the server's data is newer
+//     this file         judges the ensemble                    it is "down", so that data is `recommended`
+//     plan.ts           plans the restore of the chosen copy
 import { formatList, pluralize } from "../../../compiler/diagnostics/wording.ts";
 import { joinNames } from "../../../compiler/link/names/collapse-ranges.ts";
 import { isQuorum, plainQuorum } from "../../../compiler/model/quorum.ts";
@@ -23,7 +19,7 @@ import { epochOf, isUsable, operandOf, recommend, restoreEpochOf, type RankedCop
 
 export type ListedCopy = RankedCopy<FoundCopy>;
 
-export interface Situation {
+export interface CopyInventory {
   readonly hosts: readonly HostCopies[];
   /** `unknown` if a server that doesn't answer may have a quorum. */
   readonly health: "healthy" | "down" | "unknown";
@@ -34,7 +30,7 @@ export interface Situation {
   readonly recommended: ListedCopy | undefined;
 }
 
-export function situationOf(hosts: readonly HostCopies[]): Situation {
+export function buildCopyInventory(hosts: readonly HostCopies[]): CopyInventory {
   const { copies, recommended } = recommend(withoutShared(hosts.flatMap((host) => host.copies)));
   const health = healthOf(hosts, copies);
   const unfinished = unfinishedRestore(hosts, copies, health);
@@ -65,10 +61,10 @@ function withoutShared(copies: readonly FoundCopy[]): readonly FoundCopy[] {
 }
 
 export function serverCopy(host: HostCopies, copies: readonly ListedCopy[]): ListedCopy | undefined {
-  return copies.find((copy) => copy.host === host.site.host && copy.kind === "server");
+  return copies.find((copy) => copy.host === host.serverHost.host && copy.kind === "server");
 }
 
-function healthOf(hosts: readonly HostCopies[], copies: readonly ListedCopy[]): Situation["health"] {
+function healthOf(hosts: readonly HostCopies[], copies: readonly ListedCopy[]): CopyInventory["health"] {
   // Only servers with the ensemble's data count. A host that couldn't be read may have it, whereas an empty server doesn't. An
   // unmanaged server, such as one that its package has started, counts only if its data is known to be the ensemble's.
   const members = hosts.filter((host) => {
@@ -79,18 +75,18 @@ function healthOf(hosts: readonly HostCopies[], copies: readonly ListedCopy[]): 
   });
   if (members.some(({ state }) => state === "serving")) return "healthy";
   if (hosts.every(({ state }) => state === "unreachable")) return "unknown";
-  const possible = members.filter(({ site, state }) => site.part === "voter" && state !== "stopped");
+  const possible = members.filter(({ serverHost, state }) => serverHost.membership === "voter" && state !== "stopped");
   const mayServe = areQuorum(possible, votersIn(hosts)) && members.some(({ state }) => state === "unknown");
   return mayServe ? "unknown" : "down";
 }
 
 function areQuorum(some: readonly HostCopies[], voters: readonly HostCopies[]): boolean {
-  const names = (hosts: readonly HostCopies[]): readonly string[] => hosts.map(({ site }) => site.host);
-  return isQuorum(voters[0]?.site.weights ?? plainQuorum(names(voters)), names(some));
+  const names = (hosts: readonly HostCopies[]): readonly string[] => hosts.map(({ serverHost }) => serverHost.host);
+  return isQuorum(voters[0]?.serverHost.weights ?? plainQuorum(names(voters)), names(some));
 }
 
 function votersIn(hosts: readonly HostCopies[]): readonly HostCopies[] {
-  return hosts.filter(({ site }) => site.part === "voter");
+  return hosts.filter(({ serverHost }) => serverHost.membership === "voter");
 }
 
 /** The executor's facts.py lists all phases. */
@@ -99,7 +95,7 @@ const openPhases = ["stopped", "swapping", "swapped", "started", "withdrawn", "r
 function unfinishedRestore(
   hosts: readonly HostCopies[],
   copies: readonly ListedCopy[],
-  health: Situation["health"],
+  health: CopyInventory["health"],
 ): LastRestore | undefined {
   // A restore that is only "staged" has stopped no server, so it begins anew instead of continuing.
   const begun = hosts.flatMap(({ restore }) => (restore === undefined || restore.phase === "staged" ? [] : restore));
@@ -134,8 +130,8 @@ function describeTime({ time, ageSeconds = 0 }: FoundCopy): string {
 }
 
 /** The sentences after the list: what to do, and what the recommended copy lacks. */
-export function adviceFor(situation: Situation, service: string): readonly string[] {
-  const { health, unfinished, recommended, hosts, copies } = situation;
+export function adviceFor(copyInventory: CopyInventory, service: string): readonly string[] {
+  const { health, unfinished, recommended, hosts, copies } = copyInventory;
   if (unfinished !== undefined) {
     const { properties } = unfinished;
     if (recommended !== undefined)
@@ -145,7 +141,7 @@ export function adviceFor(situation: Situation, service: string): readonly strin
         "To finish it, run the same `mesosc restore ARCHIVE` command again.",
     ];
   }
-  const ahead = aheadOfServing(situation);
+  const ahead = aheadOfServing(copyInventory);
   if (health === "healthy" && ahead.length > 0)
     return [
       `No copy is recommended: the data on ${joinNames(ahead)} is from a later epoch than the data that the ensemble serves.`,
@@ -184,13 +180,13 @@ export function adviceFor(situation: Situation, service: string): readonly strin
     return own !== undefined && isUsable(own);
   });
   const damaged = voters.filter((host) => !intact.includes(host));
-  const others = damaged.map(({ site }) => site.host);
+  const others = damaged.map(({ serverHost }) => serverHost.host);
   const { check } = recommended;
   return [
     `Recommended: ${operandOf(recommended)}, the newest intact copy.`,
     ...(check?.verdict === "unknown" ? [`Whether ZooKeeper can load it is unknown: ${check.reason}.`] : []),
-    // Every quorum includes an intact server. That is certain only if the state file confirms who the voters are (`isRecorded`).
-    !areQuorum(damaged, voters) && voters.every(({ site }) => site.isRecorded)
+    // Every quorum includes an intact server. That is certain only if the state file confirms who the voters are.
+    !areQuorum(damaged, voters) && voters.every(({ serverHost }) => serverHost.isInStateFile)
       ? "It has every acknowledged write."
       : `It ends at ${describeTime(recommended)}. Any later write that only ${formatList(others) || "other servers"} had is lost.`,
     ...(areQuorum(intact, voters)
@@ -202,8 +198,10 @@ export function adviceFor(situation: Situation, service: string): readonly strin
 }
 
 /** The hosts with a later epoch than every serving one, as when empty servers have elected a leader without them. */
-function aheadOfServing({ hosts, copies }: Situation): readonly string[] {
-  const servingHosts = new Set(hosts.filter(({ state }) => state === "serving").map(({ site }) => site.host));
+function aheadOfServing({ hosts, copies }: CopyInventory): readonly string[] {
+  const servingHosts = new Set(
+    hosts.filter(({ state }) => state === "serving").map(({ serverHost }) => serverHost.host),
+  );
   const servers = copies.filter(({ kind, origin }) => kind === "server" && origin !== "foreign");
   const served = servers.flatMap(({ host, zxid }) =>
     servingHosts.has(host) && zxid !== undefined ? epochOf(zxid) : [],
@@ -215,14 +213,14 @@ function aheadOfServing({ hosts, copies }: Situation): readonly string[] {
 
 /** The hosts that couldn't be read. A removed server took no part in the last writes. */
 function unreadWarnings(hosts: readonly HostCopies[]): readonly string[] {
-  const unread = hosts.filter(({ site, problems }) => problems.length > 0 && site.part !== "removed");
+  const unread = hosts.filter(({ serverHost, problems }) => problems.length > 0 && serverHost.membership !== "removed");
   if (unread.length === 0) return [];
-  const names = joinNames(unread.map(({ site }) => site.host));
+  const names = joinNames(unread.map(({ serverHost }) => serverHost.host));
   return [`${names} couldn't be read, and may have newer writes. If you can repair that, do so first.`];
 }
 
 /** What a restore of data up to `zxid` discards, although a host may still have it. */
-export function lossWarnings({ hosts, health, copies, unfinished }: Situation, zxid: bigint): readonly string[] {
+export function lossWarnings({ hosts, health, copies, unfinished }: CopyInventory, zxid: bigint): readonly string[] {
   // The operator was warned when this restore began.
   if (unfinished !== undefined && parseZxid(unfinished.properties.get("zxid")) === zxid) return [];
   const newer = copies.filter(
@@ -249,12 +247,14 @@ export function lossWarnings({ hosts, health, copies, unfinished }: Situation, z
 }
 
 /** A copy with writes that its server has acknowledged since `before`, and that data up to `zxid` lacks. */
-export function laterWrites(before: Situation, now: Situation, zxid: bigint): ListedCopy | undefined {
+export function laterWrites(before: CopyInventory, now: CopyInventory, zxid: bigint): ListedCopy | undefined {
   return now.copies.find((copy) => {
     const earlier = before.copies.find(({ host, kind }) => host === copy.host && kind === "server");
     if (earlier?.origin !== "own" || copy.kind === "backup" || copy.dataId !== earlier.dataId) return false;
     // A stopped server has acknowledged nothing. If its damaged copy now shows a higher zxid, more of it has become readable.
-    const wasStopped = before.hosts.some(({ site, state }) => site.host === copy.host && state === "stopped");
+    const wasStopped = before.hosts.some(
+      ({ serverHost, state }) => serverHost.host === copy.host && state === "stopped",
+    );
     if (wasStopped && earlier.damage !== undefined) return false;
     // The server's data is at the same path, or at a new one if it has been moved aside in the meantime.
     const isSameData = copy.path === earlier.path || !before.copies.some((each) => operandOf(each) === operandOf(copy));

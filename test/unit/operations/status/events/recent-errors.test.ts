@@ -1,8 +1,8 @@
-// The trouble that `status --ssh` finds in the recent log of a service. Real daemons have logged these lines.
+// The errors that `status --ssh` finds in the recent log of a service. Real daemons have logged these lines.
 import { expect, test } from "vitest";
 import { entriesIn } from "../../../../../src/operations/logs/log-entries.ts";
 import { parseReport, type HostReport } from "../../../../../src/operations/status/events/host-report.ts";
-import { troubleOf, type Situation } from "../../../../../src/operations/status/events/logged-trouble.ts";
+import { findRecentError, type LogContext } from "../../../../../src/operations/status/events/recent-errors.ts";
 import type { Disruption } from "../../../../../src/operations/status/events/runs.ts";
 import { servicesOf } from "../../../../../src/operations/status/probe/service.ts";
 import type { ServiceStatus } from "../../../../../src/operations/status/status.ts";
@@ -28,12 +28,12 @@ function repeated(count: number, entry: string, secondsAgo = 0): readonly string
   ).flat();
 }
 
-interface Options extends Partial<Situation> {
+interface Options extends Partial<LogContext> {
   readonly name?: string;
   readonly disruptions?: readonly Disruption[];
 }
 
-function loggedIn(lines: readonly string[], { name = "zookeeper", disruptions = [], ...situation }: Options = {}) {
+function loggedIn(lines: readonly string[], { name = "zookeeper", disruptions = [], ...logContext }: Options = {}) {
   const service = servicesOf(cluster.checked ?? expect.unreachable()).find(({ desired }) => desired.name === name);
   const facts = [`written ${now}`, ...lines.map((line) => `recent ${line}`)].map((line) => `report ${name} ${line}`);
   const report = parseReport([...facts, `now ${now}`].join("\n")) as HostReport;
@@ -46,8 +46,12 @@ function loggedIn(lines: readonly string[], { name = "zookeeper", disruptions = 
     uptimeSeconds: 7200,
     observed: {},
   };
-  return troubleOf({ service } as ServiceStatus, report, { disruptions, foundations: [] }, { ...usual, ...situation })
-    ?.logged;
+  return findRecentError(
+    { service } as ServiceStatus,
+    report,
+    { disruptions, foundations: [] },
+    { ...usual, ...logContext },
+  )?.logged;
 }
 
 const fsync =
@@ -91,7 +95,7 @@ test.each<[string, readonly string[], string]>([
     [...repeated(50, unknown), ...repeated(2, fsync)],
     "took more than a second",
   ],
-  ["current trouble before earlier trouble", [...repeated(50, fsync, 120), ...repeated(3, tooMany)], "maxClientCnxns"],
+  ["current errors before earlier ones", [...repeated(50, fsync, 120), ...repeated(3, tooMany)], "maxClientCnxns"],
   [
     "an unknown message that continues before a past cause",
     [...repeated(50, fsync, 180), ...repeated(3, unknown)],
@@ -125,8 +129,8 @@ test.each<[string, readonly string[], Options?]>([
   ["an election", election],
   ["the probes of status", repeated(5, handshake)],
   ["a stray warning", repeated(2, unknown)],
-  ["old trouble", [...repeated(9, fsync, 400), `${at(0)},000 [main] INFO  A: now`]],
-  ["the trouble of an earlier process", repeated(9, fsync, 100), { uptimeSeconds: 90 }],
+  ["old errors", [...repeated(9, fsync, 400), `${at(0)},000 [main] INFO  A: now`]],
+  ["the errors of an earlier process", repeated(9, fsync, 100), { uptimeSeconds: 90 }],
   ["the warnings of its start", repeated(9, unknown), { uptimeSeconds: 30 }],
   ["the consequences of a rollout", repeated(9, timedOut), { disruptions: [run] }],
   ["the consequences of a dead peer", repeated(9, timedOut), { hasFailingPeer: true }],

@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
 import type { HostCopies } from "../../../../src/operations/backup/restore/find-copies.ts";
-import type { Site } from "../../../../src/operations/backup/restore/sites.ts";
-import { adviceFor, situationOf } from "../../../../src/operations/backup/restore/situation.ts";
+import type { ServerHost } from "../../../../src/operations/backup/restore/server-hosts.ts";
+import { adviceFor, buildCopyInventory } from "../../../../src/operations/backup/restore/copy-inventory.ts";
 
 function server(host: string, state: HostCopies["state"], zxid: bigint): HostCopies {
   const copy = { host, path: "/data/version-2", kind: "server", zxid, dataId: "a" } as const;
-  return { site: { host, part: "voter" } as Site, state, problems: [], copies: [copy] };
+  return { serverHost: { host, membership: "voter" } as ServerHost, state, problems: [], copies: [copy] };
 }
 
 test.each([
@@ -14,5 +14,7 @@ test.each([
   ["in a later epoch", 0x200000025n, /^No copy is recommended: the data on z1 is from a later epoch(?!.*resync=)/],
 ])("the advice for a serving ensemble, if a waiting server is %s", (_, zxid, advice) => {
   const serving = ["z2", "z3"].map((host) => server(host, "serving", 0x100000004n));
-  expect(adviceFor(situationOf([server("z1", "waiting", zxid), ...serving]), "zookeeper").join(" ")).toMatch(advice);
+  expect(adviceFor(buildCopyInventory([server("z1", "waiting", zxid), ...serving]), "zookeeper").join(" ")).toMatch(
+    advice,
+  );
 });

@@ -1,4 +1,4 @@
-// Decides whether trouble continues or is past. Past trouble explains no outage, gets no remedy and doesn't affect the verdict.
+// Decides whether errors and crashes continue. Past ones explain no outage, get no remedy and don't affect the verdict.
 import type { LogEntry } from "../../logs/log-entries.ts";
 import { isOutOfMemory } from "./exits.ts";
 

@@ -1,7 +1,8 @@
-// Finds the trouble that a service has logged: groups its recent warnings and errors, and looks the largest groups up.
+// Groups the warnings and errors that a service has logged in the last five minutes, and looks the largest groups up.
 //
-// If a healthy server has logged "Too many connections from … - max is 60" 19 times in the last minute, `troubleOf` returns that
-// line, its count, and a cause that names `maxClientCnxns`. The cause comes from the daemon's catalog, which marks some messages:
+// If a healthy server has logged "Too many connections from … - max is 60" 19 times in the last minute, `findRecentError` returns
+// that line, its count, and a cause that names `maxClientCnxns`. The cause comes from the daemon's catalog, which marks some
+// messages:
 //
 //     inconclusive   the message is routine, and is never named as a cause
 //     alsoAfter      a "probe" of mesosc, or a normal "election", also causes the message
@@ -18,8 +19,8 @@ import {
 import { entriesIn, kindOfEntry, type LogEntry } from "../../logs/log-entries.ts";
 import type { Announcements } from "./exits.ts";
 import type { HostReport } from "./host-report.ts";
-import { isStillLogged, type CurrentRun } from "./past-trouble.ts";
-import type { LoggedTrouble, ServiceStatus } from "../status.ts";
+import { isStillLogged, type CurrentRun } from "./ongoing-errors.ts";
+import type { LoggedError, ServiceStatus } from "../status.ts";
 
 /** `report_recent` in diagnose.sh reads the same period. */
 const recentSeconds = 300;
@@ -31,13 +32,13 @@ const repetitions = 3;
 const frequentRepetitions = 12;
 const maxGroups = 30;
 
-export interface Trouble {
-  readonly logged: LoggedTrouble;
+export interface RecentError {
+  readonly logged: LoggedError;
   /** Undefined if the catalog doesn't have the message. */
   readonly known: KnownMessage | undefined;
 }
 
-export interface Situation extends CurrentRun {
+export interface LogContext extends CurrentRun {
   readonly hasFailingPeer: boolean;
   /** Whether a peer runs without being healthy, and its own host doesn't show why. */
   readonly hasStrugglingPeer: boolean;
@@ -61,21 +62,21 @@ interface Group {
 }
 
 /** The group that most likely shows a cause. */
-export function troubleOf(
+export function findRecentError(
   { service: { member, desired } }: ServiceStatus,
   report: HostReport,
   { disruptions }: Announcements,
-  situation: Situation,
-): Trouble | undefined {
+  logContext: LogContext,
+): RecentError | undefined {
   const facts = (keyword: string): readonly string[] => report.after("report", desired.name, keyword);
-  const started = report.now - (situation.uptimeSeconds ?? Infinity);
+  const started = report.now - (logContext.uptimeSeconds ?? Infinity);
   // A healthy service's errors during a rollout or a restart by mesosc don't count: restarts make the other services log errors.
   const isAnnounced = ({ time }: LogEntry): boolean =>
     disruptions.some(({ from, ended }) => from <= time && time <= ended);
   // `recent` has the log lines. `written` is the time of the log's last write, from which their time zone is inferred.
   const entries = entriesIn(facts("recent"), Number(facts("written")[0]))
     .filter(({ time }) => time >= Math.max(started - 1, report.now - recentSeconds))
-    .filter((entry) => !situation.isWorking || !isAnnounced(entry));
+    .filter((entry) => !logContext.isWorking || !isAnnounced(entry));
   const groups = [...groupBy(entries, kindOfEntry).values()]
     .toSorted((left, right) => right.length - left.length)
     .slice(0, maxGroups)
@@ -83,46 +84,46 @@ export function troubleOf(
       const last = own.at(-1) ?? own[0];
       const known = firstKnownMessage(last.lines, member.role.target, {
         version: member.version,
-        observed: situation.observed,
+        observed: logContext.observed,
       });
       const messages = messagesIn(last.lines, member.role.target);
       const isRoutine = messages.some(({ inconclusive }) => inconclusive);
       const followsProbes = messages.some(({ alsoAfter }) => alsoAfter === "probe");
       const followsElections = messages.some(({ alsoAfter }) => alsoAfter === "election");
       // An election that has left the service unhealthy wasn't a normal one, so fewer of its messages suffice.
-      const isOccasional = followsProbes || (followsElections && situation.isWorking);
+      const isOccasional = followsProbes || (followsElections && logContext.isWorking);
       let minEntries = 1;
       if (isOccasional) minEntries = frequentRepetitions;
       else if (followsElections) minEntries = repetitions;
-      const isPast = !isStillLogged(own, report.now, situation);
+      const isPast = !isStillLogged(own, report.now, logContext);
       return { entries: own, last, known, isRoutine, isOccasional, minEntries, isPast };
     })
     .filter((group) => group.entries.length >= group.minEntries)
     .filter((group) => group.known !== undefined || !group.isRoutine)
-    .filter((group) => !situation.isWorking || troublesWorkingService(group, started, situation));
+    .filter((group) => !logContext.isWorking || affectsHealthyService(group, started, logContext));
   const [top] = groups.toSorted((left, right) => rankOf(right) - rankOf(left));
   return top && { known: top.known, logged: describeGroup(top, report.now) };
 }
 
 /** Whether a group is worth reporting although the service is healthy. `started` is the time at which its process started. */
-function troublesWorkingService(
+function affectsHealthyService(
   { entries, last, known, isRoutine }: Group,
   started: number,
-  situation: Situation,
+  logContext: LogContext,
 ): boolean {
   const isRepeated = entries.length >= repetitions;
   // Mesos warns of everyday events, such as a declined offer that has expired.
   if (known === undefined) return isRepeated && (last.isError || !last.isGlog) && last.time > started + startupSeconds;
   // A vague message, such as a failed connection, is probably just the consequence of the peer's failure.
-  if (known.facts.general === true && situation.hasFailingPeer) return false;
+  if (known.facts.general === true && logContext.hasFailingPeer) return false;
   // A leader logs the same timeout for a follower with a slow disk, and for one that has crashed or is cut off.
-  if (situation.leadsFailedPeers && known.facts.codes?.includes("zk-timing") === true) return false;
+  if (logContext.leadsFailedPeers && known.facts.codes?.includes("zk-timing") === true) return false;
   // One routine entry can explain a peer's failure: only the leader logs why it has dropped a follower that can't join.
-  if (isRepeated || (isRoutine && situation.hasStrugglingPeer)) return true;
+  if (isRepeated || (isRoutine && logContext.hasStrugglingPeer)) return true;
   return !isRoutine && (last.isError || last.time > started + startupSeconds);
 }
 
-/** Present trouble comes first, and then a specific cause. The sort is stable, so the count decides the rest. */
+/** Ongoing errors come first, and then a specific cause. The sort is stable, so the count decides the rest. */
 function rankOf({ known, isOccasional, isPast }: Group): number {
   // A server that rejects a connection for any reason also logs a failed handshake.
   const isVague = known?.facts.general === true || isOccasional;
@@ -130,7 +131,7 @@ function rankOf({ known, isOccasional, isPast }: Group): number {
   return isPast ? precision : 3 + precision;
 }
 
-function describeGroup({ entries, last, known, isPast }: Group, now: number): LoggedTrouble {
+function describeGroup({ entries, last, known, isPast }: Group, now: number): LoggedError {
   // The catalog's match, or else the root cause.
   const exception = last.exceptions.find((line) => line === known?.line) ?? last.exceptions.at(-1);
   return {
