@@ -19,7 +19,7 @@ import {
 } from "../shape.ts";
 import type { Json } from "../value.ts";
 import type { Report } from "../value-type.ts";
-import { existingFilesAt, type Located } from "../../diagnostics/spell.ts";
+import { isStated, type Located } from "../../diagnostics/spell.ts";
 
 type FieldType = Pick<FieldFacts, "is" | "in" | "above" | "unique" | "demands">;
 
@@ -275,7 +275,7 @@ function rejectType(datum: Datum, path: string, expected: string, { reject }: Co
 
 /** ` in 1.11.0`, or nothing for existing files that don't state their version. */
 function mentionVersion(at: Located, version: Version): string {
-  return existingFilesAt(at)?.shows("version") === false ? "" : ` in ${version}`;
+  return isStated(at, "version") ? ` in ${version}` : "";
 }
 
 function buildObject(properties: readonly Property[]): Json {

@@ -23,7 +23,7 @@ import { applies, meets } from "../../model/conditions.ts";
 import { listOf } from "../../catalog/condition.ts";
 import { removal } from "../../diagnostics/advice.ts";
 import { settingSpan, wordSpan, writtenKey } from "../../model/spans.ts";
-import { existingFilesAt, spell } from "../../diagnostics/spell.ts";
+import { existingFilesAt, isImplicit, spell } from "../../diagnostics/spell.ts";
 import { unlessSetByJvm } from "../unseen-jvm-flags.ts";
 import { booleanPrograms, isBooleanProgram } from "./boolean-programs.ts";
 
@@ -53,7 +53,7 @@ framework chronos on m[1..2] { mail_server = "mail.example.com:25" }
     for (const { setting, member, caution, span } of cautions) {
       if (isBooleanProgram(setting)) continue;
       // Import derives some options, such as `log_dir`, from settings that do have an effect.
-      if (existingFilesAt(span)?.sets(setting.option.name) === false) continue;
+      if (isImplicit(span, setting.option.name)) continue;
       const found = { ...noEffect(span, writtenKey(setting), member, caution.why), severity: caution.severity };
       // Existing files may not show the JVM flags. If such a flag could set a missing option, the warning becomes a notice.
       yield unlessSetByJvm(member, found, optionsRuledOut(caution));
