@@ -21,12 +21,12 @@ import {
   differenceFrom,
   readInput,
   requireChecked,
-  type CheckResult,
   type Compiled,
   type GeneratedTree,
   type Input,
   type NodeTree,
 } from "./library.ts";
+import type { CheckResult } from "./check-result.ts";
 import { printSnapshot } from "../../compiler/emit/snapshot.ts";
 import { generate } from "../../compiler/generate/generate.ts";
 import { exportJson, type ExportJson } from "../../operations/export/export-json.ts";

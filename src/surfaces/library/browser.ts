@@ -6,11 +6,11 @@ import {
   compileResult,
   differenceFrom,
   requireChecked,
-  type CheckResult,
   type Compiled,
   type GeneratedTree,
   type Input,
 } from "./library.ts";
+import type { CheckResult } from "./check-result.ts";
 import { printSnapshot } from "../../compiler/emit/snapshot.ts";
 import { generate } from "../../compiler/generate/generate.ts";
 import { exportJson, type ExportJson } from "../../operations/export/export-json.ts";

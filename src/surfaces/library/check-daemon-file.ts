@@ -7,7 +7,7 @@ import { withOperands } from "../../readers/import/plain/plain-files.ts";
 import { showSkipped } from "../../readers/import/plain/skipped-input.ts";
 import { lint, type LintInput } from "../../readers/lint/lint.ts";
 import { keepVerifiedLintFixes } from "../../readers/lint/verify-fixes.ts";
-import type { CheckResult } from "./library.ts";
+import type { CheckResult } from "./check-result.ts";
 
 export async function checkDaemonFile(request: AnalysisRequest, text: string): Promise<CheckResult> {
   const { disk, file, folder } = request;

@@ -1,7 +1,6 @@
 // The parts of the library that Node.js and browsers share.
 import { analyze, type Analysis, type AnalysisInput } from "../../compiler/analysis.ts";
-import type { Skipped } from "../../compiler/diagnostics/format.ts";
-import { diagnosticsJson, type DiagnosticJson, type SuppressedJson } from "../../compiler/diagnostics/formats/json.ts";
+import { diagnosticsJson, type DiagnosticJson } from "../../compiler/diagnostics/formats/json.ts";
 import { printText } from "../../compiler/diagnostics/formats/text.ts";
 import { plain } from "../../compiler/diagnostics/palette.ts";
 import type { CheckedCluster } from "../../compiler/model/cluster.ts";
@@ -18,6 +17,7 @@ import { readMain } from "../../compiler/workspace/cluster-files.ts";
 import { isClusterSource } from "../../compiler/workspace/cluster-source.ts";
 import { keepVerifiedFixes } from "../../compiler/workspace/verify-fixes.ts";
 import { analyzeOnDisk, inputOnDisk, type AnalysisRequest } from "../../compiler/workspace/workspace.ts";
+import type { CheckResult } from "./check-result.ts";
 
 /** A cluster file and its context. */
 export interface Input {
@@ -31,22 +31,6 @@ export interface Input {
   readonly targets?: readonly string[];
   /** The variables for `secret("env:NAME")`. Defaults to `process.env`; in a browser, to an empty environment. */
   readonly environment?: Readonly<Record<string, string | undefined>>;
-}
-
-export interface CheckResult {
-  /** Sorted by position. */
-  readonly diagnostics: readonly DiagnosticJson[];
-  /** Diagnostics suppressed by `mesosc: allow` comments, with their reasons. */
-  readonly suppressed: readonly SuppressedJson[];
-  /** Missing secrets, such as `env:PASSWORD`. Checks of their values were skipped. Omitted if none are missing. */
-  readonly missingSecrets?: readonly string[];
-  /** Only for a daemon's own file: the relevant input that was not checked. Omitted if there is none. */
-  readonly skipped?: readonly Skipped[];
-  /**
-   * True if there are no errors, unless a daemon's own file was skipped entirely. A missing secret is an error in `compile`, and in
-   * `check` if mesosc.json makes it one.
-   */
-  readonly ok: boolean;
 }
 
 /**

@@ -8,5 +8,6 @@ export type {
   ExportJson as ExportedCluster,
   ServiceJson as ExportedService,
 } from "../../operations/export/export-json.ts";
-export { ClusterError, format, type CheckResult, type FormatResult, type Input, type NodeTree } from "./library.ts";
+export type { CheckResult } from "./check-result.ts";
+export { ClusterError, format, type FormatResult, type Input, type NodeTree } from "./library.ts";
 export { version } from "../../support/version.ts";

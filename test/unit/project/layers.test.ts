@@ -321,11 +321,13 @@ describe("layers", () => {
     expect(wrong).toEqual([]);
   });
 
-  test("there are no import cycles, including type imports", () => {
+  test("there are no import cycles, including type imports and dynamic ones", () => {
+    // Shell completion is a command that reads the list of all commands.
+    const commandList = "src/surfaces/cli/commands.generated.ts";
     const next = new Map<string, string[]>();
     for (const each of imports) {
       const target = targetOf(each);
-      if (target !== undefined && each.kind !== "dynamic")
+      if (target !== undefined && !(target === commandList && each.kind === "dynamic"))
         next.set(each.from, [...(next.get(each.from) ?? []), target]);
     }
     const cycles: string[] = [];
