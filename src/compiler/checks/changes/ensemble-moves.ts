@@ -16,6 +16,7 @@ import {
   isSameEnsemble,
   originalName,
   serverAddress,
+  splitAddress,
   type EnsembleAddresses,
 } from "../../model/clients/zk-state.ts";
 import type { Cluster, Ensemble } from "../../model/cluster.ts";
@@ -77,8 +78,7 @@ function previousEnsemble(list: ClientList, cluster: Cluster, previous: ClusterR
 /** A loopback address also stands for the service's own host. */
 function addressesIn({ servers, host: ownHost }: ClientList, cluster: Cluster): readonly string[] {
   return servers.flatMap((server) => {
-    const colon = server.lastIndexOf(":");
-    const [host, port] = [server.slice(0, colon), server.slice(colon + 1)];
+    const { host, port } = splitAddress(server);
     return (isLoopback(host) ? [host, ownHost] : [host]).map((each) => serverAddress(cluster, each, port));
   });
 }

@@ -38,7 +38,7 @@ export function isSameEnsemble(left: EnsembleAddresses, right: EnsembleAddresses
 
 /** Omits loopback addresses, which are different servers for the hosts of different clusters. */
 export function routableAddresses(ensemble: EnsembleAddresses): readonly string[] {
-  return [...ensemble].filter((address) => !isLoopback(address.slice(0, address.lastIndexOf(":"))));
+  return [...ensemble].filter((address) => !isLoopback(splitAddress(address).host));
 }
 
 /** The given addresses, and all others of the ensembles that they belong to. */
@@ -60,6 +60,12 @@ export function addressesOf(cluster: Cluster, name: string): readonly string[] {
 /** A node's name and its address give the same result. */
 export function serverAddress(cluster: Cluster, host: string, port: number | string): string {
   return `${normalHost(sameHostOf(cluster)(host))}:${port}`;
+}
+
+/** Splits `zk1:2181` at its last colon, so an IPv6 address keeps its own colons and any brackets. */
+export function splitAddress(address: string): { readonly host: string; readonly port: string } {
+  const colon = address.lastIndexOf(":");
+  return { host: address.slice(0, colon), port: address.slice(colon + 1) };
 }
 
 const sameHostOf = memoize(sameHost);

@@ -5,6 +5,7 @@
 import { basename, dirname, extname, isAbsolute, join, relative, resolve, sep } from "node:path";
 import { WillRenameFilesRequest, type FileRename, type WorkspaceEdit } from "vscode-languageserver";
 import type { Edit } from "../../../compiler/diagnostics/code.ts";
+import { isWithin } from "../../../compiler/emit/system.ts";
 import { matchesExclude } from "../../../compiler/settings/exclude.ts";
 import type { Span } from "../../../compiler/text/source.ts";
 import { pathOf, uriOf } from "../documents.ts";
@@ -60,14 +61,9 @@ function createMoves(renames: readonly FileRename[], session: Session): Move["de
   // If a request names both a directory and a file in it, the file's own destination applies.
   moves.sort((left, right) => right.before.length - left.before.length);
   return (path) => {
-    const move = moves.find(({ before }) => isInside(before, path));
+    const move = moves.find(({ before }) => isWithin(before, path));
     return move === undefined ? path : join(move.after, relative(move.before, path));
   };
-}
-
-function isInside(directory: string, path: string): boolean {
-  const rest = relative(directory, path);
-  return rest.split(sep)[0] !== ".." && !isAbsolute(rest);
 }
 
 const globCharacter = /[*?[\]{}!]/;
@@ -90,7 +86,7 @@ function updateGlob({ text, span }: WrittenPath, matches: readonly string[], mov
   const moved = movedPath(directory, move);
   const isMatched = (path: string): boolean => {
     const base = resolve(move.to, moved);
-    return isInside(base, path) && matchesExclude([pattern], relative(base, path), path);
+    return isWithin(base, path) && matchesExclude([pattern], relative(base, path), path);
   };
   const kept = matches.flatMap((path) => {
     const destination = move.destinationOf(path);
