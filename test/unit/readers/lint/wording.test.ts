@@ -155,3 +155,11 @@ test("a risky value that no line has is called the default", async () => {
   expect(await messageIn(file())).toMatch(/^the default `MESOS_WORK_DIR.*\/tmp\/mesos` risks/);
   expect(await messageIn(file({ MESOS_WORK_DIR: "/tmp/mesos" }))).toMatch(/^`MESOS_WORK_DIR.*\/tmp\/mesos` risks/);
 });
+
+test("the message and the label that a check declares for existing files replace its own", async () => {
+  const { diagnostics } = await checkFiles({ "zoo.cfg": `${basicSettings}\nserver.1=10.0.0.1:2888:3888\n` });
+  expect(diagnostics.find(({ code }) => code === "ensemble-single")).toMatchObject({
+    message: "the server runs standalone: if it is down, every service that depends on ZooKeeper is unavailable",
+    label: "no other servers",
+  });
+});
