@@ -4,8 +4,16 @@ import type { DaemonTarget, FileFacts, InitTarget, Platform } from "../../src/co
 import type { Service } from "../../src/compiler/generate/tree.ts";
 import { render } from "../../src/compiler/targets/render.ts";
 import { serviceView } from "../../src/compiler/generate/service-view.ts";
+import type { ServiceLimits } from "../../src/compiler/targets/service-limits.ts";
 
 export const targets = linkedBuiltinTargets();
+
+const limits: Required<ServiceLimits> = {
+  restart: "always",
+  restartDelaySeconds: 20,
+  stopTimeoutSeconds: 30,
+  openFiles: 16384,
+};
 
 /** A minimal service, with `changes` applied. */
 export function aService(changes: Partial<Service> = {}): Service {
@@ -20,10 +28,7 @@ export function aService(changes: Partial<Service> = {}): Service {
     workingDirectory: undefined,
     directories: [],
     after: [],
-    restart: "always",
-    restartDelaySeconds: 20,
-    stopTimeoutSeconds: 30,
-    openFiles: 16384,
+    ...limits,
     kill: "group",
     successStatus: [],
     switchedOff: [],

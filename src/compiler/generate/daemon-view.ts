@@ -12,6 +12,7 @@ import { serviceUser, jvmArguments, limitsOf } from "../model/service-settings.t
 import { isKnown, joinTexts, mask, matches, type Text } from "../../support/secret.ts";
 import { serverLineOf, suffixOf } from "../record/server-address.ts";
 import { secretFileNamed, settingNamed } from "../targets/available-values.ts";
+import { limitKeys, type LimitName } from "../targets/service-limits.ts";
 import type { View } from "../targets/render.ts";
 import { argumentOf, argumentsOf } from "./arguments.ts";
 import type { Installation } from "./installation.ts";
@@ -44,12 +45,14 @@ export function viewValue(
     case "service.user":
       return quoter.quote({ text: serviceUser(member, layout) });
     case "service.open_files":
-      return quoteLimit("open_files", member, quoter);
+      return quoteLimit("openFiles", member, quoter);
     // A container doesn't inherit the limits of its service, so its template needs those that the cluster file sets.
     case "given.open_files":
-      return member.service.has("open_files") ? quoteLimit("open_files", member, quoter) : undefined;
+      return member.service.has(limitKeys.openFiles) ? quoteLimit("openFiles", member, quoter) : undefined;
     case "given.stop_timeout":
-      return member.service.has("stop_timeout") ? quoteLimit("stop_timeout", member, quoter) : undefined;
+      return member.service.has(limitKeys.stopTimeoutSeconds)
+        ? quoteLimit("stopTimeoutSeconds", member, quoter)
+        : undefined;
     case "jvm.words":
       return quoteJvmWords(member, quoter);
     case "jvm.arguments":
@@ -72,10 +75,9 @@ export function viewValue(
   }
 }
 
-function quoteLimit(name: "open_files" | "stop_timeout", member: Member, quoter: Quoter): string {
-  const { openFiles, stopTimeoutSeconds } = limitsOf(member);
-  const limit = name === "open_files" ? openFiles : stopTimeoutSeconds;
-  return quoter.quote({ text: String(limit), origin: member.service.get(name)?.origin });
+function quoteLimit(name: LimitName, member: Member, quoter: Quoter): string {
+  const origin = member.service.get(limitKeys[name])?.origin;
+  return quoter.quote({ text: String(limitsOf(member)[name]), origin });
 }
 
 function quoteJvmWords(member: Member, quoter: Quoter): View {

@@ -1,9 +1,11 @@
 // The values that the templates of init systems can use. All conditions are precomputed, and all strings are quoted.
 import { revealOutline } from "../../support/secret.ts";
+import type { ServiceVariable } from "../targets/available-values.ts";
 import type { UnitSection } from "../targets/directives.ts";
 import { keystoreScriptPath } from "../model/tls/converted-keystore.ts";
 import { guardPath } from "../model/state-directories.ts";
 import type { View } from "../targets/render.ts";
+import { templateLimitNames } from "../targets/service-limits.ts";
 import type { Platform, Reader } from "../targets/target.ts";
 import { memoize } from "../../support/memoize.ts";
 import type { Service } from "./tree.ts";
@@ -96,7 +98,7 @@ export function serviceView(
   const script = service.stateDirectories === undefined ? keystoreScript : guardPath(service.name);
   const linesIn = (section: UnitSection): string =>
     (service.unitLines ?? []).flatMap((line) => (line.section === section ? line.text : [])).join("\n");
-  const own = {
+  const own: Record<ServiceVariable, View> = {
     name: service.name,
     description: quoting.description(oneLine(service.description)),
     program: quote(quoting.program, program),
@@ -122,9 +124,6 @@ export function serviceView(
     restarts: service.restart !== "no",
     restartsAlways: service.restart === "always",
     restartsOnFailure: service.restart === "on-failure",
-    restartDelaySeconds: String(service.restartDelaySeconds),
-    stopTimeoutSeconds: String(service.stopTimeoutSeconds),
-    openFiles: String(service.openFiles),
     killsGroup: service.kill === "group",
     successStatus: service.successStatus.map(String),
     unitLines: linesIn("Unit"),
@@ -136,7 +135,8 @@ export function serviceView(
     order,
     stopOrder,
   };
-  return Object.assign(own, factsView(platform));
+  const limits = Object.fromEntries(templateLimitNames.map((name) => [name, String(service[name])]));
+  return Object.assign(own, limits, factsView(platform));
 }
 
 /**

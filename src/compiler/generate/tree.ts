@@ -1,5 +1,5 @@
 // The generated files and services of each node, in memory.
-import type { ServiceLimits } from "../model/service-settings.ts";
+import type { ServiceLimits } from "../targets/service-limits.ts";
 import type { NodeRecord } from "../record/record.ts";
 import type { Text } from "../../support/secret.ts";
 import type { Origin } from "../model/cluster.ts";

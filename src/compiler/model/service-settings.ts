@@ -2,25 +2,18 @@
 import language from "../targets/language.generated.json" with { type: "json" };
 import { parseDuration } from "../catalog/types/amount.ts";
 import type { Text } from "../../support/secret.ts";
+import { limitKeys, type ServiceLimits } from "../targets/service-limits.ts";
 import type { LayoutFacts } from "../targets/target.ts";
 import type { Member } from "./cluster.ts";
 import { memoizeText } from "../../support/memoize.ts";
 
-export interface ServiceLimits {
-  /** The maximum number of open files. */
-  readonly openFiles: number;
-  readonly restart: "always" | "on-failure" | "no";
-  readonly restartDelaySeconds: number;
-  readonly stopTimeoutSeconds: number;
-}
-
-export function limitsOf(member: Member): ServiceLimits {
-  const restart = member.service.get("restart")?.text;
+export function limitsOf(member: Member): Required<ServiceLimits> {
+  const restart = member.service.get(limitKeys.restart)?.text;
   return {
-    openFiles: numberOf(member, "open_files"),
+    openFiles: numberOf(member, limitKeys.openFiles),
     restart: restart === "no" || restart === "on-failure" ? restart : "always",
-    restartDelaySeconds: numberOf(member, "restart_delay", member.role.target.rollout.restartDelay),
-    stopTimeoutSeconds: numberOf(member, "stop_timeout"),
+    restartDelaySeconds: numberOf(member, limitKeys.restartDelaySeconds, member.role.target.rollout.restartDelay),
+    stopTimeoutSeconds: numberOf(member, limitKeys.stopTimeoutSeconds),
   };
 }
 

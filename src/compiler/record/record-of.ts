@@ -17,6 +17,7 @@ import type { ClusterRecord, NodeRecord, RecordValue, ServiceRecord } from "./re
 import { serverLineOf } from "./server-address.ts";
 import { serverKey } from "./server-line.ts";
 import { contentValue, settingValue } from "./value.ts";
+import { limitKeys, limitNames } from "../targets/service-limits.ts";
 import type { LayoutFacts } from "../targets/target.ts";
 import { memoize } from "../../support/memoize.ts";
 import { trustedCas } from "./tls-stores.ts";
@@ -96,14 +97,9 @@ const fixedVariables = memoize(({ service: { environment = {} } }: LayoutFacts) 
 
 /** Keyed by their names in the `service` section. Durations are in seconds. */
 export function limitsIn(member: Member): Readonly<Record<string, string>> {
-  const { openFiles, restart, restartDelaySeconds, stopTimeoutSeconds } = limitsOf(member);
-  return {
-    open_files: String(openFiles),
-    restart,
-    restart_delay: String(restartDelaySeconds),
-    stop_timeout: String(stopTimeoutSeconds),
-    ...Object.fromEntries(unitSettingsOf(member)),
-  };
+  const limits = limitsOf(member);
+  const entries = limitNames.map((name) => [limitKeys[name], String(limits[name])] as const);
+  return Object.fromEntries([...entries, ...unitSettingsOf(member)]);
 }
 
 function passedOptions({ settings, role }: Member): readonly (readonly [string, RecordValue])[] {

@@ -1,4 +1,5 @@
 // The names that manifests and templates can refer to.
+import { templateLimitNames, type LimitName } from "./service-limits.ts";
 
 /**
  * The values that a file's `view` can pass to its template, in addition to `setting:NAME` and `secret-file:NAME`. Each
@@ -38,11 +39,7 @@ export const viewShapes: Readonly<Record<string, readonly string[] | undefined>>
 
 export const viewPaths: readonly string[] = Object.keys(viewShapes);
 
-/**
- * The values that init system templates can use, in addition to the platform's `facts`.
- * src/compiler/generate/service-view.ts computes them.
- */
-export const serviceNames: readonly string[] = [
+const serviceVariables = [
   "name",
   "description",
   "program",
@@ -66,9 +63,7 @@ export const serviceNames: readonly string[] = [
   "restarts",
   "restartsAlways",
   "restartsOnFailure",
-  "restartDelaySeconds",
-  "stopTimeoutSeconds",
-  "openFiles",
+  ...templateLimitNames,
   "killsGroup",
   "successStatus",
   "unitLines",
@@ -78,7 +73,16 @@ export const serviceNames: readonly string[] = [
   "usesNewline",
   "order",
   "stopOrder",
-];
+] as const;
+
+/**
+ * The values that init system templates can use, in addition to the platform's `facts`.
+ * src/compiler/generate/service-view.ts computes them.
+ */
+export const serviceNames: readonly string[] = serviceVariables;
+
+/** The names in `serviceNames` other than the limits. */
+export type ServiceVariable = Exclude<(typeof serviceVariables)[number], LimitName>;
 
 /** The values that client templates can use. src/operations/clients/connection-settings.ts computes them. */
 export const clientNames: readonly string[] = [

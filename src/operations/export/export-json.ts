@@ -12,6 +12,7 @@ import {
 } from "../../compiler/model/cluster.ts";
 import { layoutOf } from "../../compiler/model/layout-of.ts";
 import { jvmArguments, limitsOf, serviceUser } from "../../compiler/model/service-settings.ts";
+import type { ServiceLimits } from "../../compiler/targets/service-limits.ts";
 import { clientRecords } from "../../compiler/record/client-records.ts";
 import type { ClientRecord } from "../../compiler/record/record.ts";
 import { defaultOptions, environmentJson, publicJvmArgument, publicText, setOptions } from "./export-values.ts";
@@ -86,12 +87,7 @@ export interface ServiceJson {
   readonly environment: Readonly<Record<string, string>>;
 }
 
-export interface LimitsJson {
-  readonly openFiles: number;
-  readonly restart: "always" | "on-failure" | "no";
-  readonly restartDelaySeconds: number;
-  readonly stopTimeoutSeconds: number;
-}
+export type LimitsJson = ServiceLimits;
 
 export interface BackupJson {
   readonly to: string;
@@ -161,7 +157,6 @@ function serviceJson(member: Member, cluster: Cluster): ServiceJson | undefined 
   const layout = layoutOf(member);
   if (layout === undefined) return undefined;
   const { node, role } = member;
-  const { openFiles, restart, restartDelaySeconds, stopTimeoutSeconds } = limitsOf(member);
   const backup = backupOf(member, cluster);
   const options = setOptions(member);
   return {
@@ -177,7 +172,7 @@ function serviceJson(member: Member, cluster: Cluster): ServiceJson | undefined 
     metrics: featureOf(member, "metrics") !== undefined,
     heapBytes: heapOf(member)?.bytes ?? null,
     jvm: jvmArguments(member).map(publicJvmArgument),
-    limits: { openFiles, restart, restartDelaySeconds, stopTimeoutSeconds },
+    limits: limitsOf(member),
     backup:
       backup === undefined
         ? null
