@@ -1,5 +1,6 @@
 // The editor's settings for each workspace folder: `let` overrides, custom target directories, and the output directory.
-import { dirname, relative, resolve } from "node:path";
+import { dirname, resolve } from "node:path";
+import { isWithin } from "../../compiler/emit/system.ts";
 import type { Connection, WorkspaceFolder } from "vscode-languageserver";
 import {
   definitionValues,
@@ -92,7 +93,7 @@ export function createSettings(
 }
 
 function isInside(path: string, folder: string): boolean {
-  return folder === "" || !relative(folder, path).startsWith("..");
+  return folder === "" || isWithin(folder, path);
 }
 
 /** Accepts the section `mesosc` or an object that contains it, and ignores values of the wrong type. */
