@@ -1,7 +1,7 @@
 // Compiles a cluster and imports the files of its nodes.
 import { storeOf } from "../../src/readers/hosts/files/node-files.ts";
 import { generate } from "../../src/compiler/generate/generate.ts";
-import { importCluster, type Imported } from "../../src/readers/import/import-cluster.ts";
+import { importCluster, type ImportResult } from "../../src/readers/import/import-cluster.ts";
 import type { NodeSource } from "../../src/readers/import/nodes/imported-node.ts";
 import type { CheckedCluster } from "../../src/compiler/model/cluster.ts";
 import { memoize } from "../../src/support/memoize.ts";
@@ -21,6 +21,6 @@ export function generatedHosts(cluster: CheckedCluster): readonly NodeSource[] {
   }));
 }
 
-export function importAgain(cluster: CheckedCluster): Promise<Imported> {
+export function importAgain(cluster: CheckedCluster): Promise<ImportResult> {
   return importCluster(generatedHosts(cluster), { name: cluster.name, targets });
 }

@@ -1,34 +1,33 @@
 // Records an option of a daemon, along with the contents of the file that it references.
 //
 // `addOption(daemon, "work_dir", "/data", "/etc/default/mesos")` stores `{ text: "/data", file: "/etc/default/mesos" }` in
-// `daemon.options`. An omitted key is a private key that the collector, which copies a host's files, has replaced with a marker.
-// The `addOmitted…` functions report that the user has to supply it.
+// `daemon.options`. collect.sh replaces private keys with a marker, so such a value is reported instead of imported.
 import { isPrintable } from "../../compiler/catalog/types/text.ts";
 import { nameOf } from "./files/node-files.ts";
 import { addOmittedFile, addOmittedValue, hasOmittedKey } from "./files/omitted-keys.ts";
-import type { GivenOption } from "./daemon-arguments.ts";
+import type { ConfiguredOption } from "./daemon-arguments.ts";
 import { addUnknown, noteSecret, resolveLayoutPath, type DaemonDraft } from "./daemon-draft.ts";
-import { unknownText } from "./syntax/shell-words.ts";
-import { indexByName, setting, type Setting, type Traced } from "./syntax/traced.ts";
+import { unknownMarker } from "./syntax/shell-words.ts";
+import { indexByName, setting, type TracedSetting, type Traced } from "./syntax/traced.ts";
 import { traceFlags, type CommandWords } from "./syntax/command-words.ts";
 
-/** `raw` is undefined for a flag without a value. `file` sets the option, and `written` is the position there. */
+/** `raw` is undefined for a flag without a value. `file` sets the option, and `traced` is the position there. */
 export function addOption(
   daemon: DaemonDraft,
   name: string,
   raw: string | undefined,
   file: string,
-  written?: Setting,
+  traced?: TracedSetting,
 ): void {
-  if (raw?.includes(unknownText) === true) return addUnknown(daemon, name, file, written);
+  if (raw?.includes(unknownMarker) === true) return addUnknown(daemon, name, file, traced);
   if (hasOmittedKey(raw)) return addOmittedValue(daemon, name, file);
   daemon.names.add(name);
   const text = trimmed(daemon, name, raw);
   // A default path to one of the daemon's own files isn't a cluster setting.
-  const defaultPath = daemon.found.layout.service.arguments?.defaults?.[name];
+  const defaultPath = daemon.layoutMatch.layout.service.arguments?.defaults?.[name];
   if (defaultPath !== undefined && resolveLayoutPath(daemon, defaultPath) === text) return;
   const path = /^(?:file:(?:\/\/)?)?(\/.*)$/.exec(text ?? "")?.[1];
-  const given = { text, content: undefined, file, written };
+  const given = { text, content: undefined, file, traced };
   daemon.options.set(name, path === undefined ? given : withContent(daemon, name, given, path));
   // An option is secret if only the owner can read the file that sets it, or the file whose contents it uses.
   noteSecret(daemon, name, file);
@@ -43,14 +42,14 @@ export function addFlags(
   file: string,
 ): void {
   if (flags.length === 0) return;
-  const written = indexByName(traceFlags(words));
+  const traced = indexByName(traceFlags(words));
   for (const { name, value } of flags)
-    addOption(daemon, name, value, file, written.get(name) ?? setting("flag", name, value ?? "", "--"));
+    addOption(daemon, name, value, file, traced.get(name) ?? setting("flag", name, value ?? "", "--"));
 }
 
 /** Whitespace around a number or a path is never intended. Some start scripts also strip it from the end of strings. */
 function trimmed(
-  { found: { target, layout } }: DaemonDraft,
+  { layoutMatch: { target, layout } }: DaemonDraft,
   name: string,
   text: string | undefined,
 ): string | undefined {
@@ -60,9 +59,9 @@ function trimmed(
 }
 
 /** Reads the file at `path` if the option refers to its contents, or if the file holds the option's value. */
-function withContent(daemon: DaemonDraft, name: string, given: GivenOption, path: string): GivenOption {
-  const { found, files } = daemon;
-  const { type, file: isFile = false } = found.target.options.get(name) ?? {};
+function withContent(daemon: DaemonDraft, name: string, given: ConfiguredOption, path: string): ConfiguredOption {
+  const { layoutMatch, files } = daemon;
+  const { type, file: isFile = false } = layoutMatch.target.options.get(name) ?? {};
   const usesContent = isFile || type === "credentials" || type === "whitelist";
   // Given a path, Mesos reads JSON from the file even without `file://`.
   const isValueInFile = type === "json" || (!usesContent && given.text?.startsWith("file://") === true);

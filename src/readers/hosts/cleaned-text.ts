@@ -2,12 +2,12 @@
 // tolerate such text, so `import` reports what it left out. Lint uses the same predicates.
 import { formatList } from "../../compiler/diagnostics/wording.ts";
 import { isServerKey, parseServerValue } from "../../compiler/record/server-line.ts";
-import type { Unused } from "./daemon-arguments.ts";
+import type { ImportIssue } from "./daemon-arguments.ts";
 import { findLostBackslashes, readPropertyEntries, trimLikeJava, type Property } from "./syntax/properties.ts";
 import type { Traced } from "./syntax/traced.ts";
 
 /** Yields one entry for trailing blanks and one for backslashes. An entry without names isn't reported. */
-export function* describeCleanedProperties({ text, origin }: Traced, file: string): Iterable<Unused> {
+export function* describeCleanedProperties({ text, origin }: Traced, file: string): Iterable<ImportIssue> {
   if (origin?.kind !== "file") return;
   const properties = readPropertyEntries(text);
 
@@ -29,7 +29,7 @@ export function* describeCleanedProperties({ text, origin }: Traced, file: strin
 }
 
 /** ZooKeeper parses the first line of `myid` as a number, without trimming it. */
-export function* describeCleanedId({ text, origin }: Traced, file: string): Iterable<Unused> {
+export function* describeCleanedId({ text, origin }: Traced, file: string): Iterable<ImportIssue> {
   const [firstLine = ""] = text.split(/[\r\n]/);
   if (origin?.kind !== "file" || isJavaLong(firstLine)) return;
   yield { names: ["myid"], file, reason: "the characters around the server ID, with which ZooKeeper doesn't start" };

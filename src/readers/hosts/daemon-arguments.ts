@@ -2,7 +2,7 @@
 import type { Version } from "../../compiler/catalog/version.ts";
 import type { Launch } from "../../compiler/model/launch.ts";
 import type { LayoutFacts, DaemonTarget } from "../../compiler/targets/target.ts";
-import type { Setting, Traced } from "./syntax/traced.ts";
+import type { TracedSetting, Traced } from "./syntax/traced.ts";
 
 /** How and where a daemon is installed. */
 export interface InstalledDaemon {
@@ -31,14 +31,14 @@ export interface DaemonArguments extends InstalledDaemon {
   /** The file with the command line, if the daemon is running and its environment was also collected. */
   readonly process: string | undefined;
   /** The file with the command line of its process or container, even if nothing else about it was collected. */
-  readonly runsAs?: string | undefined;
+  readonly commandLineFile?: string | undefined;
   /** `running` if a process confirms the settings. Undefined if they come from files, and the daemon may or may not run. */
   readonly state?: "running" | "stopped" | undefined;
   /** The parent of `bin`, if the start file has the executable's path: `/opt/confluent-7.2.1`. */
   readonly home: string | undefined;
   readonly user: string | undefined;
   /** Keyed by the names that the configuration uses. */
-  readonly options: ReadonlyMap<string, GivenOption>;
+  readonly options: ReadonlyMap<string, ConfiguredOption>;
   /** Variables that are not options. */
   readonly environment: ReadonlyMap<string, string>;
   /** The variables that the generated service would set, and that the daemon runs without. */
@@ -48,9 +48,9 @@ export interface DaemonArguments extends InstalledDaemon {
   readonly secrets: ReadonlySet<string>;
   /** The server id in `myid`. */
   readonly id: number | undefined;
-  /** `open_files`, `restart` and so on, named as in a cluster file's `service` section. */
-  readonly behavior: ReadonlyMap<string, string>;
-  readonly unused: readonly Unused[];
+  /** Named as in a cluster file, such as `open_files` and `restart`. */
+  readonly serviceSettings: ReadonlyMap<string, string>;
+  readonly importIssues: readonly ImportIssue[];
   /** Set if the daemon runs in a container. Its paths have been mapped to the host. */
   readonly container?: {
     readonly image: string;
@@ -64,30 +64,30 @@ export interface DaemonArguments extends InstalledDaemon {
   };
   /** Required configuration files that are missing or have no settings. */
   readonly missing: readonly string[];
-  readonly written: WrittenSettings;
+  readonly traced: TracedSettings;
 }
 
 /** Where the settings other than the effective options are written. */
-export interface WrittenSettings {
+export interface TracedSettings {
   /** The variables, the directives of a unit, and the keys of a Compose service. */
-  readonly names: ReadonlyMap<string, Setting>;
+  readonly names: ReadonlyMap<string, TracedSetting>;
   /** All lines of the properties files by key, including those that a later line overrides. */
-  readonly properties: ReadonlyMap<string, readonly Setting[]>;
+  readonly properties: ReadonlyMap<string, readonly TracedSetting[]>;
   /** The main properties file, and then the one that it includes. */
   readonly propertyFiles: readonly PropertyFile[];
   /** The effective JVM options, including the system properties that are options of the daemon. */
   readonly jvm: readonly Traced[];
   /** The content of `myid`, even if it isn't a number. */
-  readonly id: Setting | undefined;
+  readonly id: TracedSetting | undefined;
 }
 
 export interface PropertyFile {
   readonly content: Traced;
-  readonly settings: readonly Setting[];
+  readonly settings: readonly TracedSetting[];
 }
 
 /** Configuration that a cluster file can't express. */
-export interface Unused {
+export interface ImportIssue {
   /** Names without values, which can be secret. If the list is empty, nothing is reported. */
   readonly names: readonly string[];
   readonly file: string;
@@ -101,7 +101,7 @@ export interface Unused {
    * or not every start script passes it on. `outdated`: the file changed after the daemon read it.
    * `omitted`: the collector left the private key of this setting on the host.
    */
-  readonly because?: "unknown" | "outdated" | "omitted" | undefined;
+  readonly cause?: "unknown" | "outdated" | "omitted" | undefined;
   /** Set if the file has these names more than once. */
   readonly isRepeated?: true;
   /** Set if the entry is a mistake in the file, which `mesosc check` reports too. */
@@ -110,8 +110,11 @@ export interface Unused {
   readonly question?: { readonly ask: string; readonly help: string } | undefined;
 }
 
-export interface GivenOption {
-  /** If the path on the host is unknown, the mount's source with the unknown part marked, such as `copiedDirectory` and `/data`. */
+export interface ConfiguredOption {
+  /**
+   * If the path on the host is unknown, the mount's source with the unknown part marked, such as `projectDirectoryMarker` and
+   * `/data`.
+   */
   readonly mountedFrom?: string | undefined;
   /** What a cluster file gets instead of an unknown directory. Null leaves it to the default. */
   readonly assumed?: string | null;
@@ -128,5 +131,5 @@ export interface GivenOption {
   /** The file that sets the option. */
   readonly file: string;
   /** The form in which the daemon gets the option, and where its value is written. Undefined if the value is derived. */
-  readonly written?: Setting | undefined;
+  readonly traced?: TracedSetting | undefined;
 }

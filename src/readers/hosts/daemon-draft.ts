@@ -1,27 +1,26 @@
 // The mutable state that accumulates while a daemon's files are read.
 //
 // For a unit that runs `/opt/zk/bin/zkServer.sh start-foreground` with `JVMFLAGS=-Xmx2g`, `createDraft` returns a draft whose
-// `variables` has `JVMFLAGS`, and whose `options` are still empty. Throughout, `written` means "with its position in a file".
+// `variables` has `JVMFLAGS`, and whose `options` are still empty.
 import type { ServiceDefinition } from "./init/service-definition.ts";
 import { fillPath, isGeneratedFile } from "./layouts/layouts.ts";
-import type { Candidate } from "./layouts/match-layout.ts";
+import type { LayoutMatch } from "./layouts/match-layout.ts";
 import { withDefaults, type NodeFiles } from "./files/node-files.ts";
-import type { GivenOption, PropertyFile, Unused } from "./daemon-arguments.ts";
+import type { ConfiguredOption, PropertyFile, ImportIssue } from "./daemon-arguments.ts";
 import { unknownDirectory, unknownValue } from "./unknown-values.ts";
-import { indexByName, type Setting, type Traced } from "./syntax/traced.ts";
-import { parseAssignments, traceVariables } from "./syntax/written.ts";
+import { indexByName, type TracedSetting, type Traced } from "./syntax/traced.ts";
+import { parseAssignments, traceVariables } from "./syntax/traced-commands.ts";
 
 export interface Variable {
   readonly name: string;
   readonly value: string;
   /** Where it is set. */
   readonly file: string;
-  readonly written: Setting;
+  readonly traced: TracedSetting;
 }
 
 export interface DaemonDraft {
-  /** The layout that matches the service's command, such as ZooKeeper's tarball in /opt/zk, and that command. */
-  readonly found: Candidate;
+  readonly layoutMatch: LayoutMatch;
   readonly service: ServiceDefinition;
   /** Where the service is defined, or else its name. */
   readonly file: string;
@@ -30,15 +29,14 @@ export interface DaemonDraft {
   readonly files: NodeFiles;
 
   /** These become the fields of `DaemonArguments`. */
-  readonly options: Map<string, GivenOption>;
+  readonly options: Map<string, ConfiguredOption>;
   readonly environment: Map<string, string>;
-  /** `open_files`, `restart` and so on, named as in a cluster file's `service` section. */
-  readonly behavior: Map<string, string>;
+  readonly serviceSettings: Map<string, string>;
   readonly secrets: Set<string>;
-  readonly unused: Unused[];
+  readonly importIssues: ImportIssue[];
 
   /** The start script's variables. */
-  readonly variables: Map<string, Setting>;
+  readonly variables: Map<string, TracedSetting>;
   /** JVM arguments, keyed by the variable that holds them. */
   readonly jvmVariables: Map<string, readonly Traced[]>;
   /** The variable that last set each option. */
@@ -50,42 +48,42 @@ export interface DaemonDraft {
   /** The names of all settings and variables that were found, including those without an effect. */
   readonly names: Set<string>;
   /** The positions that findings point to: of variables and directives by name, and of the lines of properties files. */
-  readonly written: {
-    readonly names: Map<string, Setting>;
-    readonly properties: Map<string, readonly Setting[]>;
+  readonly traced: {
+    readonly names: Map<string, TracedSetting>;
+    readonly properties: Map<string, readonly TracedSetting[]>;
     readonly propertyFiles: PropertyFile[];
   };
 }
 
-export function createDraft(found: Candidate, service: ServiceDefinition, hostFiles: NodeFiles): DaemonDraft {
-  const behavior = new Map(service.behavior);
-  const openFiles = found.command?.openFiles;
-  if (openFiles !== undefined) behavior.set("open_files", openFiles);
+export function createDraft(layoutMatch: LayoutMatch, service: ServiceDefinition, hostFiles: NodeFiles): DaemonDraft {
+  const serviceSettings = new Map(service.serviceSettings);
+  const openFiles = layoutMatch.command?.openFiles;
+  if (openFiles !== undefined) serviceSettings.set("open_files", openFiles);
   // A command has the assignments of the service and of the scripts that lead to it. Without one, only the service's exist.
-  const { words = [], variables: assignments = service.written?.variables ?? [] } = found.command?.written ?? {};
-  const variables = traceVariables(found.environment, [...assignments, ...parseAssignments(words)]);
+  const { words = [], variables: assignments = service.traced?.variables ?? [] } = layoutMatch.command?.traced ?? {};
+  const variables = traceVariables(layoutMatch.environment, [...assignments, ...parseAssignments(words)]);
   return {
-    found,
+    layoutMatch,
     service,
-    file: ownScriptOf(found) ?? service.file ?? service.name,
+    file: ownScriptOf(layoutMatch) ?? service.file ?? service.name,
     hostFiles,
-    files: found.layout.packaged === undefined ? hostFiles : withDefaults(hostFiles, found.layout.packaged),
+    files: layoutMatch.layout.packaged === undefined ? hostFiles : withDefaults(hostFiles, layoutMatch.layout.packaged),
     options: new Map(),
     environment: new Map(),
-    behavior,
+    serviceSettings,
     secrets: new Set(),
-    unused: [],
+    importIssues: [],
     variables,
     jvmVariables: new Map(),
     optionVariables: new Map(),
     logDestinations: new Map(),
     included: new Map(),
     names: new Set(),
-    written: {
+    traced: {
       names: new Map([
         ...variables,
         // The variables that a container's image ignores, and the directives of a unit or the keys of a Compose service.
-        ...indexByName([...(service.written?.ignored ?? []), ...(service.written?.keys ?? [])]),
+        ...indexByName([...(service.traced?.ignored ?? []), ...(service.traced?.keys ?? [])]),
       ]),
       properties: new Map(),
       propertyFiles: [],
@@ -97,22 +95,22 @@ export function createDraft(found: Candidate, service: ServiceDefinition, hostFi
  * The start script that mesosc generates for the generic packaging (`custom`), if the service runs it. The script has all
  * settings, and is private if one is secret. Only that packaging has a `launch`: the class path or executable of its command.
  */
-export function ownScriptOf(found: Candidate): string | undefined {
-  const script = found.command?.file ?? "";
-  return found.launch !== undefined && isGeneratedFile(script, found) ? script : undefined;
+export function ownScriptOf(layoutMatch: LayoutMatch): string | undefined {
+  const script = layoutMatch.command?.file ?? "";
+  return layoutMatch.launch !== undefined && isGeneratedFile(script, layoutMatch) ? script : undefined;
 }
 
 /** Reports a value that only a command on the host can compute. */
 export function addUnknown(
-  { found: { target }, names, options, unused }: DaemonDraft,
+  { layoutMatch: { target }, names, options, importIssues }: DaemonDraft,
   name: string,
   file: string,
-  written?: Setting,
+  traced?: TracedSetting,
 ): void {
   names.add(name);
   if (target.stateDirectories.includes(name))
-    options.set(name, { text: unknownDirectory, content: undefined, file, written });
-  unused.push(
+    options.set(name, { text: unknownDirectory, content: undefined, file, traced });
+  importIssues.push(
     unknownValue(target, name, file, "depends on the output of a command, or on a variable that no file sets"),
   );
 }
@@ -123,6 +121,6 @@ export function noteSecret({ files, secrets }: DaemonDraft, name: string, file: 
 }
 
 /** Maps one of the layout's paths to its location on this host. */
-export function resolveLayoutPath({ found }: DaemonDraft, path: string): string {
-  return found.moved.get(path) ?? fillPath(path, found);
+export function resolveLayoutPath({ layoutMatch }: DaemonDraft, path: string): string {
+  return layoutMatch.actualPaths.get(path) ?? fillPath(path, layoutMatch);
 }

@@ -9,15 +9,15 @@ import type { DaemonTarget } from "../../compiler/targets/target.ts";
 import { harmless } from "../../support/password-patterns.ts";
 import { Secret, type Text } from "../../support/secret.ts";
 import { hasPassword, isRelatedToPasswords, looksRandom } from "../../support/plain-passwords.ts";
-import { resolveOption, type ResolvedOption } from "./given-option.ts";
-import type { GivenOption, DaemonArguments } from "./daemon-arguments.ts";
+import { resolveOption, type ResolvedOption } from "./resolve-option.ts";
+import type { ConfiguredOption, DaemonArguments } from "./daemon-arguments.ts";
 import { readLimits } from "./init/service-limits.ts";
 import { unknownDirectory } from "./unknown-values.ts";
 import { isSameValue } from "../records/compare-values.ts";
 
 /** Option names are resolved in `version`, or else in the latest version that has them. `address` is the node's address. */
 export function daemonRecord(daemon: DaemonArguments, version: Version | undefined, address?: string): ServiceRecord {
-  const { target, instance, service, user, jvm, id, behavior } = daemon;
+  const { target, instance, service, user, jvm, id, serviceSettings } = daemon;
   const options = Object.fromEntries(recordOptions(daemon, version));
   return {
     name: service,
@@ -28,7 +28,7 @@ export function daemonRecord(daemon: DaemonArguments, version: Version | undefin
     init: daemon.init,
     user,
     id,
-    limits: readLimits(behavior),
+    limits: readLimits(serviceSettings),
     options,
     environment: Object.fromEntries(
       customVariables(daemon, address).map(([name, value]) => [name, markSecret(daemon, `environment ${name}`, value)]),
@@ -70,7 +70,12 @@ export function isPasswordValue(value: string, name = ""): boolean {
 }
 
 /** Whether two spellings of an option mean the same, such as `--quiet` and `--quiet=true`, or attributes in different orders. */
-export function isSameOption(target: DaemonTarget, name: string, left: GivenOption, right: GivenOption): boolean {
+export function isSameOption(
+  target: DaemonTarget,
+  name: string,
+  left: ConfiguredOption,
+  right: ConfiguredOption,
+): boolean {
   if (left.text === right.text && left.content === right.content) return true;
   const [first, second] = [left, right].map((given) => resolveInLatest(target, undefined, name, given));
   return first !== undefined && second !== undefined && isSameValue(givenValue(first), givenValue(second)) === true;
@@ -80,7 +85,7 @@ function resolveInLatest(
   target: DaemonTarget,
   version: Version | undefined,
   name: string,
-  given: GivenOption,
+  given: ConfiguredOption,
 ): ResolvedOption | undefined {
   for (const each of version === undefined ? target.releases.toReversed() : [version]) {
     const resolved = resolveOption(target, each, name, given);

@@ -26,15 +26,15 @@ export class ExpansionError extends UsageError {
  */
 export function locateExpansionErrors<Result>(
   read: () => Result,
-  rename: (path: string) => { readonly path: string; readonly shown: string },
+  rename: (path: string) => { readonly path: string; readonly displayPath: string },
 ): Result {
   try {
     return read();
   } catch (error) {
     const reference = error instanceof ExpansionError ? error.reference : error;
     if (!(reference instanceof ExpansionTooLarge)) throw error;
-    const at = traceBack(reference.written) ?? { path: "", content: "", start: 0, end: 0, settings: [] };
-    const { path, shown } = rename(at.path);
-    throw new ExpansionError(reference, { ...at, path }, shown);
+    const at = traceBack(reference.sourceText) ?? { path: "", content: "", start: 0, end: 0, settings: [] };
+    const { path, displayPath } = rename(at.path);
+    throw new ExpansionError(reference, { ...at, path }, displayPath);
   }
 }

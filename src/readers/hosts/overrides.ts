@@ -19,10 +19,10 @@ export interface Override {
 export function overridesOf(daemon: InstalledService): readonly Override[] {
   const { layout, member, service } = daemon;
   const { init, initFlavor, version } = member;
-  const own = [...daemonFiles(daemon), ...initFiles(daemon, service, "files")];
+  const generatedFiles = [...daemonFiles(daemon), ...initFiles(daemon, service, "files")];
   return overridesIn(layout, init.flavours[initFlavor], version, member.node.platform)
     .flatMap(({ path, line }) => (placeholdersKnown(path, daemon) ? [{ path: fillPath(path, daemon), line }] : []))
-    .filter(({ path }) => !own.some((file) => matchesPath(path, file.path)));
+    .filter(({ path }) => !generatedFiles.some((file) => matchesPath(path, file.path)));
 }
 
 /** The paths still contain placeholders. Without a version, returns the overrides of all versions. */

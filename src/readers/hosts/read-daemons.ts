@@ -8,14 +8,6 @@
 //     processes/         prefers the values of a running process, if one was collected
 //
 // The result is one `DaemonArguments`, with the options `dataDir` and `clientPort`, `jvm: ["-Xmx2g"]` and `id: 1`.
-//
-//     packaging    a way to install a daemon, such as `debian` or `tarball`. The generic one, `custom`, keeps any command.
-//     layout       a packaging's files, start command and variables in a range of versions, from targets/
-//     candidate    a layout that matches a service's command. The chosen one is called `found`.
-//     draft        the mutable result while one daemon is read (daemon-draft.ts)
-//     written      a value with its position in the user's file
-//     unused       a report of something that a cluster file can't express
-//     collector    src/runtime/host/collect.sh, which copies a host's files, and stores facts about its processes in /mesosc
 import { splitZkUrl } from "../../compiler/catalog/zk-url.ts";
 import { listServers } from "../../compiler/record/server-line.ts";
 import type { DaemonTarget, LayoutFacts, Platform, Targets } from "../../compiler/targets/target.ts";
@@ -87,9 +79,9 @@ function isUsedBy(daemons: readonly DaemonArguments[], { options, id }: DaemonAr
   const valuesOf = (name: string): readonly string[] => daemons.flatMap((each) => each.options.get(name)?.text ?? []);
   const used = [...valuesOf("zk"), ...valuesOf("master")].flatMap((url) => splitZkUrl(url)?.servers ?? []);
   const listed = listServers(options).map(({ host }) => host);
-  const own = [...valuesOf("ip"), ...valuesOf("hostname"), files.read("/etc/hostname")?.trim()];
+  const hostNames = [...valuesOf("ip"), ...valuesOf("hostname"), files.read("/etc/hostname")?.trim()];
   // Any host can have a copy of zoo.cfg. A server also has a `myid`, or is in the list under one of its own names.
-  const isServer = id !== undefined || listed.some((host) => own.includes(host));
+  const isServer = id !== undefined || listed.some((host) => hostNames.includes(host));
   return isServer && used.some((server) => listed.includes(server.replace(/:\d+$/, "")));
 }
 

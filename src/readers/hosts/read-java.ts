@@ -1,5 +1,5 @@
-// Reads a daemon's JVM settings: the Java installation, its arguments, and the system properties that are daemon options.
-// The `read…` functions record their results in the draft. A word is one argument of a command.
+// Reads a daemon's JVM settings: the Java installation, its arguments, and the system properties that are daemon options. The
+// `read…` functions record their results in the draft.
 import { optionOfProperty } from "../../compiler/model/java/system-properties.ts";
 import type { OptionFacts } from "../../compiler/catalog/option.ts";
 import type { DaemonTarget } from "../../compiler/targets/target.ts";
@@ -7,19 +7,19 @@ import { addOption } from "./add-option.ts";
 import { addReserved } from "./add-variable.ts";
 import { isJava, isLike, jvmWordsIn } from "./syntax/command-words.ts";
 import { normalize } from "./files/node-files.ts";
-import type { Unused } from "./daemon-arguments.ts";
+import type { ImportIssue } from "./daemon-arguments.ts";
 import { addUnknown, noteSecret, type DaemonDraft } from "./daemon-draft.ts";
 import { installationOf } from "./processes/process-installation.ts";
-import { unknownText } from "./syntax/shell-words.ts";
+import { unknownMarker } from "./syntax/shell-words.ts";
 import { expandText } from "./syntax/shell.ts";
-import { setting, slice, toText, type Setting, type Traced } from "./syntax/traced.ts";
-import { traceVariables, traceWords } from "./syntax/written.ts";
+import { setting, slice, toText, type TracedSetting, type Traced } from "./syntax/traced.ts";
+import { traceVariables, traceWords } from "./syntax/traced-commands.ts";
 
 export interface JavaSettings {
   /** Without the system properties that are options of the daemon. */
   readonly jvm: readonly string[];
   /** With those system properties, and with the place where each argument is written. */
-  readonly written: readonly Traced[];
+  readonly traced: readonly Traced[];
 }
 
 /**
@@ -29,21 +29,21 @@ export interface JavaSettings {
 export function readJava(daemon: DaemonDraft, scriptWords: readonly string[]): JavaSettings {
   readJavaHome(daemon);
   const words = dropOverriddenSizes(readJvmWords(daemon, scriptWords));
-  return { jvm: extractOptions(daemon, words), written: words };
+  return { jvm: extractOptions(daemon, words), traced: words };
 }
 
 /**
  * The generic packaging runs Java directly, without a package's start script that adds or interprets arguments. Only this
- * packaging has `found.launch`, and `found.jvm` with the JVM arguments of its command.
+ * packaging has `layoutMatch.launch`, and `layoutMatch.jvm` with the JVM arguments of its command.
  */
-function hasGenericPackaging({ found }: DaemonDraft): boolean {
-  return found.launch !== undefined;
+function hasGenericPackaging({ layoutMatch }: DaemonDraft): boolean {
+  return layoutMatch.launch !== undefined;
 }
 
 /** Sets `JAVA_HOME` so that the generated service runs the same Java. */
 function readJavaHome(daemon: DaemonDraft): void {
-  const { found, environment } = daemon;
-  const { before: javaCommand, layout } = found;
+  const { layoutMatch, environment } = daemon;
+  const { wordsBefore: javaCommand, layout } = layoutMatch;
   const java = javaCommand.find(isJava);
   if (java === undefined || keepsJavaHome(daemon, java)) return;
   // The packaging's start script runs this Java, whatever is on the PATH.
@@ -65,7 +65,7 @@ function keepsJavaHome(daemon: DaemonDraft, java: string): boolean {
 const javaInHome = /^(\/.+)\/bin\/java$/;
 
 function parseJavaHome(java = ""): string | undefined {
-  return java.includes(unknownText) ? undefined : javaInHome.exec(normalize(java))?.[1];
+  return java.includes(unknownMarker) ? undefined : javaInHome.exec(normalize(java))?.[1];
 }
 
 /** The Java that runs, unless the generated service finds it too. The default Java isn't pinned, because updates move it. */
@@ -75,7 +75,7 @@ function findNonDefaultJava({ service, hostFiles, environment }: DaemonDraft): s
 }
 
 function readJvmWords(daemon: DaemonDraft, scriptWords: readonly string[]): readonly Traced[] {
-  const { jvm: genericWords, command } = daemon.found;
+  const { jvm: genericWords, command } = daemon.layoutMatch;
   // With the generic packaging, the command has all arguments. They count as secret if only its owner can read the command's
   // file. With the others, `addReserved` applies that rule to the file of each variable.
   if (genericWords !== undefined) {
@@ -89,7 +89,7 @@ function readJvmWords(daemon: DaemonDraft, scriptWords: readonly string[]): read
 
 /** The arguments from variables such as `JVMFLAGS`, then those from the command. Omits those that mesosc's templates add. */
 function mergeUserWords(daemon: DaemonDraft, scriptWords: readonly string[]): readonly Traced[] {
-  const { ownJvmWords: templateWords = [] } = daemon.found.layout;
+  const { ownJvmWords: templateWords = [] } = daemon.layoutMatch.layout;
   const fromVariables = [...daemon.jvmVariables.values()].flat().filter(({ text }) => !templateWords.includes(text));
   // Some scripts copy a variable's words to the command. Plain deduplication would break `--add-opens A --add-opens B`.
   const known = new Set([...fromVariables.map(toText), ...templateWords]);
@@ -98,8 +98,8 @@ function mergeUserWords(daemon: DaemonDraft, scriptWords: readonly string[]): re
 }
 
 /** The JVM arguments before the main class, excluding those that the start script adds itself. */
-function listCommandWords({ found, files }: DaemonDraft): readonly string[] {
-  const { before: javaCommand, target, layout, environment } = found;
+function listCommandWords({ layoutMatch, files }: DaemonDraft): readonly string[] {
+  const { wordsBefore: javaCommand, target, layout, environment } = layoutMatch;
   const addedByScript = (layout.startWords ?? []).map((word) => expandText(word, files, environment));
   const jvmWords = jvmWordsIn(javaCommand);
   return javaCommand
@@ -108,8 +108,8 @@ function listCommandWords({ found, files }: DaemonDraft): readonly string[] {
 }
 
 /** Finds where each word is written in the command. Start scripts pass `-J-Xmx1g` on as `-Xmx1g`. */
-function traceInCommand({ found: { command } }: DaemonDraft, words: readonly string[]): readonly Traced[] {
-  const commandWords = command?.written.words ?? [];
+function traceInCommand({ layoutMatch: { command } }: DaemonDraft, words: readonly string[]): readonly Traced[] {
+  const commandWords = command?.traced.words ?? [];
   return traceWords(
     words,
     commandWords.map((word) => (word.text.startsWith("-J-") ? slice(word, "-J".length) : word)),
@@ -120,7 +120,7 @@ function traceInCommand({ found: { command } }: DaemonDraft, words: readonly str
  * Splits a system property into a prefix, a name and a value. For the option `snapCount`, `-Dzookeeper.snapCount=9` has the
  * prefix `-Dzookeeper.`. If the property's name doesn't end with `option`, the prefix is `-D`.
  */
-function parseSystemProperty(word: Traced, option = ""): Setting {
+function parseSystemProperty(word: Traced, option = ""): TracedSetting {
   const end = word.text.indexOf("=");
   const start = option !== "" && word.text.endsWith(option, end) ? end - option.length : "-D".length;
   return setting("system-property", slice(word, start, end), slice(word, end + 1), word.text.slice(0, start));
@@ -133,21 +133,21 @@ function parseSystemProperty(word: Traced, option = ""): Setting {
  */
 function readLogging(daemon: DaemonDraft): void {
   const settings = indexVariablesAndProperties(daemon);
-  for (const { name, instead: equivalentSetting } of daemon.found.layout.reservedVariables ?? []) {
+  for (const { name, instead: equivalentSetting } of daemon.layoutMatch.layout.reservedVariables ?? []) {
     // Variables were already recorded when their files were read.
-    const written = name.startsWith("-D") ? settings.get(name) : undefined;
-    if (written !== undefined)
-      addReserved(daemon, { name, value: written.text, file: daemon.file, written }, equivalentSetting);
+    const traced = name.startsWith("-D") ? settings.get(name) : undefined;
+    if (traced !== undefined)
+      addReserved(daemon, { name, value: traced.text, file: daemon.file, traced }, equivalentSetting);
     // The directory matters only if the daemon logs to a file, which `addReserved` has recorded by now.
     if (daemon.logDestinations.size > 0) readLogDirectory(daemon, name, settings);
   }
 }
 
 /** System properties are keyed as `-Dname`. */
-function indexVariablesAndProperties(daemon: DaemonDraft): ReadonlyMap<string, Setting> {
-  const { found, variables, environment, written } = daemon;
-  const settings = new Map([...variables, ...traceVariables(environment, [...written.names.values()])]);
-  for (const word of traceInCommand(daemon, found.before)) {
+function indexVariablesAndProperties(daemon: DaemonDraft): ReadonlyMap<string, TracedSetting> {
+  const { layoutMatch, variables, environment, traced } = daemon;
+  const settings = new Map([...variables, ...traceVariables(environment, [...traced.names.values()])]);
+  for (const word of traceInCommand(daemon, layoutMatch.wordsBefore)) {
     const name = /^(-D[^=]+)=.*$/.exec(word.text)?.[1];
     if (name !== undefined) settings.set(name, parseSystemProperty(word));
   }
@@ -155,7 +155,7 @@ function indexVariablesAndProperties(daemon: DaemonDraft): ReadonlyMap<string, S
 }
 
 /** The name follows from `logger`: `-Dzookeeper.log.dir` from `-Dzookeeper.root.logger`, `ZOO_LOG_DIR` from `ZOO_LOG4J_PROP`. */
-function readLogDirectory(daemon: DaemonDraft, logger: string, settings: ReadonlyMap<string, Setting>): void {
+function readLogDirectory(daemon: DaemonDraft, logger: string, settings: ReadonlyMap<string, TracedSetting>): void {
   const name = logger.replace("root.logger", "log.dir").replace("LOG4J_PROP", "LOG_DIR");
   const directory = settings.get(name);
   if (name === logger || directory?.text.startsWith("/") !== true) return;
@@ -168,11 +168,15 @@ function readLogDirectory(daemon: DaemonDraft, logger: string, settings: Readonl
 const propertyFromVariable = /^(-D[\w.]+=)\$\{(\w+)(?::-\w+)?\}$/;
 
 /** Start scripts pass variables as system properties, so a non-default value in the command is imported as that variable. */
-function readScriptVariables({ found: { before: javaCommand, layout }, environment, files }: DaemonDraft): void {
+function readScriptVariables({
+  layoutMatch: { wordsBefore: javaCommand, layout },
+  environment,
+  files,
+}: DaemonDraft): void {
   for (const addedByScript of layout.startWords ?? []) {
     const [, prefix = "", variable] = propertyFromVariable.exec(addedByScript) ?? [];
     const actual = javaCommand.findLast((word) => word.startsWith(prefix));
-    if (variable === undefined || actual === undefined || actual.includes(unknownText)) continue;
+    if (variable === undefined || actual === undefined || actual.includes(unknownMarker)) continue;
     const isDefault = actual === expandText(addedByScript, files, []);
     if (!isDefault) environment.set(variable, actual.slice(prefix.length));
   }
@@ -190,14 +194,14 @@ function dropOverriddenSizes(words: readonly Traced[]): readonly Traced[] {
 
 /** Records the system properties that are daemon options, and returns the remaining words. */
 function extractOptions(daemon: DaemonDraft, words: readonly Traced[]): readonly string[] {
-  const { target } = daemon.found;
+  const { target } = daemon.layoutMatch;
   const configured = new Set(daemon.options.keys());
   const remaining: string[] = [];
   for (const word of words) {
     const { text } = word;
     const option = findOption(text, target);
     if (option === undefined || staysJvmOption(text, option, daemon)) {
-      if (text.includes(unknownText)) addUnknown(daemon, text.replaceAll(unknownText, "…"), daemon.file);
+      if (text.includes(unknownMarker)) addUnknown(daemon, text.replaceAll(unknownMarker, "…"), daemon.file);
       else remaining.push(text);
       continue;
     }
@@ -222,7 +226,7 @@ const dotSegment = /\/\.\.?\//;
 /** The generic packaging keeps a path that the option would reject, such as `-Dlog4j.configuration=log4j.properties`. */
 function staysJvmOption(word: string, option: string, daemon: DaemonDraft): boolean {
   if (!hasGenericPackaging(daemon)) return false;
-  const { type, pattern } = daemon.found.target.options.get(option) ?? {};
+  const { type, pattern } = daemon.layoutMatch.target.options.get(option) ?? {};
   const value = word.slice(word.indexOf("=") + 1);
   return type === "path" && (!new RegExp(pattern ?? "^/").test(value) || dotSegment.test(value));
 }
@@ -243,15 +247,15 @@ function toDecimal(text: string, option: OptionFacts | undefined): string {
 
 /** Reports a log file whose directory is unknown. */
 export function describeUnresolvedLogs({
-  found: { target },
+  layoutMatch: { target },
   logDestinations,
   options,
-}: DaemonDraft): readonly Unused[] {
+}: DaemonDraft): readonly ImportIssue[] {
   if (options.has("log_dir")) return [];
   return [...logDestinations].map(([destination, file]) => ({
     names: [destination],
     file,
     reason: `${target.title} will log to the journal instead of ${destination}, unless you set log_dir`,
-    because: "unknown",
+    cause: "unknown",
   }));
 }

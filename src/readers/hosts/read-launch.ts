@@ -7,7 +7,7 @@ import { absolutePath, type Launch } from "../../compiler/model/launch.ts";
 import { addOption } from "./add-option.ts";
 import type { DaemonArguments } from "./daemon-arguments.ts";
 import type { DaemonDraft } from "./daemon-draft.ts";
-import { resolveOption } from "./given-option.ts";
+import { resolveOption } from "./resolve-option.ts";
 import { fillNames } from "./layouts/layouts.ts";
 import { normalize } from "./files/node-files.ts";
 
@@ -16,13 +16,13 @@ export const temporaryPath = /^\/(?:var\/)?run(?:\/|$)|^\/tmp(?:\/|$)| \(deleted
 
 /** The part of the daemon's `launch` that goes into the cluster file. Undefined unless the packaging is the generic one. */
 export function launchToKeep(daemon: DaemonDraft, user: string): Launch | undefined {
-  const { found, hostFiles } = daemon;
-  if (found.launch === undefined) return undefined;
-  const start = fillNames(found.layout.service.command[0] ?? "", found);
+  const { layoutMatch, hostFiles } = daemon;
+  if (layoutMatch.launch === undefined) return undefined;
+  const start = fillNames(layoutMatch.layout.service.command[0] ?? "", layoutMatch);
   // `start` is the script that mesosc generates. If it exists, mesosc has deployed this service, and all settings are deliberate.
-  if (hostFiles.resolve(start) !== undefined) return found.launch;
+  if (hostFiles.resolve(start) !== undefined) return layoutMatch.launch;
   // The new service gets its own configuration file, so that the old installation stays intact.
-  const { config_file: _, ...launch } = found.launch;
+  const { config_file: _, ...launch } = layoutMatch.launch;
   const directory = launch.working_directory;
   return directory === undefined || canStartIn(directory, user) ? launch : { ...launch, working_directory: "/" };
 }
@@ -35,13 +35,13 @@ function canStartIn(directory: string, user: string): boolean {
 
 /** Resolves options such as Pulsar's `dataDir=data/zookeeper` against the working directory. */
 export function resolveRelativePaths(daemon: DaemonDraft): void {
-  const { found, options } = daemon;
-  const directory = found.command?.directory;
+  const { layoutMatch, options } = daemon;
+  const directory = layoutMatch.command?.directory;
   // A packaged start script may change the directory, so only its process shows the final one.
-  if (directory === undefined || (found.launch === undefined && daemon.service.isRunning !== true)) return;
-  for (const [name, { text = "", file, written }] of options) {
-    if (found.target.options.get(name)?.type !== "path" || /^(?:\/|\w+:|$)/.test(text)) continue;
-    addOption(daemon, name, normalize(absolutePath(text, directory)), file, written);
+  if (directory === undefined || (layoutMatch.launch === undefined && daemon.service.isRunning !== true)) return;
+  for (const [name, { text = "", file, traced }] of options) {
+    if (layoutMatch.target.options.get(name)?.type !== "path" || /^(?:\/|\w+:|$)/.test(text)) continue;
+    addOption(daemon, name, normalize(absolutePath(text, directory)), file, traced);
   }
 }
 

@@ -15,7 +15,7 @@ import { describeCleanedProperties } from "./cleaned-text.ts";
 import type { DaemonDraft } from "./daemon-draft.ts";
 import { readWords } from "./syntax/command-words.ts";
 import { readPropertyEntries } from "./syntax/properties.ts";
-import { unknownText } from "./syntax/shell-words.ts";
+import { unknownMarker } from "./syntax/shell-words.ts";
 import { readShell, withoutNewlines } from "./syntax/shell.ts";
 import { parseEnvironmentFile } from "./syntax/environment-file.ts";
 import {
@@ -27,14 +27,14 @@ import {
   slice,
   toText,
   trim,
-  type Setting,
+  type TracedSetting,
   type Traced,
 } from "./syntax/traced.ts";
 import { nameOf } from "./files/node-files.ts";
 
-export function readSettingsFile(facts: FileFacts, path: string, daemon: DaemonDraft): void {
-  const { reader = "plain", setting: option } = facts;
-  if (facts.layout === "file-per-option") return readOptionDirectory(facts, path, daemon);
+export function readSettingsFile(fileFacts: FileFacts, path: string, daemon: DaemonDraft): void {
+  const { reader = "plain", setting: option } = fileFacts;
+  if (fileFacts.layout === "file-per-option") return readOptionDirectory(fileFacts, path, daemon);
   // Such a file, like a log configuration, contains no options.
   if (option === undefined && reader === "plain") return;
   const content = daemon.files.trace(path);
@@ -42,23 +42,24 @@ export function readSettingsFile(facts: FileFacts, path: string, daemon: DaemonD
   if (option !== undefined) {
     // The whole file is one value, like /etc/mesos/zk. If another file of the layout has the same setting, as `ZK=` in
     // /etc/default/mesos-master does, this one is skipped: it counts only if that file reads it, with `cat`.
-    if (!hasFileWith(daemon.found.layout, `setting:${option}`)) addFile(daemon, option, withoutNewlines(content), path);
+    if (!hasFileWith(daemon.layoutMatch.layout, `setting:${option}`))
+      addFile(daemon, option, withoutNewlines(content), path);
     return;
   }
   if (reader === "properties") return readProperties(content, path, daemon);
-  if (reader === "json") return readJson(content, facts, path, daemon);
-  if (reader === "envfile" && facts.exportsAll !== true && daemon.service.init === "systemd") {
+  if (reader === "json") return readJson(content, fileFacts, path, daemon);
+  if (reader === "envfile" && fileFacts.exportsAll !== true && daemon.service.init === "systemd") {
     // Only systemd reads the file, and a `$` in it has no special meaning.
-    for (const [name, written] of indexByName(parseEnvironmentFile(content)))
-      addVariable(daemon, { name, value: written.text, file: path, written });
-  } else if (hasVariables(facts)) readVariables(content, facts, path, daemon);
+    for (const [name, traced] of indexByName(parseEnvironmentFile(content)))
+      addVariable(daemon, { name, value: traced.text, file: path, traced });
+  } else if (hasVariables(fileFacts)) readVariables(content, fileFacts, path, daemon);
 }
 
 function addFile(daemon: DaemonDraft, option: string, value: Traced, path: string): void {
   addOption(daemon, option, value.text, path, setting("file", nameOf(path), value));
 }
 
-function traceProperties(content: Traced): readonly Setting[] {
+function traceProperties(content: Traced): readonly TracedSetting[] {
   return readPropertyEntries(content.text).map(({ key, keyAt, value, valueAt }) => {
     const name = decoded(slice(content, keyAt.start, keyAt.end), key);
     const trimmed = trim(decoded(slice(content, valueAt.start, valueAt.end), value));
@@ -68,33 +69,33 @@ function traceProperties(content: Traced): readonly Setting[] {
 
 function readProperties(content: Traced, path: string, daemon: DaemonDraft): void {
   const lines = traceProperties(content);
-  daemon.written.propertyFiles.push({ content, settings: lines });
-  daemon.unused.push(...describeCleanedProperties(content, path));
+  daemon.traced.propertyFiles.push({ content, settings: lines });
+  daemon.importIssues.push(...describeCleanedProperties(content, path));
   const byKey = groupBy(lines, ({ origin }) => origin.name.text);
-  for (const [key, same] of byKey) daemon.written.properties.set(key, same);
+  for (const [key, same] of byKey) daemon.traced.properties.set(key, same);
   const duplicates = [...byKey].filter(([key, same]) => same.length > 1 && /^[\w.]+$/.test(key)).map(([key]) => key);
-  daemon.unused.push({
+  daemon.importIssues.push({
     names: duplicates,
     file: path,
     reason: `duplicate ${formatList(duplicates)}; only the last value is used`,
     isRepeated: true,
   });
-  for (const [name, written] of indexByName(lines)) {
-    const value = written.text;
+  for (const [name, traced] of indexByName(lines)) {
+    const value = traced.text;
     // A variable or a placeholder can stand for whole lines, which usually list the servers. A template's loop over the servers
     // arrives as `server.0` with an unknown value (`unknownServers` in syntax/placeholders.ts).
-    if (name.includes(unknownText) || (name === serverKey(0) && value === unknownText)) {
+    if (name.includes(unknownMarker) || (name === serverKey(0) && value === unknownMarker)) {
       const reason = "some lines depend on a placeholder, or on a variable that no file sets";
-      daemon.unused.push({ names: [serverKey("N")], file: path, reason, because: "unknown" });
+      daemon.importIssues.push({ names: [serverKey("N")], file: path, reason, cause: "unknown" });
       daemon.names.add(name);
       continue;
     }
-    const { includes, systemProperty = `.${name}` } = daemon.found.target.options.get(name) ?? {};
+    const { includes, systemProperty = `.${name}` } = daemon.layoutMatch.target.options.get(name) ?? {};
     // In this file, ZooKeeper turns `jute.maxbuffer` into `zookeeper.jute.maxbuffer`, which nothing reads.
     if (!systemProperty.endsWith(`.${name}`)) continue;
     // ZooKeeper writes this line to its dynamic configuration.
     if (name === "version") continue;
-    if (includes !== true) addOption(daemon, name, value, path, written);
+    if (includes !== true) addOption(daemon, name, value, path, traced);
     else if (!daemon.included.has(name)) {
       daemon.included.set(name, value);
       readProperties(daemon.files.trace(value) ?? { text: "" }, value, daemon);
@@ -102,14 +103,14 @@ function readProperties(content: Traced, path: string, daemon: DaemonDraft): voi
   }
 }
 
-function readJson(content: Traced, facts: FileFacts, path: string, daemon: DaemonDraft): void {
-  const { target } = daemon.found;
+function readJson(content: Traced, fileFacts: FileFacts, path: string, daemon: DaemonDraft): void {
+  const { target } = daemon.layoutMatch;
   // Go matches JSON keys case-insensitively, so `httpport` sets `httpPort`.
   const known = new Map([...target.options.keys()].map((name) => [name.toLowerCase(), name]));
   // A custom target can use this reader for YAML too. The template that writes such a file shows where its values are.
   const members = content.text.trimStart().startsWith("{")
     ? membersOf(content)
-    : settingsByTemplate(content, facts, target);
+    : settingsByTemplate(content, fileFacts, target);
   for (const member of members) {
     const name = member.origin.name.text;
     addOption(daemon, known.get(name.toLowerCase()) ?? name, member.text, path, member);
@@ -121,26 +122,26 @@ export function hasVariables({ reader }: FileFacts): boolean {
 }
 
 /** Reads a script that the start script sources. */
-function readVariables(content: Traced, facts: FileFacts, path: string, daemon: DaemonDraft): void {
-  const { found, hostFiles, files, variables } = daemon;
-  const exportsAll = facts.reader === "envfile" || facts.exportsAll === true;
+function readVariables(content: Traced, fileFacts: FileFacts, path: string, daemon: DaemonDraft): void {
+  const { layoutMatch, hostFiles, files, variables } = daemon;
+  const exportsAll = fileFacts.reader === "envfile" || fileFacts.exportsAll === true;
   const script = readShell(content, files, { exportsAll, given: variables });
-  for (const [name, written] of indexByName(script.written.variables)) {
-    variables.set(name, written);
-    daemon.written.names.set(name, written);
+  for (const [name, traced] of indexByName(script.traced.variables)) {
+    variables.set(name, traced);
+    daemon.traced.names.set(name, traced);
   }
   const isOnHost = hostFiles.resolve(path) !== undefined;
   // The start script itself interprets the reserved variables, such as `JVMFLAGS`, so they count even without `export`.
-  const reserved = found.layout.reservedVariables?.map(({ name }) => name) ?? [];
+  const reserved = layoutMatch.layout.reservedVariables?.map(({ name }) => name) ?? [];
   for (const name of new Set([...script.exported, ...reserved])) {
-    if (exportsAll && !reserved.includes(name) && isHelper(name, content.text, found.layout)) continue;
-    const written = variables.get(name);
-    if (written === undefined) continue;
-    const value = written.text;
+    if (exportsAll && !reserved.includes(name) && isHelper(name, content.text, layoutMatch.layout)) continue;
+    const traced = variables.get(name);
+    if (traced === undefined) continue;
+    const value = traced.text;
     // An unknown value in the package's default file isn't reported, because the generated service computes it in the same way.
-    if (isOnHost || !value.includes(unknownText)) addVariable(daemon, { name, value, file: path, written });
+    if (isOnHost || !value.includes(unknownMarker)) addVariable(daemon, { name, value, file: path, traced });
   }
-  for (const words of script.written.commands) addFlags(daemon, readWords(words.map(toText)).options, words, path);
+  for (const words of script.traced.commands) addFlags(daemon, readWords(words.map(toText)).options, words, path);
 }
 
 /** Whether a variable is used only to build another one in the same script, like `GC` in `JVMFLAGS="$GC"`. */
@@ -151,7 +152,7 @@ function isHelper(name: string, script: string, { startWords = [] }: LayoutFacts
 }
 
 /** Returns a JSON object's members. Strings are returned unquoted, and other values as JSON. */
-function membersOf(json: Traced): readonly Setting[] {
+function membersOf(json: Traced): readonly TracedSetting[] {
   const content = parseJson(json.text);
   const root = tryTo(() => locateJson(json.text, maxJsonDepth));
   const entries = new Map(root?.kind === "map" ? root.entries.map((entry) => [entry.key, entry]) : []);
@@ -159,8 +160,8 @@ function membersOf(json: Traced): readonly Setting[] {
     const entry = entries.get(name);
     const text = typeof value === "string" ? value : JSON.stringify(value);
     if (entry === undefined) return setting("property", name, text);
-    const [key, own] = [slice(json, entry.start, entry.end), slice(json, entry.value.start, entry.value.end)];
-    return setting("property", decoded(key, name), decoded(own, text));
+    const [key, tracedValue] = [slice(json, entry.start, entry.end), slice(json, entry.value.start, entry.value.end)];
+    return setting("property", decoded(key, name), decoded(tracedValue, text));
   });
 }
 
@@ -172,7 +173,7 @@ const maxJsonDepth = 100;
  * directories. The package's default files apply only to options that aren't set elsewhere.
  */
 function readOptionDirectory({ ignores = "^\\." }: FileFacts, path: string, daemon: DaemonDraft): void {
-  const { found, options, hostFiles, files } = daemon;
+  const { layoutMatch, options, hostFiles, files } = daemon;
   const ignored = new RegExp(ignores);
   for (const name of files.list(path)) {
     const file = `${path}/${name}`;
@@ -180,7 +181,7 @@ function readOptionDirectory({ ignores = "^\\." }: FileFacts, path: string, daem
     const content = files.trace(file);
     if (name.startsWith("?")) addOption(daemon, name.slice(1), undefined, file, setting("file", name, content ?? ""));
     else if (content !== undefined) addFile(daemon, name, withoutNewlines(content), file);
-    else if (/^(?:attributes|resources)$/.test(found.target.options.get(name)?.type ?? "")) {
+    else if (/^(?:attributes|resources)$/.test(layoutMatch.target.options.get(name)?.type ?? "")) {
       const entries = files.list(file).filter((entry) => !entry.startsWith("."));
       const pairs = entries.map((entry) =>
         join([entry, withoutNewlines(files.trace(`${file}/${entry}`) ?? { text: "" })], ":"),
@@ -195,9 +196,9 @@ function settingsByTemplate(
   content: Traced,
   { template = "", view = {} }: FileFacts,
   { templates }: DaemonTarget,
-): readonly Setting[] {
+): readonly TracedSetting[] {
   const lines = Array.from(matchAll(content, /[^\r\n]+/g), ([line]) => line);
-  const settings: Setting[] = [];
+  const settings: TracedSetting[] = [];
   for (const pattern of templates.get(template)?.text.split("\n") ?? []) {
     const sources = [...pattern.matchAll(/\{\{(\w+)\}\}/g)].flatMap(([, name = ""]) => view[name] ?? []);
     const [source = ""] = sources;
@@ -208,14 +209,10 @@ function settingsByTemplate(
     const index = lines.findIndex(({ text }) => text.startsWith(before) && text.endsWith(after));
     if (index < 0) continue;
     const [line = content] = lines.splice(index, 1);
-    const written = trim(slice(line, before.length, line.text.length - after.length));
-    const value = parseJson(written.text);
+    const traced = trim(slice(line, before.length, line.text.length - after.length));
+    const value = parseJson(traced.text);
     settings.push(
-      setting(
-        "property",
-        source.slice("setting:".length),
-        typeof value === "string" ? decoded(written, value) : written,
-      ),
+      setting("property", source.slice("setting:".length), typeof value === "string" ? decoded(traced, value) : traced),
     );
   }
   return settings;

@@ -1,7 +1,7 @@
 // Handles the values that start files don't determine. Each becomes a question, and none is replaced by a default.
 import type { DaemonTarget } from "../../compiler/targets/target.ts";
-import type { DaemonArguments, Unused } from "./daemon-arguments.ts";
-import { unknownText } from "./syntax/shell-words.ts";
+import type { DaemonArguments, ImportIssue } from "./daemon-arguments.ts";
+import { unknownMarker } from "./syntax/shell-words.ts";
 
 /** The value of a data directory that is unknown. It isn't a valid path, so the cluster file doesn't compile. */
 export const unknownDirectory = "<unknown>";
@@ -12,17 +12,17 @@ export function unknownValue(
   name: string,
   file: string,
   why: string,
-): Unused {
+): ImportIssue {
   const help = stateDirectories.includes(name)
     ? `Replace "${unknownDirectory}" with the directory on the host; the cluster file doesn't compile until then.`
     : "The cluster file lacks it; add it if it is needed.";
-  const explain: Unused["explain"] = (_, shown) => `In ${shown}, it ${why}.`;
+  const explain: ImportIssue["explain"] = (_, shown) => `In ${shown}, it ${why}.`;
   return {
     names: [name],
     file,
     reason: explain([name], file),
     explain,
-    because: "unknown",
+    cause: "unknown",
     question: { ask: `Which ${name} does ${title} use`, help },
   };
 }
@@ -31,16 +31,16 @@ export function unknownValue(
 export function withoutUnknownPaths(daemon: DaemonArguments): DaemonArguments {
   const { target, definedIn = daemon.service } = daemon;
   const why = "is in a volume or mount whose location only `docker inspect` shows";
-  const known = (file: string): string => (file.includes(unknownText) ? definedIn : file);
+  const known = (file: string): string => (file.includes(unknownMarker) ? definedIn : file);
   const options = new Map(daemon.options);
-  const unused = daemon.unused.map((each) => ({ ...each, file: known(each.file) }));
+  const importIssues = daemon.importIssues.map((each) => ({ ...each, file: known(each.file) }));
   for (const [name, given] of daemon.options) {
-    const isUnknown = given.content === undefined && given.text?.includes(unknownText) === true;
+    const isUnknown = given.content === undefined && given.text?.includes(unknownMarker) === true;
     const path = isUnknown ? { text: unknownDirectory, mountedFrom: given.text } : {};
     options.set(name, { ...given, ...path, file: known(given.file) });
     if (!isUnknown) continue;
     if (!target.stateDirectories.includes(name)) options.delete(name);
-    unused.push(unknownValue(target, name, definedIn, why));
+    importIssues.push(unknownValue(target, name, definedIn, why));
   }
-  return { ...daemon, options, unused };
+  return { ...daemon, options, importIssues };
 }

@@ -7,11 +7,11 @@ import type { ImportedDaemon } from "./nodes/imported-node.ts";
 import type { ImportedCluster } from "./roles/infer-roles.ts";
 import type { NamedCluster } from "./nodes/running-names.ts";
 import type { DaemonSettings } from "./settings/place-settings.ts";
-import { aboutRequiredOptions, requiredOptions, type LinkedMember } from "./settings/kept-defaults.ts";
+import { askAboutRequiredOptions, requiredOptions, type LinkedMember } from "./settings/kept-defaults.ts";
 import type { Question } from "./report/question.ts";
 import type { Skipped } from "./report/skipped.ts";
 import type { ExtractedFiles } from "./settings/extracted-files.ts";
-import type { Setting } from "./settings/setting-values.ts";
+import type { SettingEntry } from "./settings/setting-values.ts";
 import { writeSource } from "./write-source.ts";
 
 export interface CompleteSource {
@@ -31,7 +31,7 @@ interface Draft {
   readonly linked: Cluster | undefined;
 }
 
-type FindSettings = (daemon: ImportedDaemon, member: Member, context: SettingsContext) => Iterable<Setting>;
+type FindSettings = (daemon: ImportedDaemon, member: Member, context: SettingsContext) => Iterable<SettingEntry>;
 
 const maxPasses = 5;
 
@@ -56,12 +56,12 @@ export function completeSource(
 
   let skipped: readonly Skipped[] | undefined;
   for (let pass = 0; pass < maxPasses; pass++) {
-    const found = addSettings(settings, settingsToWrite, cluster, draft, known);
-    skipped ??= found.skipped;
-    if (!found.hasAdded) break;
+    const newSettings = addSettings(settings, settingsToWrite, cluster, draft, known);
+    skipped ??= newSettings.skipped;
+    if (!newSettings.hasAdded) break;
     draft = write();
   }
-  const assumed = aboutRequiredOptions(requiredOptions(linkedMembers(cluster, draft)));
+  const assumed = askAboutRequiredOptions(requiredOptions(linkedMembers(cluster, draft)));
   const questions = [...header.questions, ...assumed];
   const text = assumed.length === 0 ? draft.text : writeSource(cluster, { ...header, questions }, settings);
   return { text, skipped: skipped ?? [], questions, settings };
@@ -96,12 +96,12 @@ function addSettings(
     const reportSkipped = (path: string, reason: string, lines: readonly number[] = []): void => {
       skipped.push({ node: node.name, path, lines, reason });
     };
-    const own = settings.get(daemon) ?? new Map<string, NewValue>();
-    settings.set(daemon, own);
+    const daemonSettings = settings.get(daemon) ?? new Map<string, NewValue>();
+    settings.set(daemon, daemonSettings);
     // If two settings have the same name, the last one wins.
     for (const [name, value] of new Map(find(daemon, member, { reportSkipped, ensembles, ...known }))) {
-      if (own.has(name)) continue;
-      own.set(name, value);
+      if (daemonSettings.has(name)) continue;
+      daemonSettings.set(name, value);
       hasAdded = true;
     }
   }

@@ -76,8 +76,8 @@ function possibleSystems(
   const known = mostCommon(nodes.map(({ platform }) => platform?.name));
   if (known !== undefined) {
     const others = groupBy(nodes, ({ unknownSystem }) => unknownSystem);
-    const questions = [...others].map(([system, own]) => ({
-      text: `Which supported operating system is closest to ${system} on ${joinNames(own.map(({ name }) => name))}? Assumed ${known}.`,
+    const questions = [...others].map(([system, nodesWithSystem]) => ({
+      text: `Which supported operating system is closest to ${system} on ${joinNames(nodesWithSystem.map(({ name }) => name))}? Assumed ${known}.`,
       help: "If that is wrong, set `os` in the block of these nodes.",
     }));
     return [{ platform: known, questions }];

@@ -11,9 +11,7 @@
 //     imported-record.ts       builds the deployed state               each server's present configuration
 //     report/                  compares it with the new cluster file   what a rollout would change
 //
-// A node is a host with its daemons. A record is a configuration as data, as the state file stores it. A question is an
-// assumption that the user has to confirm. plain/ prepares files that aren't copies of whole hosts, such as a loose zoo.cfg or a
-// Compose file.
+// loose-files/ prepares files that aren't copies of whole hosts, such as a loose zoo.cfg or a Compose file.
 import { analyze, type Analysis, type AnalysisInput } from "../../compiler/analysis.ts";
 import { parseFiles } from "../../compiler/link/includes.ts";
 import { link } from "../../compiler/link/link.ts";
@@ -27,7 +25,7 @@ import { allowErrors, type AllowedSource } from "./allow-errors.ts";
 import { compareServices, type ServiceComparison } from "./report/compare-services.ts";
 import { completeSource, type CompleteSource } from "./complete-source.ts";
 import { withoutColocated } from "./roles/colocated-servers.ts";
-import { withSeparateHosts, type ArrangedNodes } from "./plain/shared-hosts.ts";
+import { withSeparateHosts, type ArrangedNodes } from "./loose-files/shared-hosts.ts";
 import { possibleHeaders, type Header } from "./header.ts";
 import { readNode, type ImportedNode, type NodeSource } from "./nodes/imported-node.ts";
 import { inferRoles, type ImportedCluster } from "./roles/infer-roles.ts";
@@ -51,7 +49,7 @@ export interface ImportOptions {
   readonly ssh?: SshSection | undefined;
 }
 
-export interface Imported extends Pick<Analysis, "diagnostics" | "allowed"> {
+export interface ImportResult extends Pick<Analysis, "diagnostics" | "allowed"> {
   readonly cluster: ImportedCluster;
   /** The cluster file. */
   readonly text: string;
@@ -62,7 +60,7 @@ export interface Imported extends Pick<Analysis, "diagnostics" | "allowed"> {
   /** Says which nodes have settings that no running process confirms. */
   readonly unconfirmed: string | undefined;
   /** The names of invalid settings, whose new values depend on the user's answers. */
-  readonly open: ReadonlySet<string>;
+  readonly invalidSettingNames: ReadonlySet<string>;
   /** Names of servers, such as `localhost` or a container's name, that the cluster file replaces with the nodes' addresses. */
   readonly replacedNames: readonly string[];
   /** The names or addresses of ZooKeeper servers and masters that the configuration mentions, but that weren't provided. */
@@ -82,7 +80,7 @@ export interface Imported extends Pick<Analysis, "diagnostics" | "allowed"> {
 export async function importCluster(
   sources: AsyncIterable<NodeSource> | Iterable<NodeSource>,
   options: ImportOptions,
-): Promise<Imported> {
+): Promise<ImportResult> {
   const nodes: ImportedNode[] = [];
   for await (const source of sources) nodes.push(readNode(source, options.targets));
   return importHosts(nodes, options);
@@ -93,7 +91,7 @@ export async function importCluster(
  * one host's files have several of its servers. If they are in separate directories, but all list `localhost`, each gets a new
  * host.
  */
-export function importHosts(nodes: readonly ImportedNode[], options: ImportOptions): Imported {
+export function importHosts(nodes: readonly ImportedNode[], options: ImportOptions): ImportResult {
   return importNodes(withSeparateHosts(withoutColocated(nodes)), options);
 }
 
@@ -101,7 +99,7 @@ export function importHosts(nodes: readonly ImportedNode[], options: ImportOptio
 export function importNodes(
   { nodes, questions: earlier, hasNewHosts }: ArrangedNodes,
   { name, targets, pem, ssh }: ImportOptions,
-): Imported {
+): ImportResult {
   const running = withoutStopped(nodes);
   const cluster = withoutTrailingDots(withRunningNames(oneCluster(running.nodes)));
   const declared = withoutIdleNodes(cluster);
@@ -111,7 +109,7 @@ export function importNodes(
     const complete = completeSource(declared, { ...header, ssh }, files, (text) => linkClusterFile(clusterFile(text)));
     return { header, files, complete, ...allowErrors(complete.text, (each) => analyze(clusterFile(each))) };
   };
-  // Among the guesses, the checks decide which one fits: Debian 12's Java rejects `-XX:+UseParNewGC`, for example.
+  // Among the assumptions, the checks decide which one fits: Debian 12's Java rejects `-XX:+UseParNewGC`, for example.
   const [likeliest, ...others] = possibleHeaders(cluster, name, targets, [...earlier, ...running.questions]);
   let best = write(likeliest);
   for (const other of others) {
@@ -128,7 +126,7 @@ export function importNodes(
     files: files.all(),
     questions: [...complete.questions, ...questions].map(printQuestion),
     unconfirmed: header.unconfirmed,
-    open: invalidNames,
+    invalidSettingNames: invalidNames,
     replacedNames: replacedNames(cluster),
     otherMembers: otherMembersOf(cluster),
     skipped: allSkipped(cluster, complete.skipped, comparison ?? []),
@@ -177,12 +175,12 @@ function compareWithHosts(
   cluster: ImportedCluster,
   analysis: Analysis,
   targets: Targets,
-): Pick<Imported, "deployed" | "comparison"> {
+): Pick<ImportResult, "deployed" | "comparison"> {
   if (analysis.cluster === undefined) return { deployed: undefined, comparison: undefined };
-  const written = recordOf(analysis.cluster);
-  const deployed = importedRecord(withoutIgnoredOptions(cluster), written);
+  const declared = recordOf(analysis.cluster);
+  const deployed = importedRecord(withoutIgnoredOptions(cluster), declared);
   if (analysis.checked === undefined) return { deployed, comparison: undefined };
-  return { deployed, comparison: compareServices(cluster, written, compare(deployed, written, targets).services) };
+  return { deployed, comparison: compareServices(cluster, declared, compare(deployed, declared, targets).services) };
 }
 
 /** Wraps the generated source as a cluster file. The files that it references aren't on disk yet. */

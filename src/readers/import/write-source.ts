@@ -7,9 +7,9 @@ import type { ExternalEnsemble, ImportedRole } from "./roles/imported-role.ts";
 import type { ImportedCluster } from "./roles/infer-roles.ts";
 import { createNodeSettings, type NodeSettings } from "./settings/node-settings.ts";
 import { collapseRows, createSelector, selectorText, type Selector, type Term } from "./nodes/node-names.ts";
-import { placeSettings, type Placed, type DaemonSettings } from "./settings/place-settings.ts";
+import { placeSettings, type PlacedSetting, type DaemonSettings } from "./settings/place-settings.ts";
 import { printQuestion } from "./report/question.ts";
-import { listOf, type Setting } from "./settings/setting-values.ts";
+import { listOf, type SettingEntry } from "./settings/setting-values.ts";
 import { toWordOrString, wordOf, writeValue } from "../../formatter/write-value.ts";
 
 /** Returns unformatted source. A setting with at most `maxInRole` different values doesn't move to the nodes. */
@@ -34,7 +34,7 @@ export function writeSource(cluster: ImportedCluster, header: Header, settings: 
 }
 
 function writeHeader({ name, platform, versions, ssh = {}, questions, unconfirmed }: Header): string {
-  const settings: Setting[] = [["os", toWordOrString(platform)]];
+  const settings: SettingEntry[] = [["os", toWordOrString(platform)]];
   for (const [daemon, version] of versions) settings.push([`versions ${daemon}`, toWordOrString(version)]);
   for (const [key, value] of Object.entries(ssh))
     if (value !== undefined) settings.push([`ssh ${key}`, toWordOrString(String(value))]);
@@ -67,20 +67,20 @@ function writeAddress(address: string): string {
 }
 
 function writeExternal({ name, servers, aliasOf }: ExternalEnsemble): string {
-  const settings: Setting[] = [["servers", listOf(servers)]];
+  const settings: SettingEntry[] = [["servers", listOf(servers)]];
   if (aliasOf !== undefined) settings.push(["alias_of", toWordOrString(aliasOf)]);
   return `ensemble ${name}${writeBlock(settings)}\n`;
 }
 
-function writeRole(role: ImportedRole, placed: readonly Placed[], select: Selector): string {
+function writeRole(role: ImportedRole, placed: readonly PlacedSetting[], select: Selector): string {
   const all = role.kind === "ensemble" ? [...role.servers.keys()] : role.members.map(({ node }) => node.name);
   const nodes = select(all.filter((name) => !role.observers.includes(name)));
   const settings = [...serverSettings(role, nodes, select(role.observers))];
   const narrowings: string[] = [];
   for (const [selector, group] of groupBy(placed, (each) => each.selector)) {
-    const own = group.map(({ setting }) => setting);
-    if (selector === "") settings.push(...own);
-    else narrowings.push(`on ${selector}${writeBlock(own)}`);
+    const groupSettings = group.map(({ setting }) => setting);
+    if (selector === "") settings.push(...groupSettings);
+    else narrowings.push(`on ${selector}${writeBlock(groupSettings)}`);
   }
   const block = writeBlock(settings, narrowings);
   const text = `${titleOf(role)} on ${selectorText(nodes)}${block}\n`;
@@ -92,7 +92,7 @@ function* serverSettings(
   { kind, servers }: ImportedRole,
   voters: readonly Term[],
   observers: readonly Term[],
-): Iterable<Setting> {
+): Iterable<SettingEntry> {
   if (kind !== "ensemble") return;
   const inOrder = [...voters, ...observers].flatMap(({ nodes }) => nodes);
   const entries = [];
@@ -116,15 +116,15 @@ function titleOf({ kind, name, members }: ImportedRole): string {
 const maxLineLength = 90;
 
 /** Sections come after the other settings. */
-function writeBlock(settings: readonly Setting[], narrowings: readonly string[] = []): string {
-  const lines = (own: readonly Setting[]): readonly string[] =>
-    own.map(([name, value]) => `${name.split(" ").at(-1) ?? ""} = ${writeValue(value)}`);
+function writeBlock(settings: readonly SettingEntry[], narrowings: readonly string[] = []): string {
+  const lines = (entries: readonly SettingEntry[]): readonly string[] =>
+    entries.map(([name, value]) => `${name.split(" ").at(-1) ?? ""} = ${writeValue(value)}`);
   const sections = groupBy(settings, ([name]) => (name.includes(" ") ? name.split(" ")[0] : ""));
   const plain = lines(sections.get("") ?? []);
   sections.delete("");
-  const inner = [...sections].map(([name, own]) => {
-    const text = lines(own).join("  ");
-    return `${name} { ${text.length > maxLineLength ? `\n${lines(own).join("\n")}\n` : text} }`;
+  const inner = [...sections].map(([name, sectionSettings]) => {
+    const text = lines(sectionSettings).join("  ");
+    return `${name} { ${text.length > maxLineLength ? `\n${lines(sectionSettings).join("\n")}\n` : text} }`;
   });
   const all = [...plain, ...inner, ...narrowings];
   if (all.length < 2) return all.map((only) => ` { ${only} }`).join("");

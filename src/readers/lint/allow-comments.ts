@@ -7,14 +7,14 @@ import type { FileSyntax } from "../../compiler/syntax/syntax.ts";
 import type { Source } from "../../compiler/text/source.ts";
 import { identifyMistake } from "./merge-repeated.ts";
 
-interface Partitioned {
+interface AllowResult {
   readonly diagnostics: readonly Diagnostic[];
   readonly allowed: readonly Diagnostic[];
 }
 
 /** `found` belongs to one cluster. A mistake that several of its hosts share needs a comment in only one of their files. */
-export function withAllows(found: readonly Diagnostic[]): Partitioned {
-  const { diagnostics, allowed } = applyComments(found);
+export function withAllows(findings: readonly Diagnostic[]): AllowResult {
+  const { diagnostics, allowed } = applyComments(findings);
   if (allowed.length === 0) return { diagnostics, allowed };
   const reasons = new Map(allowed.map((each) => [identifyMistake(each), each.allowed]));
   const active: Diagnostic[] = [];
@@ -27,12 +27,12 @@ export function withAllows(found: readonly Diagnostic[]): Partitioned {
   return { diagnostics: active, allowed: [...allowed, ...repetitions] };
 }
 
-function applyComments(found: readonly Diagnostic[]): Partitioned {
-  const sources = [...new Set(found.map(({ span }) => span.source))];
+function applyComments(findings: readonly Diagnostic[]): AllowResult {
+  const sources = [...new Set(findings.map(({ span }) => span.source))];
   // Some errors of cluster files are only warnings here, such as an option that ZooKeeper ignores.
-  const errors = new Set(found.filter(isError).map(({ code }) => code.code));
+  const errors = new Set(findings.filter(isError).map(({ code }) => code.code));
   const allowable = new Map([...knownCodes].map(([name, code]) => [name, errors.has(name) ? code : {}]));
-  return applyAllows(sources.map(commentsOf), found, { codes: allowable, isComplete: false, skipped: new Set() });
+  return applyAllows(sources.map(commentsOf), findings, { codes: allowable, isComplete: false, skipped: new Set() });
 }
 
 /** Properties, YAML and shell scripts all have comments that start with `#`. */

@@ -6,20 +6,20 @@ import ensembleSingle from "../../compiler/checks/zookeeper/ensemble-single.ts";
 import myidDuplicate from "../../compiler/checks/zookeeper/myid-duplicate.ts";
 import type { Diagnostic } from "../../compiler/diagnostics/code.ts";
 import type { Targets } from "../../compiler/targets/target.ts";
-import type { PlainCluster } from "../import/plain/plain-clusters.ts";
-import type { SkippedInput } from "../import/plain/skipped-input.ts";
-import { assumptionsFor, type Assumptions } from "./assumptions.ts";
+import type { InferredCluster } from "../import/loose-files/infer-clusters.ts";
+import type { SkippedInput } from "../import/loose-files/skipped-input.ts";
+import { buildVersionMatrix, type VersionMatrix } from "./version-matrix.ts";
 import type { CheckedTexts } from "./checked-texts.ts";
 import { consistentNodes } from "./consistent-nodes.ts";
 import { checkContainers } from "./container/check-containers.ts";
 import { checkServerLines } from "./ensemble/invalid-lines.ts";
 import { checkServerLists } from "./ensemble/server-lists.ts";
 import { checkUrlNames } from "./ensemble/url-names.ts";
-import type { Subject } from "./locate.ts";
-import { ordinaryFindings } from "./ordinary-checks.ts";
-import { startFindings } from "./start-findings.ts";
+import type { CheckedDaemon } from "./locate.ts";
+import { runCompilerChecks } from "./compiler-checks.ts";
+import { checkStartup } from "./start-findings.ts";
 import { checkTemplateLines } from "./template-lines.ts";
-import { optionFindings } from "./unread-options.ts";
+import { checkUnimportedOptions } from "./unread-options.ts";
 import { checkConfigurations } from "./zoo-cfg/check-configuration.ts";
 import { configurationOf } from "./zoo-cfg/configuration.ts";
 import { checkStandaloneId } from "./zoo-cfg/myid.ts";
@@ -35,44 +35,47 @@ export interface ClusterContext {
 
 export interface ClusterFindings {
   readonly diagnostics: readonly Diagnostic[];
-  readonly assumptions: Assumptions;
+  readonly versionMatrix: VersionMatrix;
   /** The daemons on which the checks stopped early. */
   readonly skipped: readonly SkippedInput[];
 }
 
-export function checkCluster(cluster: PlainCluster, context: ClusterContext): ClusterFindings {
+export function checkCluster(cluster: InferredCluster, context: ClusterContext): ClusterFindings {
   const { texts, targets, stated, propertiesFiles } = context;
   const { sourceOf, rawFileAt } = texts;
   const { ensembles, hasAllMasters } = cluster;
   const nodes = consistentNodes(cluster);
-  const assumptions = assumptionsFor([...nodes.values()], stated, targets);
+  const versionMatrix = buildVersionMatrix([...nodes.values()], stated, targets);
   const subjects = listSubjects(cluster, sourceOf);
-  const inOptions = [...optionFindings(subjects, assumptions)];
-  const ordinary = ordinaryFindings({ nodes, assumptions, hasAllMasters, sourceOf, targets });
-  const standalone = ensembles.flatMap(({ servers, lines }) => (lines.length < 2 ? servers : []));
+  const inOptions = [...checkUnimportedOptions(subjects, versionMatrix)];
+  const ordinary = runCompilerChecks({ nodes, versionMatrix, hasAllMasters, sourceOf, targets });
+  const standalone = ensembles.flatMap(({ servers, majorityLines }) => (majorityLines.length < 2 ? servers : []));
   const hasWrongUrl = ordinary.diagnostics.some(({ code }) => code.code === zkMismatch.code);
-  const diagnostics = checkConfigurations(subjects, assumptions, rawFileAt, [
+  const diagnostics = checkConfigurations(subjects, versionMatrix, rawFileAt, [
     ...ensembles.flatMap(({ servers }) =>
-      servers.flatMap((server) => [...checkServerLines(server, assumptions, sourceOf)]),
+      servers.flatMap((server) => [...checkServerLines(server, versionMatrix, sourceOf)]),
     ),
     ...ensembles.flatMap((ensemble) => [...checkServerLists(ensemble, sourceOf)]),
-    ...standalone.flatMap((server) => [...checkStandaloneId(configurationOf({ ...server, sourceOf }, assumptions))]),
-    ...checkContainers(ensembles, assumptions, sourceOf),
+    ...standalone.flatMap((server) => [...checkStandaloneId(configurationOf({ ...server, sourceOf }, versionMatrix))]),
+    ...checkContainers(ensembles, versionMatrix, sourceOf),
     ...inOptions,
     ...(hasWrongUrl ? [] : subjects.flatMap((subject) => [...checkUrlNames(subject, cluster)])),
     ...subjects.flatMap((subject) => [...checkTemplateLines(subject, propertiesFiles)]),
-    ...subjects.flatMap((subject) => [...startFindings(subject, assumptions)]),
+    ...subjects.flatMap((subject) => [...checkStartup(subject, versionMatrix)]),
     ...dropUncertainCounts(ordinary.diagnostics, inOptions),
   ]);
-  return { diagnostics, assumptions, skipped: ordinary.skipped };
+  return { diagnostics, versionMatrix, skipped: ordinary.skipped };
 }
 
-export function listSubjects({ hosts }: PlainCluster, sourceOf: Subject["sourceOf"]): readonly Subject[] {
+export function listSubjects(
+  { hosts }: InferredCluster,
+  sourceOf: CheckedDaemon["sourceOf"],
+): readonly CheckedDaemon[] {
   return hosts.flatMap((host) => host.node.daemons.map((daemon) => ({ host, daemon, sourceOf })));
 }
 
 /** A line whose number is repeated hides a server, so the number of servers is not the intended one. */
-function dropUncertainCounts(found: readonly Diagnostic[], inOptions: readonly Diagnostic[]): readonly Diagnostic[] {
-  if (!inOptions.some(({ code }) => code.code === myidDuplicate.code)) return found;
-  return found.filter(({ code }) => code.code !== ensembleEven.code && code.code !== ensembleSingle.code);
+function dropUncertainCounts(findings: readonly Diagnostic[], inOptions: readonly Diagnostic[]): readonly Diagnostic[] {
+  if (!inOptions.some(({ code }) => code.code === myidDuplicate.code)) return findings;
+  return findings.filter(({ code }) => code.code !== ensembleEven.code && code.code !== ensembleSingle.code);
 }

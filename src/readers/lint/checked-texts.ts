@@ -4,32 +4,32 @@ import type { Source } from "../../compiler/text/source.ts";
 import { memoizeText } from "../../support/memoize.ts";
 import { tryTo } from "../../support/try-to.ts";
 import type { FileStore } from "../hosts/files/node-files.ts";
-import { unknownText } from "../hosts/syntax/shell-words.ts";
-import type { PlainFiles } from "../import/plain/plain-files.ts";
+import { unknownMarker } from "../hosts/syntax/shell-words.ts";
+import type { UserFiles } from "../import/loose-files/user-files.ts";
 import { encodingAt, type RawFile } from "./zoo-cfg/raw-file.ts";
 import { decodeUnmarkedUtf16 } from "../hosts/files/encoding.ts";
 
 export interface CheckedTexts {
   /** Never throws. A file that can't be read has an unknown content. */
-  readonly disk: PlainFiles;
+  readonly disk: UserFiles;
   readonly sourceOf: (path: string) => Source;
   readonly rawFileAt: (path: string) => RawFile;
   /** The reverse of `sourceOf`. */
   readonly pathOf: (source: Source) => string | undefined;
 }
 
-export function openTexts(files: PlainFiles): CheckedTexts {
-  const peek: PlainFiles["peek"] = (path) => {
-    const text = files.peek(path);
+export function openTexts(files: UserFiles): CheckedTexts {
+  const tryRead: UserFiles["tryRead"] = (path) => {
+    const text = files.tryRead(path);
     return text && decodeUnmarkedUtf16(text);
   };
   // The store's own `read` would judge the mode of a file, which says nothing about secrets in a checkout.
-  const read = memoizeText((path) => peek(path) ?? unknownText);
+  const read = memoizeText((path) => tryRead(path) ?? unknownMarker);
   const entries: FileStore["entries"] = (folder) => tryTo(() => files.store.entries(folder));
-  const disk = { ...files, peek, store: { ...files.store, read, entries } };
+  const disk = { ...files, tryRead, store: { ...files.store, read, entries } };
   const paths = new Map<Source, string>();
   const sourceOf = memoizeText((path): Source => {
-    const name = disk.shown(path);
+    const name = disk.displayPath(path);
     const source = { uri: name, name, text: withoutMark(read(path)) };
     paths.set(source, path);
     return source;

@@ -10,7 +10,7 @@ import { groupBy } from "../../support/group-by.ts";
 import { isObject } from "../../support/json.ts";
 import { memoize } from "../../support/memoize.ts";
 import { mergeLayers, type Entry } from "../hosts/containers/compose/merge.ts";
-import { isFirstVersion, type Layer } from "../hosts/containers/compose/project.ts";
+import { isFirstVersion, type ServiceLayer } from "../hosts/containers/compose/project.ts";
 import { interpolate } from "../hosts/containers/compose/variables.ts";
 import {
   entryOf,
@@ -21,14 +21,14 @@ import {
   type Fields,
   type YamlEntry,
 } from "../hosts/containers/compose/yaml.ts";
-import { parseVolume } from "../hosts/containers/container-facts.ts";
-import { unknownText } from "../hosts/syntax/shell-words.ts";
+import { parseVolume } from "../hosts/containers/container-spec.ts";
+import { unknownMarker } from "../hosts/syntax/shell-words.ts";
 import { traceBack } from "../hosts/syntax/trace-back.ts";
 import { matchAll, slice, type Traced } from "../hosts/syntax/traced.ts";
 import { hasTags } from "../hosts/syntax/placeholders.ts";
-import type { ComposeDefinition } from "../import/plain/read-host.ts";
+import type { ComposeDefinition } from "../import/loose-files/read-host.ts";
 import { finding } from "./finding.ts";
-import { locateDaemon, locateText, type Subject } from "./locate.ts";
+import { locateDaemon, locateText, type CheckedDaemon } from "./locate.ts";
 
 interface Mistake extends Problem {
   /** Undefined if the mistake has no position of its own. It is then reported at the daemon. */
@@ -45,7 +45,10 @@ interface LocatedMistake {
 }
 
 /** Drops the other findings if a daemon's variables couldn't be read, because those would judge the defaults of its image. */
-export function withComposeErrors(subjects: readonly Subject[], others: readonly Diagnostic[]): readonly Diagnostic[] {
+export function withComposeErrors(
+  subjects: readonly CheckedDaemon[],
+  others: readonly Diagnostic[],
+): readonly Diagnostic[] {
   const mistakes = subjects.flatMap((subject): readonly LocatedMistake[] => {
     const { definition, name = "" } = subject.host.compose ?? {};
     if (definition === undefined) return [];
@@ -60,7 +63,7 @@ const classifySource = memoize(({ text }: Source): "plain" | "template" =>
 );
 
 /** Undefined for a mistake in a template or in a value with tags, which becomes valid only when it is rendered. */
-function locateMistake(mistake: Mistake, subject: Subject): LocatedMistake | undefined {
+function locateMistake(mistake: Mistake, subject: CheckedDaemon): LocatedMistake | undefined {
   const { at, replacement, hidesVariables = false, ...problem } = mistake;
   const exactSpan = at && locateText(subject, at);
   const span = exactSpan ?? locateDaemon(subject);
@@ -70,7 +73,7 @@ function locateMistake(mistake: Mistake, subject: Subject): LocatedMistake | und
   return { diagnostic: finding(composeInvalid, span, { label, fix, ...problem }), hidesVariables };
 }
 
-/** A layer is one definition of the service. An entry is a key and its value that remain after the layers are merged. */
+/** Checks the keys and values that remain after the service's definitions are merged. */
 function* checkService(name: string, definition: ComposeDefinition): Iterable<Mistake> {
   const layers = definition.project.services.get(name) ?? [];
   const entries = mergeLayers(layers);
@@ -84,7 +87,7 @@ function* checkService(name: string, definition: ComposeDefinition): Iterable<Mi
   yield* checkContainerName(name, definition);
 }
 
-function* checkKeys({ fields, parsed }: Layer, entries: readonly Entry[]): Iterable<Mistake> {
+function* checkKeys({ fields, parsed }: ServiceLayer, entries: readonly Entry[]): Iterable<Mistake> {
   for (const [key, value] of Object.entries(fields)) {
     const at = entryOf(parsed, key).key;
     const intendedKey = guessIntendedKey(key);
@@ -139,7 +142,7 @@ const expectedShapes = new Map<string, Shape>([
 function checkShape({ key, yaml: { key: at, value } }: Entry): Mistake | undefined {
   const shape = expectedShapes.get(key);
   // A template can render `"{{ ports }}"` as a value of any shape.
-  if (shape === undefined || value === unknownText || hasShape(value, shape)) return undefined;
+  if (shape === undefined || value === unknownMarker || hasShape(value, shape)) return undefined;
   const message = `\`${at?.text ?? key}\` must be ${shape}`;
   return { at, message, help: explainShape(key, shape), hidesVariables: key === "environment" };
 }
@@ -170,9 +173,9 @@ function listItems(yaml: YamlEntry): readonly YamlEntry[] {
 function* checkItem(item: YamlEntry, entry: Entry, definition: ComposeDefinition): Iterable<Mistake> {
   const { key, layer, yaml } = entry;
   // Variable references are checked as they are written. Ports, volumes and names are checked after interpolation.
-  const written = traceText(item);
-  if (written !== undefined) yield* checkInterpolation(written, key);
-  const text = written && interpolate(written, layer.variables);
+  const sourceText = traceText(item);
+  if (sourceText !== undefined) yield* checkInterpolation(sourceText, key);
+  const text = sourceText && interpolate(sourceText, layer.variables);
   switch (key) {
     case "environment":
       yield* checkVariable(item, yaml.key);
@@ -204,7 +207,7 @@ function* checkItem(item: YamlEntry, entry: Entry, definition: ComposeDefinition
 
 /** Whether there is a text, and the values of all variables in it are known. */
 function isResolved(text: Traced | undefined): text is Traced {
-  return text !== undefined && !text.text.includes(unknownText);
+  return text !== undefined && !text.text.includes(unknownMarker);
 }
 
 function isOptional({ value }: YamlEntry): boolean {
@@ -217,30 +220,31 @@ function isOptional({ value }: YamlEntry): boolean {
  */
 const escapeOrInvalidReference = /\$\$|\$\{(?![A-Za-z_]\w*(?:\}|:?[-+?]))/g;
 
-function* checkInterpolation(written: Traced, key: string): Iterable<Mistake> {
-  for (const [at] of matchAll(written, escapeOrInvalidReference)) {
+function* checkInterpolation(sourceText: Traced, key: string): Iterable<Mistake> {
+  for (const [at] of matchAll(sourceText, escapeOrInvalidReference)) {
     if (at.text === "$$") continue;
     const help = "write `${NAME}` or `${NAME:-default}`, or `$$` for a dollar sign that the container should get";
     yield { at, message: `invalid variable reference in \`${key}\``, help };
   }
 }
 
-function* checkArgument({ value, written }: YamlEntry, key: string): Iterable<Mistake> {
+function* checkArgument({ value, sourceText }: YamlEntry, key: string): Iterable<Mistake> {
   if (typeof value === "string") return;
-  yield { at: written, message: `each item of \`${key}\` must be a string`, help: "put the item in quotes" };
+  yield { at: sourceText, message: `each item of \`${key}\` must be a string`, help: "put the item in quotes" };
 }
 
 function* checkHealthTest(list: YamlEntry): Iterable<Mistake> {
   const firstItem = textOf(entryOf(list.value, 0).value) ?? "";
   // A variable may expand to one of the keywords.
-  if (/^(?:CMD|CMD-SHELL|NONE)$/.test(firstItem) || firstItem.includes("$") || firstItem.includes(unknownText)) return;
+  if (/^(?:CMD|CMD-SHELL|NONE)$/.test(firstItem) || firstItem.includes("$") || firstItem.includes(unknownMarker))
+    return;
   const message = "the list in `test` must start with `CMD`, `CMD-SHELL` or `NONE`";
   yield { at: list.key, message, help: "add `CMD` as the first item" };
 }
 
 /** `environment` is either a map with `NAME: VALUE`, or a list with `- NAME=VALUE`. */
 function* checkVariable(item: YamlEntry, environmentKey: Traced | undefined): Iterable<Mistake> {
-  const { key, written } = item;
+  const { key, sourceText } = item;
   const value = withoutTag(item.value);
   if (key !== undefined) {
     if (typeof value !== "object" || value === null) return;
@@ -249,10 +253,10 @@ function* checkVariable(item: YamlEntry, environmentKey: Traced | undefined): It
   } else if (isObject(value)) {
     yield describeMapInVariableList(value);
   } else if (typeof value !== "string") {
-    const at = traceBack(written) === undefined ? environmentKey : written;
+    const at = traceBack(sourceText) === undefined ? environmentKey : sourceText;
     yield { at, message: "each item of `environment` must be a string", help: "write `- NAME=VALUE`" };
   } else {
-    for (const [at, name = at] of matchAll(written, /^([\w.]+) +=/dg)) {
+    for (const [at, name = at] of matchAll(sourceText, /^([\w.]+) +=/dg)) {
       const message = `the variable \`${name.text}\` is followed by a space`;
       yield { at, message, help: "remove the spaces around `=`", hidesVariables: true };
     }
@@ -300,7 +304,7 @@ function isValidPortMapping(text: string): boolean {
   return text.match(/\d+/g)?.every((digits) => Number(digits) <= maxPort) === true;
 }
 
-function* checkVolume(mapping: Traced, { file }: Layer, definition: ComposeDefinition): Iterable<Mistake> {
+function* checkVolume(mapping: Traced, { file }: ServiceLayer, definition: ComposeDefinition): Iterable<Mistake> {
   // Version 1 of the format has no declarations.
   if (definition.project.documents.get(file)?.some(isFirstVersion) === true) return;
   const { kind, source = "" } = parseVolume(mapping);
@@ -319,12 +323,12 @@ function* checkReference(
   { project, isStandalone }: ComposeDefinition,
 ): Iterable<Mistake> {
   // A link can have an alias: `SERVICE:ALIAS`.
-  const name = reference?.text.replace(/:.*/s, "") ?? unknownText;
+  const name = reference?.text.replace(/:.*/s, "") ?? unknownMarker;
   const declared = project[`${kind}s`];
   const isImplicit = kind === "network" && name === "default";
   if (declared.has(name) || isImplicit) return;
   // The name may depend on an unknown variable, or be declared in a part of the project that couldn't be read.
-  if (name.includes(unknownText) || project.problems.length > 0) return;
+  if (name.includes(unknownMarker) || project.problems.length > 0) return;
 
   const suggestion = nearest(name, [...declared.keys()].slice(0, maxCandidates));
   const orPath = kind === "volume" ? `, or write \`./${name}\` for a directory` : "";
@@ -349,7 +353,7 @@ function* checkContainerName(service: string, definition: ComposeDefinition): It
   };
 }
 
-function findContainerName(layers: readonly Layer[]): Traced | undefined {
+function findContainerName(layers: readonly ServiceLayer[]): Traced | undefined {
   const layer = layers.findLast(({ fields }) => "container_name" in fields);
   const text = layer && traceText(entryOf(layer.parsed, "container_name"));
   return layer && text && interpolate(text, layer.variables);

@@ -1,20 +1,26 @@
-// Prepares the nodes of a cluster for the ordinary checks, without the contradictions that were reported already.
-// The ordinary checks are those for cluster files, and a cluster file can't express servers that disagree.
+// Prepares the nodes of a cluster for the compiler's checks, without the contradictions that were reported already. A cluster
+// file can't express servers that disagree.
 import { parsePort, printServerValue } from "../../compiler/record/server-line.ts";
 import { versionOfLatest } from "../hosts/containers/container-images.ts";
 import { isReachable } from "../import/nodes/host-names.ts";
 import type { ImportedDaemon, ImportedNode } from "../import/nodes/imported-node.ts";
-import { nodesOf } from "../import/plain/cluster-nodes.ts";
-import type { PlainEnsemble } from "../import/plain/ensembles.ts";
-import type { PlainCluster } from "../import/plain/plain-clusters.ts";
-import { withoutPackage } from "../import/plain/packaging.ts";
-import type { PlainHost } from "../import/plain/read-host.ts";
-import { findInvalidKeys, isValidLine, lineOf, type Server, type ServerLine } from "../import/plain/server-lines.ts";
+import { nodesOf } from "../import/loose-files/cluster-nodes.ts";
+import type { InferredEnsemble } from "../import/loose-files/ensembles.ts";
+import type { InferredCluster } from "../import/loose-files/infer-clusters.ts";
+import { withoutPackage } from "../import/loose-files/packaging.ts";
+import type { InferredHost } from "../import/loose-files/read-host.ts";
+import {
+  findInvalidKeys,
+  isValidLine,
+  lineOf,
+  type Server,
+  type ServerLine,
+} from "../import/loose-files/server-lines.ts";
 import { findListFault, hasUsableList } from "./ensemble/list-separators.ts";
 import { imageOf } from "./variables.ts";
 
 /** If two servers have `server.3=z3:2888:3888` and the third has a different host there, all three get the majority's line. */
-export function consistentNodes(cluster: PlainCluster): ReadonlyMap<PlainHost, ImportedNode> {
+export function consistentNodes(cluster: InferredCluster): ReadonlyMap<InferredHost, ImportedNode> {
   const nodes = nodesOf(cluster, (server, ensemble) => {
     const daemon = withCommonList(server, ensemble);
     return daemon && withoutPackage(findListFault(server) === undefined ? daemon : withClientPort(daemon));
@@ -28,17 +34,20 @@ export function consistentNodes(cluster: PlainCluster): ReadonlyMap<PlainHost, I
 }
 
 /** Gives the server the list that most servers have, and a free ID in it. Undefined if that list has no line for it. */
-function withCommonList(server: Server, { servers, lines, ids }: PlainEnsemble): ImportedDaemon | undefined {
+function withCommonList(
+  server: Server,
+  { servers, majorityLines, expectedIds }: InferredEnsemble,
+): ImportedDaemon | undefined {
   // Without a usable list, a made-up one of three servers stands in, because that size causes no finding. Further servers have no
   // line in it, and are left out.
   if (!servers.some(hasUsableList)) {
     const id = servers.indexOf(server) + 1;
     return id > 3 ? undefined : withLines(server, [1, 2, 3].map(madeUpLine), id);
   }
-  if (lines.length < 2) return withLines(server, [], undefined);
-  const withFiles = new Set(ids.values());
-  const valid = lines.map((line) => repairLine(line, withFiles.has(line.id)));
-  return ids.has(server) ? withLines(server, valid, ids.get(server)) : undefined;
+  if (majorityLines.length < 2) return withLines(server, [], undefined);
+  const withFiles = new Set(expectedIds.values());
+  const valid = majorityLines.map((line) => repairLine(line, withFiles.has(line.id)));
+  return expectedIds.has(server) ? withLines(server, valid, expectedIds.get(server)) : undefined;
 }
 
 /** A list with the wrong syntax can hide the client port. */
@@ -65,12 +74,12 @@ function madeUpLine(id: number): ServerLine {
 }
 
 function withLines(
-  { daemon, lines: own }: Server,
+  { daemon, serverLines: ownLines }: Server,
   lines: readonly ServerLine[],
   id: number | undefined,
 ): ImportedDaemon {
   const options = new Map(daemon.options);
-  for (const key of [...own.map((line) => line.key), ...findInvalidKeys(daemon)]) options.delete(key);
+  for (const key of [...ownLines.map((line) => line.key), ...findInvalidKeys(daemon)]) options.delete(key);
   for (const { key, text } of lines) options.set(key, { text, content: undefined, file: "" });
   return { ...daemon, options, id };
 }
@@ -82,7 +91,7 @@ function withLatestVersion(daemon: ImportedDaemon): ImportedDaemon {
 }
 
 /** Presents a container's memory limit as that of a unit, because the checks know no other. */
-function withMemoryLimit(daemon: ImportedDaemon, { container: given }: PlainHost): ImportedDaemon {
+function withMemoryLimit(daemon: ImportedDaemon, { container: given }: InferredHost): ImportedDaemon {
   const { container, target, jvm } = daemon;
   const hasHeap = jvm.some((word) => word.startsWith("-Xmx"));
   // `KAFKA_HEAP_OPTS` replaces the default heap, and the JVM then fits its heap to the limit, so there is nothing to compare. The
@@ -100,7 +109,7 @@ function withMemoryLimit(daemon: ImportedDaemon, { container: given }: PlainHost
     init: "systemd",
     // The checks ignore a unit's limit if the packaging is an image, which only ZooKeeper has.
     container: { ...container, packaging: target.role === "ensemble" ? "tarball" : container.packaging },
-    behavior: new Map([...daemon.behavior, ["MemoryLimit", `${Math.round(megabytes)}M`]]),
+    serviceSettings: new Map([...daemon.serviceSettings, ["MemoryLimit", `${Math.round(megabytes)}M`]]),
     jvm: heap === undefined ? jvm : [...jvm, `-Xmx${heap}`],
   };
 }

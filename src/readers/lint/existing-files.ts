@@ -6,8 +6,8 @@ import { spanText } from "../../compiler/text/source.ts";
 import { memoizeText } from "../../support/memoize.ts";
 import { bundledVersions, factsOfTag, imageName } from "../hosts/containers/container-images.ts";
 import type { ImportedDaemon } from "../import/nodes/imported-node.ts";
-import { linesIn } from "../import/plain/server-lines.ts";
-import { locateNames, type Subject } from "./locate.ts";
+import { linesIn } from "../import/loose-files/server-lines.ts";
+import { locateNames, type CheckedDaemon } from "./locate.ts";
 import { isSystemProperty, optionNamed } from "./options.ts";
 import type { Imported, Origin } from "./origin.ts";
 import { givenName, placeOfSetting } from "./setting-places.ts";
@@ -16,7 +16,7 @@ import { rejectsUnknown } from "./unread-options.ts";
 import { usesJavaProperties } from "./values.ts";
 
 /**
- * `origin` has the daemons behind one place in the imported cluster file, and a `Subject` is one of them with its files. The
+ * `origin` has the daemons behind one place in the imported cluster file, and a `CheckedDaemon` is one of them with its files. The
  * result is undefined if none of them has files. For a Compose service of `zookeeper:3.9`:
  *
  *   name("tickTime")                ZOO_TICK_TIME
@@ -30,9 +30,9 @@ export function existingFilesOf(origin: Origin, imported: Imported): ExistingFil
   if (first === undefined) return undefined;
   // Hosts can differ in their syntax, so the first one that has a setting decides how it is spelled.
   const writerOf = memoizeText((option) => subjects.find((each) => placeOfSetting(each, option) !== undefined));
-  const subjectFor = (option: string): Subject => writerOf(option) ?? first;
+  const subjectFor = (option: string): CheckedDaemon => writerOf(option) ?? first;
   const { daemon, host } = first;
-  const stated = imported.assumptions.stated.get(daemon.target.program);
+  const stated = imported.versionMatrix.stated.get(daemon.target.program);
   // Looking up an option requires a supported release. Messages instead show what the files state, such as the incomplete `3.9`.
   const release = stated ?? daemon.version ?? daemon.target.defaultRelease;
   return {
@@ -55,8 +55,8 @@ export function existingFilesOf(origin: Origin, imported: Imported): ExistingFil
   };
 }
 
-function shows(fact: Fact, { daemon, host }: Subject, imported: Imported): boolean {
-  const { unknownVersions, isPlatformUnknown } = imported.assumptions;
+function shows(fact: Fact, { daemon, host }: CheckedDaemon, imported: Imported): boolean {
+  const { unknownVersions, isPlatformUnknown } = imported.versionMatrix;
   const { target, container, layout, jvm } = daemon;
   switch (fact) {
     case "version":
@@ -78,16 +78,16 @@ function shows(fact: Fact, { daemon, host }: Subject, imported: Imported): boole
       return imported.cluster.roles.some(({ members }) =>
         members.some((member) => {
           const other = imported.subjectOf(member)?.host;
-          return other?.path !== host.path || other.container?.facts?.network?.mode !== "host";
+          return other?.path !== host.path || other.container?.spec?.network?.mode !== "host";
         }),
       );
     case "JVM options":
       // A lone zoo.cfg doesn't show them. A container does, and so does a start file from which any were read.
-      return !usesJavaProperties(target) || host.service !== undefined || jvm.length > 0;
+      return !usesJavaProperties(target) || host.containerName !== undefined || jvm.length > 0;
   }
 }
 
-function imageOf(subject: Subject): Image | undefined {
+function imageOf(subject: CheckedDaemon): Image | undefined {
   const {
     daemon: { container, target },
     host,
@@ -98,7 +98,7 @@ function imageOf(subject: Subject): Image | undefined {
   const newest = bundledVersions(container.image, target)?.at(-1);
   return {
     // In a manifest, `m` means a thousandth of a byte.
-    ...(host.spelling === "manifest"
+    ...(host.fileKind === "manifest"
       ? { memoryLimit: limit && spanText(limit), megabyteSuffix: "Mi" }
       : { memoryLimit: host.container?.memory, megabyteSuffix: "m" }),
     libraries: factsOfTag(target, container.image)?.libraries,
@@ -112,23 +112,23 @@ function isVariable(name: string): boolean {
 }
 
 /** An unqualified `user` is the user of the service. */
-function isOption({ daemon }: Subject, key: string): boolean {
+function isOption({ daemon }: CheckedDaemon, key: string): boolean {
   return key !== "user" && optionNamed(daemon, key.replace(`${daemon.target.name}.`, "")) !== undefined;
 }
 
-function nameOfOption(subject: Subject, key: string): string | undefined {
+function nameOfOption(subject: CheckedDaemon, key: string): string | undefined {
   if (isOption(subject, key)) return spellName(subject, givenName(subject, key));
   return isVariable(key) ? key : undefined;
 }
 
-function spellOption(subject: Subject, key: string, value: string): string | undefined {
+function spellOption(subject: CheckedDaemon, key: string, value: string): string | undefined {
   if (isOption(subject, key))
     return spellSetting(subject, givenName(subject, key), inDaemonNotation(subject, key, value));
   return isVariable(key) ? spellInSection(subject, ["environment", key], value) : undefined;
 }
 
 /** Mesos writes a range of ports as `31000-32000`. */
-function inNotationOf(subject: Subject, option: string, value: string): string {
+function inNotationOf(subject: CheckedDaemon, option: string, value: string): string {
   const isResources = optionNamed(subject.daemon, option)?.type === "resources";
   return isResources ? value.replaceAll("..", "-") : inDaemonNotation(subject, option, value);
 }
@@ -143,7 +143,7 @@ function nameInSection([section, key]: SectionKey): string | undefined {
   return section === "jvm" && key === "options" ? "JVM options" : undefined;
 }
 
-function spellInSection(subject: Subject, path: SectionKey, written: string): string | undefined {
+function spellInSection(subject: CheckedDaemon, path: SectionKey, written: string): string | undefined {
   if (nameInSection(path) === undefined) return undefined;
   const [section, key] = path;
   const value = inNotationOf(subject, section === "resources" ? section : "", written);

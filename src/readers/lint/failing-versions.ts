@@ -10,71 +10,78 @@ import {
   withVersion,
 } from "../hosts/containers/container-images.ts";
 import type { ImportedDaemon } from "../import/nodes/imported-node.ts";
-import { namedVersions, type Assumptions } from "./assumptions.ts";
-import { decideSeverity, type Reservation } from "./severity.ts";
+import { namedVersions, type VersionMatrix } from "./version-matrix.ts";
+import { decideSeverity, type SeverityCap } from "./severity.ts";
 
 /** Whether a version fails. `has` queries the traits of that version. */
-export type Fails = (has: (trait: keyof Traits) => boolean, version: Version) => boolean;
+export type VersionPredicate = (has: (trait: keyof Traits) => boolean, version: Version) => boolean;
 
-export interface Failure {
+export interface VersionFailure {
   /** Undefined if every version that the daemon can have fails. */
-  readonly reservation: Reservation | undefined;
+  readonly severityCap: SeverityCap | undefined;
   /** The severity if the failure stops the daemon. */
   readonly severity: Severity;
   /** The singular subject of a message: `ZooKeeper`, `ZooKeeper 3.4.14` or `ZooKeeper 3.5.0 or later`. */
-  readonly who: string;
+  readonly failingVersions: string;
 }
 
 /** Undefined if no version that the daemon is likely to have fails. */
-export function judgeVersions(daemon: ImportedDaemon, assumptions: Assumptions, fails: Fails): Failure | undefined {
+export function findFailingVersions(
+  daemon: ImportedDaemon,
+  versionMatrix: VersionMatrix,
+  fails: VersionPredicate,
+): VersionFailure | undefined {
   const { title, traits, releases } = daemon.target;
   const failsIn = (version: Version): boolean =>
     fails((trait) => traits[trait]?.some((range) => inVersionRange(range, version)) ?? false, version);
-  const { likely, possible } = possibleVersionsOf(daemon, assumptions);
+  const { likely, possible } = possibleVersionsOf(daemon, versionMatrix);
   if (!likely.some(failsIn)) return undefined;
   // A pull of a tag such as `3.9` yields the newest version of its series.
-  const failsIfPulled = daemon.container !== undefined && !isVersionGuessed(daemon) && likely.slice(-1).every(failsIn);
-  const ifPartial = failsIfPulled ? "moving-tag" : "guessed-version";
-  const reservation = possible.every(failsIn) ? undefined : ifPartial;
-  const who = releases.every(failsIn) ? title : `${title} ${describeRanges(possible, failsIn, releases)}`;
-  return { reservation, severity: decideSeverity("error", reservation), who };
+  const failsIfPulled = daemon.container !== undefined && !isVersionAssumed(daemon) && likely.slice(-1).every(failsIn);
+  const ifPartial = failsIfPulled ? "moving-tag" : "assumed-version";
+  const severityCap = possible.every(failsIn) ? undefined : ifPartial;
+  const failingVersions = releases.every(failsIn) ? title : `${title} ${describeRanges(possible, failsIn, releases)}`;
+  return { severityCap, severity: decideSeverity("error", severityCap), failingVersions };
 }
 
-/** For a mistake that the assumed tag of a daemon's image has. It is a guess if the files leave a tag possible that lacks it. */
-export function judgeTags(
+/**
+ * For a mistake that the assumed tag of a daemon's image has. Its severity is capped if the files leave a tag possible that lacks
+ * it.
+ */
+export function findFailingTags(
   daemon: ImportedDaemon,
-  assumptions: Assumptions,
+  versionMatrix: VersionMatrix,
   fails: (facts: ImageFacts) => boolean,
-): { readonly severity: Failure["severity"]; readonly affected: string } {
+): { readonly severity: VersionFailure["severity"]; readonly affected: string } {
   const { target, container: { image } = { image: "" } } = daemon;
-  const failsIn: Fails = (_has, version) => {
+  const failsIn: VersionPredicate = (_has, version) => {
     const facts = factsOfTag(target, withVersion(image, target, limitToPublished(image, target, version)));
     return facts === undefined || fails(facts);
   };
-  const isOpen = daemon.container !== undefined && isVersionGuessed(daemon);
-  const failure = isOpen ? judgeVersions(daemon, assumptions, failsIn) : undefined;
-  if (failure?.reservation === undefined) return { severity: "error", affected: "" };
-  return { severity: failure.severity, affected: `; this affects the tags with ${failure.who}` };
+  const isOpen = daemon.container !== undefined && isVersionAssumed(daemon);
+  const failure = isOpen ? findFailingVersions(daemon, versionMatrix, failsIn) : undefined;
+  if (failure?.severityCap === undefined) return { severity: "error", affected: "" };
+  return { severity: failure.severity, affected: `; this affects the tags with ${failure.failingVersions}` };
 }
 
 interface PossibleVersions {
   /** The versions that the user states, that the files suggest, or else that fit the options. */
   readonly likely: readonly Version[];
-  /** More than `likely` if that is a guess. From the oldest to the newest. */
+  /** More than `likely` if the files only suggest a version. From the oldest to the newest. */
   readonly possible: readonly Version[];
 }
 
-export function possibleVersionsOf(daemon: ImportedDaemon, assumptions: Assumptions): PossibleVersions {
+export function possibleVersionsOf(daemon: ImportedDaemon, versionMatrix: VersionMatrix): PossibleVersions {
   const { releases, program } = daemon.target;
-  const stated = assumptions.stated.get(program);
-  const plausible = assumptions.plausible.get(program) ?? releases;
+  const stated = versionMatrix.stated.get(program);
+  const plausible = versionMatrix.plausible.get(program) ?? releases;
   const likely = stated === undefined ? (namedVersions(daemon) ?? plausible) : [stated];
-  const isGuess = stated === undefined && isVersionGuessed(daemon);
-  return { likely, possible: isGuess ? [...new Set([...plausible, ...likely])].sort(compareVersions) : likely };
+  const isAssumed = stated === undefined && isVersionAssumed(daemon);
+  return { likely, possible: isAssumed ? [...new Set([...plausible, ...likely])].sort(compareVersions) : likely };
 }
 
 /** A digest, a tag such as `dev` and a platform's default package only suggest a version. */
-function isVersionGuessed({ target, container, layout, hasPlatformVersion }: ImportedDaemon): boolean {
+function isVersionAssumed({ target, container, layout, hasPlatformVersion }: ImportedDaemon): boolean {
   if (container === undefined) return layout.ofPlatform === true && hasPlatformVersion;
   return numberOfTag(container.image) === undefined && versionOfLatest(container.image, target) === undefined;
 }

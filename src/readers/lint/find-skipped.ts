@@ -2,11 +2,11 @@
 import type { SkipReason } from "../../compiler/diagnostics/format.ts";
 import type { Source } from "../../compiler/text/source.ts";
 import { firstOfEach } from "../../support/group-by.ts";
-import type { PlainCluster, PlainClusters } from "../import/plain/plain-clusters.ts";
-import type { PlainHost } from "../import/plain/read-host.ts";
-import { folderOf } from "../import/plain/paths.ts";
-import type { SkippedInput } from "../import/plain/skipped-input.ts";
-import { findMainDoubt } from "./certainty.ts";
+import type { InferredCluster, InferredClusters } from "../import/loose-files/infer-clusters.ts";
+import type { InferredHost } from "../import/loose-files/read-host.ts";
+import { folderOf } from "../import/loose-files/paths.ts";
+import type { SkippedInput } from "../import/loose-files/skipped-input.ts";
+import { findMainUncertainty } from "./certainty.ts";
 import { skipDocuments, skipNamed, skipUnused } from "./skip-reasons.ts";
 
 /**
@@ -19,31 +19,31 @@ import { skipDocuments, skipNamed, skipUnused } from "./skip-reasons.ts";
  */
 export function findSkipped(
   named: readonly string[],
-  found: PlainClusters,
+  inferred: InferredClusters,
   partlyChecked: readonly SkippedInput[],
   sourceOf: (path: string) => Source,
 ): readonly SkippedInput[] {
-  const used = new Set(found.clusters.flatMap(({ hosts }) => hosts.flatMap(({ paths }) => paths)));
+  const used = new Set(inferred.clusters.flatMap(({ hosts }) => hosts.flatMap(({ paths }) => paths)));
   const usedFolders = new Set([...used].map(folderOf));
   // Compose files with more profiles or overlays than mesosc checks.
-  const unchecked = found.clusters.flatMap(({ hosts }) => hosts.flatMap((host) => host.uncheckedAlternatives ?? []));
+  const unchecked = inferred.clusters.flatMap(({ hosts }) => hosts.flatMap((host) => host.uncheckedVariants ?? []));
   const isNamed = new Set(named);
-  const recognized = new Set(found.inputs.map(({ path }) => path));
+  const recognized = new Set(inferred.inputs.map(({ path }) => path));
   // An "options" input is a directory with a file for each option, such as /etc/mesos-master. It is in use if any of them is.
-  const unusedInputs = found.inputs
+  const unusedInputs = inferred.inputs
     .filter(({ kind, path }) => kind !== "options" || !usedFolders.has(path))
     .flatMap((input) => (used.has(input.path) ? [] : skipUnused(input, isNamed.has(input.path), sourceOf)));
   const unrecognized = named.filter((path) => !recognized.has(path)).map((path) => skipNamed(path, sourceOf(path)));
   // A Kubernetes manifest that is in use can still have documents that can't be parsed.
-  const documents = found.inputs.flatMap(({ kind, path }) =>
+  const documents = inferred.inputs.flatMap(({ kind, path }) =>
     kind === "manifest" && used.has(path) ? skipDocuments(path, sourceOf(path).text) : [],
   );
   // The search can pass over a file that a daemon then refers to, such as an `env_file` or a unit. That file isn't skipped,
   // unless its content couldn't be read.
-  const whole = [...found.skipped, ...unusedInputs, ...unrecognized].filter(
+  const whole = [...inferred.skipped, ...unusedInputs, ...unrecognized].filter(
     ({ path, reason }) => !used.has(path) || reason === "too-large" || reason === "unreadable",
   );
-  const parts = found.clusters.flatMap(skippedParts);
+  const parts = inferred.clusters.flatMap(skippedParts);
   return firstOfEach(
     [
       ...unchecked.map((path): SkippedInput => ({ path, reason: "partly-checked" })),
@@ -56,14 +56,13 @@ export function findSkipped(
   );
 }
 
-function skippedParts({ hosts, ensembles }: PlainCluster): readonly SkippedInput[] {
+function skippedParts({ hosts, ensembles }: InferredCluster): readonly SkippedInput[] {
   const services = hosts.flatMap(({ path, unreadServices = [] }) =>
     unreadServices.map(({ name: service }): SkippedInput => ({ path, service, reason: "unknown-image" })),
   );
   const incomplete = hosts.flatMap((host) => {
-    // A doubt is a reason why a container's settings are uncertain, such as "it uses `build`".
-    const doubt = (host.container ?? host.podContainer) && findMainDoubt(host);
-    return doubt === undefined ? [] : { ...skipHost(host, "partly-checked"), detail: doubt.reason };
+    const uncertainty = (host.container ?? host.podContainer) && findMainUncertainty(host);
+    return uncertainty === undefined ? [] : { ...skipHost(host, "partly-checked"), detail: uncertainty.reason };
   });
   const lists = ensembles
     .flatMap(({ servers }) => servers.filter(({ isListKnown }) => !isListKnown))
@@ -72,7 +71,7 @@ function skippedParts({ hosts, ensembles }: PlainCluster): readonly SkippedInput
 }
 
 /** Names the host's service, or else its main file. */
-export function skipHost({ path, paths, service }: PlainHost, reason: SkipReason): SkippedInput {
-  if (service !== undefined) return { path, service, reason };
+export function skipHost({ path, paths, containerName }: InferredHost, reason: SkipReason): SkippedInput {
+  if (containerName !== undefined) return { path, service: containerName, reason };
   return { path: paths.find((each) => /\.(?:cfg|properties)\b[^/]*$/.test(each)) ?? path, reason };
 }

@@ -4,14 +4,14 @@ import { replaceText, type Fix } from "../../compiler/diagnostics/code.ts";
 import type { ExistingFiles, Key } from "../../compiler/text/existing-files.ts";
 import { spanText } from "../../compiler/text/source.ts";
 import { addLine, removeLine } from "./line-fixes.ts";
-import type { Subject } from "./locate.ts";
+import type { CheckedDaemon } from "./locate.ts";
 import { placeOfSetting } from "./setting-places.ts";
 
 /** `underlined` is the setting that the diagnostic is about. */
 export function fixFromHelp(
   help: Help | undefined,
   underlined: Key | undefined,
-  subject: Subject,
+  subject: CheckedDaemon,
   files: ExistingFiles,
 ): Fix | undefined {
   if (helpText(help) === undefined) return undefined;
@@ -21,12 +21,12 @@ export function fixFromHelp(
   return isOwnOption && other === undefined ? changeOption(change, subject, files) : undefined;
 }
 
-function removeSetting(key: Key, subject: Subject): Fix | undefined {
+function removeSetting(key: Key, subject: CheckedDaemon): Fix | undefined {
   const place = placeOfSetting(subject, key);
   return place && removeLine(place, `Remove \`${spanText(place.name)}\``);
 }
 
-function changeOption({ key, value }: Change, subject: Subject, files: ExistingFiles): Fix | undefined {
+function changeOption({ key, value }: Change, subject: CheckedDaemon, files: ExistingFiles): Fix | undefined {
   if (value === undefined) return removeSetting(key, subject);
   // A secret or a placeholder becomes `…` (U+2026).
   const text = files.value(key, value);

@@ -9,11 +9,11 @@ import { listServers } from "../../compiler/record/server-line.ts";
 import { spanText, type Span } from "../../compiler/text/source.ts";
 import { isJavaLong } from "../hosts/cleaned-text.ts";
 import type { ImportedDaemon } from "../import/nodes/imported-node.ts";
-import type { Assumptions } from "./assumptions.ts";
-import { judgeVersions, possibleVersionsOf } from "./failing-versions.ts";
+import type { VersionMatrix } from "./version-matrix.ts";
+import { findFailingVersions, possibleVersionsOf } from "./failing-versions.ts";
 import { finding } from "./finding.ts";
 import { moveComment } from "./line-fixes.ts";
-import { locateOptionOrDaemon, locateOptionPart, type Place, type Subject } from "./locate.ts";
+import { locateOptionOrDaemon, locateOptionPart, type Place, type CheckedDaemon } from "./locate.ts";
 import { isParsedKey, optionNamed } from "./options.ts";
 import { convertAmount, howToSet, spellName } from "./spelling.ts";
 import {
@@ -24,24 +24,24 @@ import {
   stripDecoration,
   trailingComment,
   usesJavaProperties,
-  type Reading,
+  type ValueInterpretation,
 } from "./values.ts";
 
-interface InvalidValue extends Extract<Reading, { kind: "invalid" }> {
+interface InvalidValue extends Extract<ValueInterpretation, { kind: "invalid" }> {
   readonly name: string;
   readonly text: string;
   readonly option: Option;
 }
 
-export function* reportInvalidValues(subject: Subject, assumptions: Assumptions): Iterable<Diagnostic> {
+export function* reportInvalidValues(subject: CheckedDaemon, versionMatrix: VersionMatrix): Iterable<Diagnostic> {
   const { daemon } = subject;
-  for (const [name, { text = "", written }] of daemon.options) {
+  for (const [name, { text = "", traced }] of daemon.options) {
     // A derived value, such as the client port in a server line, is checked with its source.
-    if (written === undefined) continue;
+    if (traced === undefined) continue;
     const reading = readOptionValue(daemon, name);
     if (reading?.kind !== "invalid") continue;
     const option = optionNamed(daemon, name);
-    if (option !== undefined) yield* reportValue(subject, { ...reading, name, text, option }, assumptions);
+    if (option !== undefined) yield* reportValue(subject, { ...reading, name, text, option }, versionMatrix);
   }
 }
 
@@ -58,15 +58,15 @@ function readHoursWithUnit({ name, text }: InvalidValue): number | undefined {
   return isValid ? Number(amount) / (unitsPerHour[unit.toLowerCase()] ?? 1) : undefined;
 }
 
-/** The ordinary check of the range only gets plain numbers. */
+/** The compiler's check of the range only gets plain numbers. */
 function* reportLongInterval(
-  subject: Subject,
+  subject: CheckedDaemon,
   { name, text }: InvalidValue,
   hours: number,
-  assumptions: Assumptions,
+  versionMatrix: VersionMatrix,
 ): Iterable<Diagnostic> {
   const { daemon } = subject;
-  const version = possibleVersionsOf(daemon, assumptions).likely.at(-1) ?? "";
+  const version = possibleVersionsOf(daemon, versionMatrix).likely.at(-1) ?? "";
   const limit = findOption(daemon.target, version, name)?.softMaximum ?? Infinity;
   if (hours <= limit) return;
   yield finding(numberUnsupported, locateOptionOrDaemon(subject, name).value, {
@@ -76,16 +76,16 @@ function* reportLongInterval(
   });
 }
 
-function* reportValue(subject: Subject, value: InvalidValue, assumptions: Assumptions): Iterable<Diagnostic> {
+function* reportValue(subject: CheckedDaemon, value: InvalidValue, versionMatrix: VersionMatrix): Iterable<Diagnostic> {
   const { daemon } = subject;
   const { name, text, isTolerated } = value;
   const { span, help, fix } = suggestCorrection(subject, value);
   const hours = readHoursWithUnit(value);
-  const failure = judgeVersions(daemon, assumptions, (has, version) =>
+  const failure = findFailingVersions(daemon, versionMatrix, (has, version) =>
     hours !== undefined ? !has("reads-units-in-purge-interval") : !isTolerated && rejectsInvalid(daemon, name, version),
   );
   if (hours !== undefined && failure === undefined) {
-    yield* reportLongInterval(subject, value, hours, assumptions);
+    yield* reportLongInterval(subject, value, hours, versionMatrix);
     return;
   }
   // Only `true` enables a feature that is off by default, so `no` works as intended.
@@ -93,7 +93,9 @@ function* reportValue(subject: Subject, value: InvalidValue, assumptions: Assump
   if (staysOff && failure === undefined) return;
   const shown = text === "" ? "empty" : `\`${text.replaceAll(whitespace, " ")}\``;
   const effect =
-    failure === undefined ? `${daemon.target.title} does not read it as intended` : `${failure.who} does not start`;
+    failure === undefined
+      ? `${daemon.target.title} does not read it as intended`
+      : `${failure.failingVersions} does not start`;
   yield finding(wrongType, span, {
     message: `\`${spellName(subject, name)}\` is ${shown}, so ${effect}`,
     label: describeMistake(value),
@@ -116,7 +118,7 @@ interface Correction {
   readonly fix: Fix | undefined;
 }
 
-function suggestCorrection(subject: Subject, value: InvalidValue): Correction {
+function suggestCorrection(subject: CheckedDaemon, value: InvalidValue): Correction {
   const { name, text } = value;
   const place = locateOptionOrDaemon(subject, name);
   // Resources can be assembled from variables, or from the files of a directory. Only a part can be replaced then.
@@ -128,7 +130,7 @@ function suggestCorrection(subject: Subject, value: InvalidValue): Correction {
 }
 
 /** Replaces the `8G` of `mem:8G` with `8192`, wherever that part is written. */
-function correctFirstSize(subject: Subject, { name, text }: InvalidValue): Correction | undefined {
+function correctFirstSize(subject: CheckedDaemon, { name, text }: InvalidValue): Correction | undefined {
   const [match] = text.matchAll(sizeWithUnit);
   if (match === undefined) return undefined;
   const [size, amount = "", unit = ""] = match;

@@ -3,48 +3,40 @@
 // Suppose that a Compose service of `zookeeper:3.9` has `ZOO_TICK_TIME: 2`. That line gets the warning "`ZOO_TICK_TIME: 2` means
 // 2ms, but a usual value is 3000ms". The files take these steps:
 //
-//   ../import/plain       finds the hosts, and groups them into clusters: here, one ZooKeeper server with `tickTime=2`
-//   check-cluster.ts      runs the checks for each cluster. Those in zoo-cfg/, ensemble/ and container/ read the files directly.
-//   assumptions.ts        lists the versions that the files leave possible: every 3.9.x
-//   ordinary-checks.ts    imports the cluster as a cluster file in memory, and runs the compiler's checks on it
-//   relocate.ts           moves their findings to the user's files
-//   locate.ts             traces `tickTime` back to `ZOO_TICK_TIME`, and spelling.ts writes advice in that syntax
-//   severity.ts           lowers a finding that rests on a guess, or that does no harm
-//
-//   plain             read from a user's own files, as in `PlainHost`. A container counts as a host.
-//   subject           one daemon, with its host and its files
-//   ordinary checks   the checks for cluster files, in src/compiler/checks
-//   assumption        one choice of the versions and the operating system
-//   doubt             a reason why a container's settings can differ from its files, such as a start script (certainty.ts)
-//   `unknownText`     a marker for the part of a value that the files don't show, such as a template's placeholder
-//   skipped           input that seems to concern a daemon, but that wasn't checked, or only in part
+//   ../import/loose-files   finds the hosts, and groups them into clusters: here, one ZooKeeper server with `tickTime=2`
+//   check-cluster.ts        runs the checks for each cluster. Those in zoo-cfg/, ensemble/ and container/ read the files directly.
+//   version-matrix.ts       lists the versions that the files leave possible: every 3.9.x
+//   compiler-checks.ts      imports the cluster as a cluster file in memory, and runs the compiler's checks on it
+//   relocate.ts             moves their findings to the user's files
+//   locate.ts               traces `tickTime` back to `ZOO_TICK_TIME`, and spelling.ts writes advice in that syntax
+//   severity.ts             lowers a finding that rests on an assumption, or that does no harm
 import type { Version } from "../../compiler/catalog/version.ts";
 import type { Diagnostic } from "../../compiler/diagnostics/code.ts";
 import { hideInformationIfErrors } from "../../compiler/reporting.ts";
 import { applySeverities, type Settings } from "../../compiler/settings/settings.ts";
 import type { Targets } from "../../compiler/targets/target.ts";
 import { ExpansionError } from "../hosts/expansion-limit.ts";
-import { findPlainClusters, type PlainCluster, type PlainOperands } from "../import/plain/plain-clusters.ts";
-import { folderOf } from "../import/plain/paths.ts";
-import type { PlainFiles } from "../import/plain/plain-files.ts";
-import type { SkippedInput } from "../import/plain/skipped-input.ts";
-import type { Assumptions } from "./assumptions.ts";
+import { inferClusters, type InferredCluster, type InputPaths } from "../import/loose-files/infer-clusters.ts";
+import { folderOf } from "../import/loose-files/paths.ts";
+import type { UserFiles } from "../import/loose-files/user-files.ts";
+import type { SkippedInput } from "../import/loose-files/skipped-input.ts";
+import type { VersionMatrix } from "./version-matrix.ts";
 import { withAllows } from "./allow-comments.ts";
 import { checkCluster, listSubjects } from "./check-cluster.ts";
 import { openTexts } from "./checked-texts.ts";
-import { mergeAlternatives } from "./compose-alternatives.ts";
+import { mergeVariants } from "./compose-variants.ts";
 import { withComposeErrors } from "./compose-errors.ts";
 import { findSkipped } from "./find-skipped.ts";
 import { mergeRepeated } from "./merge-repeated.ts";
 import { checkProjects } from "./container/check-containers.ts";
 import { reportSplitEnsembles } from "./ensemble/split-ensembles.ts";
-import { checkDespiteGuesses } from "./guesses.ts";
+import { checkAndCapUncertain } from "./uncertain-findings.ts";
 import { withRedactions } from "./redact.ts";
-import { judgeFile, withReservation } from "./severity.ts";
-import { reportExpansion, unreadableFiles, unusableFiles } from "./unusable-files.ts";
+import { capForFile, capSeverity } from "./severity.ts";
+import { reportExpansion, reportUnreadableFiles, reportUnusableFiles } from "./unusable-files.ts";
 
-export interface LintInput extends PlainOperands {
-  readonly disk: PlainFiles;
+export interface LintInput extends InputPaths {
+  readonly disk: UserFiles;
   readonly targets: Targets;
   /** What the user states: versions by program, and `os`. */
   readonly stated: ReadonlyMap<string, Version>;
@@ -67,8 +59,8 @@ export interface LintResult {
   readonly stoppedAt: string | undefined;
 }
 
-export interface CheckedFiles extends PlainCluster {
-  readonly assumptions: Assumptions;
+export interface CheckedFiles extends InferredCluster {
+  readonly versionMatrix: VersionMatrix;
 }
 
 /** Never throws for invalid input. */
@@ -94,15 +86,15 @@ function checkFiles(input: LintInput): LintResult {
   const { targets, stated, settingsFor } = input;
   const texts = openTexts(input.disk);
   const { sourceOf, pathOf } = texts;
-  const found = findPlainClusters(input, texts.disk, targets);
-  const propertiesFiles = new Set(found.inputs.flatMap(({ kind, path }) => (kind === "properties" ? path : [])));
+  const inferred = inferClusters(input, texts.disk, targets);
+  const propertiesFiles = new Set(inferred.inputs.flatMap(({ kind, path }) => (kind === "properties" ? path : [])));
   const context = { texts, targets, stated, propertiesFiles };
-  const results = found.clusters.map((cluster) => {
-    const result = checkDespiteGuesses(cluster, (part) => checkCluster(part, context), sourceOf);
+  const results = inferred.clusters.map((cluster) => {
+    const result = checkAndCapUncertain(cluster, (part) => checkCluster(part, context), sourceOf);
     return { ...result, cluster, diagnostics: withComposeErrors(listSubjects(cluster, sourceOf), result.diagnostics) };
   });
-  const checked = mergeAlternatives(results, sourceOf);
-  const ensembles = found.clusters.flatMap((cluster) => cluster.ensembles);
+  const checked = mergeVariants(results, sourceOf);
+  const ensembles = inferred.clusters.flatMap((cluster) => cluster.ensembles);
   const betweenClusters = [
     ...checkProjects(
       ensembles,
@@ -122,34 +114,34 @@ function checkFiles(input: LintInput): LintResult {
   const lowerIfHarmless = (each: Diagnostic): Diagnostic => {
     const { source } = each.span;
     const path = pathOf(source) ?? "";
-    return withReservation(
+    return capSeverity(
       each,
-      judgeFile(pathInProject(path, source.uri, input), found.stockFiles.has(path), each.code.code),
+      capForFile(pathInProject(path, source.uri, input), inferred.uneditedSamples.has(path), each.code.code),
     );
   };
 
   const unmerged = withRedactions(
     [
-      ...unusableFiles(input.files, found, sourceOf),
-      ...unreadableFiles(found.unreadable, sourceOf),
+      ...reportUnusableFiles(input.files, inferred, sourceOf),
+      ...reportUnreadableFiles(inferred.unreadable, sourceOf),
       ...applyUserChoices(betweenClusters.map(lowerIfHarmless)),
       ...checked.flatMap(({ diagnostics }) => applyUserChoices(diagnostics.map(lowerIfHarmless))),
     ],
-    found.clusters.flatMap((cluster) => listSubjects(cluster, sourceOf)),
+    inferred.clusters.flatMap((cluster) => listSubjects(cluster, sourceOf)),
   );
   const partlyChecked = checked.flatMap(({ skipped }) => skipped);
   return {
     diagnostics: mergeRepeated(unmerged),
     unmerged,
-    clusters: checked.map(({ cluster, assumptions }) => ({ ...cluster, assumptions })),
-    skipped: findSkipped(input.files, found, partlyChecked, sourceOf),
-    relevantFiles: new Set([...found.inputs.map(({ path }) => path), ...found.composeFiles]),
-    stoppedAt: found.stoppedAt,
+    clusters: checked.map(({ cluster, versionMatrix }) => ({ ...cluster, versionMatrix })),
+    skipped: findSkipped(input.files, inferred, partlyChecked, sourceOf),
+    relevantFiles: new Set([...inferred.inputs.map(({ path }) => path), ...inferred.composeFiles]),
+    stoppedAt: inferred.stoppedAt,
   };
 }
 
 /** The path from the working directory, or else from the operand. The directories above those say nothing about the file. */
-function pathInProject(path: string, uri: string, { folders }: PlainOperands): string {
+function pathInProject(path: string, uri: string, { folders }: InputPaths): string {
   if (!/^(?:\/|\.\.\/|\w+:)/.test(uri)) return uri;
   return path.slice((folders.find((folder) => path.startsWith(`${folder}/`)) ?? folderOf(path)).length);
 }

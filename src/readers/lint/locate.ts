@@ -1,17 +1,17 @@
 // Looks up the places that the readers recorded for a daemon's settings.
 import { listServers } from "../../compiler/record/server-line.ts";
 import type { Range, Source, Span } from "../../compiler/text/source.ts";
-import { unknownText } from "../hosts/syntax/shell-words.ts";
+import { unknownMarker } from "../hosts/syntax/shell-words.ts";
 import { traceBack, type Position } from "../hosts/syntax/trace-back.ts";
 import type { SettingOrigin, Traced } from "../hosts/syntax/traced.ts";
 import type { ImportedDaemon } from "../import/nodes/imported-node.ts";
-import type { PlainHost } from "../import/plain/read-host.ts";
+import type { InferredHost } from "../import/loose-files/read-host.ts";
 import { toSpan } from "./source-span.ts";
 import { variablesFor } from "./variables.ts";
 
 /** A daemon, and the files that it was read from. */
-export interface Subject {
-  readonly host: PlainHost;
+export interface CheckedDaemon {
+  readonly host: InferredHost;
   readonly daemon: ImportedDaemon;
   readonly sourceOf: (path: string) => Source;
 }
@@ -30,16 +30,16 @@ export interface UserSetting {
 }
 
 /** Undefined if the value is a default, or if no file spells it out. */
-export function locateOption(subject: Subject, option: string): Place | undefined {
+export function locateOption(subject: CheckedDaemon, option: string): Place | undefined {
   const place = toPlace(subject, findOptionSetting(subject.daemon, option));
   return place ?? (option === "clientPort" ? locatePortInServerLine(subject) : undefined);
 }
 
 /** Without `clientPort`, the server's own line has the port, as in `server.1=zk1:2888:3888;2181`. */
-function locatePortInServerLine(subject: Subject): Place | undefined {
+function locatePortInServerLine(subject: CheckedDaemon): Place | undefined {
   const { options, id } = subject.daemon;
-  const { text: port, written } = options.get("clientPort") ?? {};
-  if (port === undefined || written !== undefined) return undefined;
+  const { text: port, traced } = options.get("clientPort") ?? {};
+  if (port === undefined || traced !== undefined) return undefined;
   const servers = listServers(options);
   // If no line has the server's ID, as when `myid` is missing, the first line is used, provided that it ends with the port.
   const line = servers.findLast((server) => server.id === id) ?? servers[0];
@@ -49,14 +49,14 @@ function locatePortInServerLine(subject: Subject): Place | undefined {
 }
 
 /** Locates a range of the option's effective value, whose parts can come from different variables or files. */
-export function locateOptionPart(subject: Subject, option: string, range: Range): Span | undefined {
-  const { text, written } = subject.daemon.options.get(option) ?? {};
-  const position = written !== undefined && written.text === text ? traceBack(written, range) : undefined;
+export function locateOptionPart(subject: CheckedDaemon, option: string, range: Range): Span | undefined {
+  const { text, traced } = subject.daemon.options.get(option) ?? {};
+  const position = traced !== undefined && traced.text === text ? traceBack(traced, range) : undefined;
   return position && locatePosition(subject, position);
 }
 
 /** For a finding that must be reported even if no file spells the option out. */
-export function locateOptionOrDaemon(subject: Subject, option: string): Place {
+export function locateOptionOrDaemon(subject: CheckedDaemon, option: string): Place {
   const place = locateOption(subject, option);
   if (place !== undefined) return place;
   const span = locateDaemon(subject);
@@ -65,50 +65,50 @@ export function locateOptionOrDaemon(subject: Subject, option: string): Place {
 
 /** For `tickTime` in a container, the variable `ZOO_TICK_TIME` and the position of its value. Undefined for a default. */
 export function findOptionSetting(daemon: ImportedDaemon, option: string): UserSetting | undefined {
-  const { written } = daemon.options.get(option) ?? {};
-  if (written === undefined) return undefined;
+  const { traced } = daemon.options.get(option) ?? {};
+  if (traced === undefined) return undefined;
   // An image can write a fixed value if a variable is set, as Bitnami's does for `serverCnxnFactory` if TLS is enabled. No file
   // of the user has that value, so the variable stands for it.
   const variables = (): readonly string[] => (daemon.container === undefined ? [] : variablesFor(daemon, option));
-  return findUserSetting(written) ?? findNamed(daemon, variables());
+  return findUserSetting(traced) ?? findNamed(daemon, variables());
 }
 
 /** Every line of a properties file that sets the option to a known value. The last one counts. */
-export function locateAll(subject: Subject, option: string): readonly Place[] {
-  const lines = subject.daemon.written.properties.get(option) ?? [];
+export function locateAll(subject: CheckedDaemon, option: string): readonly Place[] {
+  const lines = subject.daemon.traced.properties.get(option) ?? [];
   // The branches of a template have unknown values, and only one of them is used.
-  const known = lines.filter(({ text }) => !text.includes(unknownText));
+  const known = lines.filter(({ text }) => !text.includes(unknownMarker));
   return known.flatMap((line) => toPlace(subject, findUserSetting(line)) ?? []);
 }
 
 /** The number in `myid`, or the variable from which an image writes that file. */
-export function locateId(subject: Subject): Place | undefined {
+export function locateId(subject: CheckedDaemon): Place | undefined {
   const { daemon } = subject;
-  const inFile = daemon.written.id && findUserSetting(daemon.written.id);
+  const inFile = daemon.traced.id && findUserSetting(daemon.traced.id);
   return toPlace(subject, inFile ?? findNamed(daemon, variablesFor(daemon, "myid")));
 }
 
 /** Finds the first of these variables, directives or keys of a Compose service that the files set. */
-export function locateNames(subject: Subject, names: readonly string[]): Place | undefined {
+export function locateNames(subject: CheckedDaemon, names: readonly string[]): Place | undefined {
   return toPlace(subject, findNamed(subject.daemon, names));
 }
 
 /** Finds the JVM option that starts with this text, such as `-Xmx` or `-Djute.maxbuffer`. */
-export function locateJvmOption(subject: Subject, start: string): Place | undefined {
-  const word = start === "" ? undefined : subject.daemon.written.jvm.findLast(({ text }) => text.startsWith(start));
+export function locateJvmOption(subject: CheckedDaemon, start: string): Place | undefined {
+  const word = start === "" ? undefined : subject.daemon.traced.jvm.findLast(({ text }) => text.startsWith(start));
   const span = word && locateText(subject, word);
   return span && { name: span, value: span };
 }
 
 /** Undefined if the heap limit is a default. */
-export function locateHeap(subject: Subject): Place | undefined {
+export function locateHeap(subject: CheckedDaemon): Place | undefined {
   return locateJvmOption(subject, "-Xmx") ?? locateNames(subject, ["ZOO_HEAP_SIZE", "ZK_SERVER_HEAP"]);
 }
 
 /** The place for a finding about the daemon as a whole: its image, its data directory, or else its first setting. */
-export function locateDaemon(subject: Subject): Span {
+export function locateDaemon(subject: CheckedDaemon): Span {
   const { host, daemon, sourceOf } = subject;
-  const image = host.service === undefined ? undefined : locateImage(subject, daemon.written.names);
+  const image = host.containerName === undefined ? undefined : locateImage(subject, daemon.traced.names);
   if (image !== undefined) return image;
   for (const option of [...daemon.target.stateDirectories, ...daemon.options.keys()]) {
     const place = locateOption(subject, option);
@@ -120,28 +120,28 @@ export function locateDaemon(subject: Subject): Span {
 /**
  * `keys` are those of a Compose service. For `image: ${ZK_IMAGE}`, `isPart` selects that reference instead of its value in .env.
  */
-export function locateImage(subject: Subject, keys: ReadonlyMap<string, Traced>): Span | undefined {
+export function locateImage(subject: CheckedDaemon, keys: ReadonlyMap<string, Traced>): Span | undefined {
   const image = keys.get("image") ?? keys.get("build");
   const position = image && traceBack(image, { isPart: true });
   return position && locatePosition(subject, position);
 }
 
 /** Undefined if none of the user's files has the text. */
-export function locateText(subject: Subject, text: Traced): Span | undefined {
+export function locateText(subject: CheckedDaemon, text: Traced): Span | undefined {
   const position = traceBack(text);
   return position && locatePosition(subject, position);
 }
 
-function locatePosition({ daemon, sourceOf }: Subject, position: Position): Span | undefined {
+function locatePosition({ daemon, sourceOf }: CheckedDaemon, position: Position): Span | undefined {
   const path = daemon.realPathOf?.(position.path);
   return path === undefined ? undefined : toSpan(position, sourceOf(path));
 }
 
-function findNamed({ written }: ImportedDaemon, names: readonly string[]): UserSetting | undefined {
+function findNamed({ traced }: ImportedDaemon, names: readonly string[]): UserSetting | undefined {
   for (const name of names) {
-    const setting = written.names.get(name);
-    const found = setting && findUserSetting(setting);
-    if (found !== undefined) return found;
+    const setting = traced.names.get(name);
+    const userSetting = setting && findUserSetting(setting);
+    if (userSetting !== undefined) return userSetting;
   }
   return undefined;
 }
@@ -162,8 +162,8 @@ function findUserSetting(written: Traced): UserSetting | undefined {
   return origin && { origin, position };
 }
 
-function toPlace(subject: Subject, found: UserSetting | undefined): Place | undefined {
-  const value = found && locatePosition(subject, found.position);
-  if (found === undefined || value === undefined) return undefined;
-  return { name: locateText(subject, found.origin.name) ?? value, value };
+function toPlace(subject: CheckedDaemon, userSetting: UserSetting | undefined): Place | undefined {
+  const value = userSetting && locatePosition(subject, userSetting.position);
+  if (userSetting === undefined || value === undefined) return undefined;
+  return { name: locateText(subject, userSetting.origin.name) ?? value, value };
 }

@@ -4,7 +4,7 @@ import type { Version } from "../../compiler/catalog/version.ts";
 import { mistyped, nearest } from "../../compiler/diagnostics/nearest.ts";
 import type { DaemonTarget } from "../../compiler/targets/target.ts";
 import { memoizeByText } from "../../support/memoize.ts";
-import { resolveOption } from "../hosts/given-option.ts";
+import { resolveOption } from "../hosts/resolve-option.ts";
 import type { ImportedDaemon } from "../import/nodes/imported-node.ts";
 
 const noValue = { text: undefined, content: undefined, file: "" };
@@ -18,8 +18,8 @@ export const newestOption = memoizeByText((target: DaemonTarget, name): Option |
 
 /** The option in the daemon's version, or else in the newest version that has it. */
 export function optionNamed({ target, version }: ImportedDaemon, name: string): Option | undefined {
-  const own = version === undefined ? undefined : resolveOption(target, version, name, noValue);
-  return own?.option ?? newestOption(target, name);
+  const inVersion = version === undefined ? undefined : resolveOption(target, version, name, noValue);
+  return inVersion?.option ?? newestOption(target, name);
 }
 
 /** The option that an unknown name was probably meant to be. */

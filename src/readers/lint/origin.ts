@@ -8,8 +8,8 @@ import { spanText, type Span } from "../../compiler/text/source.ts";
 import type { ImportedMember, ImportedRole } from "../import/roles/imported-role.ts";
 import type { ImportedCluster } from "../import/roles/infer-roles.ts";
 import type { DaemonSettings } from "../import/settings/place-settings.ts";
-import type { Assumptions } from "./assumptions.ts";
-import type { Subject } from "./locate.ts";
+import type { VersionMatrix } from "./version-matrix.ts";
+import type { CheckedDaemon } from "./locate.ts";
 import { writeValue } from "../../formatter/write-value.ts";
 
 /** A cluster that was imported in order to check it. */
@@ -17,8 +17,8 @@ export interface Imported {
   readonly cluster: ImportedCluster;
   readonly settings: DaemonSettings;
   /** Undefined for a server that only the lists of other servers show. */
-  readonly subjectOf: (member: ImportedMember) => Subject | undefined;
-  readonly assumptions: Assumptions;
+  readonly subjectOf: (member: ImportedMember) => CheckedDaemon | undefined;
+  readonly versionMatrix: VersionMatrix;
   readonly hasAllMasters: boolean;
 }
 

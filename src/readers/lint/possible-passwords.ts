@@ -36,25 +36,25 @@ export function findPossiblePasswords({ text, marks, isInvalid }: QuotedLine): r
     if (text.slice(start, end).match(wordPattern)?.length === 1) subject.fill(1, start, end);
   }
 
-  const found: PossiblePassword[] = [];
+  const passwords: PossiblePassword[] = [];
   for (const [index, { start, end, name, value }] of words.entries()) {
     const range = { start: start + name.length, end };
     // `bob:abc@zk1` is masked even in the subject. The image `zookeeper:3.9@sha256:…` has the same form, but no password.
     const credentials = /^[\w.-]+:[^@/]+(?=@(?!sha\d+:))/.exec(value)?.[0];
-    if (credentials !== undefined) found.push({ ...range, end: range.start + credentials.length, isLikely: true });
+    if (credentials !== undefined) passwords.push({ ...range, end: range.start + credentials.length, isLikely: true });
     if (value === "" || subject.subarray(start, end).includes(1)) continue;
 
     const isUnnamed = !name.endsWith("=") || isInvalid;
     const before = words[index - 1]?.name ?? "";
     // In `PASSWORD: hunter2`, the previous word is the name of this value.
     const key = before.endsWith(":") ? before + name : name;
-    const isDoubtful = (isSuspect && isUnnamed) || isRelatedToPasswords(key);
+    const isUncertain = (isSuspect && isUnnamed) || isRelatedToPasswords(key);
     // A message can only repeat an underlined word, and one like `hunter2`, with letters and digits, is hardly an ordinary word.
-    if (looksRandom(value)) found.push({ ...range, isLikely: true });
-    else if (isDoubtful && !isOrdinary(value))
-      found.push({ ...range, isLikely: underlined[start] === 1 && /[a-z]\d|\d[a-z]/i.test(value) });
+    if (looksRandom(value)) passwords.push({ ...range, isLikely: true });
+    else if (isUncertain && !isOrdinary(value))
+      passwords.push({ ...range, isLikely: underlined[start] === 1 && /[a-z]\d|\d[a-z]/i.test(value) });
   }
-  return found;
+  return passwords;
 }
 
 /** `--user=bob` has the name `--user=` and the value `bob`. The key of a map has only a name, and an argument only a value. */

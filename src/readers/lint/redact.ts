@@ -9,14 +9,14 @@ import { findAssignedPasswords } from "../../support/assigned-passwords.ts";
 import { groupBy } from "../../support/group-by.ts";
 import { memoize, memoizeByText } from "../../support/memoize.ts";
 import { isRelatedToPasswords } from "../../support/plain-passwords.ts";
-import { locateOption, type Subject } from "./locate.ts";
+import { locateOption, type CheckedDaemon } from "./locate.ts";
 import { nearestOption, newestOption } from "./options.ts";
 import { findPossiblePasswords, type PossiblePassword, type QuotedLine } from "./possible-passwords.ts";
 
 /** Applies to every diagnostic, also to one about a file from which no daemon was read. */
 export function withRedactions(
   diagnostics: readonly Diagnostic[],
-  subjects: readonly Subject[],
+  subjects: readonly CheckedDaemon[],
 ): readonly Diagnostic[] {
   if (diagnostics.length === 0) return diagnostics;
   const inOptions = groupBy(subjects.flatMap(secretsOf), ({ source }) => source);
@@ -36,7 +36,7 @@ export function withRedactions(
   const formsByLine = memoize((source: Source) => {
     const likely = secretsIn(source).filter(({ isLikely }) => isLikely);
     const lines = [...groupBy(likely, lineOf)];
-    return new Map(lines.map(([line, own]) => [line, own.flatMap((span) => quotedForms(spanText(span)))]));
+    return new Map(lines.map(([line, lineSpans]) => [line, lineSpans.flatMap((span) => quotedForms(spanText(span)))]));
   });
   return diagnostics.map((diagnostic) => {
     const spans = [diagnostic, ...diagnostic.related].map(({ span }) => span);
@@ -85,13 +85,18 @@ function findInQuotedLines(source: Source, marks: readonly Mark[]): readonly Sec
   const between = [...byLine.keys()].filter((line) => byLine.has(line + 2)).map((line) => line + 1);
   return [...new Set([...byLine.keys(), ...between])].flatMap((line) => {
     const offset = lineStart(source, line);
-    const own: readonly Mark[] = byLine.get(line) ?? [];
-    const found = findPossiblePasswords({
+    const lineMarks: readonly Mark[] = byLine.get(line) ?? [];
+    const passwords = findPossiblePasswords({
       text: lineAt(source, line),
-      marks: own.map(({ start, end }) => ({ start: Math.max(start - offset, 0), end: end - offset })),
-      isInvalid: own.some(({ isInvalid }) => isInvalid),
+      marks: lineMarks.map(({ start, end }) => ({ start: Math.max(start - offset, 0), end: end - offset })),
+      isInvalid: lineMarks.some(({ isInvalid }) => isInvalid),
     });
-    return found.map(({ start, end, isLikely }) => ({ source, start: offset + start, end: offset + end, isLikely }));
+    return passwords.map(({ start, end, isLikely }) => ({
+      source,
+      start: offset + start,
+      end: offset + end,
+      isLikely,
+    }));
   });
 }
 
@@ -138,11 +143,11 @@ function quotedForms(secret: string): readonly string[] {
 const maxParts = 20;
 const minLength = 4;
 
-function secretsOf(subject: Subject): readonly Span[] {
+function secretsOf(subject: CheckedDaemon): readonly Span[] {
   return sensitiveNames(subject).flatMap((name) => locateOption(subject, name)?.value ?? []);
 }
 
-function sensitiveNames({ daemon: { target, options } }: Subject): readonly string[] {
+function sensitiveNames({ daemon: { target, options } }: CheckedDaemon): readonly string[] {
   return [...options].flatMap(([name, { text = "" }]) => {
     // The rule for URLs doesn't recognize the credentials in a mistyped one, such as `zk:/user:password@host`.
     if (/^(?!\w+:\/\/)[^@\s]*:[^@\s]*@/.test(text)) return name;

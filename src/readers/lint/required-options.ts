@@ -4,28 +4,28 @@ import { optionIn, type OptionFacts } from "../../compiler/catalog/option.ts";
 import { inVersionRange, type Version } from "../../compiler/catalog/version.ts";
 import optionRequired from "../../compiler/checks/options/option-required.ts";
 import type { Diagnostic } from "../../compiler/diagnostics/code.ts";
-import { variablesOfImage } from "../hosts/containers/contained-service.ts";
+import { variablesOfImage } from "../hosts/containers/containerized-service.ts";
 import { parseImage } from "../hosts/containers/container-images.ts";
-import { unknownText } from "../hosts/syntax/shell-words.ts";
-import type { Assumptions } from "./assumptions.ts";
-import { judgeVersions } from "./failing-versions.ts";
+import { unknownMarker } from "../hosts/syntax/shell-words.ts";
+import type { VersionMatrix } from "./version-matrix.ts";
+import { findFailingVersions } from "./failing-versions.ts";
 import { finding } from "./finding.ts";
-import { locateDaemon, type Subject } from "./locate.ts";
+import { locateDaemon, type CheckedDaemon } from "./locate.ts";
 import { howToSet, spellName } from "./spelling.ts";
 import { unknownNames } from "./unread-options.ts";
 import { imageOf, variablesFor } from "./variables.ts";
 import { certaintyOfImage, certaintyOfVariable } from "./certainty.ts";
 
-export function* missingRequiredOptions(subject: Subject, assumptions: Assumptions): Iterable<Diagnostic> {
+export function* checkRequiredOptions(subject: CheckedDaemon, versionMatrix: VersionMatrix): Iterable<Diagnostic> {
   const { daemon } = subject;
   // `zoo-cfg/missing-options.ts` has the rules of ZooKeeper.
   if (daemon.target.role === "ensemble" || !showsAllOptions(subject)) return;
   for (const facts of daemon.target.options.values()) {
     if ((facts.required === undefined && facts.requiredIf === undefined) || mayBeSet(subject, facts.name)) continue;
-    const failure = judgeVersions(daemon, assumptions, (_has, version) => isRequired(facts, version, subject));
+    const failure = findFailingVersions(daemon, versionMatrix, (_has, version) => isRequired(facts, version, subject));
     if (failure === undefined) continue;
     yield finding(optionRequired, locateDaemon(subject), {
-      message: `${failure.who} exits at once without \`${spellName(subject, facts.name)}\`, which isn't set`,
+      message: `${failure.failingVersions} exits at once without \`${spellName(subject, facts.name)}\`, which isn't set`,
       help: howToSet(subject, facts.name, "…"),
       severity: failure.severity,
     });
@@ -33,23 +33,23 @@ export function* missingRequiredOptions(subject: Subject, assumptions: Assumptio
 }
 
 /** A host can have more files than a repository, and somebody's own image can have more variables than its container. */
-function showsAllOptions({ host, daemon }: Subject): boolean {
-  const { facts } = host.container ?? {};
-  const { name } = parseImage(facts?.image ?? "");
+function showsAllOptions({ host, daemon }: CheckedDaemon): boolean {
+  const { spec } = host.container ?? {};
+  const { name } = parseImage(spec?.image ?? "");
   const isOriginal = name.includes("/") && imageOf(daemon)?.names.includes(name) === true;
-  if (certaintyOfImage(host) !== "known" || !isOriginal || facts?.mounts === undefined || daemon.missing.length > 0)
+  if (certaintyOfImage(host) !== "known" || !isOriginal || spec?.mounts === undefined || daemon.missing.length > 0)
     return false;
   // The start scripts of the packages read options from files.
-  const mountsOptions = facts.mounts.some(({ target }) =>
+  const mountsOptions = spec.mounts.some(({ target }) =>
     /^\/etc(?:\/?$|\/(?:default|mesos|marathon|chronos))/.test(target.text),
   );
-  const hasScript = facts.command.some(
-    ({ text }) => text.includes(unknownText) || /\$|(?:^|[/.])(?:ba)?sh$/.test(text),
+  const hasScript = spec.command.some(
+    ({ text }) => text.includes(unknownMarker) || /\$|(?:^|[/.])(?:ba)?sh$/.test(text),
   );
   return !mountsOptions && !hasScript;
 }
 
-function mayBeSet({ host, daemon }: Subject, option: string): boolean {
+function mayBeSet({ host, daemon }: CheckedDaemon, option: string): boolean {
   const variables = variablesFor(daemon, option);
   const isPassedOn = variables.some(
     (name) => host.compose?.unsetVariables.has(name) === true || certaintyOfVariable(host, name) === "unknown",
@@ -59,7 +59,7 @@ function mayBeSet({ host, daemon }: Subject, option: string): boolean {
   return isPassedOn || isSetByImage || daemon.options.has(option) || unknownNames(daemon).includes(option);
 }
 
-function isRequired(facts: OptionFacts, version: Version, subject: Subject): boolean {
+function isRequired(facts: OptionFacts, version: Version, subject: CheckedDaemon): boolean {
   const option = optionIn(facts, version);
   if (option === undefined) return false;
   const test = (condition: Condition): boolean | undefined => testCondition(condition, version, subject);
@@ -73,7 +73,11 @@ function isRequired(facts: OptionFacts, version: Version, subject: Subject): boo
 }
 
 /** Undefined if the value is unknown, or if the condition is about more than the value of an option. */
-function testCondition({ option, is, ...others }: Condition, version: Version, subject: Subject): boolean | undefined {
+function testCondition(
+  { option, is, ...others }: Condition,
+  version: Version,
+  subject: CheckedDaemon,
+): boolean | undefined {
   if (option === undefined || Object.keys(others).length > 0) return undefined;
   const { options, target } = subject.daemon;
   if (is === undefined) return mayBeSet(subject, option);

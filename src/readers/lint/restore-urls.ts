@@ -14,11 +14,11 @@ import { toWordOrString } from "../../formatter/write-value.ts";
  */
 export function withEveryMastersUrl(settings: DaemonSettings, { replacedHosts }: NamedCluster): DaemonSettings {
   const masters = [...settings].filter(([{ target }]) => target.role === "masters");
-  if (!masters.some(([, own]) => own.has("zk"))) return settings;
+  if (!masters.some(([, daemonSettings]) => daemonSettings.has("zk"))) return settings;
   const complete = new Map(settings);
-  for (const [daemon, own] of masters) {
-    const url = own.has("zk") ? undefined : splitZkUrl(daemon.options.get("zk")?.text);
-    if (url !== undefined) complete.set(daemon, new Map(own).set("zk", writeUrl(url, replacedHosts)));
+  for (const [daemon, daemonSettings] of masters) {
+    const url = daemonSettings.has("zk") ? undefined : splitZkUrl(daemon.options.get("zk")?.text);
+    if (url !== undefined) complete.set(daemon, new Map(daemonSettings).set("zk", writeUrl(url, replacedHosts)));
   }
   return complete;
 }
@@ -34,9 +34,9 @@ export function withWrongPorts(settings: DaemonSettings, { replacedHosts }: Name
     return writeUrl(url, replacedHosts);
   };
   return new Map(
-    Array.from(settings, ([daemon, own]) => [
+    Array.from(settings, ([daemon, daemonSettings]) => [
       daemon,
-      new Map(Array.from(own, ([key, value]) => [key, restored(daemon, key, value)])),
+      new Map(Array.from(daemonSettings, ([key, value]) => [key, restored(daemon, key, value)])),
     ]),
   );
 }

@@ -1,7 +1,7 @@
 // Finds the place in a user's files that a setting of the imported cluster file comes from.
 import type { Key } from "../../compiler/text/existing-files.ts";
 import { spanText, type Span } from "../../compiler/text/source.ts";
-import { linesIn } from "../import/plain/server-lines.ts";
+import { linesIn } from "../import/loose-files/server-lines.ts";
 import {
   locateDaemon,
   locateHeap,
@@ -10,7 +10,7 @@ import {
   locateNames,
   locateOption,
   type Place,
-  type Subject,
+  type CheckedDaemon,
 } from "./locate.ts";
 
 /** The settings of the language that come from a server's own line. */
@@ -22,7 +22,7 @@ const fromServerLine: ReadonlySet<string> = new Set([
 ]);
 
 /** `word` selects one of the JVM options. */
-export function placeOfSetting(subject: Subject, key: Key, word = ""): Place | undefined {
+export function placeOfSetting(subject: CheckedDaemon, key: Key, word = ""): Place | undefined {
   if (typeof key !== "string") return placeInSection(subject, key, word);
   if (key === "ids") return placeOfOwnLine(subject) ?? locateId(subject);
   if (fromServerLine.has(key)) return placeOfOwnLine(subject);
@@ -32,30 +32,31 @@ export function placeOfSetting(subject: Subject, key: Key, word = ""): Place | u
   return place ?? (systemProperty === undefined ? undefined : locateJvmOption(subject, `-D${systemProperty}`));
 }
 
-function placeInSection(subject: Subject, [section, key]: Exclude<Key, string>, word: string): Place | undefined {
+function placeInSection(subject: CheckedDaemon, [section, key]: Exclude<Key, string>, word: string): Place | undefined {
   if (section === "jvm") return key === "heap" ? locateHeap(subject) : locateJvmOption(subject, word);
   // The import presents the memory limit of a container as that of a unit.
-  if (key === "MemoryLimit" && subject.host.service !== undefined) return locateNames(subject, ["mem_limit", "memory"]);
+  if (key === "MemoryLimit" && subject.host.containerName !== undefined)
+    return locateNames(subject, ["mem_limit", "memory"]);
   if (section === "environment" || section === "service") return locateNames(subject, [key]);
   // Other sections are options with several parts, such as `resources`.
   return placeOfSetting(subject, section);
 }
 
 /** The name under which the files have an option. It can be a negation or an older name. */
-export function givenName({ daemon: { target, options } }: Subject, key: string): string {
+export function givenName({ daemon: { target, options } }: CheckedDaemon, key: string): string {
   const option = key.replace(`${target.name}.`, "");
   const aliases = target.options.get(option)?.aliases ?? [];
   return [option, `no-${option}`, ...aliases.map(({ name }) => name)].find((name) => options.has(name)) ?? option;
 }
 
-function placeOfOwnLine(subject: Subject): Place | undefined {
+function placeOfOwnLine(subject: CheckedDaemon): Place | undefined {
   const lines = linesIn(subject.daemon.options);
   const line = lines.find(({ id }) => id === subject.daemon.id) ?? lines[0];
   return line && locateOption(subject, line.key);
 }
 
 /** The last line of the server list, or the masters' quorum. */
-export function placeOfMembers(subject: Subject): Span {
+export function placeOfMembers(subject: CheckedDaemon): Span {
   const option = linesIn(subject.daemon.options).at(-1)?.key ?? "quorum";
   return locateOption(subject, option)?.value ?? locateDaemon(subject);
 }

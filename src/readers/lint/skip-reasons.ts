@@ -12,16 +12,21 @@ import { isYamlTemplate, listDocuments } from "../hosts/containers/compose/yaml-
 import { fieldsOf, parseYaml, textsOf, type YamlError } from "../hosts/containers/compose/yaml.ts";
 import { listAt, listItems, textAt, valueAt } from "../hosts/containers/kubernetes/resources.ts";
 import { withoutTemplateSuffix, withoutTemplateTags } from "../hosts/syntax/placeholders.ts";
-import { unknownText } from "../hosts/syntax/shell-words.ts";
-import { findUnrelatedFormat, type RecognizedInput } from "../import/plain/recognize.ts";
-import { classifyUnused, configuresDaemon, mentionsDaemon, type SkippedInput } from "../import/plain/skipped-input.ts";
+import { unknownMarker } from "../hosts/syntax/shell-words.ts";
+import { findUnrelatedFormat, type RecognizedInput } from "../import/loose-files/recognize.ts";
+import {
+  classifyUnused,
+  configuresDaemon,
+  mentionsDaemon,
+  type SkippedInput,
+} from "../import/loose-files/skipped-input.ts";
 
 const noServer = { reason: "unused", detail: "no server that mesosc recognizes" } as const;
 
 /** For a file that the user named, but that wasn't recognized. */
 export function skipNamed(path: string, { text }: Source): SkippedInput {
   // A file above the size limit isn't read, and has this marker as its text.
-  if (text === unknownText) return { path, reason: "too-large" };
+  if (text === unknownMarker) return { path, reason: "too-large" };
   if (findUnrelatedFormat(text) !== undefined) return { path, ...noServer };
   return { path, reason: classifyUnused(path, text) ?? "unrecognized" };
 }
@@ -70,7 +75,7 @@ function skipResources(path: string, text: string): SkippedInput | undefined {
   const resources = listDocuments(text).flatMap((each) => (each.form === "parsed" ? listItems(each.value) : []));
   const images = resources.flatMap(listImages);
   // An image such as `{{ .Values.image }}` shows that the manifest is a template.
-  if (images.some((image) => image.includes(unknownText))) return { path, reason: "kubernetes" };
+  if (images.some((image) => image.includes(unknownMarker))) return { path, reason: "kubernetes" };
   const isNameless = (each: unknown): boolean => textAt(each, "metadata.name") === "";
   if (resources.filter((each) => listImages(each).some(mentionsDaemon)).some(isNameless))
     return { path, reason: "unrecognized", detail: "workload without `metadata.name`" };

@@ -8,8 +8,8 @@ import { traceWithoutTags } from "../hosts/syntax/placeholders.ts";
 
 /** The span has no surrounding whitespace. */
 export function toSpan({ content, start, end }: Position, source: Source): Span {
-  const found = content === source.text ? { start, end } : traceBack(alignLines(source, content), { start, end });
-  const span = { source, start: found?.start ?? 0, end: found?.end ?? 0 };
+  const sourceRange = content === source.text ? { start, end } : traceBack(alignLines(source, content), { start, end });
+  const span = { source, start: sourceRange?.start ?? 0, end: sourceRange?.end ?? 0 };
   const text = spanText(span);
   const length = text.trimEnd().length;
   return partOf(span, Math.min(length, text.length - text.trimStart().length), length);
@@ -19,8 +19,8 @@ export function toSpan({ content, start, end }: Position, source: Source): Span 
 const alignLines = memoizeByText((source: Source, content): Traced => {
   const written = [...matchAll(traceWithoutTags(fromFile(source.name, source.text)), linePattern)];
   const lines = [...matchAll({ text: content }, linePattern)].flatMap(([line, read = line, ending = line], index) => {
-    const [, own = { text: "" }, ownEnding = own] = written[index] ?? [];
-    return [decoded(own, read.text), decoded(ownEnding, ending.text)];
+    const [, sourceLine = { text: "" }, ownEnding = sourceLine] = written[index] ?? [];
+    return [decoded(sourceLine, read.text), decoded(ownEnding, ending.text)];
   });
   return join(lines);
 });

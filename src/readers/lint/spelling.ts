@@ -6,13 +6,13 @@ import { mask } from "../../support/secret.ts";
 import { ignoresVariable } from "../hosts/containers/container-images.ts";
 import { nameOf } from "../hosts/files/node-files.ts";
 import type { ImportedDaemon } from "../import/nodes/imported-node.ts";
-import { findOptionSetting, locateNames, locateOption, type Subject, type UserSetting } from "./locate.ts";
+import { findOptionSetting, locateNames, locateOption, type CheckedDaemon, type UserSetting } from "./locate.ts";
 import { isSystemProperty, optionNamed } from "./options.ts";
 import { usesJavaProperties } from "./values.ts";
 import { imageOf, variablesFor } from "./variables.ts";
 
 /** `value` is in the daemon's notation. The result is a noun, such as `` `tickTime=2000` ``. */
-export function spellSetting(subject: Subject, option: string, value: string): string {
+export function spellSetting(subject: CheckedDaemon, option: string, value: string): string {
   const form = formOf(subject, option, value);
   switch (form.kind) {
     case "file":
@@ -25,7 +25,7 @@ export function spellSetting(subject: Subject, option: string, value: string): s
 }
 
 /** An instruction, such as ``set `tickTime=2000` `` or ``write 2 into `quorum` ``. */
-export function howToSet(subject: Subject, option: string, value: string): string {
+export function howToSet(subject: CheckedDaemon, option: string, value: string): string {
   const { kind, name } = formOf(subject, option, value);
   if (kind !== "file") return `set ${spellSetting(subject, option, value)}${remindOfKeptConfiguration(subject)}`;
   const isNew = locateOption(subject, option) === undefined;
@@ -33,7 +33,7 @@ export function howToSet(subject: Subject, option: string, value: string): strin
 }
 
 /** Continues an instruction to change a variable, which has no effect on a file that a volume has kept. */
-export function remindOfKeptConfiguration({ host }: Subject): string {
+export function remindOfKeptConfiguration({ host }: CheckedDaemon): string {
   const path = host.container?.keptConfiguration;
   return path === undefined
     ? ""
@@ -41,17 +41,17 @@ export function remindOfKeptConfiguration({ host }: Subject): string {
 }
 
 /** Whether the image has no variable through which the option can be set. */
-export function needsMount(subject: Subject, option: string): boolean {
+export function needsMount(subject: CheckedDaemon, option: string): boolean {
   return formOf(subject, option, "…").within === mountedFile;
 }
 
 const mountedFile = "a mounted configuration file";
 
 /** Follows the style of a Compose service's `environment`, which is a list or a map. */
-export function spellVariable(subject: Subject, name: string, value: string): string {
-  const { spelling } = subject.host;
-  if (spelling === "script") return `\`-e ${name}=${/^[\w.,:/@%+=\u2026-]*$/.test(value) ? value : `'${value}'`}\``;
-  if (spelling === "manifest") {
+export function spellVariable(subject: CheckedDaemon, name: string, value: string): string {
+  const { fileKind } = subject.host;
+  if (fileKind === "script") return `\`-e ${name}=${/^[\w.,:/@%+=\u2026-]*$/.test(value) ? value : `'${value}'`}\``;
+  if (fileKind === "manifest") {
     // A variable that `envFrom` takes from a ConfigMap is a key.
     const key = locateNames(subject, [name])?.name;
     const isKey = key !== undefined && /^["']?:/.test(key.source.text.slice(key.end, key.end + 2));
@@ -64,7 +64,7 @@ export function spellVariable(subject: Subject, name: string, value: string): st
 }
 
 /** The name under which the user sets the option, such as `ZOO_TICK_TIME`. */
-export function spellName(subject: Subject, option: string): string {
+export function spellName(subject: CheckedDaemon, option: string): string {
   // A Boolean value fits every kind of variable, so `imageForm` excludes none.
   return formOf(subject, option, "true").name;
 }
@@ -79,10 +79,10 @@ interface Form {
 }
 
 /** How the user has written the option, or else how to add it in the style of the other options. */
-function formOf(subject: Subject, option: string, value: string): Form {
+function formOf(subject: CheckedDaemon, option: string, value: string): Form {
   const { daemon, host } = subject;
-  const own = findOptionSetting(daemon, option);
-  if (own !== undefined) return writtenForm(own, daemon);
+  const userSetting = findOptionSetting(daemon, option);
+  if (userSetting !== undefined) return writtenForm(userSetting, daemon);
   const { systemProperty } = daemon.target.options.get(option) ?? {};
   // ZooKeeper adds `zookeeper.` to each key of its file, so a line can't set a property without that prefix, like
   // `jute.maxbuffer`.
@@ -91,8 +91,8 @@ function formOf(subject: Subject, option: string, value: string): Form {
     return { kind: "line", prefix: "-D", name: option, within: variable ? `\`${variable}\`` : "the JVM options" };
   }
   const { model, hasPropertiesFile } = findStyle(daemon);
-  // A container has a `service`. Unless it mounts a zoo.cfg, it is configured with variables.
-  const usesVariables = host.service !== undefined && !hasPropertiesFile;
+  // Unless a container mounts a zoo.cfg, it is configured with variables.
+  const usesVariables = host.containerName !== undefined && !hasPropertiesFile;
   if (usesJavaProperties(daemon.target))
     return usesVariables ? imageForm(subject, option, value) : { kind: "line", name: option };
   const [variable] = variablesFor(daemon, option);
@@ -131,7 +131,7 @@ function writtenForm({ origin: { form, prefix, name }, position }: UserSetting, 
 }
 
 /** An image has variables for some options, and may have one that takes any line, and one for JVM options. */
-function imageForm({ daemon }: Subject, option: string, value: string): Form {
+function imageForm({ daemon }: CheckedDaemon, option: string, value: string): Form {
   const image = imageOf(daemon);
   const { lists = {}, switches, jvmVariable, template } = image ?? {};
   // A switch is a variable that only takes true or false, so it can't set any other value.
@@ -156,7 +156,7 @@ function imageForm({ daemon }: Subject, option: string, value: string): Form {
 }
 
 /** Converts a value of the language, such as `2s` or `[a, b]`. A secret or a placeholder becomes `…`. */
-export function inDaemonNotation(subject: Subject, name: string, written: string): string {
+export function inDaemonNotation(subject: CheckedDaemon, name: string, written: string): string {
   if (/secret\(|file\(|\$\{|^\[?\s*\{/.test(written)) return "…";
   const option = optionNamed(subject.daemon, name);
   const items = /^\[(.*)\]$/.exec(written)?.[1]?.split(/,\s*/) ?? [written];

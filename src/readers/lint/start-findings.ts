@@ -4,31 +4,31 @@ import versionEndOfLife from "../../compiler/checks/versions/version-end-of-life
 import type { Diagnostic } from "../../compiler/diagnostics/code.ts";
 import { fileUnrecognized } from "./codes.ts";
 import { parseImage } from "../hosts/containers/container-images.ts";
-import type { Assumptions } from "./assumptions.ts";
+import type { VersionMatrix } from "./version-matrix.ts";
 import { finding } from "./finding.ts";
-import { ignoredVariables } from "./image/ignored-variables.ts";
-import { overriddenHeap } from "./image/overridden-heap.ts";
+import { checkIgnoredVariables } from "./image/ignored-variables.ts";
+import { checkOverriddenHeap } from "./image/overridden-heap.ts";
 import { checkStartRules } from "./image/start-rules.ts";
-import { locateDaemon, locateImage, locateNames, type Subject } from "./locate.ts";
-import { missingRequiredOptions } from "./required-options.ts";
+import { locateDaemon, locateImage, locateNames, type CheckedDaemon } from "./locate.ts";
+import { checkRequiredOptions } from "./required-options.ts";
 import { imageOf } from "./variables.ts";
 import { certaintyOfImage } from "./certainty.ts";
 
-export function* startFindings(subject: Subject, assumptions: Assumptions): Iterable<Diagnostic> {
-  yield* unitMistakes(subject);
+export function* checkStartup(subject: CheckedDaemon, versionMatrix: VersionMatrix): Iterable<Diagnostic> {
+  yield* checkUnit(subject);
   yield* unreadServices(subject);
-  yield* movedImage(subject);
-  yield* missingRequiredOptions(subject, assumptions);
+  yield* checkMovedImage(subject);
+  yield* checkRequiredOptions(subject, versionMatrix);
   const { container } = subject.host;
   const image = certaintyOfImage(subject.host) === "known" ? imageOf(subject.daemon) : undefined;
   if (container === undefined || image?.writes === undefined) return;
-  yield* ignoredVariables(subject, image, container);
-  yield* overriddenHeap(subject, image, container);
-  yield* checkStartRules(subject, image, container, assumptions);
+  yield* checkIgnoredVariables(subject, image, container);
+  yield* checkOverriddenHeap(subject, image, container);
+  yield* checkStartRules(subject, image, container, versionMatrix);
 }
 
-function* unitMistakes(subject: Subject): Iterable<Diagnostic> {
-  for (const { names, reason, mistake } of subject.daemon.unused) {
+function* checkUnit(subject: CheckedDaemon): Iterable<Diagnostic> {
+  for (const { names, reason, mistake } of subject.daemon.importIssues) {
     if (mistake === undefined) continue;
     yield finding(directiveBreaksService, locateNames(subject, names)?.value ?? locateDaemon(subject), {
       message: reason,
@@ -38,7 +38,7 @@ function* unitMistakes(subject: Subject): Iterable<Diagnostic> {
   }
 }
 
-function* unreadServices(subject: Subject): Iterable<Diagnostic> {
+function* unreadServices(subject: CheckedDaemon): Iterable<Diagnostic> {
   for (const { name: service, keys } of subject.host.unreadServices ?? []) {
     yield finding(fileUnrecognized, locateImage(subject, keys) ?? locateDaemon(subject), {
       message: `the service ${service} wasn't checked, because mesosc has no data on its image or its command`,
@@ -49,9 +49,9 @@ function* unreadServices(subject: Subject): Iterable<Diagnostic> {
 }
 
 /** Only a notice, because a host that has the image already, or a mirror, still starts it. */
-function* movedImage(subject: Subject): Iterable<Diagnostic> {
+function* checkMovedImage(subject: CheckedDaemon): Iterable<Diagnostic> {
   const { names = [], moved } = imageOf(subject.daemon) ?? {};
-  const { registry, name, tag } = parseImage(subject.host.container?.facts?.image ?? "");
+  const { registry, name, tag } = parseImage(subject.host.container?.spec?.image ?? "");
   if (moved === undefined || registry !== undefined || name !== names[0]) return;
   yield finding(versionEndOfLife, locateDaemon(subject), {
     message: `Docker Hub no longer has the tags of \`${name}\`, so a new host can't pull this image`,

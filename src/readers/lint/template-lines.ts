@@ -17,7 +17,7 @@ import {
   serverKey,
 } from "../../compiler/record/server-line.ts";
 import { spanText, type Source, type Span } from "../../compiler/text/source.ts";
-import { unknownText } from "../hosts/syntax/shell-words.ts";
+import { unknownMarker } from "../hosts/syntax/shell-words.ts";
 import {
   isVariableName,
   splitTemplate,
@@ -27,12 +27,12 @@ import {
 } from "../hosts/syntax/placeholders.ts";
 import { faultFacts } from "./ensemble/server-faults.ts";
 import { finding } from "./finding.ts";
-import type { Place, Subject } from "./locate.ts";
+import type { Place, CheckedDaemon } from "./locate.ts";
 import { optionNamed } from "./options.ts";
 import { isKnownOption, reportUnknownOption } from "./unread-options.ts";
 import { readOptionValue } from "./values.ts";
 
-/** The key and the value have `unknownText` for each placeholder. */
+/** The key and the value have `unknownMarker` for each placeholder. */
 interface TemplateSetting {
   readonly key: string;
   readonly value: string;
@@ -44,14 +44,17 @@ interface TemplateSetting {
  * Each line is judged alone, because two lines can be in branches that exclude each other. No finding is an error, because the
  * line may never be rendered.
  */
-export function* checkTemplateLines(subject: Subject, propertiesFiles: ReadonlySet<string>): Iterable<Diagnostic> {
+export function* checkTemplateLines(
+  subject: CheckedDaemon,
+  propertiesFiles: ReadonlySet<string>,
+): Iterable<Diagnostic> {
   const { host, daemon, sourceOf } = subject;
   if (daemon.target.role !== "ensemble") return;
   for (const source of host.paths.filter((path) => propertiesFiles.has(path)).map(sourceOf)) {
     for (const line of splitTemplate(source.text)) {
       const setting = readSetting(line, source);
-      const found = setting && checkSetting(setting, subject);
-      if (found !== undefined) yield found;
+      const diagnostic = setting && checkSetting(setting, subject);
+      if (diagnostic !== undefined) yield diagnostic;
     }
   }
 }
@@ -67,14 +70,14 @@ function readSetting({ start, text, isConditional }: TemplateLine, source: Sourc
   const spaced = text.replaceAll(tagFiller, " ");
   const from = spaced.search(/\S/);
   if (from < 0 || /[#!]/.test(text.charAt(from))) return undefined;
-  const rest = text.slice(from).replace(innerBlock, unknownText);
+  const rest = text.slice(from).replace(innerBlock, unknownMarker);
   const line = withoutPlaceholders(rest.includes(tagFiller) ? rest.replaceAll(tagFiller, "").trimEnd() : rest);
   const [head = "", key = ""] = /^([^\s=:]*)\s*[=:]?\s*/.exec(line) ?? [];
   const value = line.slice(head.length);
-  if (!isConditional && !line.includes(unknownText)) return undefined;
+  if (!isConditional && !line.includes(unknownMarker)) return undefined;
 
   const span = (first: number, end: number): Span => ({ source, start: start + first, end: start + end });
-  const [literalKey = ""] = key.split(unknownText);
+  const [literalKey = ""] = key.split(unknownMarker);
   // A placeholder in the key has a different length in `line` than in the file, so the `=` is searched for instead.
   const separator = key === literalKey ? from + head.length : spaced.indexOf("=", from) + 1;
   const end = spaced.trimEnd().length;
@@ -86,14 +89,14 @@ function readSetting({ start, text, isConditional }: TemplateLine, source: Sourc
   return { key, value, place, isConditional };
 }
 
-function checkSetting(setting: TemplateSetting, subject: Subject): Diagnostic | undefined {
+function checkSetting(setting: TemplateSetting, subject: CheckedDaemon): Diagnostic | undefined {
   const { key, place } = setting;
   if (isServerKey(key)) return checkServerValue(setting);
   // The literal start of `Server.{{ id }}`, or of `sever.1`.
-  const prefix = /^[A-Za-z]+[._-]?(?=\d+$)/.exec(key.replaceAll(unknownText, "0"))?.[0] ?? "";
+  const prefix = /^[A-Za-z]+[._-]?(?=\d+$)/.exec(key.replaceAll(unknownMarker, "0"))?.[0] ?? "";
   if (mistyped(prefix, [serverKey("")]) !== undefined)
     return reportServerPrefix({ ...place.name, end: place.name.start + prefix.length });
-  if (key.includes(unknownText)) return undefined;
+  if (key.includes(unknownMarker)) return undefined;
   if (isKnownOption(subject.daemon.target, key)) return checkValue(setting, subject);
   // A line without a value can be the rest of a tag or of a continued line.
   return setting.value === "" ? undefined : reportUnknownOption(subject, key, place.name);
@@ -110,10 +113,11 @@ function reportServerPrefix(span: Span): Diagnostic {
   });
 }
 
-function checkValue({ key, value, place }: TemplateSetting, { daemon }: Subject): Diagnostic | undefined {
+function checkValue({ key, value, place }: TemplateSetting, { daemon }: CheckedDaemon): Diagnostic | undefined {
   const text = value.trim();
   const option = optionNamed(daemon, key);
-  if (option === undefined || text === "" || text.includes(unknownText) || isVariableName(text, key)) return undefined;
+  if (option === undefined || text === "" || text.includes(unknownMarker) || isVariableName(text, key))
+    return undefined;
   const reading = readOptionValue(
     { ...daemon, options: new Map([[key, { text, content: undefined, file: "" }]]) },
     key,
@@ -135,9 +139,9 @@ function isAccepted(text: string, option: Option): boolean {
 function checkServerValue({ key, value, place, isConditional }: TemplateSetting): Diagnostic | undefined {
   // The other checks already see a line that is always rendered, and that has a literal key and literal ports, such as
   // `server.1={{ host }}:2888:3888`.
-  const isListed = !isConditional && !key.includes(unknownText) && value.endsWith(literalEnding(value));
+  const isListed = !isConditional && !key.includes(unknownMarker) && value.endsWith(literalEnding(value));
   if (isListed || value === "") return undefined;
-  const parsed = parseServerValue(fillServerValue(value, unknownText));
+  const parsed = parseServerValue(fillServerValue(value, unknownMarker));
   // Newer versions of ZooKeeper accept a `;` or a `|` at the end.
   const [fault] = parsed.faults.filter(({ kind }) => kind !== "final-semicolon" && kind !== "final-bar");
   if (fault === undefined) return undefined;

@@ -8,25 +8,28 @@ import { duplicateSetting, optionUnknown } from "../../compiler/link/codes.ts";
 import { hasServerId, isServerKey, parseServerId } from "../../compiler/record/server-line.ts";
 import { spanText, type Span } from "../../compiler/text/source.ts";
 import type { DaemonTarget } from "../../compiler/targets/target.ts";
-import { unknownText } from "../hosts/syntax/shell-words.ts";
+import { unknownMarker } from "../hosts/syntax/shell-words.ts";
 import { unknownDirectory } from "../hosts/unknown-values.ts";
 import type { ImportedDaemon } from "../import/nodes/imported-node.ts";
-import { findInvalidKeys } from "../import/plain/server-lines.ts";
-import type { Assumptions } from "./assumptions.ts";
+import { findInvalidKeys } from "../import/loose-files/server-lines.ts";
+import type { VersionMatrix } from "./version-matrix.ts";
 import { possibleVersionsOf } from "./failing-versions.ts";
 import { finding } from "./finding.ts";
 import { removeLine } from "./line-fixes.ts";
-import { locateAll, locateOptionOrDaemon, type Subject } from "./locate.ts";
+import { locateAll, locateOptionOrDaemon, type CheckedDaemon } from "./locate.ts";
 import { newestOption, suggestOption } from "./options.ts";
 import { reportInvalidValues } from "./invalid-values.ts";
 import { imageOf } from "./variables.ts";
 
-export function optionFindings(subjects: readonly Subject[], assumptions: Assumptions): readonly Diagnostic[] {
+export function checkUnimportedOptions(
+  subjects: readonly CheckedDaemon[],
+  versionMatrix: VersionMatrix,
+): readonly Diagnostic[] {
   return subjects.flatMap((each) => [
-    ...unknownOptions(each, assumptions),
+    ...unknownOptions(each, versionMatrix),
     ...repeatedOptions(each),
     ...misplacedProperties(each),
-    ...reportInvalidValues(each, assumptions),
+    ...reportInvalidValues(each, versionMatrix),
   ]);
 }
 
@@ -35,32 +38,32 @@ export function isKnownOption(target: DaemonTarget, name: string): boolean {
 }
 
 /** The options whose values depend on a placeholder or on a variable that no file sets. */
-export function unknownNames({ unused, options, target }: ImportedDaemon): readonly string[] {
-  const names = unused.flatMap((each) => (each.because === "unknown" ? each.names : []));
+export function unknownNames({ importIssues, options, target }: ImportedDaemon): readonly string[] {
+  const names = importIssues.flatMap((each) => (each.cause === "unknown" ? each.names : []));
   const directories = [...options].filter(([, { text }]) => text === unknownDirectory).map(([name]) => name);
   return [...names, ...directories].filter((name) => !isServerKey(name) && isKnownOption(target, name));
 }
 
-function* unknownOptions(subject: Subject, assumptions: Assumptions): Iterable<Diagnostic> {
+function* unknownOptions(subject: CheckedDaemon, versionMatrix: VersionMatrix): Iterable<Diagnostic> {
   const { target, options } = subject.daemon;
   const invalidServers = new Set(findInvalidKeys(subject.daemon));
-  const version = possibleVersionsOf(subject.daemon, assumptions).likely.at(-1);
+  const version = possibleVersionsOf(subject.daemon, versionMatrix).likely.at(-1);
   for (const name of options.keys()) {
-    if (name.includes(unknownText) || isKnownOption(target, name) || invalidServers.has(name)) continue;
+    if (name.includes(unknownMarker) || isKnownOption(target, name) || invalidServers.has(name)) continue;
     yield reportUnknownOption(subject, name, locateOptionOrDaemon(subject, name).name, version);
   }
 }
 
 /** The suggestion is an option of `version`. */
-export function reportUnknownOption(subject: Subject, name: string, span: Span, version?: Version): Diagnostic {
+export function reportUnknownOption(subject: CheckedDaemon, name: string, span: Span, version?: Version): Diagnostic {
   const { target, options } = subject.daemon;
   const near = suggestOption(target, name, version);
   const isFatal = rejectsUnknown(subject.daemon, name);
-  const { form, name: fileName } = options.get(name)?.written?.origin ?? {};
+  const { form, name: fileName } = options.get(name)?.traced?.origin ?? {};
   // `?quiet` and `?no-quiet` are flags without a value.
   const prefix = /^\?(?:no-)?/.exec(fileName?.text ?? "")?.[0] ?? "";
   // Renaming must not overwrite the file that has the setting.
-  const isTaken = options.get(near ?? "")?.written?.origin.form === "file";
+  const isTaken = options.get(near ?? "")?.traced?.origin.form === "file";
   const action = isTaken ? "remove the file, because the directory already has" : "rename the file to";
   const rename = near !== undefined && form === "file" ? `${action} \`${prefix}${near}\`` : undefined;
   const meant = respell(near, name, spanText(span));
@@ -71,8 +74,8 @@ export function reportUnknownOption(subject: Subject, name: string, span: Span, 
       ? `, and exits on any unknown variable that starts with \`${target.environmentPrefix ?? ""}\``
       : "";
   const consequence = isFatal ? exits : ", and ignores it";
-  // A directory whose daemon is a guess can have files for other purposes.
-  const reservation = subject.host.guessedRole === undefined ? undefined : "guessed-grouping";
+  // A directory whose daemon is only assumed can have files for other purposes.
+  const severityCap = subject.host.assumedRole === undefined ? undefined : "assumed-grouping";
   return finding(
     optionUnknown,
     span,
@@ -83,7 +86,7 @@ export function reportUnknownOption(subject: Subject, name: string, span: Span, 
       nearest: meant,
       severity: isFatal ? "error" : ifIgnored,
     },
-    reservation,
+    severityCap,
   );
 }
 
@@ -99,20 +102,20 @@ export function rejectsUnknown(
   option: string,
 ): boolean {
   // Start scripts turn each file in an option directory into a flag.
-  const form = options.get(option)?.written?.origin.form;
+  const form = options.get(option)?.traced?.origin.form;
   const rejecting = target.traits["rejects-unknown-variables"] ?? [];
   if (form === "variable") return rejecting.some((range) => inVersionRange(range, version));
   return target.propertyPrefix === undefined && (form === "flag" || form === "file");
 }
 
 /** ZooKeeper adds its prefix to each key of its file, so a line can't set a system property that lacks the prefix. */
-function* misplacedProperties(subject: Subject): Iterable<Diagnostic> {
-  const { target, options, written } = subject.daemon;
-  for (const [name, lines] of written.properties) {
+function* misplacedProperties(subject: CheckedDaemon): Iterable<Diagnostic> {
+  const { target, options, traced } = subject.daemon;
+  for (const [name, lines] of traced.properties) {
     // The line is harmless if a JVM option sets the property too.
     if (target.options.get(name)?.systemProperty !== name || options.has(name)) continue;
-    const [place, text] = [locateAll(subject, name).at(-1), lines.at(-1)?.text ?? unknownText];
-    const value = text.includes(unknownText) ? "…" : text;
+    const [place, text] = [locateAll(subject, name).at(-1), lines.at(-1)?.text ?? unknownMarker];
+    const value = text.includes(unknownMarker) ? "…" : text;
     const within = imageOf(subject.daemon)?.jvmVariable;
     yield finding(settingIneffective, (place ?? locateOptionOrDaemon(subject, name)).name, {
       message: `${target.title} ignores \`${name}\` in its configuration file`,
@@ -123,9 +126,9 @@ function* misplacedProperties(subject: Subject): Iterable<Diagnostic> {
   }
 }
 
-function* repeatedOptions(subject: Subject): Iterable<Diagnostic> {
-  const { unused } = subject.daemon;
-  for (const name of unused.flatMap(({ names, isRepeated }) => (isRepeated === true ? names : []))) {
+function* repeatedOptions(subject: CheckedDaemon): Iterable<Diagnostic> {
+  const { importIssues } = subject.daemon;
+  for (const name of importIssues.flatMap(({ names, isRepeated }) => (isRepeated === true ? names : []))) {
     const places = locateAll(subject, name);
     const [last, earlier] = places.toReversed();
     if (last === undefined || earlier === undefined || spanText(last.value) === spanText(earlier.value)) continue;

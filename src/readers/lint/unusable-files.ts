@@ -12,12 +12,12 @@ import type { ExpansionError } from "../hosts/expansion-limit.ts";
 import { nameOf } from "../hosts/files/node-files.ts";
 import { isYamlTemplate, listDocuments } from "../hosts/containers/compose/yaml-stream.ts";
 import { parseYaml, type YamlError } from "../hosts/containers/compose/yaml.ts";
-import { unknownText } from "../hosts/syntax/shell-words.ts";
-import type { PlainClusters } from "../import/plain/plain-clusters.ts";
-import type { PlainHost } from "../import/plain/read-host.ts";
-import type { PlainFiles } from "../import/plain/plain-files.ts";
-import { findUnrelatedFormat } from "../import/plain/recognize.ts";
-import { classifyUnused, configuresDaemon } from "../import/plain/skipped-input.ts";
+import { unknownMarker } from "../hosts/syntax/shell-words.ts";
+import type { InferredClusters } from "../import/loose-files/infer-clusters.ts";
+import type { InferredHost } from "../import/loose-files/read-host.ts";
+import type { UserFiles } from "../import/loose-files/user-files.ts";
+import { findUnrelatedFormat } from "../import/loose-files/recognize.ts";
+import { classifyUnused, configuresDaemon } from "../import/loose-files/skipped-input.ts";
 import { finding } from "./finding.ts";
 import { toSpan } from "./source-span.ts";
 
@@ -25,9 +25,9 @@ import { toSpan } from "./source-span.ts";
  * Reports the files on the command line from which no daemon was read, such as a Dockerfile, and the syntax errors in Compose
  * files and Kubernetes manifests.
  */
-export function* unusableFiles(
+export function* reportUnusableFiles(
   files: readonly string[],
-  { clusters, inputs }: PlainClusters,
+  { clusters, inputs }: InferredClusters,
   sourceOf: (path: string) => Source,
 ): Iterable<Diagnostic> {
   const named = new Set(files);
@@ -53,7 +53,7 @@ export function* unusableFiles(
 }
 
 /** The overrides and included files of a host's Compose project from which nothing was read. */
-function listEmptyParts({ compose, node }: PlainHost): readonly string[] {
+function listEmptyParts({ compose, node }: InferredHost): readonly string[] {
   const documents = [...(compose?.definition?.project.documents ?? [])];
   const empty = documents.filter(([, parsed]) => parsed.length === 0);
   // The project has the paths at which the files were read. Any daemon of the host can map those to the user's paths.
@@ -65,7 +65,10 @@ function isComposeName(name: string): boolean {
 }
 
 /** One warning for all of them, because a directory such as /etc has many. */
-export function unreadableFiles(paths: readonly string[], sourceOf: (path: string) => Source): readonly Diagnostic[] {
+export function reportUnreadableFiles(
+  paths: readonly string[],
+  sourceOf: (path: string) => Source,
+): readonly Diagnostic[] {
   const listed = paths.slice(0, maxListed).map(sourceOf);
   const [source] = listed;
   if (source === undefined) return [];
@@ -80,18 +83,21 @@ const maxListed = 5;
 
 /**
  * For a variable or a YAML alias (`reference`) that expands to too much text. The readers stop there, so this is the only
- * diagnostic. `shown` gives a path's name in messages, and `peek` reads the file.
+ * diagnostic.
  */
-export function reportExpansion({ position, reference }: ExpansionError, { shown, peek }: PlainFiles): Diagnostic {
-  const name = shown(position.path);
-  const span = toSpan(position, { uri: name, name, text: withoutMark(peek(position.path) ?? "") });
+export function reportExpansion(
+  { position, reference }: ExpansionError,
+  { displayPath, tryRead }: UserFiles,
+): Diagnostic {
+  const name = displayPath(position.path);
+  const span = toSpan(position, { uri: name, name, text: withoutMark(tryRead(position.path) ?? "") });
   const { message, help } = reference;
   return finding(limitExceeded, span, { message, label: "exceeds the limit, so no file was checked", help });
 }
 
 function whyUnused(path: string, { text }: Source, kind: string | undefined): string {
   if (kind !== undefined) return "can't be checked alone; pass the directory with the other files of its host";
-  if (text === unknownText)
+  if (text === unknownMarker)
     return `is not a cluster file, and exceeds the ${maxPlainFileSize / 1e6} MB of a configuration file`;
   if (text.includes("\0")) return "is a binary file";
   if (classifyUnused(path, text) === "container-script")

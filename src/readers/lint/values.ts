@@ -5,12 +5,12 @@ import { readText } from "../../compiler/catalog/types.ts";
 import type { DaemonTarget } from "../../compiler/targets/target.ts";
 import { isJavaLong } from "../hosts/cleaned-text.ts";
 import { trimLikeJava } from "../hosts/syntax/properties.ts";
-import { unknownText } from "../hosts/syntax/shell-words.ts";
+import { unknownMarker } from "../hosts/syntax/shell-words.ts";
 import type { ImportedDaemon } from "../import/nodes/imported-node.ts";
 import { isParsedKey, isSystemProperty, optionNamed } from "./options.ts";
 
-/** How a daemon reads a value. A value has no `Reading` if the compiler's checks can judge it as it is written. */
-export type Reading =
+/** How a daemon reads a value. A value has no `ValueInterpretation` if the compiler's checks can judge it as it is written. */
+export type ValueInterpretation =
   /** The daemon accepts the value, which a cluster file would spell as `text`. */
   | { readonly kind: "respelled"; readonly text: string }
   /** The daemon accepts the value, but a cluster file can't express it. */
@@ -18,9 +18,9 @@ export type Reading =
   /** `isTolerated` is set if the daemon starts with this value, although it rejects other invalid ones. */
   | { readonly kind: "invalid"; readonly expected: string; readonly isTolerated?: true };
 
-export function readOptionValue(daemon: ImportedDaemon, name: string): Reading | undefined {
+export function readOptionValue(daemon: ImportedDaemon, name: string): ValueInterpretation | undefined {
   const { text, content } = daemon.options.get(name) ?? {};
-  if (text === undefined || content !== undefined || text.includes(unknownText)) return undefined;
+  if (text === undefined || content !== undefined || text.includes(unknownMarker)) return undefined;
   const option = optionNamed(daemon, name);
   if (option === undefined) return undefined;
   // Mesos can read any value from a file on the host, which is not among the user's files.
@@ -30,7 +30,7 @@ export function readOptionValue(daemon: ImportedDaemon, name: string): Reading |
   return readByType(trimmed, option, daemon.target) ?? respell(text, trimmed);
 }
 
-export function readByType(text: string, option: Option, target: DaemonTarget): Reading | undefined {
+export function readByType(text: string, option: Option, target: DaemonTarget): ValueInterpretation | undefined {
   const isProperty = usesJavaProperties(target);
   // Free text, such as a password, can contain what looks like a comment.
   const hasFixedForm = option.type === "host" || (option.values ?? option.facts.suggestions) !== undefined;
@@ -62,15 +62,15 @@ export function usesJavaProperties(target: DaemonTarget): boolean {
   return target.propertyPrefix !== undefined;
 }
 
-function respell(written: string, canonical: string): Reading | undefined {
+function respell(written: string, canonical: string): ValueInterpretation | undefined {
   return canonical === written ? undefined : { kind: "respelled", text: canonical };
 }
 
-function reject(expected: string): Reading {
+function reject(expected: string): ValueInterpretation {
   return { kind: "invalid", expected };
 }
 
-function readJavaBoolean(text: string): Reading | undefined {
+function readJavaBoolean(text: string): ValueInterpretation | undefined {
   const lowercase = text.toLowerCase();
   return lowercase === "true" || lowercase === "false" ? respell(text, lowercase) : reject("`true` or `false`");
 }
@@ -78,13 +78,13 @@ function readJavaBoolean(text: string): Reading | undefined {
 const javaDouble = /^[+-]?(?:(?:\d+(?:\.\d*)?|\.\d+)(?:[eE][+-]?\d+)?[fFdD]?|NaN|Infinity)$/;
 
 /** Unlike cluster files, Java accepts `.5`, `5e-1` and `0.5f`. */
-function readJavaDouble(text: string): Reading | undefined {
+function readJavaDouble(text: string): ValueInterpretation | undefined {
   if (/^-?\d+(?:\.\d+)?$/.test(text)) return undefined;
   return javaDouble.test(text) ? { kind: "foreign" } : reject("a number such as `0.5`");
 }
 
 /** Unlike cluster files, daemons accept relative paths and Windows paths. */
-function readPath(text: string, option: Option, target: DaemonTarget): Reading | undefined {
+function readPath(text: string, option: Option, target: DaemonTarget): ValueInterpretation | undefined {
   if (usesJavaProperties(target) && stripDecoration(text) !== text) return reject("a path");
   if (text === "" || text.startsWith("file:")) return undefined;
   return text.startsWith("/") && readText(text, option) !== undefined ? undefined : { kind: "foreign" };
@@ -94,7 +94,7 @@ function readPath(text: string, option: Option, target: DaemonTarget): Reading |
 const mesosSize = /^\d+[KMGT]?B$/i;
 const mesosDuration = /^-?[\d.]+(?:ns|us|ms|secs|mins|hrs|days|weeks)$/;
 
-function readMesosAmount(text: string, { type }: Option): Reading | undefined {
+function readMesosAmount(text: string, { type }: Option): ValueInterpretation | undefined {
   if (type === "size") return mesosSize.test(text) ? undefined : reject("a size such as `512MB`");
   return mesosDuration.test(text) ? undefined : reject("a number with `ms`, `secs`, `mins`, `hrs`, `days` or `weeks`");
 }
@@ -114,7 +114,7 @@ const unitNames: Readonly<Record<string, string>> = {
   MB: "megabytes",
 };
 
-function readInteger(text: string, option: Option, target: DaemonTarget): Reading | undefined {
+function readInteger(text: string, option: Option, target: DaemonTarget): ValueInterpretation | undefined {
   if (decimal.test(text)) return readDecimal(text, option, target);
   // Java's `Integer.getInteger` also reads hexadecimal numbers, such as `jute.maxbuffer=0xfffff`.
   if (hexadecimal.test(text) && isSystemProperty(target, option.name) && !isParsedStrictly(option))
@@ -129,7 +129,7 @@ function isParsedStrictly({ facts: { exitsIf } }: Option): boolean {
   return exitsIf === "malformed" || exitsIf === "malformed-in-ensemble";
 }
 
-function readDecimal(text: string, option: Option, target: DaemonTarget): Reading | undefined {
+function readDecimal(text: string, option: Option, target: DaemonTarget): ValueInterpretation | undefined {
   // A port has a narrower range, which the compiler checks.
   if ((isParsedKey(target, option.name) || option.facts.exitsIf !== undefined) && option.type !== "port") {
     const bits = option.storedAs === "int64" ? 64 : 32;
@@ -148,7 +148,7 @@ const leadingZeros = /\b0+\B/g;
 const bracketed = /^\[(.*)\]$/;
 
 /** Java's `InetAddress.getByName` accepts brackets, and takes an empty name for the loopback address. */
-function readJavaHost(text: string): Reading | undefined {
+function readJavaHost(text: string): ValueInterpretation | undefined {
   const expected = "a host name or an IP address";
   if (text === "") return { kind: "invalid", expected, isTolerated: true };
   if (dottedQuad.test(text) && !isIPv4(text.replaceAll(leadingZeros, ""))) return reject(expected);
@@ -164,7 +164,7 @@ const ignoresCase = /^peerType$|\.clientAuth$|Store\.type$|^snapshot\.compressio
 const trailingColons = /(?<!:):+$/;
 
 /** Reads the options that ZooKeeper parses further, although their type is a string. */
-function readZooKeeperString(text: string, { name, values }: Option): Reading | undefined {
+function readZooKeeperString(text: string, { name, values }: Option): ValueInterpretation | undefined {
   if (ignoresCase.test(name))
     return respell(text, values?.find((each) => each.toLowerCase() === text.toLowerCase()) ?? text);
   // ZooKeeper compares the value with `yes`, so `false` has the intended effect, and `true` doesn't.

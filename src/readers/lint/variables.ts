@@ -19,13 +19,13 @@ export function variablesFor(daemon: ImportedDaemon, option: string): readonly s
   );
   // `instead` is the setting that replaces the variable in a cluster file, such as `master` or `log_dir = …`.
   const ofScript = (layout.reservedVariables ?? []).filter(({ instead = "" }) => instead.split(" ")[0] === option);
-  const own = target.options.get(option)?.environment ?? [];
+  const optionVariables = target.options.get(option)?.environment ?? [];
   const optionPrefix = imageOf(daemon)?.optionPrefix;
   const generic = optionPrefix === undefined ? [] : [optionPrefix + option.replaceAll(".", "_")];
   const ofImage = [...imageVariables(imageOf(daemon), option), ...generic];
   return [
     ...ofImage.filter((name) => !ignoresVariable(imageOf(daemon), name)),
-    ...[own].flat(),
+    ...[optionVariables].flat(),
     ...prefixed,
     ...ofScript.map(({ name }) => name),
   ];
@@ -53,8 +53,8 @@ export function imageVariables(image: ImageFacts | undefined, option: string): r
   if (/^(?:server|group|weight)\.\d+$/.test(option))
     return Object.keys(lists).filter((name) => name.includes(family.toUpperCase()));
   // `myid` is a whole file.
-  const lines = Object.entries(writes).flatMap(([path, own]) =>
-    path.endsWith(`/${option}`) ? own : own.filter((line) => line.startsWith(`${option}=`)),
+  const lines = Object.entries(writes).flatMap(([path, fileLines]) =>
+    path.endsWith(`/${option}`) ? fileLines : fileLines.filter((line) => line.startsWith(`${option}=`)),
   );
   return lines.flatMap((line) => findValueVariable(line) ?? []);
 }

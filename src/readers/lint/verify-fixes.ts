@@ -4,7 +4,7 @@ import { applyEdits } from "../../compiler/diagnostics/fixes.ts";
 import type { Span } from "../../compiler/text/source.ts";
 import { findFailures, type Attempt } from "../../compiler/workspace/verify-fixes.ts";
 import { groupBy, without } from "../../support/group-by.ts";
-import { createPartition } from "../import/plain/partition.ts";
+import { createPartition } from "../import/loose-files/partition.ts";
 import { lint, type LintInput, type LintResult } from "./lint.ts";
 
 /** Verifies one fix on its own, as an editor applies it. `before` is the result for the input as it is. */
@@ -39,7 +39,7 @@ export function keepVerifiedLintFixes(input: LintInput, before: LintResult): rea
   const queues = new Map(
     Array.from(
       groupBy(parts, ({ scope }) => scope),
-      ([scope, own]) => [scope, deal(own, width)],
+      ([scope, scopeParts]) => [scope, splitIntoBatches(scopeParts, width)],
     ),
   );
 
@@ -54,7 +54,7 @@ export function keepVerifiedLintFixes(input: LintInput, before: LintResult): rea
     for (const { scope, queue, batch } of batches) {
       const failures = findFailures(former.get(scope) ?? [], later.get(scope) ?? [], batch);
       for (const part of without(batch, failures)) verified.add(part);
-      if (batch.length > 1 && failures.length === batch.length) queue.push(...deal(batch, 2));
+      if (batch.length > 1 && failures.length === batch.length) queue.push(...splitIntoBatches(batch, 2));
     }
   }
 
@@ -75,7 +75,7 @@ function countRuns({ clusters, unmerged }: LintResult): number {
 /** Files share a scope if they belong to one cluster, or if one diagnostic refers to both. */
 function findScopes({ disk }: LintInput, { clusters, unmerged }: LintResult): (span: Span) => Scope {
   const links = [
-    ...clusters.map(({ hosts }) => hosts.flatMap(({ paths }) => paths.map(disk.shown))),
+    ...clusters.map(({ hosts }) => hosts.flatMap(({ paths }) => paths.map(disk.displayPath))),
     ...unmerged.map((each) => [each, ...each.related, ...(each.fix?.edits ?? [])].map(({ span }) => span.source.uri)),
   ];
   const partition = createPartition([...new Set(links.flat())]);
@@ -98,8 +98,10 @@ function listParts(owner: Diagnostic, scopeOf: (span: Span) => Scope): readonly 
 }
 
 /** Neighbors go to different batches, because their fixes are the most likely to interact. */
-function deal(parts: readonly Part[], count: number): (readonly Part[])[] {
-  return [...groupBy(parts.entries(), ([index]) => index % count).values()].map((own) => own.map(([, part]) => part));
+function splitIntoBatches(parts: readonly Part[], count: number): (readonly Part[])[] {
+  return [...groupBy(parts.entries(), ([index]) => index % count).values()].map((batch) =>
+    batch.map(([, part]) => part),
+  );
 }
 
 /** Removes the first batch from the queue. A fix that touches an earlier one's text can't be applied with it, and is queued again. */
@@ -121,7 +123,7 @@ function takeBatch(queue: (readonly Part[])[]): readonly Part[] {
 function lintEdited(input: LintInput, { relevantFiles }: LintResult, edits: readonly Edit[]): readonly Diagnostic[] {
   const { disk } = input;
   const byFile = groupBy(edits, ({ span }) => span.source.uri);
-  const texts = new Map([...byFile].map(([uri, own]) => [uri, applyEdits(own[0].span.source, own)]));
-  const peek: typeof disk.peek = (path) => texts.get(disk.shown(path)) ?? disk.peek(path);
-  return lint({ ...input, disk: { ...disk, peek, isExamined: (path) => relevantFiles.has(path) } }).unmerged;
+  const texts = new Map([...byFile].map(([uri, fileEdits]) => [uri, applyEdits(fileEdits[0].span.source, fileEdits)]));
+  const tryRead: typeof disk.tryRead = (path) => texts.get(disk.displayPath(path)) ?? disk.tryRead(path);
+  return lint({ ...input, disk: { ...disk, tryRead, isExamined: (path) => relevantFiles.has(path) } }).unmerged;
 }

@@ -82,9 +82,9 @@ export function normalizeMemoryFlags(words: readonly RecordText[]): readonly Rec
   const memory: string[] = [];
   const others: RecordText[] = [];
   for (const word of words) {
-    const found = parseMemoryFlag(String(word));
-    if (found === undefined) others.push(word);
-    else memory.push(`${found.name}${found.megabytes}m`);
+    const memoryFlag = parseMemoryFlag(String(word));
+    if (memoryFlag === undefined) others.push(word);
+    else memory.push(`${memoryFlag.name}${memoryFlag.megabytes}m`);
   }
   return [...memory.sort(), ...others];
 }

@@ -33,8 +33,8 @@ export function printPendingHandovers({ nodes }: ClusterRecord, palette: Palette
   const pending = nodes.flatMap(({ name: node, services }) =>
     services.flatMap(({ name, predecessor }) => (predecessor === undefined ? [] : { node, name })),
   );
-  const lines = [...groupBy(pending, ({ name }) => name)].map(([name, own]) => {
-    const text = `${name} on ${joinNames(own.map(({ node }) => node))} still runs as it was imported, outside the generated service. The first rollout hands it over; see \`mesosc plan\``;
+  const lines = [...groupBy(pending, ({ name }) => name)].map(([name, group]) => {
+    const text = `${name} on ${joinNames(group.map(({ node }) => node))} still runs as it was imported, outside the generated service. The first rollout hands it over; see \`mesosc plan\``;
     return `${palette.warning("warning")}: ${visible(text)}\n`;
   });
   return lines.join("");

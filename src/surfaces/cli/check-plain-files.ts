@@ -15,8 +15,8 @@ import { settingsIn } from "../../compiler/workspace/cluster-files.ts";
 import { realDisk } from "../../compiler/workspace/real-disk.ts";
 import { targetsOf } from "../../compiler/workspace/workspace.ts";
 import { ignoredByGit } from "../../readers/hosts/stores/ignored-folders.ts";
-import { findCommonFolder } from "../../readers/import/plain/paths.ts";
-import { showSkipped } from "../../readers/import/plain/skipped-input.ts";
+import { findCommonFolder } from "../../readers/import/loose-files/paths.ts";
+import { showSkipped } from "../../readers/import/loose-files/skipped-input.ts";
 import { lint, type CheckedFiles, type LintInput, type LintResult } from "../../readers/lint/lint.ts";
 import { keepVerifiedLintFixes } from "../../readers/lint/verify-fixes.ts";
 import { memoizeText } from "../../support/memoize.ts";
@@ -69,7 +69,7 @@ export async function checkPlainFiles(
   const diagnostics = printsFixes ? keepVerifiedLintFixes(input, found) : found.diagnostics;
   // The search has given up, because the directories have too many files.
   if (found.stoppedAt !== undefined) throw searchLimit(operands);
-  const skipped = found.skipped.map((each) => showSkipped(each, disk.shown));
+  const skipped = found.skipped.map((each) => showSkipped(each, disk.displayPath));
   const place = placeOf(operands.map((operand) => (operand === "-" ? "standard input" : operand)));
   const isEmpty = clusters.length + diagnostics.length === 0 && !isHook;
   // Finding nothing to check is an error, except in a commit hook. If something was skipped, the report has to list it first, so
@@ -86,10 +86,10 @@ export async function checkPlainFiles(
     if (operands.includes("-")) shell.results.write(shell.readStandardInput());
     shell.messages.write("--fix changes only cluster files\n");
   }
-  const unused = new Set(files.filter((path) => !used.has(path)).map(disk.shown));
+  const unused = new Set(files.filter((path) => !used.has(path)).map(disk.displayPath));
   const importable =
     excluded.length > 0
-      ? pathsAvoiding(excluded, clusters).map(disk.shown)
+      ? pathsAvoiding(excluded, clusters).map(disk.displayPath)
       : operands.filter((operand) => !unused.has(operand));
   return {
     diagnostics: [...inTargets, ...[...applied].flatMap((each) => each.diagnostics), ...diagnostics],

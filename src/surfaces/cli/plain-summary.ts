@@ -5,9 +5,9 @@
 import type { Skipped, SkipReason } from "../../compiler/diagnostics/format.ts";
 import { visible } from "../../compiler/diagnostics/visible.ts";
 import { formatList, pluralize } from "../../compiler/diagnostics/wording.ts";
-import { sharesHost } from "../../readers/import/plain/ensembles.ts";
-import type { PlainFiles } from "../../readers/import/plain/plain-files.ts";
-import type { PlainHost } from "../../readers/import/plain/read-host.ts";
+import { sharesHost } from "../../readers/import/loose-files/ensembles.ts";
+import type { UserFiles } from "../../readers/import/loose-files/user-files.ts";
+import type { InferredHost } from "../../readers/import/loose-files/read-host.ts";
 import type { CheckedFiles } from "../../readers/lint/lint.ts";
 import { firstOfEach, groupBy, type Group } from "../../support/group-by.ts";
 import { maxPlainFileSize } from "../../support/limits.ts";
@@ -20,9 +20,12 @@ export function summarize(clusters: readonly CheckedFiles[], skipped: readonly S
 
 /** The names that the summary calls a "container": those in manifests and scripts. In a Compose file, the word is "service". */
 function listContainers(clusters: readonly CheckedFiles[]): ReadonlySet<string> {
-  const hosts = clusters.flatMap((cluster) => cluster.hosts).filter(({ spelling }) => spelling !== undefined);
+  const hosts = clusters.flatMap((cluster) => cluster.hosts).filter(({ fileKind }) => fileKind !== undefined);
   return new Set(
-    hosts.flatMap(({ service = "", unreadServices = [] }) => [service, ...unreadServices.map(({ name }) => name)]),
+    hosts.flatMap(({ containerName = "", unreadServices = [] }) => [
+      containerName,
+      ...unreadServices.map(({ name }) => name),
+    ]),
   );
 }
 
@@ -33,24 +36,24 @@ function describeChecked(clusters: readonly CheckedFiles[]): string {
   const hosts = firstOfEach(clusters.flatMap((cluster) => cluster.hosts).filter(isWhole), (host) =>
     host.compose?.definition === undefined
       ? host
-      : `${host.alternative?.overlay?.base.path ?? host.path} ${host.compose.name}`,
+      : `${host.composeVariant?.overlay?.base.path ?? host.path} ${host.compose.name}`,
   );
   if (hosts.length === 0) return "checked only fragments of a configuration";
   const daemons = hosts.flatMap(({ node }) => node.daemons);
   const byTitle = groupBy(daemons, ({ target: { role, title } }) => (role === "ensemble" ? `${title} server` : title));
   const count = withoutOverlays(clusters).filter((cluster) => cluster.hosts.some(isWhole)).length;
   const several = count > 1 ? `, in ${count} separate clusters` : "";
-  const overlays = new Set(clusters.flatMap((cluster) => cluster.hosts[0]?.alternative?.overlay ?? [])).size;
+  const overlays = new Set(clusters.flatMap((cluster) => cluster.hosts[0]?.composeVariant?.overlay ?? [])).size;
   const overlaid = overlays > 0 ? `, with ${pluralize(overlays, "Compose overlay")}` : "";
   return `checked ${formatList([...byTitle].map(([title, own]) => pluralize(own.length, title)))}${several}${overlaid}`;
 }
 
-function isWhole({ isFragment }: PlainHost): boolean {
+function isWhole({ isFragment }: InferredHost): boolean {
   return isFragment !== true;
 }
 
 function withoutOverlays(clusters: readonly CheckedFiles[]): readonly CheckedFiles[] {
-  return clusters.filter(({ hosts }) => hosts[0]?.alternative?.overlay === undefined);
+  return clusters.filter(({ hosts }) => hosts[0]?.composeVariant?.overlay === undefined);
 }
 
 /** In the order of the summary, which starts with the input that is most likely to be in use, and ends with partly checked input. */
@@ -106,16 +109,16 @@ function shorten(name: string): string {
 export function suggestNextSteps(
   clusters: readonly CheckedFiles[],
   operands: readonly string[],
-  { shown }: PlainFiles,
+  { displayPath }: UserFiles,
 ): string {
   const separate = withoutOverlays(clusters);
   // The clusters are sorted by size. `import` reads neither manifests nor scripts, so their clusters are left out.
-  const largest = separate.find(({ hosts }) => hosts.every(({ spelling }) => spelling === undefined));
+  const largest = separate.find(({ hosts }) => hosts.every(({ fileKind }) => fileKind === undefined));
   if (largest === undefined)
     return suggestFacts(clusters)
       .map((line) => `${visible(line)}\n`)
       .join("");
-  const paths = separate.length === 1 ? operands : [...new Set(largest.hosts.map(({ path }) => shown(path)))];
+  const paths = separate.length === 1 ? operands : [...new Set(largest.hosts.map(({ path }) => displayPath(path)))];
   const which = separate.length === 1 ? "these files" : "the largest cluster";
   const layout = largest.ensembles.some(sharesHost) ? ", with a host for each server" : "";
   const lines = [
@@ -126,9 +129,9 @@ export function suggestNextSteps(
 }
 
 function suggestFacts(clusters: readonly CheckedFiles[]): readonly string[] {
-  const versions = new Map(clusters.flatMap(({ assumptions }) => [...assumptions.unknownVersions]));
+  const versions = new Map(clusters.flatMap(({ versionMatrix }) => [...versionMatrix.unknownVersions]));
   const unknown = [...versions].map(([program, version]) => `${program}=${version}`);
-  if (clusters.some(({ assumptions }) => assumptions.isPlatformUnknown)) unknown.push("os=debian12");
+  if (clusters.some(({ versionMatrix }) => versionMatrix.isPlatformUnknown)) unknown.push("os=debian12");
   if (unknown.length === 0) return [];
   const facts = formatList([
     ...(versions.size > 0 ? ["version"] : []),

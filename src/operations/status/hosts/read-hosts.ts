@@ -158,8 +158,8 @@ function guardRefusals(files: NodeFiles): CollectedHost["refusals"] {
 }
 
 function outdatedFiles({ daemons }: ImportedNode): CollectedHost["outdated"] {
-  return daemons.flatMap(({ service, unused }) => {
-    const paths = unused.filter(({ because }) => because === "outdated").flatMap(({ names }) => names);
+  return daemons.flatMap(({ service, importIssues }) => {
+    const paths = importIssues.filter(({ cause }) => cause === "outdated").flatMap(({ names }) => names);
     return paths.map((path) => ({ service, path }));
   });
 }

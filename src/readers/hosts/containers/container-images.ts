@@ -1,9 +1,9 @@
-// Derives the daemon, its version and the facts about its tag from an image reference.
+// Derives the daemon, its version and the behavior of its tag from an image reference.
 //
-// The facts are an entry of `images` in the daemon's target.yaml: the image's command, its variables and the files that it
+// `ImageFacts` is an entry of `images` in the daemon's target.yaml: the image's command, its variables and the files that it
 // writes. Usually, the tag is the daemon's version: `zookeeper:3.8` has the newest 3.8.x. But an image with `partOf` is tagged
-// with the versions of another product. `{ since: 7.4.0, release: 3.6.4 }` says that `confluentinc/cp-zookeeper:7.4.0`
-// contains ZooKeeper 3.6.4.
+// with the versions of another product. `{ since: 7.4.0, release: 3.6.4 }` says that `confluentinc/cp-zookeeper:7.4.0` contains
+// ZooKeeper 3.6.4.
 import {
   compareVersions,
   entryForVersion,
@@ -14,7 +14,7 @@ import {
 import type { ImageChange, ImageFacts, DaemonTarget, Targets } from "../../../compiler/targets/target.ts";
 import { dataVersion, knownVersion } from "../../../compiler/catalog/newer-version.ts";
 import { memoizeByText } from "../../../support/memoize.ts";
-import { unknownText } from "../syntax/shell-words.ts";
+import { unknownMarker } from "../syntax/shell-words.ts";
 
 /** The parts of `registry.example.com:5000/mesosphere/marathon:v1.4.13@sha256:…`. */
 interface ImageReference {
@@ -42,7 +42,7 @@ export function imageName(image: string): string {
 }
 
 export interface KnownImage {
-  readonly facts: ImageFacts;
+  readonly imageFacts: ImageFacts;
   readonly target: DaemonTarget;
   /** The default version if the tag doesn't specify one. */
   readonly version: Version;
@@ -50,8 +50,9 @@ export interface KnownImage {
 
 export function findImage(image: string, { daemons }: Targets): KnownImage | undefined {
   for (const target of daemons.values()) {
-    const facts = factsOfTag(target, image);
-    if (facts !== undefined) return { facts, target, version: versionOfImage(image, target) ?? target.defaultRelease };
+    const imageFacts = factsOfTag(target, image);
+    if (imageFacts !== undefined)
+      return { imageFacts, target, version: versionOfImage(image, target) ?? target.defaultRelease };
   }
   return undefined;
 }
@@ -64,26 +65,26 @@ export const factsOfTag = memoizeByText((target: DaemonTarget, image): ImageFact
   const published = number === named ? named : limitToPublished(image, target, named);
   // A version that is newer than mesosc's data gets the facts of the closest known one.
   const version = dataVersion(target, published);
-  const facts = imageFactsOf(image, target).find((each) => inVersionRange(each, version));
+  const imageFacts = imageFactsOf(image, target).find((each) => inVersionRange(each, version));
   // `changes` are listed by tag, which with `partOf` is the other product's version. Without a number, it is the newest one.
-  const tag = facts?.partOf === undefined ? version : (number ?? facts.partOf.at(-1)?.since ?? "");
-  const changes = facts?.changes?.filter(({ tags }) => tags.some((range) => inVersionRange(range, tag))) ?? [];
-  return facts && changes.reduce(applyChange, facts);
+  const tag = imageFacts?.partOf === undefined ? version : (number ?? imageFacts.partOf.at(-1)?.since ?? "");
+  const changes = imageFacts?.changes?.filter(({ tags }) => tags.some((range) => inVersionRange(range, tag))) ?? [];
+  return imageFacts && changes.reduce(applyChange, imageFacts);
 });
 
-function applyChange(facts: ImageFacts, change: ImageChange): ImageFacts {
+function applyChange(imageFacts: ImageFacts, change: ImageChange): ImageFacts {
   return {
-    ...facts,
+    ...imageFacts,
     ...change,
-    environment: { ...facts.environment, ...change.environment },
-    lists: { ...facts.lists, ...change.lists },
-    ignores: [...(facts.ignores ?? []), ...(change.ignores ?? [])],
-    rules: [...(change.rules ?? []), ...(facts.rules ?? [])],
+    environment: { ...imageFacts.environment, ...change.environment },
+    lists: { ...imageFacts.lists, ...change.lists },
+    ignores: [...(imageFacts.ignores ?? []), ...(change.ignores ?? [])],
+    rules: [...(change.rules ?? []), ...(imageFacts.rules ?? [])],
   };
 }
 
-export function ignoresVariable(facts: ImageFacts | undefined, name: string): boolean {
-  return (facts?.ignores ?? []).some((each) =>
+export function ignoresVariable(imageFacts: ImageFacts | undefined, name: string): boolean {
+  return (imageFacts?.ignores ?? []).some((each) =>
     each.endsWith("*") ? name.startsWith(each.slice(0, -1)) : name === each,
   );
 }
@@ -110,9 +111,11 @@ export function withVersion(image: string, target: DaemonTarget, version: Versio
 /** The same image with each later tag, in ascending order. Empty if its tag has no version. */
 export function listLaterTags(image: string, target: DaemonTarget): readonly string[] {
   const bundles = bundledVersions(image, target);
-  const own = bundles === undefined ? versionOfImage(image, target) : numberOfTag(image);
+  const tagVersion = bundles === undefined ? versionOfImage(image, target) : numberOfTag(image);
   const tags = bundles?.map(({ since }) => since) ?? target.releases;
-  return tags.filter((tag) => own !== undefined && compareVersions(tag, own) > 0).map((tag) => withTag(image, tag));
+  return tags
+    .filter((tag) => tagVersion !== undefined && compareVersions(tag, tagVersion) > 0)
+    .map((tag) => withTag(image, tag));
 }
 
 function withTag(image: string, tag: string): string {
@@ -162,7 +165,7 @@ export function versionOfImage(image: string, target: DaemonTarget): Version | u
 /** True for `zookeeper`, `zookeeper:latest` and `cp-kafka:latest-ubi8`. A digest can refer to any version. */
 export function isLatest(image: string): boolean {
   const { tag = "latest", digest } = parseImage(image);
-  return digest === undefined && /^latest\b/.test(tag) && !image.includes(unknownText);
+  return digest === undefined && /^latest\b/.test(tag) && !image.includes(unknownMarker);
 }
 
 /**

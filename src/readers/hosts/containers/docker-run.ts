@@ -1,8 +1,8 @@
 // Parses `docker run`: the image, and the settings that the container receives from the host. Unrecognized options are reported.
 import type { NumberRange } from "../../../compiler/catalog/types/ranges.ts";
 import type { NodeFiles } from "../files/node-files.ts";
-import { unknownText } from "../syntax/shell-words.ts";
-import { matchAll, parseAssignment, slice, type Setting, type Traced } from "../syntax/traced.ts";
+import { unknownMarker } from "../syntax/shell-words.ts";
+import { matchAll, parseAssignment, slice, type TracedSetting, type Traced } from "../syntax/traced.ts";
 
 export interface Container {
   readonly image: string;
@@ -13,12 +13,12 @@ export interface Container {
   readonly environment: ReadonlyMap<string, string>;
   /** Host files that supply some of the variables. */
   readonly environmentFiles: readonly string[];
-  /** Maps directories in the container to their paths on the host, which contain `unknownText` if only the engine has them. */
+  /** Maps directories in the container to their paths on the host, which contain `unknownMarker` if only the engine has them. */
   readonly mounts: ReadonlyMap<string, string>;
   /** Extra lines for the container's `/etc/hosts`. */
   readonly hosts: readonly string[];
   /** `open_files`, `restart` and `stop_timeout`, named as in a cluster file's `service` section. */
-  readonly behavior: ReadonlyMap<string, string>;
+  readonly serviceSettings: ReadonlyMap<string, string>;
   /** The ports that other hosts can reach. Undefined if all ports are reachable. */
   readonly openPorts: readonly NumberRange[] | undefined;
   /** Options that a cluster file can't express, without values that could be secret: `--memory=2g`, `--log-opt`. */
@@ -48,7 +48,7 @@ interface Draft {
   entryPoint: string | undefined;
   readonly mounts: Map<string, string>;
   readonly hosts: string[];
-  readonly behavior: Map<string, string>;
+  readonly serviceSettings: Map<string, string>;
 }
 
 /** Docker and Podman options that take no value. */
@@ -123,7 +123,7 @@ export function containerWith(
   environment: ReadonlyMap<string, string>,
 ): Container {
   const openPorts = openPortsOf(options);
-  const draft: Draft = { entryPoint: undefined, mounts: new Map(), hosts: [], behavior: new Map() };
+  const draft: Draft = { entryPoint: undefined, mounts: new Map(), hosts: [], serviceSettings: new Map() };
   const unsupported: string[] = [];
   const privileges: string[] = [];
   for (const option of options) {
@@ -214,36 +214,36 @@ function readOption({ name, value }: RunOption, draft: Draft): boolean {
     case "publish":
       return /^(?:0\.0\.0\.0:)?([\d-]+):\1(?:\/tcp)?$/.test(value);
     default:
-      return readBehavior(name, value, draft.behavior);
+      return readServiceSetting(name, value, draft.serviceSettings);
   }
 }
 
 /** The directory of a Compose file at the root of a backup. Its files can be read, but its path on the host is unknown. */
-export const copiedDirectory = `${unknownText}.`;
+export const projectDirectoryMarker = `${unknownMarker}.`;
 
 /** The location of a named volume depends on the engine's configuration, and a relative path on the working directory. */
 function addMount(source: string, target: string, { mounts }: Draft): void {
   if (target === "") return;
-  const isPath = source.startsWith("/") || source.startsWith(copiedDirectory);
-  mounts.set(target.replace(/\/$/, ""), isPath ? source.replace(/\/$/, "") : unknownText);
+  const isPath = source.startsWith("/") || source.startsWith(projectDirectoryMarker);
+  mounts.set(target.replace(/\/$/, ""), isPath ? source.replace(/\/$/, "") : unknownMarker);
 }
 
 /** Reads an option that has an equivalent in the `service` section. Returns whether the equivalent is exact. */
-function readBehavior(name: string, value: string, behavior: Map<string, string>): boolean {
+function readServiceSetting(name: string, value: string, serviceSettings: Map<string, string>): boolean {
   const limitOf = (text: string): string => (text === "-1" ? "infinity" : text);
   // Of `soft:hard`, the hard limit counts, as for a running process.
   const openFiles = /^nofile=(?:-?\d+:)?(-1|\d+)/.exec(value)?.[1];
   if (name === "ulimit" && openFiles !== undefined) {
-    behavior.set("open_files", limitOf(openFiles));
+    serviceSettings.set("open_files", limitOf(openFiles));
     return true;
   }
   if (name === "stop-timeout" && /^(?:-1$|[\d.]*[1-9])/.test(value)) {
-    behavior.set("stop_timeout", limitOf(value));
+    serviceSettings.set("stop_timeout", limitOf(value));
     return true;
   }
   if (name === "restart" && /^(?:no|always|unless-stopped|on-failure(?::\d+)?)$/.test(value)) {
     const [policy = "", attempts] = value.split(":");
-    behavior.set("restart", policy === "unless-stopped" ? "always" : policy);
+    serviceSettings.set("restart", policy === "unless-stopped" ? "always" : policy);
     return attempts === undefined;
   }
   return false;
@@ -272,7 +272,11 @@ function readVariableLines(path: string, files: NodeFiles): readonly Traced[] {
 }
 
 /** The assignments in the container's files of variables, and in the words of its `docker run`. */
-export function traceAssignments(container: Container, run: readonly Traced[], files: NodeFiles): readonly Setting[] {
+export function traceAssignments(
+  container: Container,
+  run: readonly Traced[],
+  files: NodeFiles,
+): readonly TracedSetting[] {
   const inFiles = container.environmentFiles.flatMap((path) => readVariableLines(path, files));
   const options = run.slice(0, Math.max(0, run.length - container.words.length));
   const inOptions = options.map((word) => slice(word, /^--env=|^-e=?/.exec(word.text)?.[0].length ?? 0));

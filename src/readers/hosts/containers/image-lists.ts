@@ -1,6 +1,6 @@
 // Splits a variable with several values, such as the list of servers, as an image's scripts do.
 import type { ImageList, ValueForm } from "../../../compiler/targets/target.ts";
-import { unknownText } from "../syntax/shell-words.ts";
+import { unknownMarker } from "../syntax/shell-words.ts";
 import { join, matchAll, replaceAll, slice, type Traced } from "../syntax/traced.ts";
 
 export interface ListItem {
@@ -41,7 +41,7 @@ export function linesOf(list: Traced, syntax: ImageList): Traced {
   const { line = "{value}", ignoresSingleValue } = syntax;
   const items = splitList(readPart(list, syntax), syntax);
   // An unknown value can stand for several.
-  if (ignoresSingleValue === true && items.length === 1 && !list.text.includes(unknownText)) return { text: "" };
+  if (ignoresSingleValue === true && items.length === 1 && !list.text.includes(unknownMarker)) return { text: "" };
   const lines = items.map(({ value, number }, index) =>
     replaceAll({ text: line.replace("{number}", () => number ?? String(index + 1)) }, /\{value\}/g, () => value),
   );

@@ -2,7 +2,7 @@
 import { isObject, itemsOf, parseJson, valueAt } from "../../../support/json.ts";
 import { containerWith, type Container, type RunOption } from "./docker-run.ts";
 import type { NodeFiles } from "../files/node-files.ts";
-import { unknownText } from "../syntax/shell-words.ts";
+import { unknownMarker } from "../syntax/shell-words.ts";
 
 export interface InspectedContainer {
   readonly container: Container;
@@ -14,10 +14,10 @@ export interface InspectedContainer {
 }
 
 /** A container whose engine didn't respond, or is neither Docker nor Podman. Any of its paths can be mounted from anywhere. */
-export const undescribedContainer: InspectedContainer = {
+export const uninspectedContainer: InspectedContainer = {
   container: {
     ...containerWith([], "an unknown image", [], new Map()),
-    mounts: new Map([["", unknownText]]),
+    mounts: new Map([["", unknownMarker]]),
     openPorts: undefined,
   },
   names: [],
@@ -125,7 +125,7 @@ function* mountOptions(container: unknown): Iterable<RunOption> {
     if (textAt(mount, "Type") === "tmpfs" || (isRemoved && /^[\da-f]{64}$/.test(textAt(mount, "Name")))) continue;
     // Other drivers mount a volume only while a container uses it.
     const isOnHost = /^(?:local|)$/.test(textAt(mount, "Driver"));
-    yield option("volume", `${isOnHost ? textAt(mount, "Source") : unknownText}:${textAt(mount, "Destination")}`);
+    yield option("volume", `${isOnHost ? textAt(mount, "Source") : unknownMarker}:${textAt(mount, "Destination")}`);
   }
 }
 

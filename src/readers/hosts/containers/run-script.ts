@@ -1,16 +1,16 @@
 // Finds the containers that the `docker run` lines of a shell script start.
 //
 // `docker run -d --name zk1 -e ZOO_MY_ID=1 zookeeper:3.9` becomes a project with the service `zk1`. A value that only running the
-// script would show is `unknownText`, the character U+FDD0, which regular expressions here spell as `\uFDD0`.
+// script would show is `unknownMarker`, the character U+FDD0, which regular expressions here spell as `\uFDD0`.
 import type { ServiceDefinition } from "../init/service-definition.ts";
 import { listLiteralCommands } from "../syntax/literal-commands.ts";
-import { unknownText } from "../syntax/shell-words.ts";
+import { unknownMarker } from "../syntax/shell-words.ts";
 import { expanded, join, matchAll, parseAssignment, setting, slice, toText, type Traced } from "../syntax/traced.ts";
 import { resolvePath } from "./compose/project.ts";
-import { parsePublishedPort, parseVolume, type ContainerFacts, type Mount } from "./container-facts.ts";
-import { copiedDirectory, splitOptions, wordsAfterRun } from "./docker-run.ts";
-import { toService } from "./written-container.ts";
-import type { Doubt } from "./doubt.ts";
+import { parsePublishedPort, parseVolume, type ContainerSpec, type Mount } from "./container-spec.ts";
+import { projectDirectoryMarker, splitOptions, wordsAfterRun } from "./docker-run.ts";
+import { toService } from "./declared-container.ts";
+import type { Uncertainty } from "./uncertainty.ts";
 
 interface Option {
   readonly name: string;
@@ -65,7 +65,7 @@ function isTool(run: Run): boolean {
 }
 
 function isKnown(text: string): boolean {
-  return !text.includes(unknownText);
+  return !text.includes(unknownMarker);
 }
 
 const printsCommand = /^(?:echo|printf|:)$/;
@@ -90,7 +90,7 @@ function parseRun(command: readonly Traced[]): Run | undefined {
     const [image, ...words] = written.slice(start);
     if (image === undefined) return undefined;
     // In `docker run $OPTIONS zookeeper`, the variable isn't the image.
-    const isOption = image.text === unknownText && /^-|^\uFDD0$|zookeeper|mesos/.test(words[0]?.text ?? "");
+    const isOption = image.text === unknownMarker && /^-|^\uFDD0$|zookeeper|mesos/.test(words[0]?.text ?? "");
     if (!isOption) return { options, image, words, hasUnknownOptions };
     hasUnknownOptions = true;
     start++;
@@ -116,14 +116,14 @@ function convertRun(run: Run, name: string, file: string): ServiceDefinition {
     ...network.map((value) => setting("key", "network_mode", value)),
   ];
   const hasUnknownName = listValues(run, "env").some(({ text }) => !isKnown(text.replace(/=[^]*/, "")));
-  const doubts: Doubt[] = [];
+  const uncertainties: Uncertainty[] = [];
   if (run.hasUnknownOptions || hasUnknownName)
-    doubts.push({ cause: "unread-options", reason: "a variable of the script has some of its options" });
+    uncertainties.push({ cause: "unread-options", reason: "a variable of the script has some of its options" });
   if (listValues(run, "volumes-from").length > 0)
-    doubts.push({ cause: "unread-options", reason: "it uses `--volumes-from`" });
-  const facts = describeRun(run, name);
-  const hosts = [...(facts.network?.names ?? []), ...(facts.network?.addresses ?? [])];
-  return toService({ name, file, options, image, words, keys, doubts, hosts, facts });
+    uncertainties.push({ cause: "unread-options", reason: "it uses `--volumes-from`" });
+  const spec = buildRunSpec(run, name);
+  const hosts = [...(spec.network?.names ?? []), ...(spec.network?.addresses ?? [])];
+  return toService({ name, file, options, image, words, keys, uncertainties, hosts, spec });
 }
 
 /** Makes paths independent of the working directory. `-e NAME` gets an unknown value, because the script's caller sets it. */
@@ -132,7 +132,7 @@ function resolveValue({ name, value }: Option): Traced {
     case "env": {
       // An unknown value gets no position, so that no finding is about its text.
       const [[start] = []] = matchAll(value, /^[^=]+(?==\uFDD0$|$)/g);
-      return start === undefined ? value : join([start, "=", unknownText]);
+      return start === undefined ? value : join([start, "=", unknownMarker]);
     }
     case "env-file":
       return expanded(value, resolvePath(value.text, "/"));
@@ -147,15 +147,15 @@ function resolveValue({ name, value }: Option): Traced {
 
 /**
  * `$DIR` and `~/data` get a leading slash, because a source without one counts as a named volume, whereas these can be
- * directories with any files. `./conf` gets the marker `copiedDirectory`: its files are beside the script, but its path on the
+ * directories with any files. `./conf` gets `projectDirectoryMarker`: its files are beside the script, but its path on the
  * host is unknown.
  */
 function resolveSource(source: string): string {
   if (!isKnown(source) || source.startsWith("~")) return `/${source}`;
-  return source.startsWith(".") ? copiedDirectory + resolvePath(source, "/") : source;
+  return source.startsWith(".") ? projectDirectoryMarker + resolvePath(source, "/") : source;
 }
 
-function describeRun(run: Run, name: string): ContainerFacts {
+function buildRunSpec(run: Run, name: string): ContainerSpec {
   const listTexts = (...names: readonly string[]): readonly string[] =>
     listValues(run, ...names).map(({ text }) => text.toLowerCase());
   const networks = listTexts("network");
@@ -191,7 +191,7 @@ function describeRun(run: Run, name: string): ContainerFacts {
       ]),
       networks: networks.length === 0 ? [mode] : networks,
       // Other scripts can start any container.
-      isOpen: true,
+      resolvesExternalNames: true,
     },
   };
 }

@@ -1,6 +1,6 @@
 // Collects the text of a container's start script, and lists what it mentions. Nothing is evaluated.
 import { isServerKey, serverKey } from "../../../compiler/record/server-line.ts";
-import { unknownText } from "../syntax/shell-words.ts";
+import { unknownMarker } from "../syntax/shell-words.ts";
 
 export interface StartScript {
   /** The command, the script files that it runs, and the values of the variables that they read. Without comments. */
@@ -8,7 +8,7 @@ export interface StartScript {
   /** The variables that it reads. */
   readonly reads: ReadonlySet<string>;
   /** False if it runs a file that can't be read, or text that it computes. */
-  readonly isWhole: boolean;
+  readonly isComplete: boolean;
 }
 
 /** The scripts with which the known images write their configuration. */
@@ -33,24 +33,24 @@ export function readStartScript(
   const parts = [words.map(withoutComments).join(" ")];
   const seen = new Set<string>();
   let length = 0;
-  let isWhole = true;
+  let isComplete = true;
   // The loop also visits the parts that it adds.
   for (const part of parts) {
     length += part.length;
-    if (length > maxLength) return { text: "", reads: new Set(), isWhole: false };
+    if (length > maxLength) return { text: "", reads: new Set(), isComplete: false };
     for (const program of listPrograms(part)) {
       if (seen.has(program) || !isScriptFile(program)) continue;
       seen.add(program);
       const content = readFile(program);
-      if (content !== undefined && content !== unknownText && content.length <= maxLength)
+      if (content !== undefined && content !== unknownMarker && content.length <= maxLength)
         parts.push(withoutComments(content));
-      else if (!imageScript.test(program) && !serverScript.test(program)) isWhole = false;
+      else if (!imageScript.test(program) && !serverScript.test(program)) isComplete = false;
     }
   }
   const text = parts.join("\n");
   const reads = new Set(text.match(/(?<=\$\{?|\$\(\( ?)\w+/g));
   const values = [...reads].flatMap((name) => variables.get(name)?.slice(0, maxValueLength) ?? []);
-  return { text: [text, ...values].join("\n"), reads, isWhole: isWhole && !computesNames.test(text) };
+  return { text: [text, ...values].join("\n"), reads, isComplete: isComplete && !computesNames.test(text) };
 }
 
 export function withoutComments(script: string): string {
@@ -77,7 +77,7 @@ function listPrograms(script: string): readonly string[] {
 
 /** A program without a path, or in a directory of the system, is one of the image's tools. */
 function isScriptFile(program: string): boolean {
-  if (program === unknownText || program.endsWith(".sh")) return true;
+  if (program === unknownMarker || program.endsWith(".sh")) return true;
   return /^(?:\.{0,2}|\$\{?\w+\}?)\/\w/.test(program) && !/^(?:\/usr)?\/s?bin\//.test(program);
 }
 

@@ -14,20 +14,20 @@ interface RecordedRead {
 export function memoizeFiles<T extends object>(make: (files: NodeFiles) => T): (files: NodeFiles) => T {
   let known: readonly { readonly value: T; readonly reads: readonly RecordedRead[]; readonly state: ReadState }[] = [];
   return memoize((files) => {
-    const own = readStates.get(files);
-    if (own === undefined) return make(files);
-    const { store } = own;
+    const readState = readStates.get(files);
+    if (readState === undefined) return make(files);
+    const { store } = readState;
     let match = known.find(({ reads }) => reads.every(({ method, path, result }) => store[method](path) === result));
     if (match === undefined) {
       const reads: RecordedRead[] = [];
       const recorded = createNodeFiles(recording(store, reads));
-      match = { value: make(recorded), reads, state: readStates.get(recorded) ?? own };
+      match = { value: make(recorded), reads, state: readStates.get(recorded) ?? readState };
       known = [match, ...known.slice(0, 3)];
     }
     const { value, state } = match;
-    for (const [path, text] of state.texts) own.texts.set(path, text);
-    for (const path of state.seen) own.seen.add(path);
-    for (const [path, what] of state.strayCharacters) own.strayCharacters.set(path, what);
+    for (const [path, text] of state.texts) readState.texts.set(path, text);
+    for (const path of state.seen) readState.seen.add(path);
+    for (const [path, what] of state.strayCharacters) readState.strayCharacters.set(path, what);
     return value;
   });
 }

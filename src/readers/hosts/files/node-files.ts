@@ -151,9 +151,9 @@ function readFile(realPath: string, state: ReadState): string {
 
 function traceFile(realPath: string, state: ReadState): Traced {
   const text = readFile(realPath, state);
-  const written = state.store.embedded?.(realPath);
-  if (written === undefined) return fromFile(realPath, text);
-  return { text, origin: { kind: "embedded", written: decoded(written, text) } };
+  const sourceText = state.store.embedded?.(realPath);
+  if (sourceText === undefined) return fromFile(realPath, text);
+  return { text, origin: { kind: "embedded", sourceText: decoded(sourceText, text) } };
 }
 
 // The last results are cached, because each service of a Compose file reads the whole file again.

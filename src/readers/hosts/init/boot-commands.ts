@@ -4,7 +4,7 @@ import type { NodeFiles } from "../files/node-files.ts";
 import { readShell } from "../syntax/shell.ts";
 import { serviceWith, type ServiceDefinition } from "./service-definition.ts";
 import { readStartScript } from "./start-script.ts";
-import { indexByName, matchAll, setting, toTexts, type Setting, type Traced } from "../syntax/traced.ts";
+import { indexByName, matchAll, setting, toTexts, type TracedSetting, type Traced } from "../syntax/traced.ts";
 
 export const bootCommands = memoizeFiles((files: NodeFiles): readonly ServiceDefinition[] => {
   const path = ["/etc/rc.local", "/etc/rc.d/rc.local"].find((each) => files.resolve(each) !== undefined);
@@ -32,11 +32,11 @@ function rebootLines(files: NodeFiles, file: string, user?: string): readonly Se
   const services: ServiceDefinition[] = [];
   for (const [, line = table] of matchAll(table, /^[ \t]*@reboot[ \t]+(.*)/dgm)) {
     const [[, namedUser, afterUser = ""] = []] = matchAll(line, /^(\S+)[ \t]+(.*)$/dg);
-    const { commands, written } = readShell(user === undefined ? afterUser : line, files, {
+    const { commands, traced } = readShell(user === undefined ? afterUser : line, files, {
       given: indexByName(variables),
     });
     services.push(
-      serviceWith({ name: "", init: "other", file, commands, user: user ?? namedUser?.text, environment, written }),
+      serviceWith({ name: "", init: "other", file, commands, user: user ?? namedUser?.text, environment, traced }),
     );
   }
   return services;
@@ -45,7 +45,7 @@ function rebootLines(files: NodeFiles, file: string, user?: string): readonly Se
 const cronVariable = /^(?:MAILTO|MAILFROM|SHELL|HOME|LOGNAME|CRON_TZ|CONTENT_\w+)$/;
 
 /** Reads the `NAME = value` lines, except those that configure cron itself. */
-function cronVariables(table: Traced): readonly Setting[] {
+function cronVariables(table: Traced): readonly TracedSetting[] {
   return [...matchAll(table, /^[ \t]*(\w+)[ \t]*=[ \t]*(["']?)(.*?)\2[ \t]*$/dgm)]
     .map(([, name = "", , value = ""]) => setting("variable", name, value))
     .filter(({ origin }) => !cronVariable.test(origin.name.text));

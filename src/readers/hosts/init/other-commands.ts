@@ -3,8 +3,8 @@ import { groupBy } from "../../../support/group-by.ts";
 import { maskPasswords } from "../../../support/plain-passwords.ts";
 import { fillNames, isGeneratedFile, type DaemonLayout } from "../layouts/layouts.ts";
 import { nameOf } from "../files/node-files.ts";
-import type { Unused } from "../daemon-arguments.ts";
-import { unknownText } from "../syntax/shell-words.ts";
+import type { ImportIssue } from "../daemon-arguments.ts";
+import { unknownMarker } from "../syntax/shell-words.ts";
 import type { StartCommand } from "./start-commands.ts";
 
 /** Commands that only print, query, wait or stop something, or that do what any service does. */
@@ -46,13 +46,13 @@ function isHarmless([path = "", ...words]: readonly string[]): boolean {
 }
 
 /** `commands` are the service's commands that don't start any recognized daemon. */
-export function otherCommands(daemon: DaemonLayout, commands: readonly StartCommand[]): readonly Unused[] {
+export function otherCommands(daemon: DaemonLayout, commands: readonly StartCommand[]): readonly ImportIssue[] {
   const { title } = daemon.target;
   const others = commands.filter(
     (command) => !command.startsScript && !isHarmless(command.words) && !isGeneratedOutput(command, daemon),
   );
-  return [...groupBy(others, ({ file }) => file)].map(([file, own]) => {
-    const names = [...new Set(own.map(({ words }) => showCommand(words)))];
+  return [...groupBy(others, ({ file }) => file)].map(([file, commandsInFile]) => {
+    const names = [...new Set(commandsInFile.map(({ words }) => showCommand(words)))];
     return { names, file, reason: `mesosc starts ${title} without ${names.map((name) => `\`${name}\``).join(", ")}` };
   });
 }
@@ -69,7 +69,7 @@ function isGeneratedOutput({ words: [operator, path = ""], file }: StartCommand,
 export function showCommand(words: readonly string[]): string {
   const shown = words.map((word, index) => (index === 0 || words[0] === ">" ? word : showArgument(word)));
   return maskPasswords(shown.join(" "), "", () => "…")
-    .replaceAll(unknownText, "…")
+    .replaceAll(unknownMarker, "…")
     .replaceAll(/\u2026(?: \u2026)+/g, "…");
 }
 

@@ -1,10 +1,10 @@
 // Reads the services of runit and daemontools: directories with a `run` script.
 import { normalize, type NodeFiles } from "../files/node-files.ts";
-import { serviceWith, type ServiceDefinition, type StarterReader } from "./service-definition.ts";
+import { serviceWith, type ServiceDefinition, type ProcessManagerReader } from "./service-definition.ts";
 import { readStartScript } from "./start-script.ts";
-import { setting, slice, toTexts, type Setting } from "../syntax/traced.ts";
+import { setting, slice, toTexts, type TracedSetting } from "../syntax/traced.ts";
 
-export const runit: StarterReader = { services: runitServices };
+export const runit: ProcessManagerReader = { services: runitServices };
 
 /** Enabled services are linked from one of these directories. Backups of `/etc` may lack the links. */
 const started = ["/etc/service", "/var/service", "/service"];
@@ -17,8 +17,8 @@ function runitServices(files: NodeFiles): readonly ServiceDefinition[] {
     const script = readStartScript(files, `${folder}/run`, folder);
     const fromFiles = variablesFromFiles(script.commands, folder, files);
     const environment = new Map([...script.environment, ...toTexts(fromFiles)]);
-    const written = { ...script.written, variables: [...script.written.variables, ...fromFiles] };
-    services.push(serviceWith({ name, init: "other", ...script, environment, written }));
+    const traced = { ...script.traced, variables: [...script.traced.variables, ...fromFiles] };
+    services.push(serviceWith({ name, init: "other", ...script, environment, traced }));
   }
   return services;
 }
@@ -41,8 +41,8 @@ function variablesFromFiles(
   commands: ServiceDefinition["commands"],
   folder: string,
   files: NodeFiles,
-): readonly Setting[] {
-  const variables: Setting[] = [];
+): readonly TracedSetting[] {
+  const variables: TracedSetting[] = [];
   for (const word of commands.flatMap(variableFolders)) {
     const directory = word.startsWith("/") ? word : normalize(`${folder}/${word}`);
     for (const name of files.list(directory)) {

@@ -1,10 +1,10 @@
 // A service as defined by a host's files, independent of the init system.
 import type { NodeFiles } from "../files/node-files.ts";
-import type { Unused } from "../daemon-arguments.ts";
-import type { ContainerFacts } from "../containers/container-facts.ts";
+import type { ImportIssue } from "../daemon-arguments.ts";
+import type { ContainerSpec } from "../containers/container-spec.ts";
 import type { InspectedContainer } from "../containers/inspected-containers.ts";
-import type { Written } from "../syntax/written.ts";
-import type { Doubt } from "../containers/doubt.ts";
+import type { TracedCommands } from "../syntax/traced-commands.ts";
+import type { Uncertainty } from "../containers/uncertainty.ts";
 
 export interface ServiceDefinition {
   /** Empty for a process that no service on the host starts. */
@@ -17,7 +17,7 @@ export interface ServiceDefinition {
   readonly commands: readonly (readonly string[])[];
   readonly environment: ReadonlyMap<string, string>;
   /** Undefined if no file defines the commands and the variables. */
-  readonly written?: Written;
+  readonly traced?: TracedCommands;
   /** Whether the command and environment come from a running process, and so already reflect the start files. */
   readonly isRunning?: boolean;
   /** The container of a running process. There is no command if the collector recognized no daemon inside. */
@@ -31,15 +31,15 @@ export interface ServiceDefinition {
   /** The project files and keys of a Compose service, whose command is the equivalent `docker run`. */
   readonly compose?: ComposeService;
   /** Why a container can have settings that the files don't show. */
-  readonly doubts?: readonly Doubt[];
+  readonly uncertainties?: readonly Uncertainty[];
   /** Unreadable parts of a Compose project. A service without commands is only a placeholder for such a file. */
-  readonly unused?: readonly Unused[];
+  readonly importIssues?: readonly ImportIssue[];
   /** Mistakes in the way that the service starts its command. */
-  readonly problems?: readonly Unused[];
+  readonly problems?: readonly ImportIssue[];
   /** Undefined if only the commands determine the user. */
   readonly user: string | undefined;
-  /** `open_files`, `restart` and so on, named as in a cluster file's `service` section. */
-  readonly behavior: ReadonlyMap<string, string>;
+  /** Named as in a cluster file, such as `open_files` and `restart`. */
+  readonly serviceSettings: ReadonlyMap<string, string>;
   /** Settings in `file` that the reader didn't handle and that the generated service therefore lacks, such as `KillSignal`. */
   readonly unhandled: readonly string[];
   /** The same for drop-ins, which remain when `file` is replaced and apply as long as the service keeps its name. */
@@ -57,7 +57,7 @@ export interface ComposeService {
   /** The variables that it passes on or expands, but that no file sets. */
   readonly unsetVariables: ReadonlySet<string>;
   readonly network: ComposeNetwork;
-  readonly facts: ContainerFacts;
+  readonly spec: ContainerSpec;
 }
 
 /** The names that the containers of a project can resolve. */
@@ -65,7 +65,7 @@ export interface ComposeNetwork {
   /** The services, their aliases, their links and their extra hosts, in lowercase. */
   readonly names: ReadonlySet<string>;
   /** Whether an external network or a DNS server can provide any other name. */
-  readonly isOpen: boolean;
+  readonly resolvesExternalNames: boolean;
 }
 
 export interface ComposeKey {
@@ -86,7 +86,7 @@ export interface InitReader {
 }
 
 /** Reads a tool other than the init system that starts daemons, such as cron, supervisor or Compose. */
-export interface StarterReader {
+export interface ProcessManagerReader {
   /** The services in the tool's default locations. */
   services(files: NodeFiles): readonly ServiceDefinition[];
   /** The services in the files that `service` passes to the tool. */
@@ -99,15 +99,17 @@ const emptyService = {
   commands: [],
   environment: new Map<string, string>(),
   user: undefined,
-  behavior: new Map<string, string>(),
+  serviceSettings: new Map<string, string>(),
   unhandled: [],
 } as const;
 
 /** Omits undefined values. */
-export function behaviorOf(given: Readonly<Record<string, string | undefined>>): ServiceDefinition["behavior"] {
-  const behavior = new Map<string, string>();
-  for (const [name, text] of Object.entries(given)) if (text !== undefined) behavior.set(name, text);
-  return behavior;
+export function serviceSettingsOf(
+  given: Readonly<Record<string, string | undefined>>,
+): ServiceDefinition["serviceSettings"] {
+  const serviceSettings = new Map<string, string>();
+  for (const [name, text] of Object.entries(given)) if (text !== undefined) serviceSettings.set(name, text);
+  return serviceSettings;
 }
 
 export function serviceWith(known: Partial<ServiceDefinition> & Pick<ServiceDefinition, "name">): ServiceDefinition {

@@ -5,10 +5,10 @@ import { memoize } from "../../../support/memoize.ts";
 /** The kernel's default ceiling for open files per process. As a number of seconds, it is effectively infinite. */
 const unlimited = "1048576";
 
-/** `behavior` has the init system's original strings. Values that can't be parsed are omitted. */
-export const readLimits = memoize((behavior: ReadonlyMap<string, string>): Readonly<Record<string, string>> => {
+/** `serviceSettings` has the init system's original strings. Values that can't be parsed are omitted. */
+export const readLimits = memoize((serviceSettings: ReadonlyMap<string, string>): Readonly<Record<string, string>> => {
   const limits: Record<string, string> = {};
-  for (const [name, text] of behavior) {
+  for (const [name, text] of serviceSettings) {
     const value = readLimit(name, text);
     if (value !== undefined) limits[name] = value;
   }

@@ -8,16 +8,19 @@
 //     this file           adds the services of the other readers      `servicesOn` returns only zk
 //     start-commands.ts   follows the commands into scripts           /opt/start.sh, and then zkServer.sh with `ZOO_LOG_DIR`
 //
-// ../layouts then determines which daemon those commands start. An `InitReader` reads an init system: systemd, upstart or SysV. A
-// `StarterReader` reads any other tool that starts daemons, such as cron, runit, supervisor or Compose. A service's behavior is
-// its limits and its restart policy, named as in the `service` section of a cluster file.
+// ../layouts then determines which daemon those commands start.
 import { groupBy } from "../../../support/group-by.ts";
 import { memoize } from "../../../support/memoize.ts";
 import type { Platform } from "../../../compiler/targets/target.ts";
 import { bootCommands, startedService } from "./boot-commands.ts";
 import { compose } from "../containers/compose/compose.ts";
 import { runit } from "./runit.ts";
-import { serviceWith, type InitReader, type ServiceDefinition, type StarterReader } from "./service-definition.ts";
+import {
+  serviceWith,
+  type InitReader,
+  type ServiceDefinition,
+  type ProcessManagerReader,
+} from "./service-definition.ts";
 import { supervisor } from "./supervisor.ts";
 import { systemd } from "./systemd.ts";
 import { unitPath } from "./unit-files.ts";
@@ -28,7 +31,7 @@ import type { NodeFiles } from "../files/node-files.ts";
 import { ownJobOf, ownUnitOf, processesIn } from "../processes/process-facts.ts";
 
 const inits: readonly InitReader[] = [systemd, upstart, sysv];
-const starters: readonly StarterReader[] = [{ services: bootCommands }, runit, supervisor, compose];
+const processManagers: readonly ProcessManagerReader[] = [{ services: bootCommands }, runit, supervisor, compose];
 
 /** Returns the services that start at boot. If several init systems define one, the first definition with a command wins. */
 export function servicesOn(
@@ -44,14 +47,22 @@ const anyPlatform = { inits: { systemd: "", upstart: "" } };
 const servicesWith = memoize((known: Platform["inits"]) => memoizeFiles((files) => findServices(files, known)));
 
 function findServices(files: NodeFiles, known: Platform["inits"]): readonly ServiceDefinition[] {
-  const own = [...enabledServices(files), ...startedManually(files)].filter((service) => runsOn(service, known));
-  const starting = [...own, ...bootCommands(files)];
-  const started = starters.flatMap((reader) => starting.flatMap((service) => reader.startedBy?.(service, files) ?? []));
+  const initServices = [...enabledServices(files), ...startedManually(files)].filter((service) =>
+    runsOn(service, known),
+  );
+  const starting = [...initServices, ...bootCommands(files)];
+  const started = processManagers.flatMap((reader) =>
+    starting.flatMap((service) => reader.startedBy?.(service, files) ?? []),
+  );
   // Skip the files that a service already references.
   const isStarted = (file = ""): boolean =>
     started.some((each) => each.file === file || each.compose?.files.includes(file) === true) ||
-    own.some(({ commands }) => commands.some((words) => words.includes(file)));
-  return [...firstOfEach(own, files), ...started, ...otherServices(files).filter(({ file }) => !isStarted(file))];
+    initServices.some(({ commands }) => commands.some((words) => words.includes(file)));
+  return [
+    ...firstOfEach(initServices, files),
+    ...started,
+    ...otherServices(files).filter(({ file }) => !isStarted(file)),
+  ];
 }
 
 /** Units and jobs that are running but not enabled. */
@@ -76,7 +87,7 @@ const enabledServices = memoizeFiles((files) => [
 ]);
 
 /** Services that start at boot outside the init system. */
-const otherServices = memoizeFiles((files) => starters.flatMap((reader) => reader.services(files)));
+const otherServices = memoizeFiles((files) => processManagers.flatMap((reader) => reader.services(files)));
 
 /** Whether the files show which services are enabled at boot. */
 export function hasBootInformation(files: NodeFiles): boolean {

@@ -6,10 +6,10 @@ import type { ServiceDefinition } from "./service-definition.ts";
 import { openFilesIn } from "./start-script.ts";
 import { traceArgumentFiles, withArgumentFiles } from "../syntax/java-command.ts";
 import type { NodeFiles } from "../files/node-files.ts";
-import { unknownText } from "../syntax/shell-words.ts";
+import { unknownMarker } from "../syntax/shell-words.ts";
 import { environmentOf, readShell, type ShellScript } from "../syntax/shell.ts";
-import type { Setting, Traced } from "../syntax/traced.ts";
-import { traceVariables, traceWords } from "../syntax/written.ts";
+import type { TracedSetting, Traced } from "../syntax/traced.ts";
+import { traceVariables, traceWords } from "../syntax/traced-commands.ts";
 
 export interface StartCommand {
   readonly words: readonly string[];
@@ -26,18 +26,18 @@ export interface StartCommand {
   readonly file: string;
   /** Whether the commands of its script follow it in the list. */
   readonly startsScript: boolean;
-  readonly written: WrittenCommand;
+  readonly traced: TracedCommand;
 }
 
-export interface WrittenCommand {
+export interface TracedCommand {
   /** Empty if no file has the command. */
   readonly words: readonly Traced[];
   /** The assignments of the service and of the scripts that lead to the command. */
-  readonly variables: readonly Setting[];
+  readonly variables: readonly TracedSetting[];
 }
 
 /** The context that a command inherits from its callers. */
-type Inherited = Pick<StartCommand, "user" | "environment" | "openFiles" | "directory" | "file">;
+type InheritedContext = Pick<StartCommand, "user" | "environment" | "openFiles" | "directory" | "file">;
 
 /** Enough for an init script that runs `su -c`, which runs a script, which runs another one. */
 const maxDepth = 3;
@@ -48,43 +48,50 @@ export function commandsOf(service: ServiceDefinition, files: NodeFiles, targets
   /** Scripts can call themselves and each other, as in `$0 stop`. */
   const visited = new Set([service.file]);
 
-  function add(command: readonly string[], written: WrittenCommand, inherited: Inherited, depth: number): void {
+  function add(command: readonly string[], traced: TracedCommand, inherited: InheritedContext, depth: number): void {
     const words = withArgumentFiles(command, inherited.directory ?? "/", files);
     // The start guard isn't part of the daemon's configuration.
     if (runsGuard(words)) return;
     const user = userIn(words) ?? inherited.user;
     const given = new Map([...service.environment, ...inherited.environment]);
-    const all = depth < maxDepth ? scriptsIn(words, written, given, files, visited) : [];
+    const all = depth < maxDepth ? scriptsIn(words, traced, given, files, visited) : [];
     const isKnown = ({ file = "" }: FoundScript): boolean =>
       targets !== undefined && daemonScripts(targets).has(endOfPath(file));
     const scripts = all.filter((each) => !isKnown(each) && each.script.commands.length > 0);
     const scriptEnvironment = all[0] === undefined ? nothing : environmentOf(all[0].script);
-    const ofScript = all[0]?.script.written.variables;
-    const own = {
+    const ofScript = all[0]?.script.traced.variables;
+    const startCommand = {
       words:
         words === command
-          ? written.words
-          : [...written.words, ...traceArgumentFiles(command, inherited.directory ?? "/", files)],
-      variables: ofScript === undefined ? written.variables : [...ofScript, ...written.variables],
+          ? traced.words
+          : [...traced.words, ...traceArgumentFiles(command, inherited.directory ?? "/", files)],
+      variables: ofScript === undefined ? traced.variables : [...ofScript, ...traced.variables],
     };
-    commands.push({ ...inherited, words, user, scriptEnvironment, startsScript: scripts.length > 0, written: own });
+    commands.push({
+      ...inherited,
+      words,
+      user,
+      scriptEnvironment,
+      startsScript: scripts.length > 0,
+      traced: startCommand,
+    });
     for (const { file = inherited.file, script } of scripts) {
       const environment = new Map([...inherited.environment, ...environmentOf(script)]);
       const openFiles = openFilesIn(script.commands, inherited.openFiles, user ?? service.user);
       const directory = script.folder ?? inherited.directory;
-      const variables = [...written.variables, ...script.written.variables];
+      const variables = [...traced.variables, ...script.traced.variables];
       for (const [index, each] of script.commands.entries()) {
-        const inScript = { words: script.written.commands[index] ?? [], variables };
+        const inScript = { words: script.traced.commands[index] ?? [], variables };
         add(each, inScript, { user, environment, openFiles, directory, file }, depth + 1);
       }
     }
   }
 
   const file = service.file ?? `service ${service.name}`;
-  const [openFiles, directory] = [service.behavior.get("open_files"), service.workingDirectory];
+  const [openFiles, directory] = [service.serviceSettings.get("open_files"), service.workingDirectory];
   for (const [index, words] of service.commands.entries()) {
-    const written = { words: service.written?.commands[index] ?? [], variables: service.written?.variables ?? [] };
-    add(words, written, { user: undefined, environment: nothing, openFiles, directory, file }, 0);
+    const traced = { words: service.traced?.commands[index] ?? [], variables: service.traced?.variables ?? [] };
+    add(words, traced, { user: undefined, environment: nothing, openFiles, directory, file }, 0);
   }
   return commands;
 }
@@ -106,7 +113,7 @@ interface FoundScript {
 /** The scripts that a command runs: inline with `sh -c "…"`, or from the host's files. */
 function scriptsIn(
   words: readonly string[],
-  written: WrittenCommand,
+  traced: TracedCommand,
   environment: ReadonlyMap<string, string>,
   files: NodeFiles,
   visited: Set<string | undefined>,
@@ -116,10 +123,10 @@ function scriptsIn(
   for (const [index, word] of words.entries()) {
     const rest = words.slice(index + 1);
     if (/^-\w*c$/.test(words[index - 1] ?? "") && /\s/.test(word)) {
-      const given = traceVariables(environment, written.variables);
+      const given = traceVariables(environment, traced.variables);
       scripts.push({
         file: undefined,
-        script: readShell(traceWords([word], written.words)[0] ?? word, files, { given }),
+        script: readShell(traceWords([word], traced.words)[0] ?? word, files, { given }),
       });
       continue;
     }
@@ -127,8 +134,8 @@ function scriptsIn(
     const call = [word, ...rest].join(" ");
     if (content === undefined || !/^#!.*sh\b/.test(content.text) || visited.has(word) || visited.has(call)) continue;
     visited.add(call);
-    const given = traceVariables(environment, written.variables);
-    const start = { given, path: word, arguments: traceWords(rest, written.words) };
+    const given = traceVariables(environment, traced.variables);
+    const start = { given, path: word, arguments: traceWords(rest, traced.words) };
     scripts.push({ file: word, script: readShell(content, files, start) });
   }
   return scripts;
@@ -141,7 +148,7 @@ function userIn(words: readonly string[]): string | undefined {
   const rest = words.slice(at + 1);
   const isFirstWord = /(?:su|runuser|setuidgid|gosu|su-exec)$/.test(words[at] ?? "");
   const user = isFirstWord ? firstPlainWord(rest) : userInOption(rest);
-  return user?.includes(unknownText) === true ? undefined : user?.split(":")[0];
+  return user?.includes(unknownMarker) === true ? undefined : user?.split(":")[0];
 }
 
 /** The first word that is neither an option nor the value of `-s` or `-c`. */

@@ -1,5 +1,5 @@
 // Finds the mistakes in a unit's `ExecStart`: syntax that only a shell interprets, and a `Type` that doesn't fit the command.
-import type { Unused } from "../daemon-arguments.ts";
+import type { ImportIssue } from "../daemon-arguments.ts";
 
 const shellOperator = /^(?:\d?>|&>|&$)/;
 
@@ -19,13 +19,13 @@ export function startProblems(
   words: readonly string[],
   last: (key: string) => string | undefined,
   file: string,
-): readonly Unused[] {
-  const problems: Unused[] = [];
+): readonly ImportIssue[] {
+  const problems: ImportIssue[] = [];
   const add = (reason: string, help: string, isFatal: boolean): void => {
     problems.push({ names: ["ExecStart"], file, reason, mistake: { help, isFatal } });
   };
-  const own = withoutShellSyntax(words);
-  const command = own.join(" ");
+  const plainArguments = withoutShellSyntax(words);
+  const command = plainArguments.join(" ");
   const type = last("Type") ?? "simple";
   const forks = daemonizing.test(command) || backgroundJob.test(command);
   const survives =
@@ -38,7 +38,7 @@ export function startProblems(
     const reason = "the command never exits, so with Type=forking, systemd stops the daemon when the start times out";
     add(reason, "set `Type=simple`", true);
   }
-  if (own.length < words.length) {
+  if (plainArguments.length < words.length) {
     const reason = "ExecStart isn't run by a shell, so redirections and `&` become arguments of the command";
     add(reason, "remove them; `StandardOutput=` redirects the output", false);
   }

@@ -1,18 +1,18 @@
 // Reads a shell script that starts a service.
 import type { NodeFiles } from "../files/node-files.ts";
 import { environmentOf, readShell } from "../syntax/shell.ts";
-import { behaviorOf } from "./service-definition.ts";
+import { serviceSettingsOf } from "./service-definition.ts";
 
 /** `folder` is the script's working directory, if known. */
 export function readStartScript(files: NodeFiles, path: string, folder?: string) {
   const script = readShell(files.trace(path) ?? "", files, { folder });
-  const { commands, written } = script;
+  const { commands, traced } = script;
   return {
     file: path,
     commands,
-    written,
+    traced,
     environment: environmentOf(script),
-    behavior: behaviorOf({ open_files: openFilesIn(commands) }),
+    serviceSettings: serviceSettingsOf({ open_files: openFilesIn(commands) }),
   };
 }
 

@@ -2,10 +2,24 @@
 import { expandGlob, type NodeFiles } from "../files/node-files.ts";
 import { parseUnit, splitTracedWords } from "../syntax/unit.ts";
 import { withAbsolutePaths } from "../syntax/command-words.ts";
-import { behaviorOf, serviceWith, type ServiceDefinition, type StarterReader } from "./service-definition.ts";
-import { matchAll, replaceAll, setting, toText, toTexts, trim, type Setting, type Traced } from "../syntax/traced.ts";
+import {
+  serviceSettingsOf,
+  serviceWith,
+  type ServiceDefinition,
+  type ProcessManagerReader,
+} from "./service-definition.ts";
+import {
+  matchAll,
+  replaceAll,
+  setting,
+  toText,
+  toTexts,
+  trim,
+  type TracedSetting,
+  type Traced,
+} from "../syntax/traced.ts";
 
-export const supervisor: StarterReader = {
+export const supervisor: ProcessManagerReader = {
   services: supervisorPrograms,
   startedBy: ({ commands }, files) => commands.flatMap((words) => startedBySupervisor(words, files)),
 };
@@ -13,8 +27,8 @@ export const supervisor: StarterReader = {
 const folders = ["/etc/supervisor", "/etc/supervisor/conf.d", "/etc/supervisord.d", "/etc/supervisor.d"];
 
 function supervisorPrograms(files: NodeFiles): readonly ServiceDefinition[] {
-  const own = folders.flatMap((folder) => files.list(folder).map((name) => `${folder}/${name}`));
-  const paths = [...own, "/etc/supervisord.conf"].filter(
+  const folderFiles = folders.flatMap((folder) => files.list(folder).map((name) => `${folder}/${name}`));
+  const paths = [...folderFiles, "/etc/supervisord.conf"].filter(
     (path) => /\.(?:conf|ini)$/.test(path) && files.resolve(path) !== undefined,
   );
   return programsOf(paths, files);
@@ -76,7 +90,7 @@ function programsIn(
     const words = splitTracedWords(section.get("command") ?? { text: "" });
     const variables = variablesIn(section.get("environment") ?? { text: "" });
     const command = withAbsolutePaths(words.map(toText), settings.get("directory"), files);
-    const behavior = behaviorOf({
+    const serviceSettings = serviceSettingsOf({
       stop_timeout: settings.get("stopwaitsecs"),
       open_files: openFiles,
       restart: restarts[settings.get("autorestart")?.toLowerCase() ?? ""],
@@ -91,9 +105,9 @@ function programsIn(
         file,
         commands: [command],
         environment: toTexts(variables),
-        written: { commands: [words], variables },
+        traced: { commands: [words], variables },
         user: settings.get("user"),
-        behavior,
+        serviceSettings,
         unhandled: unhandled.map(([key]) => key),
       }),
     );
@@ -106,10 +120,10 @@ function programSections(text: Traced): ReadonlyMap<string, ReadonlyMap<string, 
   // An indented line continues the previous one.
   const joined = replaceAll(text, /\r?\n[ \t]+(?=\S)/g, () => " ");
   const sections = new Map<string, Map<string, Traced>>();
-  for (const { key, written } of parseUnit(joined)) {
+  for (const { key, traced } of parseUnit(joined)) {
     const [, name, option = ""] = /^program:(.+)\.(\w+)$/.exec(key) ?? [];
     if (name === undefined) continue;
-    const withoutComment = replaceAll(written.origin.value, /(?:^|(?<!\s)\s+);.*/g, () => "");
+    const withoutComment = replaceAll(traced.origin.value, /(?:^|(?<!\s)\s+);.*/g, () => "");
     const settings = sections.get(name) ?? new Map<string, Traced>();
     settings.set(
       option,
@@ -121,7 +135,7 @@ function programSections(text: Traced): ReadonlyMap<string, ReadonlyMap<string, 
 }
 
 /** `A=1,B="two words"` */
-function variablesIn(list: Traced): readonly Setting[] {
+function variablesIn(list: Traced): readonly TracedSetting[] {
   return Array.from(matchAll(list, /\b(\w+)\s*=\s*("[^"]*"|'[^']*'|[^,]*)/dg), ([pair, name = pair, value = pair]) =>
     setting(
       "variable",

@@ -1,12 +1,11 @@
-// Reads a systemd service's commands, environment and limits from its unit and its drop-ins. Many values are `Traced`: strings
-// that keep their position in a file, so that a finding can point at the user's line.
+// Reads a systemd service's commands, environment and limits from its unit and its drop-ins.
 import { groupBy } from "../../../support/group-by.ts";
 import { parseEnvironmentFile } from "../syntax/environment-file.ts";
 import { expandGlob, type NodeFiles } from "../files/node-files.ts";
-import { unknownText } from "../syntax/shell-words.ts";
+import { unknownMarker } from "../syntax/shell-words.ts";
 import { parseUnit, splitTracedWords, type UnitSetting } from "../syntax/unit.ts";
 import { withAbsolutePaths } from "../syntax/command-words.ts";
-import { behaviorOf, type InitReader, type ServiceDefinition } from "./service-definition.ts";
+import { serviceSettingsOf, type InitReader, type ServiceDefinition } from "./service-definition.ts";
 import { startProblems, withoutShellSyntax } from "./start-problems.ts";
 import { unitDirectives } from "./unit-directives.ts";
 import { unhandledSettings } from "./unit-settings.ts";
@@ -17,7 +16,7 @@ import {
   replaceAll,
   toText,
   toTexts,
-  type Setting,
+  type TracedSetting,
   type Traced,
 } from "../syntax/traced.ts";
 
@@ -66,8 +65,7 @@ function readService(files: NodeFiles, name: string): ServiceDefinition | undefi
     commands: commands.map(withoutShellSyntax),
     problems: startProblems(commands.at(-1) ?? [], unit.getLast, findExecStartFile(unit) ?? ""),
     environment: toTexts(variables),
-    // `written` always holds the traced form of a value.
-    written: { commands: tracedCommands, variables, keys: unit.settings.map((setting) => setting.written) },
+    traced: { commands: tracedCommands, variables, keys: unit.settings.map((setting) => setting.traced) },
     environmentFiles,
     commandVariables: new Set(commandLines.flatMap(({ text }) => text.match(variableNames) ?? [])),
     workingDirectory,
@@ -85,7 +83,7 @@ function readUnit(files: NodeFiles, name: string): Unit {
   const settingsByKey = groupBy(settings, ({ key }) => key);
 
   const getAll = (key: string): readonly Traced[] => {
-    const rawValues = settingsByKey.get(`Service.${key}`)?.map((setting) => setting.written.origin.value) ?? [];
+    const rawValues = settingsByKey.get(`Service.${key}`)?.map((setting) => setting.traced.origin.value) ?? [];
     const values = rawValues.map((value) => expandSpecifiers(value, name, files));
     // An empty value resets the list.
     return values.slice(values.findLastIndex(({ text }) => text === "") + 1);
@@ -97,7 +95,7 @@ function readUnit(files: NodeFiles, name: string): Unit {
 function expandSpecifiers(value: Traced, name: string, files: NodeFiles): Traced {
   if (!value.text.includes("%")) return value;
   const [prefix = "", instance = ""] = name.split("@");
-  const host = files.read("/etc/hostname")?.trim() ?? unknownText;
+  const host = files.read("/etc/hostname")?.trim() ?? unknownMarker;
   const byLetter = new Map(
     Object.entries({ i: instance, I: instance, p: prefix, N: name, n: `${name}.service`, H: host }),
   );
@@ -112,7 +110,7 @@ function listEnvironmentFiles(unit: Unit, files: NodeFiles): readonly string[] {
 }
 
 /** Environment files come last, because they override `Environment=` regardless of their position in the unit. */
-function readEnvironment(unit: Unit, environmentFiles: readonly string[], files: NodeFiles): readonly Setting[] {
+function readEnvironment(unit: Unit, environmentFiles: readonly string[], files: NodeFiles): readonly TracedSetting[] {
   const assignments = unit.getAll("Environment").flatMap((value) => splitTracedWords(value));
   return [
     ...assignments.flatMap((assignment) => parseAssignment(assignment) ?? []),
@@ -121,7 +119,7 @@ function readEnvironment(unit: Unit, environmentFiles: readonly string[], files:
 }
 
 /** Splits a command line into words, and expands its variables. */
-function splitCommand(line: Traced, variables: readonly Setting[]): readonly Traced[] {
+function splitCommand(line: Traced, variables: readonly TracedSetting[]): readonly Traced[] {
   const command = replaceAll(line, commandPrefixes, () => "");
   return splitTracedWords(command, indexByName(variables));
 }
@@ -130,11 +128,14 @@ function findExecStartFile({ path, dropIns }: Unit): string | undefined {
   return dropIns.findLast(({ settings }) => settings.some(({ key }) => key === "Service.ExecStart"))?.file ?? path;
 }
 
-/** Separates the settings that a cluster file can express (`behavior`) from those that a generated unit would lack (`unhandled`). */
+/**
+ * Separates the settings that a cluster file can express (`serviceSettings`) from those that a generated unit would lack
+ * (`unhandled`).
+ */
 function classifyOtherSettings(
   { path, dropIns, getLast }: Unit,
   files: NodeFiles,
-): Pick<ServiceDefinition, "behavior" | "unhandled" | "dropIns"> {
+): Pick<ServiceDefinition, "serviceSettings" | "unhandled" | "dropIns"> {
   // Some settings are redundant in this context, such as a dependency on a unit that starts at boot anyway.
   const context = { user: getLast("User"), enabled: listEnabledUnits(files) };
   // Directives such as `MemoryMax` are imported only from the unit file, because mesosc replaces that file and keeps the
@@ -143,7 +144,7 @@ function classifyOtherSettings(
   // The drop-ins in `service.d` belong to all services of the host.
   const serviceDropIns = dropIns.filter(({ file }) => !file.includes("/service.d/"));
   return {
-    behavior: behaviorOf({
+    serviceSettings: serviceSettingsOf({
       open_files: getLast("LimitNOFILE"),
       restart: getLast("Restart"),
       restart_delay: getLast("RestartSec"),

@@ -1,7 +1,7 @@
 // Reads upstart jobs and their overrides.
 import type { NodeFiles } from "../files/node-files.ts";
 import { environmentOf, readShell } from "../syntax/shell.ts";
-import { behaviorOf, type InitReader, type ServiceDefinition } from "./service-definition.ts";
+import { serviceSettingsOf, type InitReader, type ServiceDefinition } from "./service-definition.ts";
 import { openFilesIn } from "./start-script.ts";
 import { indexByName, join, matchAll, replaceAll, setting, toTexts, trim, type Traced } from "../syntax/traced.ts";
 
@@ -72,10 +72,10 @@ function readJob(files: NodeFiles, name: string): ServiceDefinition {
     file: files.resolve(path) === undefined ? undefined : path,
     commands: [...main.commands, ...others],
     environment: new Map([...toTexts(given), ...environmentOf(main)]),
-    written: { commands: main.written.commands, variables: [...given, ...main.written.variables] },
+    traced: { commands: main.traced.commands, variables: [...given, ...main.traced.variables] },
     commandVariables: new Set(withoutHooks.text.match(/(?<=\$\{?)\w+/g)),
     user,
-    behavior: behaviorOf({
+    serviceSettings: serviceSettingsOf({
       open_files: openFilesIn(main.commands, readStanza("limit nofile")?.text.split(/\s+/).at(-1), user),
       stop_timeout: readFirstWord("kill timeout"),
     }),

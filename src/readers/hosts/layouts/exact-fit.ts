@@ -1,14 +1,14 @@
 // Decides whether one of mesosc's packagings would start a daemon in the same way as an existing installation does.
 // If none would, import uses the generic packaging, which keeps the installation's own command.
 //
-// A packaging fits exactly if its start script or executable exists on the host, and would start the same main class with
-// the same class path. The choice of Java is never a reason for a misfit, because every packaging can select one.
+// A packaging fits exactly if its start script or executable exists on the host, and would start the same main class with the
+// same class path. The choice of Java never prevents an exact fit, because every packaging can select one.
 import { absolutePath } from "../../../compiler/model/launch.ts";
 import { isLike } from "../syntax/command-words.ts";
 import type { DaemonArguments } from "../daemon-arguments.ts";
 import { parseJavaCommand, type JavaCommand } from "../syntax/java-command.ts";
 import { fillPath, isGeneratedFile, startCommandsOf } from "./layouts.ts";
-import { locateFile, type Candidate } from "./match-layout.ts";
+import { locateFile, type LayoutMatch } from "./match-layout.ts";
 import { normalize, type NodeFiles } from "../files/node-files.ts";
 import { installationOf } from "../processes/process-installation.ts";
 
@@ -20,39 +20,39 @@ const relativeToScript = /(?:^|\/)bin\/\.\.\//;
 
 /**
  * Keeps each daemon's specific packagings that fit exactly, or its generic packaging if none does. A daemon without a generic
- * candidate has no fallback, so it keeps all of its candidates.
+ * match has no fallback, so it keeps all of its matches.
  */
-export function withoutMisfits(candidates: readonly Candidate[], files: NodeFiles): readonly Candidate[] {
-  const rejected = new Set<Candidate>();
-  for (const generic of candidates.filter(isGeneric)) {
+export function keepExactFits(matches: readonly LayoutMatch[], files: NodeFiles): readonly LayoutMatch[] {
+  const rejected = new Set<LayoutMatch>();
+  for (const generic of matches.filter(isGeneric)) {
     // If mesosc generated the command for the generic packaging, the host already uses that packaging.
     const usesGeneric = isGeneratedFile(generic.command?.file ?? "", generic);
-    const specific = candidates.filter((each) => each.target === generic.target && !isGeneric(each));
-    for (const candidate of specific) {
-      const fits = !usesGeneric && fitsExactly(candidate, files);
-      rejected.add(fits ? generic : candidate);
+    const specific = matches.filter((each) => each.target === generic.target && !isGeneric(each));
+    for (const match of specific) {
+      const fits = !usesGeneric && fitsExactly(match, files);
+      rejected.add(fits ? generic : match);
     }
   }
-  return candidates.filter((each) => !rejected.has(each));
+  return matches.filter((each) => !rejected.has(each));
 }
 
 /** With `isScriptKnown`, the caller has established that the packaging's start script exists, so that isn't checked again. */
-export function fitsExactly(candidate: Candidate, files: NodeFiles, isScriptKnown = false): boolean {
-  const { command, layout, prefix, environment } = candidate;
-  if (isGeneric(candidate)) return true;
-  if (!isSystemPackage(candidate) && prefix === undefined) return false;
+export function fitsExactly(match: LayoutMatch, files: NodeFiles, isScriptKnown = false): boolean {
+  const { command, layout, prefix, environment } = match;
+  if (isGeneric(match)) return true;
+  if (!isSystemPackage(match) && prefix === undefined) return false;
   // The service was recognized by its name alone. It has no definition in /etc, so it must be the package's own.
   if (command === undefined) return true;
 
   // Without class paths to compare, only the path of the executable can show a fit.
   const java = parseJavaCommand(command.words, environment.get("CLASSPATH"));
-  if (java === undefined || layout.classpath === undefined) return candidate.exact;
+  if (java === undefined || layout.classpath === undefined) return match.isAtLayoutPath;
 
   return (
-    canPassJvmOptions(candidate, java) &&
-    hasSameMainClass(candidate, java) &&
-    hasSameClasspath(candidate, java, files) &&
-    (isScriptKnown || canUseStartScript(candidate, java, files))
+    canPassJvmOptions(match, java) &&
+    hasSameMainClass(match, java) &&
+    hasSameClasspath(match, java, files) &&
+    (isScriptKnown || canUseStartScript(match, java, files))
   );
 }
 
@@ -61,7 +61,7 @@ export function fitsExactly(candidate: Candidate, files: NodeFiles, isScriptKnow
  * command of the process and the layout of the service.
  */
 export function explainsProcess(
-  running: Candidate,
+  running: LayoutMatch,
   service: Pick<DaemonArguments, "definedIn" | "home">,
   files: NodeFiles,
 ): boolean {
@@ -78,60 +78,60 @@ export function explainsProcess(
 
   // A package's wrapper script replaces itself with the package's executable, so the process shows that executable.
   if (isSystemPackage(running)) return systemExecutable.test(running.command.words[0] ?? "");
-  return running.exact;
+  return running.isAtLayoutPath;
 }
 
-function isGeneric({ launch }: Candidate): boolean {
+function isGeneric({ launch }: LayoutMatch): boolean {
   return launch !== undefined;
 }
 
 /** A system package has fixed paths. Other packagings, such as a tarball, are installed below a prefix. */
-function isSystemPackage({ layout }: Candidate): boolean {
+function isSystemPackage({ layout }: LayoutMatch): boolean {
   return layout.prefix === undefined;
 }
 
 /** Start scripts split JVM options at whitespace, so an option with whitespace only works if the script adds it itself. */
-function canPassJvmOptions({ layout: { startWords = [] } }: Candidate, { options }: JavaCommand): boolean {
+function canPassJvmOptions({ layout: { startWords = [] } }: LayoutMatch, { options }: JavaCommand): boolean {
   const withWhitespace = options.filter((option) => /\s/.test(option));
   return withWhitespace.every((option) => startWords.some((pattern) => isLike(option, pattern)));
 }
 
-function hasSameMainClass({ layout }: Candidate, { mainClass }: JavaCommand): boolean {
+function hasSameMainClass({ layout }: LayoutMatch, { mainClass }: JavaCommand): boolean {
   return mainClass === undefined || startCommandsOf(layout).some(([firstWord]) => firstWord === mainClass);
 }
 
 /** Whether the command loads code, and loads all of it from the packaging's class path. */
-function hasSameClasspath(candidate: Candidate, { classpath }: JavaCommand, files: NodeFiles): boolean {
-  const workingDirectory = candidate.command?.directory ?? "/";
+function hasSameClasspath(match: LayoutMatch, { classpath }: JavaCommand, files: NodeFiles): boolean {
+  const workingDirectory = match.command?.directory ?? "/";
   const entries = classpath
     .filter((entry) => entry !== "")
     .map((entry) => normalize(absolutePath(entry, workingDirectory)));
 
   // The configuration directory can differ, because mesosc generates the packaging's own.
-  const ignored = configurationDirectories(candidate, files);
+  const ignored = configurationDirectories(match, files);
   const libraries = entries.filter((entry) => !ignored.includes(entry));
 
-  const patterns = (candidate.layout.classpath ?? []).map((pattern) => normalize(fillPath(pattern, candidate)));
+  const patterns = (match.layout.classpath ?? []).map((pattern) => normalize(fillPath(pattern, match)));
   const isPackaged = (library: string): boolean => patterns.some((pattern) => isLike(library, pattern));
   return libraries.length > 0 && libraries.every(isPackaged);
 }
 
 /** The directories with the daemon's properties files, both on this host and in the packaging's layout. */
-function configurationDirectories(candidate: Candidate, files: NodeFiles): readonly string[] {
-  const directories = candidate.layout.files
+function configurationDirectories(match: LayoutMatch, files: NodeFiles): readonly string[] {
+  const directories = match.layout.files
     .filter(({ reader }) => reader === "properties")
-    .flatMap((file) => [locateFile(file, candidate, files), fillPath(file.path, candidate)])
+    .flatMap((file) => [locateFile(file, match, files), fillPath(file.path, match)])
     .map((path) => normalize(`${path}/..`));
-  const fromEnvironment = candidate.environment.get("ZOOCFGDIR");
+  const fromEnvironment = match.environment.get("ZOOCFGDIR");
   return fromEnvironment === undefined ? directories : [...directories, fromEnvironment];
 }
 
 /** Whether the packaging's start script is on the host, and can replace the Java command without changing the daemon. */
-function canUseStartScript(candidate: Candidate, { classpath }: JavaCommand, files: NodeFiles): boolean {
-  const { layout, command } = candidate;
+function canUseStartScript(match: LayoutMatch, { classpath }: JavaCommand, files: NodeFiles): boolean {
+  const { layout, command } = match;
   const script = layout.service.command
-    .map((word) => fillPath(word, candidate))
-    .find((word) => word.startsWith("/") && !isGeneratedFile(word, candidate));
+    .map((word) => fillPath(word, match))
+    .find((word) => word.startsWith("/") && !isGeneratedFile(word, match));
   if (script === undefined) return true;
 
   // Only the collector's list of a running daemon's scripts proves that one is missing. Backups and older archives rarely
@@ -141,7 +141,7 @@ function canUseStartScript(candidate: Candidate, { classpath }: JavaCommand, fil
   if (!isFound && collectedScripts !== undefined) return false;
 
   // A package installs its scripts together with the libraries that the class path has already shown.
-  if (isSystemPackage(candidate)) return true;
+  if (isSystemPackage(match)) return true;
   const wasStartedByScript = classpath.some((entry) => relativeToScript.test(entry));
   if (wasStartedByScript) return true;
 

@@ -6,12 +6,11 @@
 //
 //     this file          lists the daemons that it could start   ZooKeeper
 //     match-command.ts   compares it with a layout's commands    tarball has `{prefix}/bin/zkServer.sh`, so the prefix is /opt/zk
-//     match-layout.ts    makes each match a candidate            debian, tarball and bigtop, each with zoo.cfg in /srv
-//     best-layouts.ts    ranks the candidates                    tarball, which alone explains the executable's path
+//     match-layout.ts    locates each match's files              debian, tarball and bigtop, each with zoo.cfg in /srv
+//     best-layouts.ts    ranks the matches                       tarball, which alone explains the executable's path
 //
 // A command such as `java -cp … QuorumPeerMain zoo.cfg` can also match a generic layout (match-generic.ts), which keeps the
-// host's own command. exact-fit.ts decides between that and the others. An instance is an additional service of the same
-// daemon on one host.
+// host's own command. exact-fit.ts decides between that and the others.
 import { inVersionRange, type Version } from "../../../compiler/catalog/version.ts";
 import { instanceSuffix, layoutFor } from "../../../compiler/model/layout-of.ts";
 import type { LayoutFacts, DaemonTarget, Targets } from "../../../compiler/targets/target.ts";
@@ -84,10 +83,10 @@ export function instanceLayout(layout: DaemonLayout, service: string, files: Nod
   if (!service.startsWith(`${name}-`)) return layout;
   const instance = service.slice(name.length + 1);
   const further = { ...layout, instance, layout: layoutFor(layout.layout, instance) };
-  const own = further.layout.files
+  const instanceFiles = further.layout.files
     .map(({ path }) => fillNames(path, further))
     .filter((path) => !isGeneratedFile(path, layout));
-  return own.some((path) => files.resolve(path) !== undefined) ? further : layout;
+  return instanceFiles.some((path) => files.resolve(path) !== undefined) ? further : layout;
 }
 
 /** Whether mesosc writes the file for this layout. */

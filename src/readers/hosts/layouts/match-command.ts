@@ -1,25 +1,24 @@
 // Matches a layout's start command within a command line, which may wrap it in launchers such as `chroot` or `nohup`.
-// A layout describes one way to install a daemon, such as Debian's package or the tarball: its files and its start commands.
 import { memoize } from "../../../support/memoize.ts";
 import { fillNames, startCommandsOf, variableIn, type DaemonLayout } from "./layouts.ts";
 import { nameOf } from "../files/node-files.ts";
-import { unknownText } from "../syntax/shell-words.ts";
+import { unknownMarker } from "../syntax/shell-words.ts";
 import { userSwitcher, endOfPath, lastTwo } from "../init/start-commands.ts";
 import { isClassPathOption } from "../syntax/command-words.ts";
 
 export interface CommandMatch {
   /** Words before the command, such as arguments of the JVM that runs it. */
-  readonly before: readonly string[];
+  readonly wordsBefore: readonly string[];
   /** The executable, if the command gives its absolute path. */
-  readonly started: string | undefined;
+  readonly executablePath: string | undefined;
   /** The words after the layout's fixed words. */
   readonly words: readonly string[];
   /** Maps the layout's paths to the actual paths that the command uses. */
-  readonly moved: ReadonlyMap<string, string>;
+  readonly actualPaths: ReadonlyMap<string, string>;
   /** The value of `{prefix}` in the command. */
   readonly prefix: string | undefined;
   /** Whether the executable is at the layout's path. If that has `{prefix}`, any directory but /usr/bin counts. */
-  readonly exact: boolean;
+  readonly isAtLayoutPath: boolean;
 }
 
 interface ExpectedCommand {
@@ -31,8 +30,8 @@ interface ExpectedCommand {
 
 /**
  * The tarball's layout has `{prefix}/bin/zkServer.sh start-foreground /etc/zookeeper/conf/zoo.cfg`. For the words
- * `nohup /opt/zk/bin/zkServer.sh start-foreground /srv/zoo.cfg`, the result has `before: ["nohup"]`, `prefix: "/opt/zk"` and no
- * further `words`, and `moved` maps /etc/zookeeper/conf/zoo.cfg to /srv/zoo.cfg.
+ * `nohup /opt/zk/bin/zkServer.sh start-foreground /srv/zoo.cfg`, the result has `wordsBefore: ["nohup"]`, `prefix: "/opt/zk"` and
+ * no further `words`, and `actualPaths` maps /etc/zookeeper/conf/zoo.cfg to /srv/zoo.cfg.
  */
 export function matchCommand(words: readonly string[], layout: DaemonLayout): CommandMatch | undefined {
   for (const expected of expectedCommands(layout)) {
@@ -50,22 +49,22 @@ const expectedCommands = memoize((layout: DaemonLayout): readonly ExpectedComman
 );
 
 function matchOne(words: readonly string[], expected: ExpectedCommand, layout: DaemonLayout): CommandMatch | undefined {
-  const found = findExecutable(words, expected);
-  if (found === undefined) return undefined;
-  const { index, path } = found;
+  const executableMatch = findExecutable(words, expected);
+  if (executableMatch === undefined) return undefined;
+  const { index, path } = executableMatch;
   // `start-stop-daemon --exec PROGRAM -- WORD`
   const rest = words.slice(words[index + 1] === "--" ? index + 2 : index + 1);
   const fixed = matchFixedWords(rest, expected.fixed, layout);
   if (fixed === undefined) return undefined;
   const prefix = prefixIn(path, expected.executable);
   return {
-    before: [...words.slice(0, index), ...fixed.assignments],
-    started: words[index]?.startsWith("/") === true ? words[index] : undefined,
+    wordsBefore: [...words.slice(0, index), ...fixed.assignments],
+    executablePath: words[index]?.startsWith("/") === true ? words[index] : undefined,
     words: rest.slice(expected.fixed.length),
-    moved: fixed.moved,
+    actualPaths: fixed.actualPaths,
     prefix: prefix ?? fixed.prefix,
     // /usr/bin/NAME also matches `{prefix}/bin/NAME`, but it comes from a package, so it is no evidence for a tarball.
-    exact: prefix === undefined ? path === expected.executable : !path.startsWith("/usr/bin/"),
+    isAtLayoutPath: prefix === undefined ? path === expected.executable : !path.startsWith("/usr/bin/"),
   };
 }
 
@@ -110,7 +109,7 @@ function prefixIn(path: string, pattern: string): string | undefined {
 }
 
 interface FixedWords {
-  readonly moved: Map<string, string>;
+  readonly actualPaths: Map<string, string>;
   /** `NAME=value` for words that mean the same as a variable. */
   readonly assignments: string[];
   prefix: string | undefined;
@@ -121,7 +120,7 @@ function matchFixedWords(
   fixed: readonly string[],
   layout: DaemonLayout,
 ): FixedWords | undefined {
-  const found: FixedWords = { moved: new Map(), assignments: [], prefix: undefined };
+  const fixedWords: FixedWords = { actualPaths: new Map(), assignments: [], prefix: undefined };
   for (const [index, expected] of fixed.entries()) {
     const given = words[index];
     if (given === undefined) return undefined;
@@ -130,13 +129,13 @@ function matchFixedWords(
     // `zkServer.sh --config /srv/zookeeper start`
     const variable = variableIn(expected);
     // If the path can only be resolved on the host, assume the default.
-    const word = given.includes(unknownText) ? expected : given;
-    if (prefix !== undefined) found.prefix = prefix;
-    else if (variable !== undefined) found.assignments.push(`${variable}=${given}`);
-    else if (canStandFor(word, expected, layout)) found.moved.set(expected, word);
+    const word = given.includes(unknownMarker) ? expected : given;
+    if (prefix !== undefined) fixedWords.prefix = prefix;
+    else if (variable !== undefined) fixedWords.assignments.push(`${variable}=${given}`);
+    else if (canStandFor(word, expected, layout)) fixedWords.actualPaths.set(expected, word);
     else if (word !== expected) return undefined;
   }
-  return found;
+  return fixedWords;
 }
 
 /** Whether a word names one of the layout's files, possibly at a different path. */

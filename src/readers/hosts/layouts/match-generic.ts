@@ -5,7 +5,7 @@ import { parseJavaCommand, type JavaCommand } from "../syntax/java-command.ts";
 import { isGeneratedFile, isJarOf, type DaemonLayout } from "./layouts.ts";
 import type { CommandMatch } from "./match-command.ts";
 import { nameOf } from "../files/node-files.ts";
-import { unknownText } from "../syntax/shell-words.ts";
+import { unknownMarker } from "../syntax/shell-words.ts";
 import type { StartCommand } from "../init/start-commands.ts";
 
 export interface GenericMatch extends CommandMatch {
@@ -17,13 +17,12 @@ export interface GenericMatch extends CommandMatch {
 /**
  * For `java -Xmx1g -cp … org.apache.zookeeper.server.quorum.QuorumPeerMain /srv/zoo.cfg`, the result has:
  *
- *     before   ["java", "-Xmx1g"]                  the launchers, Java and its options
- *     words    []                                  the daemon's remaining arguments
- *     moved    "{config_file}" → "/srv/zoo.cfg"    the real path of the layout's configuration file
- *     launch   the class path, the main class and the working directory, with which mesosc can repeat the command
+ *     wordsBefore   ["java", "-Xmx1g"]                  the launchers, Java and its options
+ *     words         []                                  the daemon's remaining arguments
+ *     actualPaths   "{config_file}" → "/srv/zoo.cfg"    the real path of the layout's configuration file
+ *     launch        the class path, the main class and the working directory, with which mesosc can repeat the command
  *
- * A generic layout has no start script (`started`) and no directory of its own (`prefix`), and no path can contradict it
- * (`exact`). Undefined if the command doesn't start the daemon, or if only the host can compute its paths.
+ * Undefined if the command doesn't start the daemon, or if only the host can compute its paths.
  */
 export function matchGeneric(
   command: StartCommand,
@@ -41,18 +40,18 @@ export function matchGeneric(
   // Without a class path, Java uses the working directory. If no file sets that either, `CLASSPATH` must come from somewhere that
   // import can't see.
   const isUnknown = classpath.join("") === "" && command.directory === undefined;
-  if (isUnknown || [executable, ...classpath].some((word) => word.includes(unknownText))) return undefined;
+  if (isUnknown || [executable, ...classpath].some((word) => word.includes(unknownMarker))) return undefined;
 
   const directory = command.directory ?? "/";
   const entries = joinClassPath(classpath, directory);
   const { configFile, words } = readArguments(java.arguments, directory, facts);
   return {
-    before: [...launchers, executable, ...options],
-    started: undefined,
+    wordsBefore: [...launchers, executable, ...options],
+    executablePath: undefined,
     words,
-    moved: new Map(configFile === undefined ? [] : [["{config_file}", configFile]]),
+    actualPaths: new Map(configFile === undefined ? [] : [["{config_file}", configFile]]),
     prefix: undefined,
-    exact: true,
+    isAtLayoutPath: true,
     jvm: options,
     launch: {
       classpath: mainClass === undefined ? "" : entries,
@@ -110,15 +109,15 @@ function matchExecutable(words: readonly string[], { executables }: LaunchFacts)
       (at === 0 || (words[at + 1]?.startsWith("--") ?? false)),
   );
   const executable = words[index];
-  if (executable === undefined || executable.includes(unknownText)) return undefined;
+  if (executable === undefined || executable.includes(unknownMarker)) return undefined;
   return {
-    before: words.slice(0, index),
-    started: undefined,
+    wordsBefore: words.slice(0, index),
+    executablePath: undefined,
     // `start-stop-daemon --exec PROGRAM -- WORD`
     words: words.slice(Math.max(index, words.indexOf("--", index)) + 1),
-    moved: new Map(),
+    actualPaths: new Map(),
     prefix: undefined,
-    exact: true,
+    isAtLayoutPath: true,
     jvm: [],
     launch: { executable },
   };

@@ -1,7 +1,6 @@
 // Checks whether a service matches a layout, and locates the layout's files on the host.
 //
-// A layout describes one way to install a daemon, such as Debian's package or the tarball: its files and its start commands. A
-// generic layout, which has `launch`, instead describes any installation that starts the daemon directly, as `java -cp …` does.
+// A generic layout, which has `launch`, matches any installation that starts the daemon directly, as `java -cp …` does.
 import type { FileFacts } from "../../../compiler/targets/target.ts";
 import { isJava } from "../syntax/command-words.ts";
 import type { ServiceDefinition } from "../init/service-definition.ts";
@@ -10,12 +9,12 @@ import { matchCommand, type CommandMatch } from "./match-command.ts";
 import { matchGeneric, type GenericMatch } from "./match-generic.ts";
 import type { NodeFiles } from "../files/node-files.ts";
 import type { InstalledDaemon } from "../daemon-arguments.ts";
-import { unknownText } from "../syntax/shell-words.ts";
+import { unknownMarker } from "../syntax/shell-words.ts";
 import type { StartCommand } from "../init/start-commands.ts";
 import { memoize } from "../../../support/memoize.ts";
 
 /** A layout that may match a service, with the words around its command. */
-export interface Candidate extends InstalledDaemon, CommandMatch {
+export interface LayoutMatch extends InstalledDaemon, CommandMatch {
   /** Set only for the generic packaging. */
   readonly launch?: GenericMatch["launch"] | undefined;
   readonly jvm?: GenericMatch["jvm"] | undefined;
@@ -24,42 +23,42 @@ export interface Candidate extends InstalledDaemon, CommandMatch {
   /** The variables that the service sets. Some locate files, such as ZooKeeper's `ZOOCFGDIR`. */
   readonly environment: ReadonlyMap<string, string>;
   /** Whether the service has the same name as the package's service. */
-  readonly isNamed: boolean;
+  readonly hasPackageServiceName: boolean;
 }
 
 /**
  * `commands` are the service's commands, from `commandsOf`. If one is `/opt/zk/bin/zkServer.sh start-foreground /srv/zoo.cfg`,
- * the candidate for the tarball's layout has:
+ * the match for the tarball's layout has:
  *
- *     before    []                                               the words before the executable, such as `nohup`
- *     started   "/opt/zk/bin/zkServer.sh"                        the executable
- *     prefix    "/opt/zk"                                        where the tarball is unpacked
- *     moved     "/etc/zookeeper/conf/zoo.cfg" → "/srv/zoo.cfg"   the layout's paths that the command replaces
- *     exact     true                                             whether the executable is where the layout has it
+ *     wordsBefore      []
+ *     executablePath   "/opt/zk/bin/zkServer.sh"
+ *     prefix           "/opt/zk"
+ *     actualPaths      "/etc/zookeeper/conf/zoo.cfg" → "/srv/zoo.cfg"
+ *     isAtLayoutPath   true
  */
-export function candidateFor(
+export function matchLayout(
   layout: DaemonLayout,
   service: ServiceDefinition,
   commands: readonly StartCommand[],
-): Candidate | undefined {
-  const known = candidatesOf(commands);
-  if (!known.has(layout)) known.set(layout, findCandidate(layout, service, commands));
+): LayoutMatch | undefined {
+  const known = matchCacheOf(commands);
+  if (!known.has(layout)) known.set(layout, findMatch(layout, service, commands));
   return known.get(layout);
 }
 
 /** Cached, because many hosts have the same commands. Each list of commands belongs to one service. */
-const candidatesOf = memoize((_: readonly StartCommand[]) => new WeakMap<DaemonLayout, Candidate | undefined>());
+const matchCacheOf = memoize((_: readonly StartCommand[]) => new WeakMap<DaemonLayout, LayoutMatch | undefined>());
 
-function findCandidate(
+function findMatch(
   layout: DaemonLayout,
   service: ServiceDefinition,
   commands: readonly StartCommand[],
-): Candidate | undefined {
-  const isNamed = layout.layout.service.name === service.name;
-  if (layout.layout.launch !== undefined) return findGeneric(layout, service, commands, isNamed);
+): LayoutMatch | undefined {
+  const hasPackageServiceName = layout.layout.service.name === service.name;
+  if (layout.layout.launch !== undefined) return findGeneric(layout, service, commands, hasPackageServiceName);
   // The unit of a package is in /lib, which backups often leave out.
-  if (commands.length === 0 && isNamed)
-    return { ...withoutCommand, ...layout, environment: service.environment, isNamed };
+  if (commands.length === 0 && hasPackageServiceName)
+    return { ...withoutCommand, ...layout, environment: service.environment, hasPackageServiceName };
   for (const command of scriptsLast(commands, layout)) {
     const match = matchCommand(command.words, layout);
     if (match === undefined) continue;
@@ -67,7 +66,7 @@ function findCandidate(
       ...editedJvmArguments(command, layout),
       ...service.environment,
       ...command.environment,
-      ...assignmentsIn(match.before),
+      ...assignmentsIn(match.wordsBefore),
     ]);
     return {
       ...match,
@@ -75,7 +74,7 @@ function findCandidate(
       ...layout,
       command,
       environment,
-      isNamed,
+      hasPackageServiceName,
     };
   }
   return undefined;
@@ -85,8 +84,8 @@ function findGeneric(
   layout: DaemonLayout,
   service: ServiceDefinition,
   commands: readonly StartCommand[],
-  isNamed: boolean,
-): Candidate | undefined {
+  hasPackageServiceName: boolean,
+): LayoutMatch | undefined {
   for (const command of commands) {
     const environment = new Map([...service.environment, ...command.environment]);
     const launchers = command.words.slice(0, Math.max(command.words.findIndex(isJava), 0));
@@ -96,26 +95,26 @@ function findGeneric(
       layout,
     );
     if (match === undefined) continue;
-    for (const [name, value] of assignmentsIn(match.before)) environment.set(name, value);
+    for (const [name, value] of assignmentsIn(match.wordsBefore)) environment.set(name, value);
     // The class path is imported as a setting from `launch`, so it must not be imported as a variable too.
     if (match.launch.classpath !== undefined) environment.delete("CLASSPATH");
     // In `numactl … /opt/start.sh`, the launcher also affects the daemon that the script starts. `caller` is such a command.
     const caller =
       commands.find(({ startsScript, words }) => startsScript && words.includes(command.file))?.words ?? [];
-    const before = [...caller.slice(0, Math.max(caller.indexOf(command.file), 0)), ...match.before];
-    return { ...match, before, ...layout, command, environment, isNamed };
+    const wordsBefore = [...caller.slice(0, Math.max(caller.indexOf(command.file), 0)), ...match.wordsBefore];
+    return { ...match, wordsBefore, ...layout, command, environment, hasPackageServiceName };
   }
   return undefined;
 }
 
 const withoutCommand = {
   words: [],
-  before: [],
-  started: undefined,
+  wordsBefore: [],
+  executablePath: undefined,
   command: undefined,
-  moved: new Map<string, string>(),
+  actualPaths: new Map<string, string>(),
   prefix: undefined,
-  exact: false,
+  isAtLayoutPath: false,
 } as const;
 
 /**
@@ -150,7 +149,7 @@ function editedJvmArguments(
   const isForJava = (name: string): boolean =>
     reservedVariables.some((variable) => variable.name === name && meansJvmArguments(variable.instead));
   const isDefault = (word: string): boolean =>
-    word.includes(unknownText) || startWords.some((each) => each.includes(word));
+    word.includes(unknownMarker) || startWords.some((each) => each.includes(word));
   return [...scriptEnvironment].filter(([name, value]) => isForJava(name) && !value.split(/\s+/).every(isDefault));
 }
 
@@ -163,8 +162,8 @@ function findPrefix(
 ): string | undefined {
   if (match.prefix !== undefined) return match.prefix;
   // The class path can be on the command line itself, or in a command inside the start script that it runs.
-  const scriptWords = commands.filter(({ file }) => file === match.started).flatMap(({ words }) => words);
-  const words = [...match.before, ...scriptWords];
+  const scriptWords = commands.filter(({ file }) => file === match.executablePath).flatMap(({ words }) => words);
+  const words = [...match.wordsBefore, ...scriptWords];
   const passed = words.find((_, index) => /^-(?:cp|classpath)$/.test(words[index - 1] ?? ""));
   // The start script of ZooKeeper 3.10 exports the class path instead of passing it.
   return prefixInClassPath(passed ?? (words.some(isJava) ? environment.get("CLASSPATH") : undefined) ?? "", layout);
@@ -180,26 +179,28 @@ function prefixInClassPath(classPath: string, { layout }: DaemonLayout): string 
 }
 
 /** Locates one of the layout's files on this host. */
-export function locateFile(facts: FileFacts, found: Candidate, files: NodeFiles): string {
-  const { usual: fallback, possible } = locationsFor(found)(facts);
+export function locateFile(facts: FileFacts, layoutMatch: LayoutMatch, files: NodeFiles): string {
+  const { usual: fallback, possible } = locationsFor(layoutMatch)(facts);
   return possible.find((path) => files.resolve(path) !== undefined) ?? fallback;
 }
 
-const locationsFor = memoize((found: Candidate) => memoize((facts: FileFacts) => locationsOf(facts, found)));
+const locationsFor = memoize((layoutMatch: LayoutMatch) =>
+  memoize((facts: FileFacts) => locationsOf(facts, layoutMatch)),
+);
 
 /** The paths that the daemon searches for a file, in order, and the path to report if none of them exists. */
-function locationsOf({ path, elsewhere = [] }: FileFacts, found: Candidate) {
+function locationsOf({ path, elsewhere = [] }: FileFacts, layoutMatch: LayoutMatch) {
   // The start command can give the file's path, or only a different name.
-  const inCommand = found.moved.get(fillNames(path, found));
+  const inCommand = layoutMatch.actualPaths.get(fillNames(path, layoutMatch));
   if (inCommand?.startsWith("/") === true) return { possible: [], usual: inCommand };
   const fill = (each: string): string =>
-    fillNames(each, found)
-      .replaceAll("{prefix}", found.prefix ?? "{prefix}")
-      .replace(/\{([A-Z_]+)\}/g, (whole, name: string) => found.environment.get(name) ?? whole)
+    fillNames(each, layoutMatch)
+      .replaceAll("{prefix}", layoutMatch.prefix ?? "{prefix}")
+      .replace(/\{([A-Z_]+)\}/g, (whole, name: string) => layoutMatch.environment.get(name) ?? whole)
       // `zkServer.sh start other.cfg` reads the file from the same directory.
       .replace(/[^/]*$/, (name) => inCommand ?? name);
   // `elsewhere` has the file's other common locations, which follow the layout's own `path`. But one such as
   // `{ZOOCFGDIR}/zoo.cfg` comes first if the service sets that variable.
-  const isInVariable = (each: string): boolean => found.environment.has(variableIn(each) ?? "");
+  const isInVariable = (each: string): boolean => layoutMatch.environment.has(variableIn(each) ?? "");
   return { possible: [...elsewhere.filter(isInVariable), path, ...elsewhere].map(fill), usual: fill(path) };
 }

@@ -1,12 +1,11 @@
 // Finds where a daemon's start files disagree with its running process. The process wins, and each difference is a question.
 //
-// A question is an `Unused`, which is import's type for anything that it reports. For example:
-// "Which port should Mesos master use", with the reason
-// "…/mesos-master.service has 5050, but the running process has 5051. Imported what runs."
+// For example, one question is "Which port should Mesos master use", with the reason "…/mesos-master.service has 5050, but the
+// running process has 5051. Imported what runs."
 import { formatList } from "../../../compiler/diagnostics/wording.ts";
 import { isServerKey } from "../../../compiler/record/server-line.ts";
 import { isJava } from "../syntax/command-words.ts";
-import type { DaemonArguments, GivenOption, Unused } from "../daemon-arguments.ts";
+import type { DaemonArguments, ConfiguredOption, ImportIssue } from "../daemon-arguments.ts";
 import { isReadByDaemon } from "./launcher-variables.ts";
 import type { NodeFiles } from "../files/node-files.ts";
 import { environmentOfProcess, wordsIn } from "./process-facts.ts";
@@ -23,21 +22,24 @@ interface Property {
 
 export const property = (noun: string, name = `the ${noun}`): Property => ({ name, noun });
 
-/** `subject` is the name of an option or a variable, or else a property. `written` and `running` are undefined if it is missing. */
+/**
+ * `subject` is the name of an option or a variable, or else a property. `configured` and `running` are undefined if it is
+ * missing.
+ */
 export function disagreement(
   { target }: Pick<DaemonArguments, "target">,
   subject: string | Property,
   file: string,
-  written: string | undefined,
+  configured: string | undefined,
   running: string | undefined,
-): Unused {
+): ImportIssue {
   const { name, noun } = typeof subject === "string" ? { name: subject, noun: subject } : subject;
   // A value is shown only if it can't be a secret: a property, a number or the like, a data directory, or a server's address.
   const isPublic = /^(?:integer|number|port|boolean|duration|size)$/.test(target.options.get(name)?.type ?? "");
   const canShow =
     typeof subject !== "string" || isPublic || target.stateDirectories.includes(name) || isServerKey(name);
-  const inFile = canShow ? (written ?? "no value") : written === undefined ? "no value" : "a value";
-  const other = written === undefined ? "a value" : "a different one";
+  const inFile = canShow ? (configured ?? "no value") : configured === undefined ? "no value" : "a value";
+  const other = configured === undefined ? "a value" : "a different one";
   const inProcess = running === undefined ? "none" : canShow ? running : other;
   return {
     names: [name],
@@ -55,10 +57,10 @@ export function disagreementsBetween(
   service: DaemonArguments,
   running: DaemonArguments,
   files: NodeFiles,
-): readonly Unused[] {
+): readonly ImportIssue[] {
   // A setting that already has a question gets no second one. Either its value in the start files is unknown, or the daemon has
   // reported a value that contradicts its file.
-  const asked = [...service.unused, ...running.unused].filter(({ question }) => question !== undefined);
+  const asked = [...service.importIssues, ...running.importIssues].filter(({ question }) => question !== undefined);
   const names = new Set(asked.flatMap((each) => each.names));
   const all = [
     ...inOptions(service, running),
@@ -69,21 +71,21 @@ export function disagreementsBetween(
   return all.filter((each) => !each.names.some((name) => names.has(name)));
 }
 
-function* inOptions(service: DaemonArguments, running: DaemonArguments): Iterable<Unused> {
+function* inOptions(service: DaemonArguments, running: DaemonArguments): Iterable<ImportIssue> {
   const { definedIn, options } = service;
   // Start scripts turn variables such as ZOO_LOG4J_PROP into options in their own ways, so only one side may have such an option.
   // The layout lists these variables. If one stands for an option, its `instead` starts with that name, as `log_dir = …` does.
   const fromVariables = new Set(service.layout.reservedVariables?.map(({ instead = "" }) => /^\w+/.exec(instead)?.[0]));
-  const isImplicit = (name: string, { text }: GivenOption): boolean => {
+  const isImplicit = (name: string, { text }: ConfiguredOption): boolean => {
     const defaults = service.target.options.get(name)?.default ?? [];
     return fromVariables.has(name) || (defaults.length > 0 && defaults.every(({ value }) => String(value) === text));
   };
-  const textOf = (option: GivenOption | undefined): string | undefined => option && (option.text ?? "true");
-  for (const [name, written] of options) {
+  const textOf = (option: ConfiguredOption | undefined): string | undefined => option && (option.text ?? "true");
+  for (const [name, configured] of options) {
     const given = running.options.get(name);
     const differs =
-      given === undefined ? !isImplicit(name, written) : !isSameOption(service.target, name, written, given);
-    if (differs) yield disagreement(service, name, written.file, textOf(written), textOf(given));
+      given === undefined ? !isImplicit(name, configured) : !isSameOption(service.target, name, configured, given);
+    if (differs) yield disagreement(service, name, configured.file, textOf(configured), textOf(given));
   }
   if (definedIn === undefined || !isFullyKnown(service)) return;
   for (const [name, given] of running.options) {
@@ -97,17 +99,17 @@ function* inOptions(service: DaemonArguments, running: DaemonArguments): Iterabl
  * that it reads, and no value that only the host can compute. A container's image can add settings, and so can the start script
  * of a packaging that only resembles the installed one (not `fitsExactly`).
  */
-function isFullyKnown({ definedIn, container, unused, missing, fitsExactly }: DaemonArguments): boolean {
-  const isComputed = unused.some(({ because, question }) => because === "unknown" && question !== undefined);
+function isFullyKnown({ definedIn, container, importIssues, missing, fitsExactly }: DaemonArguments): boolean {
+  const isComputed = importIssues.some(({ cause, question }) => cause === "unknown" && question !== undefined);
   return definedIn !== undefined && container === undefined && fitsExactly && missing.length === 0 && !isComputed;
 }
 
-function* inJvm(service: DaemonArguments, running: DaemonArguments, files: NodeFiles): Iterable<Unused> {
+function* inJvm(service: DaemonArguments, running: DaemonArguments, files: NodeFiles): Iterable<ImportIssue> {
   if (running.process === undefined) return;
   const command = wordsIn(running.process, files);
   // With `java @FILE`, the command line doesn't show all arguments.
   if (command.some((word) => word.startsWith("@"))) return;
-  const about = (words: readonly string[], reason: string): Unused => {
+  const about = (words: readonly string[], reason: string): ImportIssue => {
     // A value can be a password.
     const names = words.map((word) => word.replace(/=.*/s, ""));
     const question = {
@@ -122,28 +124,28 @@ function* inJvm(service: DaemonArguments, running: DaemonArguments, files: NodeF
   // Another packaging has other start scripts, whose additions can't be distinguished from the owner's options.
   if (!isFullyKnown(service) || service.packaging !== running.packaging) return;
   const keyOf = (word: string): string => /^-X(?:m[nsx]|ss)/.exec(word)?.[0] ?? word.replace(/=.*/s, "");
-  const written = new Set(service.jvm.map(keyOf));
+  const configured = new Set(service.jvm.map(keyOf));
   const ofScript = running.layout.scriptJvmOptions?.flatMap(({ options = [] }) => options) ?? [];
-  const notWritten = running.jvm.filter((word) => !written.has(keyOf(word)) && !ofScript.includes(word));
+  const notWritten = running.jvm.filter((word) => !configured.has(keyOf(word)) && !ofScript.includes(word));
   if (notWritten.length > 0) yield about(notWritten, "The running process has this, but its start files don't.");
 }
 
-function* inVariables(service: DaemonArguments, running: DaemonArguments, files: NodeFiles): Iterable<Unused> {
+function* inVariables(service: DaemonArguments, running: DaemonArguments, files: NodeFiles): Iterable<ImportIssue> {
   if (running.process === undefined) return;
   const { target, layout, definedIn: file = service.service } = service;
   const actual = environmentOfProcess(running.process, files);
   const missing: string[] = [];
-  for (const [name, written] of service.environment) {
+  for (const [name, configured] of service.environment) {
     const value = running.environment.get(name);
     if (value !== undefined) {
-      if (value !== written) yield disagreement(service, name, file, written, value);
+      if (value !== configured) yield disagreement(service, name, file, configured, value);
       continue;
     }
     // A variable that only configures the start script doesn't have to be exported. `startWords` are the JVM arguments that the
     // script adds, with the variables that it uses for them.
     const isForScript = name.startsWith("JAVA") || layout.startWords?.some((word) => word.includes(name)) === true;
     if (isForScript || actual.has(name)) continue;
-    if (isReadByDaemon(service, name)) yield disagreement(service, name, file, written, undefined);
+    if (isReadByDaemon(service, name)) yield disagreement(service, name, file, configured, undefined);
     else missing.push(name);
   }
   // An entry without names is never reported.
@@ -157,21 +159,21 @@ function* inVariables(service: DaemonArguments, running: DaemonArguments, files:
   }
 }
 
-function* inService(service: DaemonArguments, running: DaemonArguments, files: NodeFiles): Iterable<Unused> {
+function* inService(service: DaemonArguments, running: DaemonArguments, files: NodeFiles): Iterable<ImportIssue> {
   const { definedIn: file = service.service, user = "root", container } = service;
-  const written = readLimits(service.behavior);
+  const configured = readLimits(service.serviceSettings);
   const isJvm = isJava(wordsIn(running.process ?? "", files)[0] ?? "");
-  for (const [name, value] of Object.entries(readLimits(running.behavior))) {
-    if (written[name] === undefined || written[name] === value) continue;
+  for (const [name, value] of Object.entries(readLimits(running.serviceSettings))) {
+    if (configured[name] === undefined || configured[name] === value) continue;
     // A script may have set only the soft limit, which the JVM has raised.
     const isRaised =
-      name === "open_files" && isJvm && service.init !== "systemd" && Number(value) > Number(written[name]);
+      name === "open_files" && isJvm && service.init !== "systemd" && Number(value) > Number(configured[name]);
     if (!isRaised)
       yield disagreement(
         service,
         name === "open_files" ? property(name, name) : property(name),
         file,
-        written[name],
+        configured[name],
         value,
       );
   }

@@ -27,11 +27,11 @@ export function isReadByDaemon({ target, layout }: DaemonArguments, variable: st
   return prefixes.some((prefix) => prefix !== undefined && prefix !== "" && variable.startsWith(prefix));
 }
 
-/** Keeps the variables that were set deliberately for the daemon. `written` has the variables from its start files. */
+/** Keeps the variables that were set deliberately for the daemon. `configured` has the variables from its start files. */
 export function withOwnVariables(
   running: DaemonArguments,
   files: NodeFiles,
-  written: ReadonlyMap<string, string> = new Map(),
+  configured: ReadonlyMap<string, string> = new Map(),
 ): DaemonArguments {
   const { target, process, container } = running;
   // The engine reports which variables a container was given.
@@ -41,7 +41,7 @@ export function withOwnVariables(
   const environment = new Map<string, string>();
   const inherited: string[] = [];
   for (const [name, value] of running.environment) {
-    const isIntended = written.has(name) || isReadByDaemon(running, name);
+    const isIntended = configured.has(name) || isReadByDaemon(running, name);
     if (!isIntended && launcherVariable.test(name)) continue;
     if (!isIntended && inherits) inherited.push(name);
     else environment.set(name, value);
@@ -52,13 +52,17 @@ export function withOwnVariables(
   else if (classPath !== undefined) environment.set("CLASSPATH", classPath);
   // Launchers extend search paths such as PATH, and do so again at the next start.
   const actual = environmentOfProcess(process, files);
-  for (const [name, value] of written) {
+  for (const [name, value] of configured) {
     const isSearchPath = name === "PATH" || (name.endsWith("PATH") && running.environment.has(name));
     if (isSearchPath && `:${actual.get(name) ?? ""}:`.includes(`:${value}:`)) environment.set(name, value);
   }
 
   const reason = `${target.title} also inherited ${formatList(inherited)} from the process that started it`;
-  return { ...running, environment, unused: [...running.unused, { names: inherited, file: process, reason }] };
+  return {
+    ...running,
+    environment,
+    importIssues: [...running.importIssues, { names: inherited, file: process, reason }],
+  };
 }
 
 /**

@@ -40,7 +40,10 @@ export function processFact(process: string, factFile: FactFile, files: NodeFile
 }
 
 /** Why the collector couldn't list all processes, containers or units. Undefined if it could, or if it never ran. */
-export function gapIn(files: NodeFiles, subject: "processes" | "containers" | "units"): string | undefined {
+export function readCollectionProblem(
+  files: NodeFiles,
+  subject: "processes" | "containers" | "units",
+): string | undefined {
   return factsById(files, "gaps").get(subject);
 }
 

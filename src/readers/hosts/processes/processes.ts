@@ -1,10 +1,10 @@
 // Describes each running daemon of a host as a service with one command, whether it runs on the host or in a container.
 import { memoize } from "../../../support/memoize.ts";
 import { isJava, withAbsolutePaths } from "../syntax/command-words.ts";
-import { behaviorOf, serviceWith, type ServiceDefinition } from "../init/service-definition.ts";
+import { serviceSettingsOf, serviceWith, type ServiceDefinition } from "../init/service-definition.ts";
 import {
   inspectedContainers,
-  undescribedContainer,
+  uninspectedContainer,
   type InspectedContainer,
 } from "../containers/inspected-containers.ts";
 import type { NodeFiles } from "../files/node-files.ts";
@@ -18,7 +18,7 @@ export const runningProcesses = memoize((files: NodeFiles): readonly ServiceDefi
   const processes = processesIn(files).map((process) => {
     const id = processFact(process, "contained", files);
     if (id === undefined) return readProcess(process, files);
-    const inspected = containers.get(id) ?? undescribedContainer;
+    const inspected = containers.get(id) ?? uninspectedContainer;
     withoutProcess.delete(inspected);
     return inContainer(readProcess(process, files), inspected);
   });
@@ -40,7 +40,7 @@ function readProcess(process: string, files: NodeFiles): ServiceDefinition {
     isRunning: environment.size > 0,
     user: processFact(process, "users", files),
     // Generated services have one value for both limits. The JVM and Go raise the soft one to the hard one anyway.
-    behavior: behaviorOf({ open_files: openFilesOf(process, files)?.hard }),
+    serviceSettings: serviceSettingsOf({ open_files: openFilesOf(process, files)?.hard }),
   });
 }
 
@@ -53,12 +53,17 @@ function withExecutable(process: string, files: NodeFiles): readonly string[] {
 }
 
 function inContainer(process: ServiceDefinition, inspected: InspectedContainer): ServiceDefinition {
-  const { image, behavior } = inspected.container;
-  const unused = inspected.composeFiles.map((file) => ({
+  const { image, serviceSettings } = inspected.container;
+  const importIssues = inspected.composeFiles.map((file) => ({
     names: [image],
     file,
     reason: "Compose created the container from this file; remove its service",
   }));
   // The engine starts such a container at boot.
-  return { ...process, inspected, unused, init: behavior.get("restart") === "always" ? "other" : undefined };
+  return {
+    ...process,
+    inspected,
+    importIssues,
+    init: serviceSettings.get("restart") === "always" ? "other" : undefined,
+  };
 }

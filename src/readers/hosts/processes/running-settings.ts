@@ -1,10 +1,10 @@
 // Combines a running process, which has the daemon's settings and limits, with the service that starts it.
 //
-// If the service's start files have `--port=5050`, and the process has 5051, the result has 5051, and an entry in `unused` about
-// the difference. Import reports each such entry: as a question to the user if it has `question`, and otherwise as not imported.
-import type { DaemonArguments, Unused } from "../daemon-arguments.ts";
+// If the service's start files have `--port=5050`, and the process has 5051, the result has 5051, and an entry in `importIssues`
+// about the difference.
+import type { DaemonArguments, ImportIssue } from "../daemon-arguments.ts";
 import { disagreementsBetween } from "./disagreements.ts";
-import { behaviorOf } from "../init/service-definition.ts";
+import { serviceSettingsOf } from "../init/service-definition.ts";
 import { withOwnVariables } from "./launcher-variables.ts";
 import type { NodeFiles } from "../files/node-files.ts";
 import { loadedUnit, openFilesOf, processFact } from "./process-facts.ts";
@@ -15,29 +15,29 @@ export function withRunningSettings(
   process: DaemonArguments,
   files: NodeFiles,
 ): DaemonArguments {
-  const own = confirmed(process, files, service.environment);
+  const runningDaemon = markAsRunning(process, files, service.environment);
   const running = {
-    ...own,
-    jvm: hasFallbackJvm(own, service) ? [] : own.jvm,
-    behavior: new Map([...loadedBehavior(service, files), ...own.behavior]),
+    ...runningDaemon,
+    jvm: hasFallbackJvm(runningDaemon, service) ? [] : runningDaemon.jvm,
+    serviceSettings: new Map([...loadedServiceSettings(service, files), ...runningDaemon.serviceSettings]),
   };
   // `unknown` marks a value that only the process can show, such as `$(hostname -i)`. The process has now supplied it.
-  const fromFiles = service.unused.filter((each) => each.because !== "unknown" && !isAnswered(each, running));
+  const fromFiles = service.importIssues.filter((each) => each.cause !== "unknown" && !isAnswered(each, running));
   const listed = new Set(fromFiles.flatMap(({ names }) => names));
   return {
     ...running,
     service: service.service,
     init: service.init,
     definedIn: service.definedIn,
-    behavior: new Map([...service.behavior, ...running.behavior]),
+    serviceSettings: new Map([...service.serviceSettings, ...running.serviceSettings]),
     isPackagingKnown: service.isPackagingKnown,
     options: withSourceFiles(running.options, service.options),
     secrets: new Set([...service.secrets, ...running.secrets]),
     id: running.id ?? service.id,
-    unused: [
+    importIssues: [
       ...fromFiles,
       // What the files already report isn't repeated, except that no question about the process may get lost.
-      ...running.unused.filter(
+      ...running.importIssues.filter(
         ({ names, question }) => question !== undefined || names.some((name) => !listed.has(name)),
       ),
       ...disagreementsBetween(service, running, files),
@@ -49,22 +49,22 @@ export function withRunningSettings(
  * Whether the entry asks about a data directory, as the start files of a container do if a volume's location is unknown. The
  * process either shows the location, or has the same question among its own entries.
  */
-function isAnswered({ names, question }: Unused, { target }: DaemonArguments): boolean {
+function isAnswered({ names, question }: ImportIssue, { target }: DaemonArguments): boolean {
   return question !== undefined && names.some((name) => target.stateDirectories.includes(name));
 }
 
-/** Marks a daemon as running, and removes what its launchers added. `written` has the variables from its start files. */
-export function confirmed(
+/** Marks a daemon as running, and removes what its launchers added. `configured` has the variables from its start files. */
+export function markAsRunning(
   process: DaemonArguments,
   files: NodeFiles,
-  written?: ReadonlyMap<string, string>,
+  configured?: ReadonlyMap<string, string>,
 ): DaemonArguments {
-  const running = withOwnVariables(process, files, written);
-  const unused = [...running.unused, ...outdatedFile(running, files), ...lowerSoftLimit(running, files)];
-  return { ...running, state: "running", unused };
+  const running = withOwnVariables(process, files, configured);
+  const importIssues = [...running.importIssues, ...outdatedFile(running, files), ...lowerSoftLimit(running, files)];
+  return { ...running, state: "running", importIssues };
 }
 
-export function outdatedFile({ target, process = "" }: DaemonArguments, files: NodeFiles): readonly Unused[] {
+export function outdatedFile({ target, process = "" }: DaemonArguments, files: NodeFiles): readonly ImportIssue[] {
   const file = processFact(process, "changed", files);
   if (file === undefined) return [];
   const question = {
@@ -73,10 +73,10 @@ export function outdatedFile({ target, process = "" }: DaemonArguments, files: N
   };
   const reason =
     "The file changed after the process started. Imported it, except for the settings that the process reported.";
-  return [{ names: [file], file, reason, because: "outdated", question }];
+  return [{ names: [file], file, reason, cause: "outdated", question }];
 }
 
-function lowerSoftLimit({ target, process = "" }: DaemonArguments, files: NodeFiles): readonly Unused[] {
+function lowerSoftLimit({ target, process = "" }: DaemonArguments, files: NodeFiles): readonly ImportIssue[] {
   const { soft, hard } = openFilesOf(process, files) ?? {};
   // The Go runtime raises its own soft limit to one below the hard limit, which counts as equal.
   if (!(Number(soft) < Number(hard) - 1)) return [];
@@ -92,16 +92,18 @@ const unitSettings = [
 ] as const;
 
 /** How systemd supervises the service now, even if its files have changed. Omits the defaults that the files don't override. */
-export function loadedBehavior(
-  { service, init, behavior, container }: DaemonArguments,
+export function loadedServiceSettings(
+  { service, init, serviceSettings, container }: DaemonArguments,
   files: NodeFiles,
-): DaemonArguments["behavior"] {
+): DaemonArguments["serviceSettings"] {
   // A container has its own restart policy. A unit that systemd has generated from a SysV script doesn't have the user's
   // settings.
   const unit = init === "systemd" && container === undefined ? loadedUnit(service, files) : undefined;
   if (unit === undefined || unit.get("SourcePath")?.includes("/init.d/") === true) return new Map();
-  const loaded = unitSettings.filter(([key, name, fallback]) => behavior.has(name) || unit.get(key) !== fallback);
-  return behaviorOf(Object.fromEntries(loaded.map(([key, name]) => [name, unit.get(key)])));
+  const loaded = unitSettings.filter(
+    ([key, name, fallback]) => serviceSettings.has(name) || unit.get(key) !== fallback,
+  );
+  return serviceSettingsOf(Object.fromEntries(loaded.map(([key, name]) => [name, unit.get(key)])));
 }
 
 /** Whether the JVM's arguments are only the start script's fallback, which is not a setting. */
@@ -112,9 +114,9 @@ function hasFallbackJvm({ jvm }: DaemonArguments, service: DaemonArguments): boo
 type Options = DaemonArguments["options"];
 
 /** Attributes each option to the start file that has the same value. */
-function withSourceFiles(running: Options, written: Options): Options {
+function withSourceFiles(running: Options, configured: Options): Options {
   const options = new Map(running);
-  for (const [name, { text, file }] of written) {
+  for (const [name, { text, file }] of configured) {
     const given = running.get(name);
     if (given !== undefined && given.text === text) options.set(name, { ...given, file });
   }

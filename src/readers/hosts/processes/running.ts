@@ -5,24 +5,23 @@
 //
 //     process-facts.ts      reads /mesosc                      812 belongs to the unit mesos-master
 //     processes.ts          describes a process as a service   one command, which is then read like any start command
-//     this file             pairs the two                      the service gets `runsAs: "/mesosc/processes/812"`
+//     this file             pairs the two                      the service gets `commandLineFile: "/mesosc/processes/812"`
 //     running-settings.ts   takes the process's settings       `port` is 5051, and `state` is "running"
 //     disagreements.ts      reports the differences            "Which port should Mesos master use"
 //     stopped-daemons.ts    handles the unpaired services      `state` is "stopped" if the collector saw all processes
 //
 // Services and processes are both read as `DaemonArguments`. A process is identified by the file with its command line, which is
-// its `definedIn`. Start files are a service's unit, scripts and configuration. `behavior` has the limits and the restart policy.
-// `unused` has the entries that import reports, such as settings that it can't express.
-import { dropInAdvice } from "../find-unused.ts";
+// its `definedIn`.
+import { dropInAdvice } from "../import-issues.ts";
 import { imageName } from "../containers/container-images.ts";
 import type { DaemonArguments } from "../daemon-arguments.ts";
 import { ownServiceOf } from "../init/services.ts";
-import { undescribedContainer } from "../containers/inspected-containers.ts";
+import { uninspectedContainer } from "../containers/inspected-containers.ts";
 import type { NodeFiles } from "../files/node-files.ts";
 import { otherCommands } from "../init/other-commands.ts";
 import { ownJobOf, ownUnitOf } from "./process-facts.ts";
 import { runningProcesses } from "./processes.ts";
-import { confirmed, loadedBehavior, withRunningSettings } from "./running-settings.ts";
+import { markAsRunning, loadedServiceSettings, withRunningSettings } from "./running-settings.ts";
 import { commandsOf } from "../init/start-commands.ts";
 
 export interface FoundDaemon {
@@ -41,13 +40,13 @@ export function withProcesses(
   const daemons = services.map((service) => {
     const running = pairs.get(service);
     if (running === undefined) return service;
-    return { ...withProcess(service, running, files), runsAs: running.daemon.definedIn };
+    return { ...withProcess(service, running, files), commandLineFile: running.daemon.definedIn };
   });
   const paired = new Set(pairs.values());
   for (const running of processes) {
     const { daemon } = running;
     if (paired.has(running) || services.some((service) => canBePartOf(daemon, service, pairs.has(service)))) continue;
-    daemons.push({ ...withUnit(daemon, files), runsAs: daemon.definedIn });
+    daemons.push({ ...withUnit(daemon, files), commandLineFile: daemon.definedIn });
   }
   return daemons.map(withoutKeptDirectory);
 }
@@ -59,22 +58,22 @@ export function withProcesses(
 function withoutKeptDirectory(daemon: DaemonArguments): DaemonArguments {
   if (daemon.launch?.working_directory === undefined) return daemon;
   const kept = `WorkingDirectory=${daemon.launch.working_directory}`;
-  const unused = daemon.unused.map((each) => {
+  const importIssues = daemon.importIssues.map((each) => {
     const names = each.names.filter((name) => name !== kept);
     return { ...each, names, reason: each.explain?.(names, each.file) ?? each.reason };
   });
-  return { ...daemon, unused };
+  return { ...daemon, importIssues };
 }
 
-function withProcess(service: DaemonArguments, found: FoundDaemon, files: NodeFiles): DaemonArguments {
-  const running = found.daemon;
+function withProcess(service: DaemonArguments, foundProcess: FoundDaemon, files: NodeFiles): DaemonArguments {
+  const running = foundProcess.daemon;
   if (!isComplete(running)) return service;
   // Without the engine's description, the paths of a containerized process can't be mapped to the host.
-  if (service.container !== undefined && (running.container === undefined || isUndescribed(running))) return service;
-  if (!isGeneratedContainer(service)) return withRunningSettings(service, found.readAs(service), files);
+  if (service.container !== undefined && (running.container === undefined || isUninspected(running))) return service;
+  if (!isGeneratedContainer(service)) return withRunningSettings(service, foundProcess.readAs(service), files);
   // The generated files have all of this container's settings. The process only shows whether one has changed since its start.
-  const changes = confirmed(running, files).unused.filter(({ because }) => because === "outdated");
-  return { ...service, state: "running", unused: [...service.unused, ...changes] };
+  const changes = markAsRunning(running, files).importIssues.filter(({ cause }) => cause === "outdated");
+  return { ...service, state: "running", importIssues: [...service.importIssues, ...changes] };
 }
 
 /** The process of each service that has one. */
@@ -137,13 +136,16 @@ function withUnit(process: DaemonArguments, files: NodeFiles): DaemonArguments {
   const service = unitOf(process, files);
   const { definedIn = "" } = process;
   const unit = ownServiceOf(definedIn, files);
-  // `confirmed` marks the daemon as running, and removes the variables that its launchers added.
-  const daemon = isComplete(process) ? confirmed(process, files, unit?.environment) : process;
+  const daemon = isComplete(process) ? markAsRunning(process, files, unit?.environment) : process;
   if (service === undefined) return daemon;
   const named = { ...daemon, service, init: unit?.init ?? "systemd" };
-  const written = unit?.behavior ?? new Map<string, string>();
-  const behavior = new Map([...written, ...loadedBehavior({ ...named, behavior: written }, files), ...daemon.behavior]);
-  if (unit?.file === undefined) return { ...named, behavior };
+  const configured = unit?.serviceSettings ?? new Map<string, string>();
+  const serviceSettings = new Map([
+    ...configured,
+    ...loadedServiceSettings({ ...named, serviceSettings: configured }, files),
+    ...daemon.serviceSettings,
+  ]);
+  if (unit?.file === undefined) return { ...named, serviceSettings };
   const unhandled = [{ file: unit.file, unhandled: unit.unhandled }, ...(unit.dropIns ?? [])].map(
     ({ file, unhandled: names }) => ({
       names,
@@ -151,8 +153,8 @@ function withUnit(process: DaemonArguments, files: NodeFiles): DaemonArguments {
       reason: `mesosc doesn't import ${names.join(", ")}${unit.init === "upstart" ? "" : dropInAdvice(names)}`,
     }),
   );
-  const unused = [...daemon.unused, ...unhandled, ...otherCommands(daemon, commandsOf(unit, files))];
-  return { ...named, behavior, unused };
+  const importIssues = [...daemon.importIssues, ...unhandled, ...otherCommands(daemon, commandsOf(unit, files))];
+  return { ...named, serviceSettings, importIssues };
 }
 
 /** Whether two entries can be the same daemon. A container of a different image is a separate daemon. */
@@ -160,9 +162,9 @@ export function isSameDaemon(daemon: DaemonArguments, other: DaemonArguments): b
   const { target, container } = daemon;
   if (target !== other.target) return false;
   if (container === undefined) return true;
-  if (isGeneratedContainer(other)) return isUndescribed(daemon) || container.packaging === other.packaging;
+  if (isGeneratedContainer(other)) return isUninspected(daemon) || container.packaging === other.packaging;
   if (other.container === undefined) return false;
-  return isUndescribed(daemon) || imageName(container.image) === imageName(other.container.image);
+  return isUninspected(daemon) || imageName(container.image) === imageName(other.container.image);
 }
 
 /**
@@ -174,8 +176,8 @@ function isGeneratedContainer({ layout, container }: DaemonArguments): boolean {
 }
 
 /** Whether the process is in a container for which the engine, such as Docker, gave no description. */
-export function isUndescribed({ container }: DaemonArguments): boolean {
-  return container?.image === undescribedContainer.container.image;
+export function isUninspected({ container }: DaemonArguments): boolean {
+  return container?.image === uninspectedContainer.container.image;
 }
 
 function isOnSamePort(daemon: DaemonArguments, other: DaemonArguments): boolean {

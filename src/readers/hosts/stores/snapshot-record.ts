@@ -1,9 +1,7 @@
 // Recovers the record of a cluster from the files in its snapshot, as import does from the files of hosts.
 //
 // A snapshot is mesosc's generated files for all nodes as one text, with masked secrets. It has nothing to do with ZooKeeper's
-// data. A record lists each node's services with their settings. An entry with `kind: "service"` has a service's `name`, and its
-// version in `details`. One with `kind: "file"` has a path as its `name`, and the `content`, from which options such as
-// `tickTime` are read.
+// data.
 import { withCurrentRoles } from "../../../compiler/checks/changes/renamed-roles.ts";
 import type { Entry } from "../../../compiler/emit/snapshot.ts";
 import { unescapeText } from "../../../compiler/emit/snapshot-lines.ts";
@@ -37,7 +35,9 @@ export function recoverRecord(
 ): ClusterRecord {
   const current = recordOf(cluster);
   const known = new Map(current.nodes.flatMap(({ services }) => services.map((each) => [each.name, each])));
-  const read = Array.from(groupBy(entries, ({ host }) => host.name).values(), (own) => readNode(own, known, targets));
+  const read = Array.from(groupBy(entries, ({ host }) => host.name).values(), (nodeEntries) =>
+    readNode(nodeEntries, known, targets),
+  );
   const nodes = nameEnsembles(withCurrentRoles(cluster, { cluster: cluster.name, nodes: read }).nodes);
   const others = current.nodes
     .filter(({ name }) => selected?.has(name) === false && !nodes.some((node) => node.name === name))

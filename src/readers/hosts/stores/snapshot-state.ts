@@ -72,8 +72,8 @@ function describeUnknown(nodes: ClusterRecord["nodes"], { daemons }: Targets): r
   );
   return Array.from(
     groupBy(gaps, ({ subject }) => subject),
-    ([subject, own]) =>
-      `${subject} on ${joinNames(own.map(({ node }) => node))} can't be read from the snapshot, so an unsafe change wouldn't be detected`,
+    ([subject, group]) =>
+      `${subject} on ${joinNames(group.map(({ node }) => node))} can't be read from the snapshot, so an unsafe change wouldn't be detected`,
   );
 }
 

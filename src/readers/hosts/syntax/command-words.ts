@@ -1,7 +1,7 @@
 // Parses a command line around a daemon: the launchers and JVM arguments before it, its options, and relative paths.
 import { absolutePath } from "../../../compiler/model/launch.ts";
 import { nameOf, type NodeFiles } from "../files/node-files.ts";
-import { setting, slice, toText, type Setting, type Traced } from "./traced.ts";
+import { setting, slice, toText, type TracedSetting, type Traced } from "./traced.ts";
 
 const plainLaunchers =
   /^(?:\S*\/)?(?:env|exec|command|nohup|setsid|sleep|sh|bash|dash|su|sudo|runuser|chroot|daemon|start-stop-daemon|supervise-daemon|chpst|setuidgid|gosu|su-exec|java)$/;
@@ -21,24 +21,24 @@ const plainOptions = new Map(
  * `start-stop-daemon`. `account` is the user that the command switches to.
  */
 export function launchersIn(words: readonly string[], user: string | undefined): readonly string[] {
-  const found: string[] = [];
+  const launchers: string[] = [];
   /** The command whose options follow. */
   let launcher = "";
   for (const [index, word] of words.entries()) {
     const previous = words[index - 1] ?? "";
     const group = otherGroupIn(word, user);
-    if (group !== undefined) found.push(`the group ${group}`);
+    if (group !== undefined) launchers.push(`the group ${group}`);
     else if (word === "--") launcher = "";
     else if (word.startsWith("-")) {
       const option = word.replace(/=.*/s, "");
-      if (plainOptions.get(launcher)?.test(option) === false) found.push(option);
+      if (plainOptions.get(launcher)?.test(option) === false) launchers.push(option);
     } else if (word !== user && isCommand(word, previous)) {
-      if (!plainLaunchers.test(word)) found.push(nameOf(word));
+      if (!plainLaunchers.test(word)) launchers.push(nameOf(word));
       // `--exec /usr/bin/java` is followed by more options of the same command.
       if (!previous.startsWith("-") || launcher === "chpst") launcher = nameOf(word);
     }
   }
-  return found;
+  return launchers;
 }
 
 /** `disk` in `zookeeper:disk`. */
@@ -92,22 +92,22 @@ export interface CommandWords {
 
 /** Classifies the words after the executable. Options are `--name=value`, `--name value` or `--name`. */
 export function readWords(words: readonly string[]): CommandWords {
-  const found: CommandWords = { options: [], jvm: [], others: [] };
+  const classified: CommandWords = { options: [], jvm: [], others: [] };
   for (let index = 0; index < words.length; index++) {
     const word = words[index] ?? "";
     const [, name, attached] = /^--([\w.-]+)(?:=([^]*))?$/.exec(word) ?? [];
     const isValueOfShortOption = /^-[^-=][^=]*$/.test(words[index - 1] ?? "");
     if (name !== undefined) {
       const takesNext = attached === undefined && words[index + 1]?.startsWith("--") === false;
-      found.options.push({ name, index, value: takesNext ? words[++index] : attached });
-    } else if (/^-(?:D|X|J-)/.test(word)) found.jvm.push(word.replace(/^-J/, ""));
-    else if (word.trim() !== "" && !isValueOfShortOption) found.others.push(withoutValue(word));
+      classified.options.push({ name, index, value: takesNext ? words[++index] : attached });
+    } else if (/^-(?:D|X|J-)/.test(word)) classified.jvm.push(word.replace(/^-J/, ""));
+    else if (word.trim() !== "" && !isValueOfShortOption) classified.others.push(withoutValue(word));
   }
-  return found;
+  return classified;
 }
 
 /** The options among the words, as settings. The value of a flag that has none is its name. */
-export function traceFlags(words: readonly Traced[]): readonly Setting[] {
+export function traceFlags(words: readonly Traced[]): readonly TracedSetting[] {
   return readWords(words.map(toText)).options.map(({ name, value, index }) => {
     const [word = { text: "" }, next = word] = words.slice(index, index + 2);
     const end = "--".length + name.length;

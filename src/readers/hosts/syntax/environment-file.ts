@@ -1,5 +1,5 @@
 // Parses the `NAME=value` lines of an `EnvironmentFile=` as systemd does (src/basic/env-file.c), which differs from a shell.
-import { decoded, join, matchAll, setting, type Setting, type Traced } from "./traced.ts";
+import { decoded, join, matchAll, setting, type TracedSetting, type Traced } from "./traced.ts";
 
 // Groups repeat only per escape. V8 runs out of stack if a group repeats for each character of a long value.
 const inQuotes = /"[^"\\]*(?:\\[^][^"\\]*)*"|'[^']*'/g;
@@ -11,7 +11,7 @@ const assignment = new RegExp(
 );
 
 /** Every assignment, in the order of the file. */
-export function parseEnvironmentFile(file: Traced): readonly Setting[] {
+export function parseEnvironmentFile(file: Traced): readonly TracedSetting[] {
   return Array.from(matchAll(file, assignment), ([line, name = line, start = line, rest = line]) => {
     const quoted = Array.from(matchAll(start, inQuotes), ([part]) => decoded(part, unquote(part.text)));
     return setting("variable", name, join([...quoted, decoded(rest, unescape(rest.text, /\\([^])/g).trimEnd())]));

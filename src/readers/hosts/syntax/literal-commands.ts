@@ -3,8 +3,8 @@
 import { groupsOfSeveral } from "../../../support/group-by.ts";
 import { AssignmentLifetimes } from "./assignment-lifetimes.ts";
 import { statementsAt } from "./shell-statements.ts";
-import { unknownText } from "./shell-words.ts";
-import type { Values } from "./shell-cursor.ts";
+import { unknownMarker } from "./shell-words.ts";
+import type { ExpansionValues } from "./shell-cursor.ts";
 import { expanded, join, slice, toText, type Traced } from "./traced.ts";
 
 export interface LiteralCommand {
@@ -49,7 +49,7 @@ interface Scope {
   readonly lifetimes: AssignmentLifetimes;
 }
 
-const unknown: Traced = { text: unknownText };
+const unknown: Traced = { text: unknownMarker };
 const anyKeyword = /^(?:if|then|else|elif|fi|while|until|for|select|do|done|case|esac|time|exec|[!{}])$/;
 const loopKeyword = /^(?:while|until|for|select)$/;
 const closingKeyword = /^(?:fi|esac|done)$/;
@@ -133,7 +133,7 @@ function readScope(
 }
 
 /** Supplies the values with which the parser expands `$NAME`, `$1` and `$(…)`. */
-function createValues(scope: Scope, state: ScriptState): Values {
+function createValues(scope: Scope, state: ScriptState): ExpansionValues {
   const readVariable = (name: string): Traced => state.variables.get(name) ?? unknown;
   return {
     variable(name) {

@@ -1,6 +1,6 @@
 // Decides what a template and a placeholder are, and replaces placeholders with unknown values. No other file has such patterns.
 import { isServerKey, literalEnding, parseServerId, serverKey } from "../../../compiler/record/server-line.ts";
-import { unknownText } from "./shell-words.ts";
+import { unknownMarker } from "./shell-words.ts";
 import { expanded, replaceAll, type Traced } from "./traced.ts";
 
 /** Jinja, Go and ERB. */
@@ -26,7 +26,7 @@ export function hasTagAsNode(text: string): boolean {
 
 /** For a parsed value. Only `a{{ b }}` keeps its literal part, because `{% if a %}1{% else %}2{% endif %}` is neither 1 nor 12. */
 export function valueWithoutTags(value: Traced): Traced {
-  return value.text.search(statement) < 0 ? traceWithoutTags(value) : expanded(value, unknownText);
+  return value.text.search(statement) < 0 ? traceWithoutTags(value) : expanded(value, unknownMarker);
 }
 
 /** For files in which `$` has its own meaning, such as scripts and Compose files. Keeps the lines of all branches. */
@@ -41,18 +41,18 @@ export function traceWithoutTags(template: Traced): Traced {
   return replaceAll(
     replaceAll(withoutComments, statement, () => ""),
     expression,
-    () => unknownText,
+    () => unknownMarker,
   );
 }
 
 /** For files that hold a single value. */
 export function withoutPlaceholders(text: string): string {
-  return withoutTemplateTags(text).replaceAll(substitution, unknownText);
+  return withoutTemplateTags(text).replaceAll(substitution, unknownMarker);
 }
 
 /** Kubernetes doesn't expand `${NAME}`, so a tool such as `envsubst` is expected to replace it first. */
 export function withoutSubstitutions(value: Traced): Traced {
-  return replaceAll(valueWithoutTags(value), /\$\{[^${}]*\}|\$[A-Za-z_]\w*/g, () => unknownText);
+  return replaceAll(valueWithoutTags(value), /\$\{[^${}]*\}|\$[A-Za-z_]\w*/g, () => unknownMarker);
 }
 
 /** `myid` for `myid.j2`. */
@@ -61,7 +61,7 @@ export function withoutTemplateSuffix(name: string): string {
 }
 
 /** The line that stands for servers that a template generates. */
-export const unknownServers = `${serverKey(0)}=${unknownText}`;
+export const unknownServers = `${serverKey(0)}=${unknownMarker}`;
 
 /** A line of a template for `zoo.cfg`. */
 export interface TemplateLine {
@@ -120,11 +120,11 @@ function propertyOf(line: string, isConditional: boolean): string {
   const [, key = "", value = ""] = /^\s*([^\s=:]*)\s*[=:]?\s*(.*)/.exec(line) ?? [];
   if (key === "") return line;
   // Any setting can be behind such a key.
-  if (key.includes(unknownText)) return isServerKey(key) ? unknownServers : unknownText;
-  if (!isServerKey(key)) return isConditional || isVariableName(value, key) ? `${key}=${unknownText}` : line;
-  if (isConditional || value === unknownText) return unknownServers;
+  if (key.includes(unknownMarker)) return isServerKey(key) ? unknownServers : unknownMarker;
+  if (!isServerKey(key)) return isConditional || isVariableName(value, key) ? `${key}=${unknownMarker}` : line;
+  if (isConditional || value === unknownMarker) return unknownServers;
   // The number of servers is known, even if their hosts and ports aren't.
-  if (!value.includes(unknownText)) return line;
+  if (!value.includes(unknownMarker)) return line;
   return `${key}=${placeholderPrefix}${String(parseServerId(key))}${literalEnding(value)}`;
 }
 
@@ -148,7 +148,7 @@ export function isVariableName(value: string, key: string): boolean {
 
 /** No word in capitals is an attempt at a number, so a script is expected to replace `MYID` or `*ID*` too. */
 export function isIdPlaceholder(text: string): boolean {
-  return /^[A-Z_]+\s*$|^\*/.test(text) || withoutPlaceholders(text).includes(unknownText);
+  return /^[A-Z_]+\s*$|^\*/.test(text) || withoutPlaceholders(text).includes(unknownMarker);
 }
 
 /** The last word of a name that asks the reader for a host. With a number, as in `host1`, it can be a real name. */

@@ -84,10 +84,10 @@ export function trimLikeJava(text: string): string {
  * The offsets of the backslashes that were meant literally, but that Java drops or turns into control characters: `C:\zk\.data`.
  * Outside a Windows path, backslashes that only precede punctuation are needless escapes, and the value works: `3888\;2181`.
  */
-export function findLostBackslashes(written: string): readonly number[] {
-  const sequences = [...written.matchAll(/\\(?:u[\da-fA-F]{4}|[\\:=#!\s]|(.))/g)];
+export function findLostBackslashes(sourceText: string): readonly number[] {
+  const sequences = [...sourceText.matchAll(/\\(?:u[\da-fA-F]{4}|[\\:=#!\s]|(.))/g)];
   const lost = sequences.filter(([, character]) => character !== undefined);
-  const areLiteral = /^[a-z]\\?:\\[^/]/i.test(written) || lost.some(([sequence]) => /[\p{L}\w]/u.test(sequence));
+  const areLiteral = /^[a-z]\\?:\\[^/]/i.test(sourceText) || lost.some(([sequence]) => /[\p{L}\w]/u.test(sequence));
   return areLiteral ? lost.map(({ index }) => index) : [];
 }
 

@@ -3,12 +3,12 @@ import { slice, type Traceable, type Traced } from "./traced.ts";
 
 export interface Cursor {
   readonly script: Traced;
-  readonly values: Values;
+  readonly values: ExpansionValues;
   at: number;
 }
 
 /** The values of expansions at the current position in a script. */
-export interface Values {
+export interface ExpansionValues {
   /** Undefined if the variable isn't set. */
   variable(name: string): Traced | undefined;
   /** `$1`, `$2` and so on. */
@@ -27,9 +27,9 @@ export function peek({ script, at }: Cursor, pattern: RegExp): RegExpExecArray |
 
 /** Matches a sticky pattern at the cursor, and advances past the match. */
 export function take(cursor: Cursor, pattern: RegExp): string | undefined {
-  const found = peek(cursor, pattern)?.[0];
-  cursor.at += found?.length ?? 0;
-  return found;
+  const matched = peek(cursor, pattern)?.[0];
+  cursor.at += matched?.length ?? 0;
+  return matched;
 }
 
 /** Like `take`, for text that becomes part of a word. */

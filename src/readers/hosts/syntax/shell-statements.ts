@@ -1,6 +1,6 @@
 // Splits a shell script into simple commands and function definitions.
 // It continues after a syntax error, where a parser such as unbash can drop the rest of the file.
-import { isAtEnd, peek, take, takeTraced, type Cursor, type Values } from "./shell-cursor.ts";
+import { isAtEnd, peek, take, takeTraced, type Cursor, type ExpansionValues } from "./shell-cursor.ts";
 import { readWord } from "./shell-words.ts";
 import { join, slice, toText, trim, type Traceable, type Traced } from "./traced.ts";
 
@@ -95,7 +95,7 @@ function skipDocument(cursor: Cursor, end: string): void {
   }
 }
 
-const noValues: Values = {
+const noValues: ExpansionValues = {
   variable: () => undefined,
   positional: () => [],
   substituteCommand: () => "",

@@ -1,11 +1,11 @@
 // Reads a word of a shell script as the shell does: it expands the word, splits it into fields, and removes its quotes.
-import { isAtEnd, peek, take, takeTraced, type Cursor, type Values } from "./shell-cursor.ts";
+import { isAtEnd, peek, take, takeTraced, type Cursor, type ExpansionValues } from "./shell-cursor.ts";
 import { expanded, join, matchAll, replaceAll, slice, toTraced, type Traceable, type Traced } from "./traced.ts";
 
 // The three markers are Unicode noncharacters, which are reserved for internal use. Private-use characters can occur in real files.
 
 /** A placeholder for values that can only be computed on the host, such as `$(hostname -i)`. */
-export const unknownText = "\uFDD0";
+export const unknownMarker = "\uFDD0";
 /** Marks where an expansion splits a word into fields. */
 const splitMarker = "\uFDD1";
 /** Marks where quotes were, so that `""` remains a field although it is empty. */
@@ -50,8 +50,8 @@ function readSpecial(cursor: Cursor, context: Context, depth: number): Traceable
     case "$":
     case "`": {
       const value = character.text === "$" ? readExpansion(cursor, context, depth) : readBackquoted(cursor);
-      const written = slice(cursor.script, start, cursor.at);
-      return expanded(written, context === "unquoted" ? replaceCharacters(value, whitespace, splitMarker) : value);
+      const traced = slice(cursor.script, start, cursor.at);
+      return expanded(traced, context === "unquoted" ? replaceCharacters(value, whitespace, splitMarker) : value);
     }
     case "'":
       return context === "quoted" ? character : readSingleQuoted(cursor);
@@ -102,7 +102,7 @@ function readExpansion(cursor: Cursor, context: Context, depth: number): Traceab
   if (take(cursor, /\(/y) !== undefined) return cursor.values.substituteCommand(readInParentheses(cursor));
   if (take(cursor, /\{/y) !== undefined) return readInBraces(cursor, context, depth);
   // Bash decodes the escapes in `$'…'`, and other shells don't.
-  if (context !== "quoted" && take(cursor, ansiCString) !== undefined) return unknownText;
+  if (context !== "quoted" && take(cursor, ansiCString) !== undefined) return unknownMarker;
   const name = take(cursor, parameterName);
   return name === undefined ? "$" : expandParameter(name, cursor);
 }
@@ -137,7 +137,7 @@ function readInBraces(cursor: Cursor, context: Context, depth: number): Traceabl
     if (take(cursor, allArrayItems) !== undefined)
       return replaceCharacters(lookUpParameter(name.text, values), " ", splitMarker);
     const suffix = take(cursor, suffixRemoval)?.slice(1, -1);
-    if (suffix !== undefined) return removeSuffix(values.variable(name.text) ?? { text: unknownText }, suffix);
+    if (suffix !== undefined) return removeSuffix(values.variable(name.text) ?? { text: unknownMarker }, suffix);
   }
 
   // Even an unsupported form, such as `${NAME/a/b}`, is read to its end, so that the cursor gets past it.
@@ -145,20 +145,20 @@ function readInBraces(cursor: Cursor, context: Context, depth: number): Traceabl
   if (depth > maxDepth) cursor.at = cursor.script.text.length;
   const operand = readUntil(cursor, /\}/, context, depth + 1);
   cursor.at++;
-  if (name === undefined) return unknownText;
+  if (name === undefined) return unknownMarker;
   if (operator !== undefined) return expandConditional(name, operator, operand, values);
-  return operand.text === "" ? expandParameter(name.text, cursor) : unknownText;
+  return operand.text === "" ? expandParameter(name.text, cursor) : unknownMarker;
 }
 
 /** Expands `${NAME:-operand}`, and the forms with `+`, `=` and `?`. */
-function expandConditional(name: Traced, operator: string, operand: Traced, values: Values): Traceable {
+function expandConditional(name: Traced, operator: string, operand: Traced, values: ExpansionValues): Traceable {
   const value = lookUpParameter(name.text, values);
   const countsEmptyAsSet = !operator.startsWith(":");
   const isSet = value.text !== "" || (countsEmptyAsSet && values.variable(name.text) !== undefined);
   if (operator.endsWith("+")) return isSet ? operand : "";
   if (isSet) return value;
   // With `?`, the shell would exit, so the variable must be set somewhere that isn't visible here.
-  if (operator.endsWith("?")) return unknownText;
+  if (operator.endsWith("?")) return unknownMarker;
   if (operator.endsWith("=")) values.assign(name, removeQuoteMarkers(replaceCharacters(operand, splitMarker, " ")));
   return operand;
 }
@@ -171,12 +171,12 @@ const positionalName = /^[1-9]$/;
 function expandParameter(name: string, cursor: Cursor): Traceable {
   const isUnset = startOfVariable.test(name) && cursor.values.variable(name) === undefined;
   // A directory, as in `$PWD/data`, isn't meant to be empty. If no file sets it, the caller's environment does.
-  if (isUnset && peek(cursor, restOfPath) !== undefined) return unknownText;
+  if (isUnset && peek(cursor, restOfPath) !== undefined) return unknownMarker;
   return lookUpParameter(name, cursor.values);
 }
 
 /** An unset parameter is empty. */
-function lookUpParameter(name: string, values: Values): Traced {
+function lookUpParameter(name: string, values: ExpansionValues): Traced {
   const positional = values.positional();
   if (name === "*") return join(positional, " ");
   if (name === "@") {

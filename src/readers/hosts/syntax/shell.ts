@@ -5,15 +5,15 @@
 //     "$DIR/bin/zkServer.sh" start $(hostname).cfg
 //
 // shell-statements.ts splits this script into simple commands, shell-words.ts expands each word, and this file applies the
-// assignments. `readShell` returns the command `["/opt/zk/bin/zkServer.sh", "start", unknownText + ".cfg"]`, and `environmentOf`
-// has only `PORT`. `unknownText` is the placeholder for a value that only the host can compute.
+// assignments. `readShell` returns the command `["/opt/zk/bin/zkServer.sh", "start", unknownMarker + ".cfg"]`, and
+// `environmentOf` has only `PORT`. `unknownMarker` replaces what only the host can compute.
 //
-// `written` has the same words as `Traced` strings (traced.ts), which record where their characters are written. With those,
+// `traced` has the same words as `Traced` strings (traced.ts), which record where their characters are written. With those,
 // trace-back.ts finds the `/opt/zk` of that command in the first line.
 import { nameOf, type NodeFiles } from "../files/node-files.ts";
 import { statementsAt, type SimpleCommand } from "./shell-statements.ts";
-import { unknownText } from "./shell-words.ts";
-import type { Values } from "./shell-cursor.ts";
+import { unknownMarker } from "./shell-words.ts";
+import type { ExpansionValues } from "./shell-cursor.ts";
 import {
   expanded,
   join,
@@ -21,11 +21,11 @@ import {
   slice,
   toText,
   toTraced,
-  type Setting,
+  type TracedSetting,
   type Traceable,
   type Traced,
 } from "./traced.ts";
-import type { Written } from "./written.ts";
+import type { TracedCommands } from "./traced-commands.ts";
 
 export interface ShellScript {
   /** All variables that the script assigns or inherits. */
@@ -39,15 +39,15 @@ export interface ShellScript {
   readonly commands: readonly (readonly string[])[];
   /** The working directory at the end of the script, if known. */
   readonly folder: string | undefined;
-  readonly written: Written;
+  readonly traced: TracedCommands;
 }
 
 type Files = Pick<NodeFiles, "trace">;
-type Given = Iterable<readonly [string, Traceable]>;
+type InheritedVariables = Iterable<readonly [string, Traceable]>;
 
-interface Start {
+interface ShellOptions {
   /** The variables that are already set. */
-  readonly given?: Given;
+  readonly given?: InheritedVariables;
   /** As after `set -a`. */
   readonly exportsAll?: boolean;
   /** The working directory. */
@@ -62,7 +62,7 @@ interface Start {
 interface Shell {
   readonly files: Files;
   readonly path: string | undefined;
-  readonly variables: Map<string, Setting>;
+  readonly variables: Map<string, TracedSetting>;
   readonly exported: Set<string>;
   readonly commands: (readonly Traced[])[];
   readonly functions: Map<string, ShellFunction>;
@@ -88,7 +88,7 @@ const assignment = /^([A-Za-z_]\w*)(\+?=)([^]*)$/;
 const maxDepth = 8;
 
 /** Reads a script. Files that it sources or prints with `cat` are read too. */
-export function readShell(text: Traceable, files: Files, start: Start = {}): ShellScript {
+export function readShell(text: Traceable, files: Files, start: ShellOptions = {}): ShellScript {
   const shell = createShell(files, start);
   run(toTraced(text), shell, 0);
   // Init scripts dispatch on an argument that isn't known here, so read all of their functions.
@@ -100,11 +100,11 @@ export function readShell(text: Traceable, files: Files, start: Start = {}): She
     exported,
     commands: commands.map((words) => words.map(toText)),
     folder,
-    written: { commands, variables: [...variables.values()] },
+    traced: { commands, variables: [...variables.values()] },
   };
 }
 
-function createShell(files: Files, start: Start): Shell {
+function createShell(files: Files, start: ShellOptions): Shell {
   return {
     files,
     path: start.path,
@@ -120,7 +120,7 @@ function createShell(files: Files, start: Start): Shell {
 }
 
 /** An inherited variable keeps the record of its assignment. */
-function asVariable(name: string, value: Traceable): Setting {
+function asVariable(name: string, value: Traceable): TracedSetting {
   const { text, origin } = toTraced(value);
   return origin?.kind === "setting" && origin.name.text === name ? { text, origin } : setting("variable", name, value);
 }
@@ -128,7 +128,7 @@ function asVariable(name: string, value: Traceable): Setting {
 /** `file` is the path of the source, if it is a sourced script. */
 function run(script: Traced, shell: Shell, depth: number, file?: string): void {
   if (depth > maxDepth) return;
-  const values: Values = {
+  const values: ExpansionValues = {
     variable: (name) => (name === "0" && shell.path !== undefined ? { text: shell.path } : shell.variables.get(name)),
     positional: () => shell.positional,
     substituteCommand: (command) => substituteCommand(command, shell, depth + 1),
@@ -160,7 +160,7 @@ function substituteCommand(
   const isPrintf = executable === "printf" && inner.commands.length === 1 && !/^-|%|\\(?!n)/.test(path);
   if (isPrintf) return withoutNewlines({ text: path.replaceAll(String.raw`\n`, "\n") });
   const content = executable === "cat" && more.length === 0 ? files.trace(path) : undefined;
-  return content === undefined ? unknownText : setting("file", nameOf(path), withoutNewlines(content));
+  return content === undefined ? unknownMarker : setting("file", nameOf(path), withoutNewlines(content));
 }
 
 /** Removes the final line breaks, as a command substitution does. */
@@ -176,8 +176,8 @@ function followBranch({ words: [first], testsEmpty }: SimpleCommand, shell: Shel
 }
 
 function runCommand(words: readonly Traced[], shell: Shell, depth: number): void {
-  const found = words.findIndex(({ text }) => !keywords.has(text) && !assignment.test(text));
-  const start = found < 0 ? words.length : found;
+  const commandIndex = words.findIndex(({ text }) => !keywords.has(text) && !assignment.test(text));
+  const start = commandIndex < 0 ? words.length : commandIndex;
   const before = words.slice(0, start).map(toText);
   const command = withAbsolutePaths(words.slice(start), shell);
   const [name, rest] = [command[0]?.text ?? "", command.slice(1)];
@@ -260,32 +260,32 @@ function call(definition: ShellFunction, words: readonly Traced[], shell: Shell,
 /** Makes paths absolute: `./bin/start` after `cd /opt/marathon`, `bin/start` as a command, and `-f own.yml`. */
 function withAbsolutePaths(words: readonly Traced[], { folder }: Shell): readonly Traced[] {
   if (folder === undefined) return words;
-  return words.map((written, index) => {
-    const word = written.text;
+  return words.map((traced, index) => {
+    const word = traced.text;
     const isFile = /^\w[^=:]*\.ya?ml$/.test(word) || (words[index - 1]?.text === "--env-file" && !word.startsWith("/"));
     const isRelative = isFile || word.startsWith("./") || (index === 0 && /^[^/]+\//.test(word));
-    return isRelative ? expanded(written, `${folder}/${word.replace(/^\.\//, "")}`) : written;
+    return isRelative ? expanded(traced, `${folder}/${word.replace(/^\.\//, "")}`) : traced;
   });
 }
 
 /** An unknown value that stands for any of the words, keeping their common directory. */
 function anyOf(words: readonly string[]): string {
   const folder = /^[^*?[]*\//.exec(words[0] ?? "")?.[0] ?? "";
-  return (words.every((word) => word.startsWith(folder)) ? folder : "") + unknownText;
+  return (words.every((word) => word.startsWith(folder)) ? folder : "") + unknownMarker;
 }
 
 /** Expands the variables in a string, as in double quotes. */
-export function expandTraced(text: string, files: Files, given: Given): Traced {
+export function expandTraced(text: string, files: Files, given: InheritedVariables): Traced {
   const shell = createShell(files, { given });
   run({ text: `x="${text}"` }, shell, 0);
   return shell.variables.get("x")?.origin.value ?? { text: "" };
 }
 
-export function expandText(text: string, files: Files, given: Given): string {
+export function expandText(text: string, files: Files, given: InheritedVariables): string {
   return expandTraced(text, files, given).text;
 }
 
-/** The variables that a script exports to its commands. Their values can contain `unknownText`. */
+/** The variables that a script exports to its commands. Their values can contain `unknownMarker`. */
 export function environmentOf({ variables, exported }: ShellScript): ReadonlyMap<string, string> {
   const environment = new Map<string, string>();
   for (const name of exported) {

@@ -38,12 +38,12 @@ function follow(traced: Traced, outer: Query): Position | undefined {
     case "joined":
       return followParts(origin.parts, query);
     case "embedded":
-      return follow(origin.written, query);
+      return follow(origin.sourceText, query);
     case "decoded":
-      return follow(origin.written, { ...query, ...findEncoded(traced, origin.written.text, query) });
+      return follow(origin.sourceText, { ...query, ...findEncoded(traced, origin.sourceText.text, query) });
     case "expanded": {
       const reference = (): Position | undefined =>
-        follow(origin.written, { ...query, start: 0, end: origin.written.text.length });
+        follow(origin.sourceText, { ...query, start: 0, end: origin.sourceText.text.length });
       const value = (): Position | undefined => follow(origin.value, { ...query, isPart: false });
       return query.isPart ? (reference() ?? value()) : (value() ?? reference());
     }
@@ -91,31 +91,31 @@ function findFirstPart(offsets: readonly number[], offset: number): number {
 }
 
 /** Maps a range of a decoded string to its written form. A range that isn't completely paired extends to the end. */
-function findEncoded(decoded: Traced, written: string, { start, end }: Range): Range {
-  if (decoded.text === "") return { start: 0, end: written.length };
+function findEncoded(decoded: Traced, sourceText: string, { start, end }: Range): Range {
+  if (decoded.text === "") return { start: 0, end: sourceText.length };
   const paired = pairCharacters(decoded);
-  const to = end > paired.length ? written.length : (paired[end - 1]?.end ?? 0);
+  const to = end > paired.length ? sourceText.length : (paired[end - 1]?.end ?? 0);
   return { start: start === end ? to : (paired[start]?.start ?? paired.at(-1)?.end ?? 0), end: to };
 }
 
 /** The written form has additional quotes, backslashes and whitespace. Any other difference, such as `\x41`, ends the list. */
 const pairCharacters = memoize(({ text, origin }: Traced): readonly Range[] => {
-  const written = origin?.kind === "decoded" ? origin.written.text : "";
+  const sourceText = origin?.kind === "decoded" ? origin.sourceText.text : "";
   const paired: Range[] = [];
   for (let index = 0; index < text.length; index++) {
-    const found = findCharacter(text.charAt(index), written, paired.at(-1)?.end ?? 0);
-    if (found === undefined) break;
-    paired.push(found);
+    const sourceRange = findCharacter(text.charAt(index), sourceText, paired.at(-1)?.end ?? 0);
+    if (sourceRange === undefined) break;
+    paired.push(sourceRange);
   }
   return paired;
 });
 
-function findCharacter(character: string, written: string, from: number): Range | undefined {
+function findCharacter(character: string, sourceText: string, from: number): Range | undefined {
   const isBlank = /\s/.test(character);
-  for (let at = from; at < written.length; at++) {
-    const next = written.charAt(at);
+  for (let at = from; at < sourceText.length; at++) {
+    const next = sourceText.charAt(at);
     if (next === character || (isBlank && /\s/.test(next))) return { start: at, end: at + 1 };
-    if (isBlank && /^\\[fnrst]/.test(written.slice(at, at + 2))) return { start: at, end: at + 2 };
+    if (isBlank && /^\\[fnrst]/.test(sourceText.slice(at, at + 2))) return { start: at, end: at + 2 };
     if (/[A-Za-z\d]/.test(next)) return undefined;
   }
   return undefined;

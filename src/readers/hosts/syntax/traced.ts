@@ -14,9 +14,9 @@ export type Origin =
   | { readonly kind: "slice"; readonly whole: Traced; readonly start: number }
   | { readonly kind: "joined"; readonly parts: readonly Traced[]; readonly expansionSize: number }
   /** A part of a file that a daemon gets as a file of its own, such as a value of a ConfigMap. */
-  | { readonly kind: "embedded"; readonly written: Traced }
-  | { readonly kind: "decoded"; readonly written: Traced }
-  | { readonly kind: "expanded"; readonly written: Traced; readonly value: Traced }
+  | { readonly kind: "embedded"; readonly sourceText: Traced }
+  | { readonly kind: "decoded"; readonly sourceText: Traced }
+  | { readonly kind: "expanded"; readonly sourceText: Traced; readonly value: Traced }
   | SettingOrigin;
 
 /** How a setting is written: as a file that is named after it, `NAME=1`, `--name=1`, `name=1`, `-Dname=1`, or a key of a service. */
@@ -32,7 +32,7 @@ export interface SettingOrigin {
 }
 
 /** A value that has a name. */
-export interface Setting extends Traced {
+export interface TracedSetting extends Traced {
   /** The value of a property with its trailing blanks, which some daemons don't remove. */
   readonly untrimmed?: string;
   readonly origin: SettingOrigin;
@@ -68,14 +68,14 @@ export function trim(traced: Traced): Traced {
 
 /** Thrown by every reader, because the values that depend on the reference would exhaust the memory too. */
 export class ExpansionTooLarge extends UsageError {
-  readonly written: Traced;
+  readonly sourceText: Traced;
 
-  constructor(written: Traced) {
+  constructor(sourceText: Traced) {
     super(
       `a variable or an alias expands to more than ${maxExpansionSize.toLocaleString("en-US")} characters`,
       "check whether it repeats its own value, as in `A=$A$A`",
     );
-    this.written = written;
+    this.sourceText = sourceText;
   }
 }
 
@@ -102,7 +102,7 @@ function measureExpansions(parts: readonly Traced[]): number {
     const { text, origin } = part;
     if (origin?.kind === "expanded") size += text.length;
     else if (origin?.kind === "joined") size += origin.expansionSize;
-    if (size > maxExpansionSize) throw new ExpansionTooLarge(origin?.kind === "expanded" ? origin.written : part);
+    if (size > maxExpansionSize) throw new ExpansionTooLarge(origin?.kind === "expanded" ? origin.sourceText : part);
   }
   return size;
 }
@@ -114,17 +114,17 @@ function mergeSlices(first: Traced | undefined, { text, origin }: Traced): Trace
   return continues ? { text: first.text + text, origin: first.origin } : undefined;
 }
 
-/** `text` is `written` without its quotes, escapes and line breaks. */
-export function decoded(written: Traced, text: string): Traced {
-  return text === written.text ? written : { text, origin: { kind: "decoded", written } };
+/** `text` is `sourceText` without its quotes, escapes and line breaks. */
+export function decoded(sourceText: Traced, text: string): Traced {
+  return text === sourceText.text ? sourceText : { text, origin: { kind: "decoded", sourceText } };
 }
 
-/** `written` is a reference such as `${NAME}`, which stands for the value. */
-export function expanded(written: Traced, value: Traceable): Traced {
-  return { text: toText(value), origin: { kind: "expanded", written, value: toTraced(value) } };
+/** `sourceText` is a reference such as `${NAME}`, which stands for the value. */
+export function expanded(sourceText: Traced, value: Traceable): Traced {
+  return { text: toText(value), origin: { kind: "expanded", sourceText, value: toTraced(value) } };
 }
 
-export function setting(form: Form, name: Traceable, value: Traceable, prefix = ""): Setting {
+export function setting(form: Form, name: Traceable, value: Traceable, prefix = ""): TracedSetting {
   return {
     text: toText(value),
     origin: { kind: "setting", form, prefix, name: toTraced(name), value: toTraced(value) },
@@ -132,18 +132,18 @@ export function setting(form: Form, name: Traceable, value: Traceable, prefix = 
 }
 
 /** `NAME=value` as a variable. Undefined if the word has no name. */
-export function parseAssignment(word: Traced): Setting | undefined {
+export function parseAssignment(word: Traced): TracedSetting | undefined {
   const at = word.text.indexOf("=");
   return at > 0 ? setting("variable", slice(word, 0, at), slice(word, at + 1)) : undefined;
 }
 
 /** The last setting of each name. */
-export function indexByName(settings: readonly Setting[]): Map<string, Setting> {
+export function indexByName(settings: readonly TracedSetting[]): Map<string, TracedSetting> {
   return new Map(settings.map((each) => [each.origin.name.text, each]));
 }
 
 /** The last value of each name. */
-export function toTexts(settings: readonly Setting[]): Map<string, string> {
+export function toTexts(settings: readonly TracedSetting[]): Map<string, string> {
   return new Map(settings.map(({ origin, text }) => [origin.name.text, text]));
 }
 

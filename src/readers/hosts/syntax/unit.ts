@@ -1,5 +1,5 @@
 // Reads systemd unit files.
-import { unknownText } from "./shell-words.ts";
+import { unknownMarker } from "./shell-words.ts";
 import {
   decoded,
   join,
@@ -10,7 +10,7 @@ import {
   toText,
   toTraced,
   trim,
-  type Setting,
+  type TracedSetting,
   type Traceable,
   type Traced,
 } from "./traced.ts";
@@ -20,7 +20,7 @@ export interface UnitSetting {
   readonly key: string;
   /** The raw value, including quotes. */
   readonly value: string;
-  readonly written: Setting;
+  readonly traced: TracedSetting;
 }
 
 export function parseUnit(text: Traceable): readonly UnitSetting[] {
@@ -38,8 +38,8 @@ export function parseUnit(text: Traceable): readonly UnitSetting[] {
     if (/^\[.*\]$/.test(whole.text)) section = whole.text.slice(1, -1);
     const [start = "", key] = /^([\w-]+)\s*=\s*/.exec(whole.text) ?? [];
     if (key === undefined) continue;
-    const written = setting("key", slice(whole, 0, key.length), slice(whole, start.length));
-    settings.push({ key: `${section}.${key}`, value: written.text, written });
+    const traced = setting("key", slice(whole, 0, key.length), slice(whole, start.length));
+    settings.push({ key: `${section}.${key}`, value: traced.text, traced });
   }
   return settings;
 }
@@ -97,6 +97,6 @@ function unquote(raw: string): string {
 /** `${NAME}` stays one word, and `$$` is a dollar sign. A directory that no collected file sets is unknown. */
 function expand(word: Traced, variables: ReadonlyMap<string, Traceable>): Traced {
   return replaceAll(word, /\$\$|\$\{(\w+)\}(?=(\/)?)/g, ([, name, slash]) =>
-    name === undefined ? "$" : (variables.get(name) ?? (slash === undefined ? "" : unknownText)),
+    name === undefined ? "$" : (variables.get(name) ?? (slash === undefined ? "" : unknownMarker)),
   );
 }

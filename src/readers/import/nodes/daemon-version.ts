@@ -1,7 +1,4 @@
 // Detects the installed version of a daemon, and maps it to a supported version.
-//
-// A daemon's `target` is mesosc's data about it, and its `layout` is the set of paths at which it is installed. The collector is
-// the script that records a running host's processes and packages under /mesosc.
 import { compareVersions, entryForVersion, type Version } from "../../../compiler/catalog/version.ts";
 import type { Launch } from "../../../compiler/model/launch.ts";
 import { productVersions } from "../../../compiler/targets/facts/product-versions.ts";
@@ -143,7 +140,7 @@ const readInstalledPackages = memoize((files: NodeFiles): ReadonlyMap<string, st
 
 const versionInTag = /^v?(\d+(?:\.\d+)*)/;
 
-/** Returns `3.4` for the image `zookeeper:3.4`, whose patch version is a guess unless the running daemon shows it. */
+/** Returns `3.4` for the image `zookeeper:3.4`, whose patch version is only assumed unless the running daemon shows it. */
 export function findMovingTag(daemon: DaemonArguments, files: NodeFiles): string | undefined {
   const { container } = daemon;
   if (container === undefined || findVersionInUse(daemon, files) !== undefined) return undefined;

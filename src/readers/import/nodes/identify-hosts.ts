@@ -1,7 +1,6 @@
 // Maps the host names and addresses in the configuration to nodes: first the certain matches, then the likely ones.
 //
-// Here, a host is a name or an address as a file spells it, and a member is a daemon with its node. A `ServerName` records how
-// one node refers to a ZooKeeper server: `{ listedBy: "z1", host: "z2.example.com", server: "z2" }`.
+// A `ServerName` records how one node refers to a ZooKeeper server: `{ listedBy: "z1", host: "z2.example.com", server: "z2" }`.
 //
 // Suppose that only the files of z1 and z2 are imported, and that both list the servers z1.example.com to z3.example.com.
 // `certainHosts` maps the first two names to their nodes, and creates the absent node z3 for the third. If a master's URL has
@@ -57,8 +56,10 @@ function namesOfNode(node: ImportedNode): readonly KnownHost[] {
     const ownServer = serversIn(options).find((server) => server.id === id);
     hosts.push(ownServer?.host, options.get("ip")?.text, options.get("hostname")?.text);
   }
-  const own = hosts.filter((host) => host !== undefined).filter((host) => host === name || isReachableFrom(node, host));
-  return own.map((host) => [host, name]);
+  const usableHosts = hosts
+    .filter((host) => host !== undefined)
+    .filter((host) => host === name || isReachableFrom(node, host));
+  return usableHosts.map((host) => [host, name]);
 }
 
 function absentServers(members: readonly ImportedMember[], known: Hosts): readonly ImportedNode[] {
@@ -126,7 +127,11 @@ export function likelyHosts(
  * Returns the mapping used to compare services. `local` resolves `localhost`. An address that only one server uses for a peer
  * helps to identify the ensemble, but is dropped here so that the comparison reports it as a difference.
  */
-export function settledHosts(likely: Hosts, local: readonly KnownHost[], differing: readonly ServerName[]): Hosts {
+export function hostsForComparison(
+  likely: Hosts,
+  local: readonly KnownHost[],
+  differing: readonly ServerName[],
+): Hosts {
   const hosts = new Map(likely);
   for (const [host, node] of local) hosts.set(host, node);
   for (const { host } of differing) if (isAddress(host)) hosts.delete(host);

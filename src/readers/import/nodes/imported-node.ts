@@ -1,7 +1,7 @@
 // Reads a node from its files: facts about the host, and the daemons on it.
 //
 // The files come from a backup, from a compile, or from the collector, a script that copies a running host's configuration and
-// records its processes under /mesosc. A target is mesosc's data about a daemon, and a platform is a supported operating system.
+// records its processes under /mesosc.
 //
 // Suppose that `zk.service` on the node z1 runs /opt/zookeeper-3.8.4/bin/zkServer.sh, and that its zoo.cfg has
 // `server.1=z1.example.com:2888:3888`. `readNode` uses the first three files below. The others run once all nodes are read.
@@ -39,12 +39,12 @@ import {
 import { predecessorOf } from "./predecessor.ts";
 import { separateInstances } from "../roles/separate-instances.ts";
 import { unknownServices } from "../report/unknown-services.ts";
-import { reportStrayCharacters, unreadFiles, type Unread } from "../report/unread-files.ts";
+import { reportStrayCharacters, unreadFiles, type UnimportedFile } from "../report/unread-files.ts";
 import { platformNamed } from "../../../compiler/targets/newer-platform.ts";
-import { gapOn } from "../../hosts/processes/stopped-daemons.ts";
+import { findCollectionProblem } from "../../hosts/processes/stopped-daemons.ts";
 import { parseJavaCommand } from "../../hosts/syntax/java-command.ts";
 import { genericLayoutsOf, isJarOf } from "../../hosts/layouts/layouts.ts";
-import { candidateFor } from "../../hosts/layouts/match-layout.ts";
+import { matchLayout } from "../../hosts/layouts/match-layout.ts";
 import { runningProcesses } from "../../hosts/processes/processes.ts";
 import { commandsOf } from "../../hosts/init/start-commands.ts";
 
@@ -96,9 +96,9 @@ export interface ImportedNode {
   /** Whether the files are the output of a compile, and so describe no running host. */
   readonly isCompiled?: boolean;
   /** Why the collector couldn't see everything that runs. */
-  readonly gap?: string | undefined;
+  readonly collectionProblem?: string | undefined;
   /** Files and services that import can't use. */
-  readonly unread: readonly Unread[];
+  readonly unread: readonly UnimportedFile[];
 }
 
 /** Creates a node that is known only from other nodes' configuration. */
@@ -109,7 +109,7 @@ export function nodeWithoutFiles(name: string, address: string | undefined): Imp
 export function readNode(source: NodeSource, targets: Targets): ImportedNode {
   return locateExpansionErrors(
     () => readSource(source, targets),
-    (path) => ({ path, shown: source.name + path }),
+    (path) => ({ path, displayPath: source.name + path }),
   );
 }
 
@@ -120,11 +120,11 @@ function readSource(source: NodeSource, targets: Targets): ImportedNode {
   const supportedVersion = (target: DaemonTarget, service: string): Version | undefined =>
     closestVersion(target, installedVersion(target, service) ?? "");
   const platform = platformNamed(targets.platforms, source.os ?? "") ?? platformIn(files, targets);
-  const found =
+  const detectedVersion =
     source.onlyServices === undefined
       ? readDaemons(files, targets, supportedVersion, platform)
       : daemonsOf(source.onlyServices, { files, targets, version: supportedVersion, platform });
-  const services = found.map((daemon) =>
+  const services = detectedVersion.map((daemon) =>
     withVersion(daemon, source.releases?.[daemon.service] ?? findVersionIfPackaged(daemon, files), platform, files),
   );
   if (source.onlyServices !== undefined) {
@@ -142,7 +142,7 @@ function readSource(source: NodeSource, targets: Targets): ImportedNode {
     daemons,
     colocated,
     isCompiled: source.releases !== undefined,
-    gap: gapOn(files, services),
+    collectionProblem: findCollectionProblem(files, services),
     unread: [
       ...unknownServices(files, targets, services, platform),
       ...unsupportedProcesses(files, targets),
@@ -194,11 +194,11 @@ export function startLocationOf({ definedIn, service }: ImportedDaemon): string 
 }
 
 /** Lists the lines with settings that a cluster file can't express. Entries with a `question` are reported elsewhere. */
-function unusedSettings(daemons: readonly ImportedDaemon[], files: NodeFiles): readonly Unread[] {
-  const unread: Unread[] = [];
+function unusedSettings(daemons: readonly ImportedDaemon[], files: NodeFiles): readonly UnimportedFile[] {
+  const unread: UnimportedFile[] = [];
   const untracked = files.untracked();
-  for (const { unused, version } of daemons) {
-    for (const { names, file, reason, since, question } of unused) {
+  for (const { importIssues, version } of daemons) {
+    for (const { names, file, reason, since, question } of importIssues) {
       const applies = since === undefined || version === undefined || inVersionRange({ since }, version);
       if (names.length === 0 || !applies || question !== undefined) continue;
       unread.push({ path: file, lines: linesWith(names, untracked.read(file) ?? ""), reason });
@@ -223,7 +223,7 @@ function linesOfUnknown(
 const noLines: ImportedDaemon["lines"] = new Map();
 
 /** Reports running daemons that mesosc can't manage, such as Mesos tasks and the ZooKeeper server that HBase starts. */
-function* unsupportedProcesses(files: NodeFiles, { daemons }: Targets): Iterable<Unread> {
+function* unsupportedProcesses(files: NodeFiles, { daemons }: Targets): Iterable<UnimportedFile> {
   for (const id of files.read("/mesosc/tasks")?.match(/\d+/g) ?? [])
     yield { path: `process ${id}`, reason: "it is a Mesos task, which its framework manages" };
   for (const running of runningProcesses(files)) {
@@ -237,7 +237,7 @@ function* unsupportedProcesses(files: NodeFiles, { daemons }: Targets): Iterable
     for (const target of daemons.values()) {
       const [generic] = genericLayoutsOf(target);
       // The generic layout describes a daemon that is installed at any path. A process that matches it can be imported.
-      if (generic === undefined || candidateFor(generic, running, commands) !== undefined) continue;
+      if (generic === undefined || matchLayout(generic, running, commands) !== undefined) continue;
       const classes = new Map(Object.entries(generic.layout.launch?.unsupportedClasses ?? {}));
       // A command without a main class is `java -jar`.
       const ofJar = isJarOf(jar, target) ? `${nameOf(jar)} has arguments other than a configuration file` : undefined;

@@ -1,10 +1,10 @@
 // Infers versions and the operating system from the daemons' configuration when no file states them. The evidence is each
-// daemon's options, its init system, and its layout, which is the set of paths at which it is installed.
+// daemon's options, its init system, and the paths at which it is installed.
 import { findNewerSyntax, listServers } from "../../../compiler/record/server-line.ts";
 import type { DaemonTarget, Platform, Targets } from "../../../compiler/targets/target.ts";
 import { bundledVersions } from "../../hosts/containers/container-images.ts";
-import type { GivenOption } from "../../hosts/daemon-arguments.ts";
-import { resolveOption } from "../../hosts/given-option.ts";
+import type { ConfiguredOption } from "../../hosts/daemon-arguments.ts";
+import { resolveOption } from "../../hosts/resolve-option.ts";
 import { traceBack } from "../../hosts/syntax/trace-back.ts";
 import { compareVersions, inVersionRange, type Version } from "../../../compiler/catalog/version.ts";
 import { currentVersion } from "../../../compiler/checks/versions/lifecycle.ts";
@@ -115,7 +115,7 @@ export function likelyPlatforms(
   const byOptions = keepLowest(compatible, ({ packages }) =>
     countUnknownOptions(options, (target) => packages?.[target.program]),
   );
-  // Every Mesos version supports cgroups v1, so it is the safer guess.
+  // Every Mesos version supports cgroups v1, so it is the safer assumption.
   const withCgroupsV1 = byOptions.filter(({ cgroups }) => cgroups !== "v2");
   const usesCgroups = daemons.some(({ target }) => target.cgroups.length > 0);
   const byCgroups = usesCgroups && withCgroupsV1.length > 0 ? withCgroupsV1 : byOptions;
@@ -170,8 +170,8 @@ function listConfirmedOptions({ options, container, process }: ImportedDaemon): 
   return [...options].filter(([, option]) => isWrittenInFile(option)).map(([name]) => name);
 }
 
-function isWrittenInFile({ written }: GivenOption): boolean {
-  return written !== undefined && traceBack(written) !== undefined;
+function isWrittenInFile({ traced }: ConfiguredOption): boolean {
+  return traced !== undefined && traceBack(traced) !== undefined;
 }
 
 /** Counts the options that don't exist in the version that `getVersion` returns for their daemon. */

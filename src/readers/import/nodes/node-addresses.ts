@@ -29,7 +29,7 @@ interface NamesOfServers {
   /** Names that daemons connect to. */
   readonly used: readonly ServerName[];
   /** Names that may refer to a different host. */
-  readonly doubtful: readonly ServerName[];
+  readonly suspect: readonly ServerName[];
 }
 
 /**
@@ -41,7 +41,7 @@ export function withBestAddresses(
   hosts: Hosts,
   names: NamesOfServers,
 ): readonly ImportedNode[] {
-  const unfit = unfitHosts(nodes, names);
+  const unfit = unreachableHosts(nodes, names);
   const byNode = groupBy(hosts, ([host, node]) =>
     host !== node && isUsable(host) && !unfit.has(host) ? node : undefined,
   );
@@ -57,8 +57,8 @@ function isUsable(host: string): boolean {
 }
 
 /** Finds the names and addresses at which other nodes may be unable to reach a node. */
-function unfitHosts(nodes: readonly ImportedNode[], { used, doubtful }: NamesOfServers): ReadonlySet<string> {
-  const unfit = new Set(doubtful.map(({ host }) => host));
+function unreachableHosts(nodes: readonly ImportedNode[], { used, suspect }: NamesOfServers): ReadonlySet<string> {
+  const unfit = new Set(suspect.map(({ host }) => host));
   const reached = new Set(used.map(({ host }) => host));
   for (const { daemons } of nodes) {
     for (const { options } of daemons) {

@@ -1,5 +1,5 @@
-// Reads facts about a host from its files: its operating system, its addresses, and its daemons' reported state.
-// The files under /mesosc come from the collector, the script that records them on a running host.
+// Reads facts about a host from its files: its operating system, its addresses, and its daemons' reported state. The files under
+// /mesosc come from src/runtime/host/collect.sh.
 import { listServers } from "../../../compiler/record/server-line.ts";
 import type { Platform, Targets } from "../../../compiler/targets/target.ts";
 import { isObject, parseJson } from "../../../support/json.ts";
@@ -83,8 +83,8 @@ export function knownAddress(files: NodeFiles, daemons: readonly DaemonArguments
   ]);
   const advertised = daemons.map(({ options }) => options.get("hostname")?.text);
   // A service can advertise a public address that isn't assigned to the host.
-  const own = advertised.filter((text) => collected.length === 0 || collected.includes(text ?? ""));
-  return [...configured, ...own, ...collected].find(isOwnAddress) ?? configured.find(isFullName);
+  const assigned = advertised.filter((text) => collected.length === 0 || collected.includes(text ?? ""));
+  return [...configured, ...assigned, ...collected].find(isOwnAddress) ?? configured.find(isFullName);
 }
 
 function isOwnAddress(text = ""): boolean {

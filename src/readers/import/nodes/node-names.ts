@@ -9,7 +9,7 @@ export interface Term {
   readonly text: string;
   readonly nodes: readonly string[];
   /** Whether the term also matches nodes that are added later, as `a*` does. */
-  readonly isOpen: boolean;
+  readonly matchesNewNodes: boolean;
 }
 
 export function selectorText(terms: readonly Term[]): string {
@@ -30,9 +30,9 @@ export function createSelector(all: readonly string[]): Selector {
       const nodes = families.get(family) ?? [];
       const isNumbered = family !== selected[0];
       const isWholeFamily = nodes.length === selected.length;
-      const isOpen = names.length > 1 && isNumbered && isWholeFamily && !ambiguous.has(family);
-      if (isOpen) return { text: `${family}*`, nodes, isOpen };
-      return { text: collapseRows(selected.map((name) => [name])).join(", "), nodes: selected, isOpen };
+      const matchesNewNodes = names.length > 1 && isNumbered && isWholeFamily && !ambiguous.has(family);
+      if (matchesNewNodes) return { text: `${family}*`, nodes, matchesNewNodes };
+      return { text: collapseRows(selected.map((name) => [name])).join(", "), nodes: selected, matchesNewNodes };
     });
 }
 

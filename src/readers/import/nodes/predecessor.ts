@@ -1,14 +1,20 @@
 // Determines what runs an imported daemon, so that the first rollout can hand the daemon over to the generated service.
 //
 // That is the daemon's predecessor. For a ZooKeeper in the unit `zk.service`, it is `{ kind: "service", name: "zk" }`. If
-// /etc/rc.local starts the daemon, it is `{ kind: "process", bootFiles: ["/etc/rc.local"] }`. The collector is the script that
-// records a host's processes under /mesosc. Only a recorded process adds its main class and its configuration file.
+// /etc/rc.local starts the daemon, it is `{ kind: "process", bootFiles: ["/etc/rc.local"] }`. Only a process that collect.sh has
+// recorded adds its main class and its configuration file.
 import type { Predecessor } from "../../../compiler/record/record.ts";
 import type { Platform } from "../../../compiler/targets/target.ts";
 import type { DaemonArguments } from "../../hosts/daemon-arguments.ts";
 import { commandNames } from "../../hosts/layouts/layouts.ts";
 import { nameOf, type NodeFiles } from "../../hosts/files/node-files.ts";
-import { gapIn, launcherService, ownJobOf, processFact, wordsIn } from "../../hosts/processes/process-facts.ts";
+import {
+  readCollectionProblem,
+  launcherService,
+  ownJobOf,
+  processFact,
+  wordsIn,
+} from "../../hosts/processes/process-facts.ts";
 import { runningProcesses } from "../../hosts/processes/processes.ts";
 
 type Launcher = Pick<Predecessor, "kind" | "name">;
@@ -26,7 +32,8 @@ export function predecessorOf(
   // The init system `other` stands for runit, supervisord, rc.local, cron and containers.
   const startFile =
     daemon.init === "other" && launcher.kind !== "service" && !isOnlyProcess(daemon) ? daemon.definedIn : undefined;
-  const composeFiles = runningProcesses(hostFiles).find(({ file }) => file === daemon.runsAs)?.inspected?.composeFiles;
+  const composeFiles = runningProcesses(hostFiles).find(({ file }) => file === daemon.commandLineFile)?.inspected
+    ?.composeFiles;
   return {
     ...launcher,
     image: daemon.container?.image,
@@ -72,7 +79,7 @@ function showsUnits({ init, process }: DaemonArguments, files: NodeFiles, platfo
   if (init !== "sysv") return init === "systemd";
   // systemd runs a SysV script as a unit, but a host can boot with a different init system than its platform's default.
   const { systemd, upstart } = platform?.inits ?? {};
-  return systemd !== undefined && upstart === undefined && gapIn(files, "units") === undefined;
+  return systemd !== undefined && upstart === undefined && readCollectionProblem(files, "units") === undefined;
 }
 
 function supervisorOf({ service, definedIn }: DaemonArguments, files: NodeFiles): Launcher | undefined {

@@ -64,10 +64,10 @@ function membersOf({ roles }: ImportedCluster): readonly ImportedMember[] {
 
 /** The hosts in the `server.N` lines, except local names and likely mistakes. */
 function listedServers(cluster: ImportedCluster): readonly Mention[] {
-  const doubtful = new Set(cluster.differingNames.map(({ listedBy, host }) => `${listedBy} ${host}`));
+  const suspect = new Set(cluster.differingNames.map(({ listedBy, host }) => `${listedBy} ${host}`));
   return membersOfKind(membersOf(cluster), "ensemble")
     .flatMap((by) => serversIn(by.daemon.options).map(({ host }) => ({ host, by })))
-    .filter(({ host, by }) => isReachableFrom(by.node, host) && !doubtful.has(`${by.node.name} ${host}`));
+    .filter(({ host, by }) => isReachableFrom(by.node, host) && !suspect.has(`${by.node.name} ${host}`));
 }
 
 /** The host of each server that all server lists agree on. For a standalone server, the name that all clients agree on. */
@@ -123,11 +123,11 @@ function addressLookup({ nodes, hostName }: ImportedCluster): (host: string) => 
 /** Replaces `localhost` for a single server, names that may exist only in a container, and likely mistakes. */
 function replacedInClients(cluster: ImportedCluster): NamedCluster["replacedHosts"] {
   const addressOf = addressLookup(cluster);
-  const doubtful = new Set(cluster.differingNames.map(({ host }) => host));
+  const suspect = new Set(cluster.differingNames.map(({ host }) => host));
   const replaced = new Map<string, string>();
   for (const by of membersOf(cluster)) {
     for (const host of hostsUsedBy(by.daemon)) {
-      const isKept = isReachable(host) && !doubtful.has(host) && existsOnHost({ host, by });
+      const isKept = isReachable(host) && !suspect.has(host) && existsOnHost({ host, by });
       if (!isKept && addressOf(host) !== host) replaced.set(host, addressOf(host));
     }
   }
@@ -182,7 +182,7 @@ export function replacedNames(cluster: NamedCluster): readonly string[] {
 }
 
 /** Asks about each change of a server list: "Can ZooKeeper's server list have 192.0.2.1 instead of z1.example.com?" */
-export function* aboutReplacedNames(cluster: ImportedCluster): Iterable<Question> {
+export function* askAboutReplacedNames(cluster: ImportedCluster): Iterable<Question> {
   const nodes = new Map(cluster.nodes.map((node) => [node.name, node]));
   const hosts = new Set(replacedInServerLists(cluster).flatMap((each) => (existsOnHost(each) ? each.host : [])));
   const reasonFor = (host: string): string => {

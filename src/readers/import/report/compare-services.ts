@@ -5,7 +5,7 @@ import type { ClusterRecord, Predecessor, ServiceRecord } from "../../../compile
 import { printSettingName, singleSetting } from "../../records/setting-name.ts";
 import type { ImportedDaemon } from "../nodes/imported-node.ts";
 import type { ImportedCluster } from "../roles/infer-roles.ts";
-import { limitText } from "../settings/setting-values.ts";
+import { formatServiceSetting } from "../settings/setting-values.ts";
 
 export interface ServiceComparison {
   readonly node: string;
@@ -24,16 +24,16 @@ export interface ServiceComparison {
 /** A change, with its display name. */
 export type Difference = Omit<Change, "kind">;
 
-/** `written` is the cluster file's record, and `changes` lead from the deployed state to that record. */
+/** `declared` is the cluster file's record, and `changes` lead from the deployed state to that record. */
 export function compareServices(
   { nodes }: ImportedCluster,
-  written: ClusterRecord,
+  declared: ClusterRecord,
   changes: readonly ServiceChange[],
 ): readonly ServiceComparison[] {
   const changesByKey = new Map(
     changes.map((each) => [keyOf(each.node, each.target.name, each.service.instance), each]),
   );
-  const servicesByNode = new Map(written.nodes.map(({ name, services }) => [name, services]));
+  const servicesByNode = new Map(declared.nodes.map(({ name, services }) => [name, services]));
   const compared: ServiceComparison[] = [];
   for (const { name: node, daemons } of nodes) {
     for (const daemon of daemons) {
@@ -46,8 +46,8 @@ export function compareServices(
         newService: change?.service.name ?? service,
         predecessor: change?.previous?.predecessor,
         differences: change === undefined ? [] : differencesIn(change),
-        unknown: daemon.unused.flatMap(({ because, question, names }) =>
-          because === "unknown" && question !== undefined ? names : [],
+        unknown: daemon.importIssues.flatMap(({ cause, question, names }) =>
+          cause === "unknown" && question !== undefined ? names : [],
         ),
         addedLimits: record === undefined ? [] : addedLimits(daemon, record),
       });
@@ -75,11 +75,11 @@ function differencesIn({ kind, service, previous, target, changes }: ServiceChan
 }
 
 /** Lists the limits that the generated service sets and the original service definition didn't. */
-function addedLimits({ definedIn, behavior }: ImportedDaemon, service: ServiceRecord): readonly string[] {
+function addedLimits({ definedIn, serviceSettings }: ImportedDaemon, service: ServiceRecord): readonly string[] {
   if (definedIn === undefined) return [];
   const added: string[] = [];
   for (const [name, value] of Object.entries(service.limits ?? {})) {
-    if (!behavior.has(name)) added.push(`${name} = ${limitText(name, value)}`);
+    if (!serviceSettings.has(name)) added.push(`${name} = ${formatServiceSetting(name, value)}`);
   }
   return added;
 }

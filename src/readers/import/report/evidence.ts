@@ -15,25 +15,24 @@ export function unconfirmedNote({ nodes }: ImportedCluster): string | undefined 
 }
 
 /**
- * Questions about what the collector (the script that gathers a host's files and processes) couldn't see, and about settings that
- * the readers couldn't determine. Nodes with the same question share one, such as:
+ * Questions about what collect.sh couldn't see, and about settings that the readers couldn't determine. Nodes with the same
+ * question share one, such as:
  *
  *     Does /etc/zookeeper/conf/zoo.cfg still match ZooKeeper on m1? The file changed after the process started. …
  *
  * The part before " on m1" is `ask`, and the sentences after the question mark are `reason`.
  */
-export function* aboutEvidence({ nodes }: ImportedCluster): Iterable<Question> {
-  // A gap is a reason such as "it didn't run as root". `groupBy` omits the nodes that have none.
-  for (const [gap, own] of groupBy(nodes, (node) => node.gap)) {
+export function* askAboutEvidence({ nodes }: ImportedCluster): Iterable<Question> {
+  // `groupBy` omits the nodes without a problem.
+  for (const [collectionProblem, affectedNodes] of groupBy(nodes, (node) => node.collectionProblem)) {
     yield {
-      text: `What runs on ${joinNames(own.map(({ name }) => name))}? The collector's results are incomplete, because ${gap}. Assumed that all enabled services run.`,
+      text: `What runs on ${joinNames(affectedNodes.map(({ name }) => name))}? The collector's results are incomplete, because ${collectionProblem}. Assumed that all enabled services run.`,
       help: "Correct that, collect the files again, and import again.",
     };
   }
-  // `unused` lists the configuration that the cluster file doesn't get, and only some of its entries have a question.
   const open = nodes.flatMap(({ name, daemons }) =>
     daemons
-      .flatMap(({ unused }) => unused)
+      .flatMap(({ importIssues }) => importIssues)
       .flatMap(({ names, reason, question }) =>
         question === undefined || names.length === 0
           ? []

@@ -1,12 +1,12 @@
 // Reports the firewalls that mesosc has deployed on a host. Their rules don't say enough about the clients to declare them.
 import { firewallSuffix } from "../../../compiler/record/firewall-rules.ts";
 import type { NodeFiles } from "../../hosts/files/node-files.ts";
-import type { Unread } from "./unread-files.ts";
+import type { UnimportedFile } from "./unread-files.ts";
 
 const reason =
   "import doesn't recover a firewall; add `firewall = nftables` and the clients in this file, or the next rollout removes it";
 
-export function unreadFirewalls(files: NodeFiles): readonly Unread[] {
+export function unreadFirewalls(files: NodeFiles): readonly UnimportedFile[] {
   const tables = files.list("/etc/mesosc").filter((name) => name.endsWith(`${firewallSuffix}.nft`));
   return tables.map((name) => ({ path: `/etc/mesosc/${name}`, reason }));
 }

@@ -4,8 +4,8 @@ import { memoizeLast, memoizeText } from "../../../support/memoize.ts";
 
 /** `names` are settings, words or commands, with `…` for redacted parts. An ambiguous word yields no line. */
 export function linesWith(names: readonly string[], text: string): readonly number[] {
-  const found = new Set(names.slice(0, maxNames).flatMap(finderIn(text)));
-  return [...found].sort((left, right) => left - right);
+  const lineNumbers = new Set(names.slice(0, maxNames).flatMap(finderIn(text)));
+  return [...lineNumbers].sort((left, right) => left - right);
 }
 
 /** Cached, because each service of a Compose file searches the same text for the same names. */

@@ -6,7 +6,7 @@ import { formatList } from "../../../compiler/diagnostics/wording.ts";
 import { overridesIn, type Override } from "../../hosts/overrides.ts";
 import { compileGlob, isGlob } from "../../../compiler/link/names/glob.ts";
 import type { InitFlavor, Platform, Targets } from "../../../compiler/targets/target.ts";
-import { settingsIn, type Unread } from "./unread-files.ts";
+import { settingsIn, type UnimportedFile } from "./unread-files.ts";
 import { memoizeText } from "../../../support/memoize.ts";
 import { memoizeFiles } from "../../hosts/files/memoize-files.ts";
 
@@ -16,7 +16,7 @@ export function overridingFiles(
   targets: Targets,
   daemons: readonly DaemonArguments[],
   platform: Platform | undefined,
-): readonly Unread[] {
+): readonly UnimportedFile[] {
   return daemons.flatMap((daemon) => {
     const { layout, prefix = "{prefix}" } = daemon;
     const folders = layout.files.filter((facts) => facts.layout !== undefined).map(({ path }) => `${path}/`);

@@ -8,9 +8,8 @@
 //     unread-files.ts   files that import didn't use                 /etc/zookeeper/conf/zoo2.cfg: "no service reads it"
 //     skipped.ts        joins such entries into the "not imported" list
 //
-// unknown-services.ts, overriding-files.ts and firewalls.ts add entries to that list too. An entry is `Unread` while it
-// belongs to one host's files, and `Skipped` once it names its node. The collector is the script that gathers a host's files
-// and processes.
+// unknown-services.ts, overriding-files.ts and firewalls.ts add entries to that list too. An entry is `UnimportedFile` while it
+// belongs to one host's files, and `Skipped` once it names its node.
 import { collapseRanges, joinNames } from "../../../compiler/link/names/collapse-ranges.ts";
 import { peersOf, separateEnsembles } from "../../records/server-lists.ts";
 import { groupBy, groupsOfSeveral } from "../../../support/group-by.ts";
@@ -18,9 +17,9 @@ import { daemonRecord } from "../../hosts/daemon-record.ts";
 import { withoutPort } from "../nodes/host-names.ts";
 import type { ImportedMember } from "../roles/imported-role.ts";
 import type { ImportedCluster } from "../roles/infer-roles.ts";
-import { aboutEvidence } from "./evidence.ts";
+import { askAboutEvidence } from "./evidence.ts";
 import { nodeNames, type Question } from "./question.ts";
-import { aboutReplacedNames } from "../nodes/running-names.ts";
+import { askAboutReplacedNames } from "../nodes/running-names.ts";
 import { formatList } from "../../../compiler/diagnostics/wording.ts";
 import { launchPackaging } from "../../../compiler/model/launch.ts";
 import { temporaryPath } from "../../hosts/read-launch.ts";
@@ -28,20 +27,20 @@ import type { ImportedDaemon } from "../nodes/imported-node.ts";
 
 /** `members` are those of all roles. */
 export function* questionsAbout(cluster: ImportedCluster, members: readonly ImportedMember[]): Iterable<Question> {
-  yield* aboutOtherClusters(cluster);
-  yield* aboutMissingRoles(cluster);
-  yield* aboutEvidence(cluster);
-  yield* aboutBoot(cluster);
-  yield* aboutSeparateData(cluster);
-  yield* aboutDuplicateIds(cluster);
-  yield* aboutServers(cluster);
-  yield* aboutReplacedNames(cluster);
-  yield* aboutImages(members);
-  yield* aboutMissingFiles(members);
-  yield* aboutInstallations(members);
+  yield* askAboutOtherClusters(cluster);
+  yield* askAboutMissingRoles(cluster);
+  yield* askAboutEvidence(cluster);
+  yield* askAboutBoot(cluster);
+  yield* askAboutSeparateData(cluster);
+  yield* askAboutDuplicateIds(cluster);
+  yield* askAboutServers(cluster);
+  yield* askAboutReplacedNames(cluster);
+  yield* askAboutImages(members);
+  yield* askAboutMissingFiles(members);
+  yield* askAboutInstallations(members);
 }
 
-function* aboutOtherClusters({ nodes, otherClusters }: ImportedCluster): Iterable<Question> {
+function* askAboutOtherClusters({ nodes, otherClusters }: ImportedCluster): Iterable<Question> {
   if (otherClusters.length === 0) return;
   const own = joinNames(nodes.map(({ name }) => name));
   yield {
@@ -51,7 +50,7 @@ function* aboutOtherClusters({ nodes, otherClusters }: ImportedCluster): Iterabl
 }
 
 /** Questions about masters and ZooKeeper servers that the cluster needs but that weren't found on any node. */
-function* aboutMissingRoles({ nodes, roles, external, hostName }: ImportedCluster): Iterable<Question> {
+function* askAboutMissingRoles({ nodes, roles, external, hostName }: ImportedCluster): Iterable<Question> {
   const masters = roles.find(({ kind }) => kind === "masters")?.members ?? [];
   const quorum = Math.max(...masters.map(({ daemon }) => Number(daemon.options.get("quorum")?.text ?? 0)));
   if (quorum > masters.length) {
@@ -81,7 +80,7 @@ function* aboutMissingRoles({ nodes, roles, external, hostName }: ImportedCluste
   }
 }
 
-function* aboutBoot({ nodes }: ImportedCluster): Iterable<Question> {
+function* askAboutBoot({ nodes }: ImportedCluster): Iterable<Question> {
   const names = new Set<string>();
   const services = new Set<string>();
   for (const { name, daemons } of nodes) {
@@ -100,7 +99,7 @@ function* aboutBoot({ nodes }: ImportedCluster): Iterable<Question> {
 }
 
 /** Questions about servers on an ensemble's hosts that use another ensemble's ports, or that run standalone. */
-function* aboutSeparateData({ roles, hostName }: ImportedCluster): Iterable<Question> {
+function* askAboutSeparateData({ roles, hostName }: ImportedCluster): Iterable<Question> {
   for (const { name, members } of roles.filter(({ kind }) => kind === "ensemble")) {
     const servers = members.flatMap(
       ({ node, daemon }) => peersOf(node.name, daemonRecord(daemon, daemon.version), hostName) ?? [],
@@ -114,7 +113,7 @@ function* aboutSeparateData({ roles, hostName }: ImportedCluster): Iterable<Ques
   }
 }
 
-function* aboutDuplicateIds({ roles }: ImportedCluster): Iterable<Question> {
+function* askAboutDuplicateIds({ roles }: ImportedCluster): Iterable<Question> {
   for (const { members } of roles) {
     for (const [id, same] of groupsOfSeveral(members, ({ daemon }) => daemon.id)) {
       yield {
@@ -125,7 +124,7 @@ function* aboutDuplicateIds({ roles }: ImportedCluster): Iterable<Question> {
   }
 }
 
-function* aboutServers({ assumedIds, assumedHosts, differingNames, absent }: ImportedCluster): Iterable<Question> {
+function* askAboutServers({ assumedIds, assumedHosts, differingNames, absent }: ImportedCluster): Iterable<Question> {
   if (assumedIds.length > 0) {
     yield {
       text: `What are the IDs of the ZooKeeper servers on ${joinNames(assumedIds)}? No myid file was found. Assumed the order in zoo.cfg.`,
@@ -154,20 +153,20 @@ function* aboutServers({ assumedIds, assumedHosts, differingNames, absent }: Imp
   }
 }
 
-function* aboutImages(members: readonly ImportedMember[]): Iterable<Question> {
+function* askAboutImages(members: readonly ImportedMember[]): Iterable<Question> {
   const byImage = groupBy(members, ({ daemon: { container } }) =>
     container?.isKnown === false ? container.image : undefined,
   );
-  for (const [image, own] of byImage) {
-    const { title } = own[0].daemon.target;
+  for (const [image, imageMembers] of byImage) {
+    const { title } = imageMembers[0].daemon.target;
     yield {
-      text: `Which settings does the image ${image} pass to ${title} on ${nodeNames(own)}? mesosc has no data on its ENV and CMD.`,
+      text: `Which settings does the image ${image} pass to ${title} on ${nodeNames(imageMembers)}? mesosc has no data on its ENV and CMD.`,
       help: "Check them with `docker image inspect`, and add any settings to the role.",
     };
   }
 }
 
-function* aboutMissingFiles(members: readonly ImportedMember[]): Iterable<Question> {
+function* askAboutMissingFiles(members: readonly ImportedMember[]): Iterable<Question> {
   const missing = members.flatMap((member) => member.daemon.missing.map((path) => ({ path, ...member })));
   for (const [path, without] of groupBy(missing, (each) => each.path)) {
     yield {
@@ -178,10 +177,10 @@ function* aboutMissingFiles(members: readonly ImportedMember[]): Iterable<Questi
 }
 
 /** Generates questions about installations that import can't reproduce with certainty. */
-function* aboutInstallations(members: readonly ImportedMember[]): Iterable<Question> {
+function* askAboutInstallations(members: readonly ImportedMember[]): Iterable<Question> {
   const assumed = members.filter(({ daemon }) => !daemon.fitsExactly && daemon.container === undefined);
-  for (const own of groupBy(assumed, ({ daemon }) => `${daemon.target.name} ${daemon.packaging}`).values()) {
-    const { target, packaging, layout, prefix } = own[0].daemon;
+  for (const group of groupBy(assumed, ({ daemon }) => `${daemon.target.name} ${daemon.packaging}`).values()) {
+    const { target, packaging, layout, prefix } = group[0].daemon;
     const generic = launchPackaging(target.packagings);
     const place = layout.prefix !== undefined && prefix === undefined ? " in its default directory" : "";
     const settings = [
@@ -189,16 +188,16 @@ function* aboutInstallations(members: readonly ImportedMember[]): Iterable<Quest
       generic === undefined ? "`packaging`" : `\`packaging = ${generic}\``,
     ];
     yield {
-      text: `How is ${target.title} installed on ${nodeNames(own)}? No packaging matches the files exactly. Assumed packaging ${packaging}${place}, so the new service may not start.`,
+      text: `How is ${target.title} installed on ${nodeNames(group)}? No packaging matches the files exactly. Assumed packaging ${packaging}${place}, so the new service may not start.`,
       help: `Import again with \`mesosc import --ssh\` while it runs. Otherwise, set ${settings.join(" or ")}.`,
     };
   }
   const temporary = members.filter(({ daemon }) => temporaryPathsOf(daemon).length > 0);
-  for (const [title, own] of groupBy(temporary, ({ daemon }) => daemon.target.title)) {
-    const paths = temporaryPathsOf(own[0].daemon);
-    const example = own.length > 1 ? ` on ${own[0].node.name}` : "";
+  for (const [title, group] of groupBy(temporary, ({ daemon }) => daemon.target.title)) {
+    const paths = temporaryPathsOf(group[0].daemon);
+    const example = group.length > 1 ? ` on ${group[0].node.name}` : "";
     yield {
-      text: `Does ${title} on ${nodeNames(own)} need files from a temporary directory? Its command refers to ${formatList(paths)}${example}, which a reboot can delete.`,
+      text: `Does ${title} on ${nodeNames(group)} need files from a temporary directory? Its command refers to ${formatList(paths)}${example}, which a reboot can delete.`,
       help: "If it does, copy them to a permanent directory and change the paths. Otherwise, remove the paths.",
     };
   }

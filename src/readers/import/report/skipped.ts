@@ -2,9 +2,9 @@
 import { manualBootFiles } from "../../records/predecessor.ts";
 import type { ServiceComparison } from "./compare-services.ts";
 import type { ImportedCluster } from "../roles/infer-roles.ts";
-import type { Unread } from "./unread-files.ts";
+import type { UnimportedFile } from "./unread-files.ts";
 
-export interface Skipped extends Unread {
+export interface Skipped extends UnimportedFile {
   readonly node: string;
 }
 

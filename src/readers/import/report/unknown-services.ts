@@ -15,7 +15,7 @@ import { runningProcesses } from "../../hosts/processes/processes.ts";
 import { definedServices, hasBootInformation, servicesOn } from "../../hosts/init/services.ts";
 import { commandsOf } from "../../hosts/init/start-commands.ts";
 import { loadsFirewall } from "./firewalls.ts";
-import type { Unread } from "./unread-files.ts";
+import type { UnimportedFile } from "./unread-files.ts";
 
 interface NodeContext {
   readonly files: NodeFiles;
@@ -34,18 +34,18 @@ export function unknownServices(
   targets: Targets,
   daemons: readonly DaemonArguments[],
   platform: Platform | undefined,
-): readonly Unread[] {
+): readonly UnimportedFile[] {
   // `servicesOn` has the services that start at boot. If the files show no enabled service, as a copy of a few files may not,
   // every service that they define counts too.
   const services = [...servicesOn(files, platform)];
   if (!hasBootInformation(files)) services.push(...definedServices(files));
   const seenImages = new Set(daemons.map(({ container }) => imageName(container?.image ?? "")));
   const context = { files, targets, daemons, services, seenImages };
-  const found = [...services, ...runningProcesses(files)].flatMap((service) => unknownIn(service, context));
-  return firstOfEach(found, ({ path, reason }) => path + reason);
+  const unrecognized = [...services, ...runningProcesses(files)].flatMap((service) => unknownIn(service, context));
+  return firstOfEach(unrecognized, ({ path, reason }) => path + reason);
 }
 
-function unknownIn(service: ServiceDefinition, context: NodeContext): readonly Unread[] {
+function unknownIn(service: ServiceDefinition, context: NodeContext): readonly UnimportedFile[] {
   const { files, targets, daemons, services } = context;
   const { name, file: path = name, commands } = service;
   // The service of mesosc's own firewall starts no daemon, and firewalls.ts reports it.
@@ -142,8 +142,8 @@ function daemonsStartedByCompose(
 }
 
 /** An entry's `names` are its subjects, such as unsupported keys or an unreadable file. Without any, it has nothing to report. */
-function unreadableParts({ unused = [] }: ServiceDefinition): readonly Unread[] {
-  return unused.filter(({ names }) => names.length > 0).map(({ file, reason }) => ({ path: file, reason }));
+function unreadableParts({ importIssues = [] }: ServiceDefinition): readonly UnimportedFile[] {
+  return importIssues.filter(({ names }) => names.length > 0).map(({ file, reason }) => ({ path: file, reason }));
 }
 
 function daemonsNamed(words: readonly string[], { daemons }: Targets): readonly DaemonTarget[] {

@@ -11,7 +11,7 @@ import { memoizeFiles } from "../../hosts/files/memoize-files.ts";
 import { parseProperties } from "../../hosts/syntax/properties.ts";
 
 /** Configuration on a host that isn't in the cluster file. */
-export interface Unread {
+export interface UnimportedFile {
   readonly path: string;
   readonly lines?: readonly number[];
   readonly reason: string;
@@ -27,21 +27,21 @@ export function unreadFiles(
   files: NodeFiles,
   targets: Targets,
   daemons: readonly DaemonArguments[],
-): readonly Unread[] {
-  const written = new Set(daemons.flatMap(({ layout }) => layout.files.map(({ path }) => nameOf(path))));
+): readonly UnimportedFile[] {
+  const generatedNames = new Set(daemons.flatMap(({ layout }) => layout.files.map(({ path }) => nameOf(path))));
   const untracked = files.untracked();
   // Somebody may have sourced these files before starting a daemon manually.
   const unreadDirectory = daemons.some(({ state, init }) => state === "running" && init === undefined)
     ? "no service reads it; the settings come from the running process"
     : "no service that starts at boot reads it";
-  const unread: Unread[] = [];
+  const unread: UnimportedFile[] = [];
 
   // 1. The files that a start script would read. `definedIn` is the file that defines the service, if there is one.
   for (const daemon of daemons) {
-    for (const path of filesOfScripts(daemon, written, files)) {
+    for (const path of filesOfScripts(daemon, generatedNames, files)) {
       const file = files.resolve(path);
       if (file === undefined || files.seen.has(file)) continue;
-      if (written.has(nameOf(path))) unread.push({ path, reason: "mesosc generates its own copy of this file" });
+      if (generatedNames.has(nameOf(path))) unread.push({ path, reason: "mesosc generates its own copy of this file" });
       else if (daemon.definedIn === undefined) unread.push({ path, reason: withoutStartScript(path, untracked) });
       else unread.push({ path, reason: "no service reads it" });
     }
@@ -49,15 +49,15 @@ export function unreadFiles(
 
   // 2. The daemons' directories in /etc. If no file in a directory was used, the directory is reported as a whole.
   for (const [directory, all] of daemonFiles(targets)(files)) {
-    const unused = all.filter((path) => !files.seen.has(path) && !isNamed(path, daemons));
-    if (unused.length === 0) continue;
-    const own = unused.filter((path) => !isStockFile(path, untracked, targets));
-    if (unused.length === all.length) {
-      if (own.length > 0) unread.push({ path: directory, reason: unreadDirectory });
+    const unreadPaths = all.filter((path) => !files.seen.has(path) && !isNamed(path, daemons));
+    if (unreadPaths.length === 0) continue;
+    const withUserSettings = unreadPaths.filter((path) => !hasNoUserSettings(path, untracked, targets));
+    if (unreadPaths.length === all.length) {
+      if (withUserSettings.length > 0) unread.push({ path: directory, reason: unreadDirectory });
       continue;
     }
-    for (const path of own) {
-      if (!written.has(nameOf(path))) unread.push({ path, reason: "no service reads it" });
+    for (const path of withUserSettings) {
+      if (!generatedNames.has(nameOf(path))) unread.push({ path, reason: "no service reads it" });
       else if (!isGenerated(path, untracked.read(path), daemons))
         unread.push({ path, reason: "mesosc generates its own copy of this file" });
     }
@@ -66,12 +66,16 @@ export function unreadFiles(
   return firstOfEach(unread, ({ path }) => untracked.resolve(path) ?? path);
 }
 
-/** Files that the start scripts of other versions read. `written` has the names of the generated files. */
-function filesOfScripts(daemon: DaemonArguments, written: ReadonlySet<string>, files: NodeFiles): readonly string[] {
+/** Files that the start scripts of other versions read. */
+function filesOfScripts(
+  daemon: DaemonArguments,
+  generatedNames: ReadonlySet<string>,
+  files: NodeFiles,
+): readonly string[] {
   const paths = [`/etc/default/${daemon.service}`, `/etc/sysconfig/${daemon.service}`];
   // For example, `java.env` next to a relocated `zoo.cfg`.
   for (const folder of foldersOutsideEtc(daemon)) {
-    for (const name of files.list(folder)) if (written.has(name)) paths.push(folder + name);
+    for (const name of files.list(folder)) if (generatedNames.has(name)) paths.push(folder + name);
   }
   return paths;
 }
@@ -110,18 +114,18 @@ function isNamed(path: string, daemons: readonly DaemonArguments[]): boolean {
  */
 function isGenerated(path: string, text: string | undefined, daemons: readonly DaemonArguments[]): boolean {
   return daemons.some(({ target, layout, options }) =>
-    layout.files.some(({ path: own, template = "", view = {} }) => {
-      const found = nameOf(own) === nameOf(path) ? target.templates.get(template) : undefined;
+    layout.files.some(({ path: layoutPath, template = "", view = {} }) => {
+      const templateSource = nameOf(layoutPath) === nameOf(path) ? target.templates.get(template) : undefined;
       const isSet = (source: string): boolean => options.has(source.replace("setting:", ""));
       const values = Object.fromEntries(Object.entries(view).map(([name, source]) => [name, isSet(source)]));
-      return found !== undefined && render(found, values) === text;
+      return templateSource !== undefined && render(templateSource, values) === text;
     }),
   );
 }
 
 /** Reports stray characters from editors, wikis and chats, which import removes. */
-export function reportStrayCharacters({ strayCharacters }: NodeFiles): readonly Unread[] {
-  const unread: Unread[] = [];
+export function reportStrayCharacters({ strayCharacters }: NodeFiles): readonly UnimportedFile[] {
+  const unread: UnimportedFile[] = [];
   for (const [path, what] of strayCharacters) {
     // Java and JSON ignore them.
     const isHarmless = what === "Windows line endings" && /\.(?:cfg|properties|json)$/.test(path);
@@ -182,7 +186,7 @@ const documentation = /\/(?:README|LICENSE|NOTICE)[^/]*$|\.(?:md|xsl|dtd|xsd)$/i
  * Whether an unread file isn't worth reporting, because it has none of the operator's settings for the daemon: a sample, a
  * backup, documentation, a package's unchanged file, a file with only comments, or the configuration of other software.
  */
-function isStockFile(path: string, files: NodeFiles, targets: Targets): boolean {
+function hasNoUserSettings(path: string, files: NodeFiles, targets: Targets): boolean {
   if (sample.test(path) || backup.test(path) || documentation.test(path)) return true;
   const text = files.read(path);
   if (text === undefined) return false;

@@ -22,12 +22,12 @@ export function findEnsembles(members: readonly ImportedMember[], hostName: Host
   return byInstance(membersOfKind(members, "ensemble")).flatMap((servers) => {
     const groups = groupServers(servers, hostName);
     const ensembles: ImportedRole[] = [];
-    for (const { members: own } of [...groups.filter(isUsed), ...groups.filter((group) => !isUsed(group))]) {
+    for (const { members: groupMembers } of [...groups.filter(isUsed), ...groups.filter((group) => !isUsed(group))]) {
       ensembles.push({
         kind: "ensemble",
-        name: ensembleName(own[0], ensembles),
-        members: own,
-        ...serversOf(own, hostName),
+        name: ensembleName(groupMembers[0], ensembles),
+        members: groupMembers,
+        ...serversOf(groupMembers, hostName),
       });
     }
     return ensembles;
@@ -94,14 +94,14 @@ function ensembleName({ node, daemon }: ImportedMember, earlier: readonly Import
 /** Finds the ensembles that masters, agents and frameworks use, but none of whose servers were imported. */
 export function externalEnsembles(
   members: readonly ImportedMember[],
-  own: readonly ImportedRole[],
+  managedEnsembles: readonly ImportedRole[],
   hostName: HostName,
 ): readonly ExternalEnsemble[] {
   const uses: { readonly node: ImportedNode; readonly servers: readonly string[] }[] = [];
   for (const { node, daemon } of members) {
     for (const option of ["zk", "master"]) {
       const servers = splitZkUrl(daemon.options.get(option)?.text)?.servers ?? [];
-      const isOwn = servers.some((server) => isOwnServer(server, own, hostName));
+      const isOwn = servers.some((server) => isOwnServer(server, managedEnsembles, hostName));
       if (servers.length > 0 && !isOwn) uses.push({ node, servers });
     }
   }
@@ -109,22 +109,26 @@ export function externalEnsembles(
     const [{ servers }] = users;
     const isLocal = users.every(({ node }) => servers.every((server) => isLocalOn(node, withoutPort(server))));
     const aliased = isLocal
-      ? own.find((ensemble) => users.every(({ node }) => ensemble.servers.has(node.name)))
+      ? managedEnsembles.find((ensemble) => users.every(({ node }) => ensemble.servers.has(node.name)))
       : undefined;
     const number = index === 0 ? "" : String(index + 1);
     if (aliased !== undefined) return { name: `local${number}`, servers, aliasOf: aliased.name };
-    return { name: index === 0 && own.length === 0 ? "main" : `external${number}`, servers, aliasOf: undefined };
+    return {
+      name: index === 0 && managedEnsembles.length === 0 ? "main" : `external${number}`,
+      servers,
+      aliasOf: undefined,
+    };
   });
 }
 
 /** Resolves `localhost` to a node if it refers to an ensemble with a single server. */
 export function localServers(
   external: readonly ExternalEnsemble[],
-  own: readonly ImportedRole[],
+  managedEnsembles: readonly ImportedRole[],
 ): readonly KnownHost[] {
   const hosts: KnownHost[] = [];
   for (const { servers, aliasOf } of external) {
-    const [only, ...others] = own.find(({ name }) => name === aliasOf)?.servers.keys() ?? [];
+    const [only, ...others] = managedEnsembles.find(({ name }) => name === aliasOf)?.servers.keys() ?? [];
     if (only === undefined || others.length > 0) continue;
     for (const server of servers) hosts.push([withoutPort(server), only]);
   }
@@ -134,13 +138,13 @@ export function localServers(
 /** Whether all of the ensemble's servers resolve to nodes of the imported cluster. */
 export function isOwnEnsemble(
   { servers }: ExternalEnsemble,
-  own: readonly ImportedRole[],
+  managedEnsembles: readonly ImportedRole[],
   hostName: HostName,
 ): boolean {
-  return servers.every((server) => isOwnServer(server, own, hostName));
+  return servers.every((server) => isOwnServer(server, managedEnsembles, hostName));
 }
 
-function isOwnServer(server: string, own: readonly ImportedRole[], hostName: HostName): boolean {
+function isOwnServer(server: string, managedEnsembles: readonly ImportedRole[], hostName: HostName): boolean {
   const name = hostName(withoutPort(server));
-  return own.some(({ servers }) => servers.has(name));
+  return managedEnsembles.some(({ servers }) => servers.has(name));
 }

@@ -34,7 +34,7 @@ export function membersOfKind(members: readonly ImportedMember[], kind: RoleKind
 /** The package's default services come first, because additional instances are named after later roles. */
 export function byInstance(members: readonly ImportedMember[]): readonly Group<ImportedMember>[] {
   const groups = groupBy(members, ({ daemon }) => daemon.instance ?? "");
-  const own = groups.get("");
+  const defaultInstances = groups.get("");
   groups.delete("");
-  return own === undefined ? [...groups.values()] : [own, ...groups.values()];
+  return defaultInstances === undefined ? [...groups.values()] : [defaultInstances, ...groups.values()];
 }

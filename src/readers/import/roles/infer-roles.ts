@@ -9,10 +9,6 @@
 //
 // Before that, colocated-servers.ts and stopped-services.ts drop the daemons that the cluster file won't have. Afterward,
 // separate-clusters.ts checks whether the roles belong to one Mesos cluster, by comparing their ZooKeeper paths (locations.ts).
-//
-// A role is one declaration in the cluster file, such as `masters on z1`, and a member is its daemon on one node. An instance
-// is an additional service of the same daemon on a node. A host is a name or an address as a configuration has it, and may
-// match a node.
 import type { RoleKind } from "../../../compiler/catalog/data-types.ts";
 import { splitZkUrl } from "../../../compiler/catalog/zk-url.ts";
 import { compareNames } from "../../../compiler/link/names/collapse-ranges.ts";
@@ -20,7 +16,7 @@ import type { HostName } from "../../records/compare-values.ts";
 import { groupBy } from "../../../support/group-by.ts";
 import { externalEnsembles, findEnsembles, isOwnEnsemble, localServers } from "./find-ensembles.ts";
 import { withLocalNames } from "../nodes/host-names.ts";
-import { certainHosts, hostNameIn, likelyHosts, settledHosts } from "../nodes/identify-hosts.ts";
+import { certainHosts, hostNameIn, likelyHosts, hostsForComparison } from "../nodes/identify-hosts.ts";
 import type { ImportedNode } from "../nodes/imported-node.ts";
 import {
   byInstance,
@@ -65,7 +61,7 @@ export function inferRoles(given: readonly ImportedNode[]): ImportedCluster {
   const ensembles = findEnsembles(members, hostNameIn(certain.known.nodes));
   const likely = likelyHosts(certain.known, members, ensembles);
   const external = externalEnsembles(members, ensembles, hostNameIn(likely.hosts));
-  const hosts = settledHosts(likely.hosts, localServers(external, ensembles), certain.differing);
+  const hosts = hostsForComparison(likely.hosts, localServers(external, ensembles), certain.differing);
   const hostName = hostNameIn(hosts);
 
   const locator = createLocator(ensembles, hostName);
@@ -73,11 +69,13 @@ export function inferRoles(given: readonly ImportedNode[]): ImportedCluster {
     ...ensembles,
     ...rolesOfKind(members, "masters"),
     ...rolesOfKind(members, "agents"),
-    ...byInstance(membersOfKind(members, "framework")).flatMap((own) => frameworks(own, locator)),
+    ...byInstance(membersOfKind(members, "framework")).flatMap((instanceMembers) =>
+      frameworks(instanceMembers, locator),
+    ),
   ];
   const allNodes = inOrderOfRoles([...nodes, ...certain.absent], roles);
   return {
-    nodes: withBestAddresses(allNodes, hosts, { used: [...serverNames, ...likely.used], doubtful: certain.differing }),
+    nodes: withBestAddresses(allNodes, hosts, { used: [...serverNames, ...likely.used], suspect: certain.differing }),
     absent: new Set(certain.absent.map(({ name }) => name)),
     assumedIds,
     assumedHosts: likely.assumed,
@@ -90,7 +88,9 @@ export function inferRoles(given: readonly ImportedNode[]): ImportedCluster {
 }
 
 function rolesOfKind(members: readonly ImportedMember[], kind: "masters" | "agents"): readonly ImportedRole[] {
-  return byInstance(membersOfKind(members, kind)).map((own) => roleOf(kind, own[0].daemon.instance ?? kind, own));
+  return byInstance(membersOfKind(members, kind)).map((instanceMembers) =>
+    roleOf(kind, instanceMembers[0].daemon.instance ?? kind, instanceMembers),
+  );
 }
 
 /** Instances that store their state at the same ZooKeeper path form one framework. */
@@ -99,14 +99,14 @@ function frameworks(members: readonly ImportedMember[], locator: Locator): reado
   const groups = groupByLocation(members, (member) => statePlaces(member, locator)).flatMap((same) => [
     ...groupBy(same, (member) => `${member.daemon.target.name} ${statePath(member)}`).values(),
   ]);
-  for (const own of groups) {
-    const { target, instance } = own[0].daemon;
-    const folder = statePath(own[0])
+  for (const group of groups) {
+    const { target, instance } = group[0].daemon;
+    const folder = statePath(group[0])
       .replace(/^.*\//, "")
       .replaceAll(/[^\w-]/g, "");
     const possible = [instance ?? target.name, folder, `${target.name}-${folder}`].filter((each) => /\w$/.test(each));
     const name = possible.find((each) => roles.every((role) => role.name !== each));
-    roles.push(roleOf("framework", name ?? `${target.name}${roles.length + 1}`, own));
+    roles.push(roleOf("framework", name ?? `${target.name}${roles.length + 1}`, group));
   }
   return roles;
 }

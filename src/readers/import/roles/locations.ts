@@ -18,8 +18,8 @@ export function createLocator(ensembles: readonly ImportedRole[], hostName: Host
   const nodeOf = ({ node }: ImportedMember, host: string): string =>
     isLocalOn(node, host) ? node.name : hostName(host);
   const ensemblesOn = (node: string): readonly string[] => {
-    const own = ensembles.filter(({ servers }) => servers.has(node));
-    return own.length === 0 ? [node] : own.map(nameOf);
+    const nodeEnsembles = ensembles.filter(({ servers }) => servers.has(node));
+    return nodeEnsembles.length === 0 ? [node] : nodeEnsembles.map(nameOf);
   };
   return {
     nameOf,

@@ -33,8 +33,10 @@ export function separateClusters(
   const stillUsed = ensemblesOf(members.filter((member) => !leaving.has(member)));
   const clusters = others.map((group) => {
     const used = ensemblesOf(group);
-    const own = ensembles.filter((role) => used.has(locator.nameOf(role)) && !stillUsed.has(locator.nameOf(role)));
-    return [...own.flatMap((role) => role.members), ...group];
+    const droppedEnsembles = ensembles.filter(
+      (role) => used.has(locator.nameOf(role)) && !stillUsed.has(locator.nameOf(role)),
+    );
+    return [...droppedEnsembles.flatMap((role) => role.members), ...group];
   });
 
   const removed = new Set(clusters.flat().map(({ node, daemon }) => keyOf(node, daemon)));
@@ -42,7 +44,10 @@ export function separateClusters(
     const daemons = node.daemons.filter((daemon) => !removed.has(keyOf(node, daemon)));
     return daemons.length === 0 && node.daemons.length > 0 ? [] : [{ ...node, daemons }];
   });
-  return { nodes: remaining, others: clusters.map((own) => [...groupBy(own, ({ node }) => node.name).keys()]) };
+  return {
+    nodes: remaining,
+    others: clusters.map((clusterMembers) => [...groupBy(clusterMembers, ({ node }) => node.name).keys()]),
+  };
 }
 
 function keyOf(node: ImportedNode, { target, instance }: ImportedDaemon): string {

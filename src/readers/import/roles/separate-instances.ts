@@ -3,7 +3,7 @@ import { listServers, type ListedServer } from "../../../compiler/record/server-
 import type { DaemonArguments } from "../../hosts/daemon-arguments.ts";
 import { portOf } from "../../hosts/processes/running.ts";
 
-export interface Separated<Daemon> {
+export interface SeparatedInstances<Daemon> {
   /** Additional services of the same daemon have an instance name. */
   readonly daemons: readonly Daemon[];
   /** Services that conflict with another one. */
@@ -12,7 +12,9 @@ export interface Separated<Daemon> {
   readonly colocated: readonly Daemon[];
 }
 
-export function separateInstances<Daemon extends DaemonArguments>(given: readonly Daemon[]): Separated<Daemon> {
+export function separateInstances<Daemon extends DaemonArguments>(
+  given: readonly Daemon[],
+): SeparatedInstances<Daemon> {
   const colocated = given.filter((daemon) => given.some((other) => areSameEnsemble(daemon, other)));
   const all = given.filter((daemon) => !colocated.includes(daemon));
   const daemons: Daemon[] = [];
@@ -35,8 +37,8 @@ function areSameEnsemble(left: DaemonArguments, right: DaemonArguments): boolean
   // Two services on the host with one ID start the same server, but each container has its own.
   const areContainers = left.container !== undefined && right.container !== undefined && left.service !== right.service;
   if (!areContainers && (left.id === undefined || right.id === undefined || left.id === right.id)) return false;
-  const [own = [], other = []] = [left, right].map(({ options }) => listServers(options).map(printLine));
-  return own.length > 1 && own.some((line) => other.includes(line));
+  const [leftLines = [], other = []] = [left, right].map(({ options }) => listServers(options).map(printLine));
+  return leftLines.length > 1 && leftLines.some((line) => other.includes(line));
 }
 
 /** Identifies a line across the files of an ensemble. */
@@ -49,10 +51,10 @@ const ordinals = ["second", "third", "fourth", "fifth"];
 /** Returns `kafka` for the service `kafka-zookeeper` or `zookeeper@kafka`, and an ordinal such as `second` otherwise. */
 function instanceName(others: readonly DaemonArguments[], { service, layout }: DaemonArguments): string {
   const defaultParts = layout.service.name.split("-");
-  const own = service
+  const shortened = service
     .split(/[-@]/)
     .filter((part) => !defaultParts.includes(part))
     .join("-");
-  const isFree = /^[a-z][\w-]*$/i.test(own) && others.every(({ instance }) => instance !== own);
-  return isFree ? own : (ordinals[others.length - 1] ?? `number${String(others.length + 1)}`);
+  const isFree = /^[a-z][\w-]*$/i.test(shortened) && others.every(({ instance }) => instance !== shortened);
+  return isFree ? shortened : (ordinals[others.length - 1] ?? `number${String(others.length + 1)}`);
 }

@@ -69,8 +69,8 @@ function findIds(servers: readonly Server[]): { readonly ids: Ids; readonly assu
 
 /** From `myid`, or from the only line that names the node. */
 function ownId({ node, daemon, listed }: Server): number | undefined {
-  const own = listed.filter(({ host }) => isItself(host, node));
-  return daemon.id ?? (own.length === 1 ? own[0]?.id : undefined);
+  const ownEntries = listed.filter(({ host }) => isItself(host, node));
+  return daemon.id ?? (ownEntries.length === 1 ? ownEntries[0]?.id : undefined);
 }
 
 function namesOf(servers: readonly Server[], ids: Ids): readonly ServerName[] {

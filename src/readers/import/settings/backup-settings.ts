@@ -6,10 +6,10 @@ import { backupIntervals, formatInterval } from "../../../compiler/model/backup.
 import { hasPassword } from "../../../support/plain-passwords.ts";
 import type { DaemonArguments } from "../../hosts/daemon-arguments.ts";
 import type { NodeFiles } from "../../hosts/files/node-files.ts";
-import { unknownText } from "../../hosts/syntax/shell-words.ts";
+import { unknownMarker } from "../../hosts/syntax/shell-words.ts";
 import { readShell } from "../../hosts/syntax/shell.ts";
-import type { Setting } from "./setting-values.ts";
-import type { Unread } from "../report/unread-files.ts";
+import type { SettingEntry } from "./setting-values.ts";
+import type { UnimportedFile } from "../report/unread-files.ts";
 import { toWordOrString } from "../../../formatter/write-value.ts";
 
 /** The script assigns its settings first, ending with `after`, which can have several lines. */
@@ -17,7 +17,7 @@ const assignments = /^[^]*?^after=(?:'[^']*'|\\'|[^\n'\\])*$/m;
 
 export interface DeployedBackup {
   /** The settings of the `backup` section that differ from the defaults. */
-  readonly settings: readonly Setting[];
+  readonly settings: readonly SettingEntry[];
   /** An `after` command with a secret, which isn't among `settings`. */
   readonly secretCommand: string | undefined;
   /** The names in the existing archives. With other names, those would count as another cluster's. */
@@ -43,11 +43,11 @@ export function deployedBackupOf(daemon: DaemonArguments, files: NodeFiles): Dep
   } else if (hasPassword(variables.get("after") ?? "")) secretCommand = variables.get("after");
   if (secretCommand !== undefined) variables.delete("after");
 
-  const settings: Setting[] = [];
+  const settings: SettingEntry[] = [];
   for (const [name, option] of sectionOptions.backup) {
     const text = variables.get(name) ?? "";
     if (text === String(option.default) || (name === "after" && text === "")) continue;
-    if (text.includes(unknownText) || readText(text, option) === undefined) return undefined;
+    if (text.includes(unknownMarker) || readText(text, option) === undefined) return undefined;
     settings.push([`backup ${name}`, toWordOrString(text)]);
   }
   return {
@@ -62,7 +62,7 @@ export function deployedBackupOf(daemon: DaemonArguments, files: NodeFiles): Dep
 export function unreadBackups(
   daemons: readonly (DaemonArguments & { readonly backup: DeployedBackup | undefined })[],
   files: NodeFiles,
-): readonly Unread[] {
+): readonly UnimportedFile[] {
   return daemons.flatMap((daemon) => {
     if (!hasSchedule(daemon) || daemon.backup !== undefined) return [];
     const name = `${daemon.service}-backup`;

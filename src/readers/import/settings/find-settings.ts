@@ -10,8 +10,7 @@
 //     this file            adds variables, JVM options and limits           nothing here
 //     place-settings.ts    writes shared values once                        200 in the role, and `on z3 { maxClientCnxns = 500 }`
 //
-// A setting is a name and a value. A space in the name selects a section: "jvm heap" is written as `jvm { heap = … }`. A derived
-// option is one that mesosc sets without being asked, and a layout describes the files and the service of one packaging.
+// A space in a setting's name selects a section: "jvm heap" is written as `jvm { heap = … }`.
 import { entryForVersion, type Version } from "../../../compiler/catalog/version.ts";
 import { readText } from "../../../compiler/catalog/types.ts";
 import { languageSetting, sectionOptions, sectionsOf } from "../../../compiler/link/values/language-settings.ts";
@@ -30,7 +29,7 @@ import type { ImportedDaemon } from "../nodes/imported-node.ts";
 import { keptDefaults } from "./kept-defaults.ts";
 import { convertOptions, type OptionContext } from "./option-settings.ts";
 import type { ExtractedFiles } from "./extracted-files.ts";
-import { limitText, listOf, sizeText, type Setting } from "./setting-values.ts";
+import { formatServiceSetting, listOf, sizeText, type SettingEntry } from "./setting-values.ts";
 import { inferredJavaRuntime } from "../../../compiler/model/java/java-runtime.ts";
 import { toWordOrString } from "../../../formatter/write-value.ts";
 
@@ -42,7 +41,11 @@ export interface SettingsContext extends OptionContext {
 }
 
 /** Finds how a service is deployed and what it depends on. `member` comes from a draft without any settings. */
-export function* findDeployment(daemon: ImportedDaemon, member: Member, context: SettingsContext): Iterable<Setting> {
+export function* findDeployment(
+  daemon: ImportedDaemon,
+  member: Member,
+  context: SettingsContext,
+): Iterable<SettingEntry> {
   // Until the packaging is set, the member has the version of the operating system's package.
   const clusterVersion = context.versions.get(daemon.target.program) ?? member.version;
   const { layout, prefix, init, user, version = clusterVersion, container } = daemon;
@@ -66,7 +69,7 @@ export function* findDeployment(daemon: ImportedDaemon, member: Member, context:
     if (isLanguageSetting(setting[0])) yield setting;
 }
 
-function* launchSettings({ launch = {}, layout }: ImportedDaemon): Iterable<Setting> {
+function* launchSettings({ launch = {}, layout }: ImportedDaemon): Iterable<SettingEntry> {
   const defaults = defaultLaunch(layout);
   for (const name of launchNames) {
     const text = launch[name];
@@ -82,7 +85,7 @@ export function* settingsToWrite(
   member: Member,
   context: SettingsContext,
   isWanted: (option: string) => boolean = () => true,
-): Iterable<Setting> {
+): Iterable<SettingEntry> {
   yield* convertOptions(daemon, member, context, isWanted);
   yield* serverLineSettings(daemon, member);
   yield* keptDefaults(daemon, member);
@@ -97,7 +100,7 @@ export function* settingsToWrite(
 }
 
 /** The settings for the server's own line of zoo.cfg: `server.1=zk1:2888:3888;2181`. */
-function* serverLineSettings({ options, id }: ImportedDaemon, member: Member): Iterable<Setting> {
+function* serverLineSettings({ options, id }: ImportedDaemon, member: Member): Iterable<SettingEntry> {
   const server =
     member.role.kind === "ensemble" ? member.role.servers.find((each) => each.member === member) : undefined;
   const line = listServers(options).findLast((each) => each.id === id);
@@ -129,7 +132,7 @@ function isJavaVariable(name: string, value: string, daemon: ImportedDaemon, mem
   return name === optionsVariable && value === optionsMissingFrom(daemon.jvm, requiredJvmOptions(member)).join(" ");
 }
 
-function* variableSettings(daemon: ImportedDaemon, member: Member, files: ExtractedFiles): Iterable<Setting> {
+function* variableSettings(daemon: ImportedDaemon, member: Member, files: ExtractedFiles): Iterable<SettingEntry> {
   const { node, role } = member;
   for (const [name, value] of customVariables(daemon, node.address?.text)) {
     if (daemon.layout.service.environment?.[name] === value || isJavaVariable(name, value, daemon, member)) continue;
@@ -144,10 +147,10 @@ function* variableSettings(daemon: ImportedDaemon, member: Member, files: Extrac
   }
 }
 
-function* jvmSettings(daemon: ImportedDaemon, { role }: Member, files: ExtractedFiles): Iterable<Setting> {
+function* jvmSettings(daemon: ImportedDaemon, { role }: Member, files: ExtractedFiles): Iterable<SettingEntry> {
   const { jvm } = daemon;
   // The last heap limit wins.
-  const heap = jvm.map((word) => /^-Xmx(\d+)([kmg])$/i.exec(word)).findLast((found) => found !== null);
+  const heap = jvm.map((word) => /^-Xmx(\d+)([kmg])$/i.exec(word)).findLast((match) => match !== null);
   const [, amount, unit = ""] = heap ?? [];
   if (amount !== undefined) yield ["jvm heap", toWordOrString(sizeText(amount, unit))];
 
@@ -159,7 +162,11 @@ function* jvmSettings(daemon: ImportedDaemon, { role }: Member, files: Extracted
 }
 
 /** Declares the version of the host's Java, if the service uses that Java and it isn't the operating system's default. */
-function* javaVersionSettings(daemon: ImportedDaemon, member: Member, { java }: SettingsContext): Iterable<Setting> {
+function* javaVersionSettings(
+  daemon: ImportedDaemon,
+  member: Member,
+  { java }: SettingsContext,
+): Iterable<SettingEntry> {
   const { target, container, hostJava = java?.get(target.program) } = daemon;
   if (hostJava === undefined || container !== undefined || !sectionsOf(target).includes("jvm")) return;
   const assumed = inferredJavaRuntime(member);
@@ -167,13 +174,13 @@ function* javaVersionSettings(daemon: ImportedDaemon, member: Member, { java }: 
     yield ["jvm version", toWordOrString(String(hostJava))];
 }
 
-function* limitSettings({ behavior }: ImportedDaemon, member: Member): Iterable<Setting> {
+function* limitSettings({ serviceSettings }: ImportedDaemon, member: Member): Iterable<SettingEntry> {
   const draftLimits = limitsIn(member);
-  for (const [name, value] of Object.entries(readLimits(behavior))) {
+  for (const [name, value] of Object.entries(readLimits(serviceSettings))) {
     if (draftLimits[name] === value) continue;
     yield [
       `service ${name}`,
-      value.includes("\n") ? listOf(value.split("\n")) : toWordOrString(limitText(name, value)),
+      value.includes("\n") ? listOf(value.split("\n")) : toWordOrString(formatServiceSetting(name, value)),
     ];
   }
 }

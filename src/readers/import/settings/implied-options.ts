@@ -5,20 +5,20 @@ import { isWildcard } from "../../../compiler/model/network/loopback.ts";
 import { listServers } from "../../../compiler/record/server-line.ts";
 import { replacementsOf } from "../../../compiler/targets/defaults.ts";
 import { nameOf, type NodeFiles } from "../../hosts/files/node-files.ts";
-import type { DaemonArguments, GivenOption } from "../../hosts/daemon-arguments.ts";
+import type { DaemonArguments, ConfiguredOption } from "../../hosts/daemon-arguments.ts";
 import { fillPath } from "../../hosts/layouts/layouts.ts";
 import { stateOf } from "../nodes/node-facts.ts";
 import { parseProperties } from "../../hosts/syntax/properties.ts";
 
 type VersionedDaemon = DaemonArguments & { readonly version: Version | undefined };
 
-type Implied = readonly [option: string, text: string];
+type ImpliedOption = readonly [option: string, text: string];
 
 /** An option that the daemon is configured with keeps its value. */
 export function withImpliedOptions<Daemon extends VersionedDaemon>(daemon: Daemon, files: NodeFiles): Daemon {
   const file = daemon.definedIn ?? daemon.service;
   const implied = [...runningName(daemon, files), ...taskUser(daemon), ...disabled(daemon, files), ...listener(daemon)];
-  const given = implied.map(([name, text]): readonly [string, GivenOption] => [
+  const given = implied.map(([name, text]): readonly [string, ConfiguredOption] => [
     name,
     { text, content: undefined, file, isImplied: true },
   ]);
@@ -27,7 +27,7 @@ export function withImpliedOptions<Daemon extends VersionedDaemon>(daemon: Daemo
 }
 
 /** The host name that an agent looked up itself. Under a different name, it fails to start or loses its tasks. */
-function* runningName(daemon: VersionedDaemon, files: NodeFiles): Iterable<Implied> {
+function* runningName(daemon: VersionedDaemon, files: NodeFiles): Iterable<ImpliedOption> {
   const { target, options } = daemon;
   if (!target.identity.some(({ option }) => option === "hostname")) return;
   // If the cluster file sets `hostname_lookup`, mesosc doesn't derive a host name.
@@ -40,7 +40,7 @@ function* runningName(daemon: VersionedDaemon, files: NodeFiles): Iterable<Impli
  * Tasks run as their framework's user unless an option names a different one. Since Marathon 1.5.0, mesosc would set that option
  * to root, so a Marathon that runs as the user `marathon` gets `mesos_user = marathon`.
  */
-function* taskUser({ target, user = "root", version }: VersionedDaemon): Iterable<Implied> {
+function* taskUser({ target, user = "root", version }: VersionedDaemon): Iterable<ImpliedOption> {
   const option = target.contracts.registration?.user ?? "";
   const derivation = target.derived[option];
   // A derived constant is an object: `{ value: root, since: 1.5.0 }`. For Chronos, mesosc derives no user.
@@ -55,7 +55,7 @@ function* taskUser({ target, user = "root", version }: VersionedDaemon): Iterabl
  * A feature doesn't work `without` a library, which the file `in` has to mention. For example, Debian's ZooKeeper 3.8 gets
  * `admin.enableServer = false` unless /etc/zookeeper/conf/environment has "servlet-api".
  */
-function* disabled(daemon: VersionedDaemon, files: NodeFiles): Iterable<Implied> {
+function* disabled(daemon: VersionedDaemon, files: NodeFiles): Iterable<ImpliedOption> {
   const { layout, version } = daemon;
   for (const feature of layout.disabled ?? []) {
     if (version === undefined || !inVersionRange(feature, version)) continue;
@@ -65,7 +65,7 @@ function* disabled(daemon: VersionedDaemon, files: NodeFiles): Iterable<Implied>
 }
 
 /** A server that lists itself as `0.0.0.0` listens on all addresses. The generated list has its address instead. */
-function* listener({ target, options, version = target.defaultRelease }: VersionedDaemon): Iterable<Implied> {
+function* listener({ target, options, version = target.defaultRelease }: VersionedDaemon): Iterable<ImpliedOption> {
   const option = target.rollout.health?.peers?.anyAddress;
   if (option === undefined || findOption(target, version, option) === undefined) return;
   const servers = listServers(options);
@@ -79,7 +79,7 @@ function* listener({ target, options, version = target.defaultRelease }: Version
 function customLogging(
   daemon: DaemonArguments & { readonly version: Version | undefined },
   files: NodeFiles,
-): readonly (readonly [option: string, value: GivenOption])[] {
+): readonly (readonly [option: string, value: ConfiguredOption])[] {
   const { target, layout, options, version = target.defaultRelease } = daemon;
   // These options already reproduce the file's level and destination.
   if (options.has("log_dir") || options.has("logging_level")) return [];

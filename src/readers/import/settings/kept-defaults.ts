@@ -11,22 +11,22 @@ import { optionOf } from "../../../compiler/model/member-settings.ts";
 import { isWritten } from "../../../compiler/model/spans.ts";
 import { replacementsOf } from "../../../compiler/targets/defaults.ts";
 import { groupBy } from "../../../support/group-by.ts";
-import { resolveOption } from "../../hosts/given-option.ts";
+import { resolveOption } from "../../hosts/resolve-option.ts";
 import type { ImportedDaemon } from "../nodes/imported-node.ts";
 import type { ImportedMember } from "../roles/imported-role.ts";
 import { nodeNames, type Question } from "../report/question.ts";
-import { settingsFor, type Setting } from "./setting-values.ts";
+import { settingsFor, type SettingEntry } from "./setting-values.ts";
 import { unset, toWordOrString } from "../../../formatter/write-value.ts";
 
 /**
  * For example, mesosc would turn on purging, so a zoo.cfg without that option gets `autopurge.purgeInterval = 0`, the default.
  * There are no such settings if the daemon's configuration file is missing, because it may set anything.
  */
-export function* keptDefaults(daemon: ImportedDaemon, member: Member): Iterable<Setting> {
+export function* keptDefaults(daemon: ImportedDaemon, member: Member): Iterable<SettingEntry> {
   if (daemon.missing.length > 0) return;
   // A value is "unknown" if only the running process has it, as when a command computes it. The daemon then does have its main
   // port, the one for health checks. Treating that option as absent would write `clientPort = 0`, which closes the port.
-  const unknown = new Set(daemon.unused.flatMap(({ names, because }) => (because === "unknown" ? names : [])));
+  const unknown = new Set(daemon.importIssues.flatMap(({ names, cause }) => (cause === "unknown" ? names : [])));
   const isUnknownPort = ({ name }: Option): boolean => name === daemon.target.rollout.health?.port && unknown.has(name);
   for (const option of addedOptions(daemon, member)) if (!isUnknownPort(option)) yield* keptOption(option, member);
   for (const name of addedVariables(daemon, member)) yield [`environment ${name}`, unset];
@@ -50,13 +50,13 @@ export function requiredOptions(members: readonly LinkedMember[]): readonly Assu
   return members.flatMap((each) => assumedOptions(each).map((setting) => ({ ...each, setting })));
 }
 
-export function aboutRequiredOptions(assumed: readonly AssumedOption[]): readonly Question[] {
+export function askAboutRequiredOptions(assumed: readonly AssumedOption[]): readonly Question[] {
   const groups = groupBy(assumed, ({ daemon, setting }) => `${daemon.target.name} ${setting.option.name}`);
-  return [...groups.values()].map((own) => {
-    const [{ daemon, setting }] = own;
+  return [...groups.values()].map((group) => {
+    const [{ daemon, setting }] = group;
     const { name } = setting.option;
     return {
-      text: `Which ${name} does ${daemon.target.title} on ${nodeNames(own)} use? The option is required, but the files don't set it. Assumed ${setting.text}.`,
+      text: `Which ${name} does ${daemon.target.title} on ${nodeNames(group)} use? The option is required, but the files don't set it. Assumed ${setting.text}.`,
       help: `If that is wrong, set \`${name}\` in its role.`,
     };
   });
@@ -65,7 +65,7 @@ export function aboutRequiredOptions(assumed: readonly AssumedOption[]): readonl
 function assumedOptions({ daemon, member }: LinkedMember): readonly MemberSetting[] {
   // Other questions cover a missing file, and a directory inside a container.
   if (daemon.missing.length > 0) return [];
-  const asked = new Set(daemon.unused.flatMap(({ names, question }) => (question === undefined ? [] : names)));
+  const asked = new Set(daemon.importIssues.flatMap(({ names, question }) => (question === undefined ? [] : names)));
   return addedOptions(daemon, member)
     .filter((option) => option.default === undefined && isRequired(option, member) && !asked.has(option.name))
     .flatMap(({ name }) => member.settings.get(name) ?? [])
@@ -93,7 +93,7 @@ function isGiven(name: string, { target, options }: ImportedDaemon, { version }:
 }
 
 /** Prefers the daemon's default value to `unset`. A required option keeps mesosc's value. */
-function keptOption(option: Option, member: Member): readonly Setting[] {
+function keptOption(option: Option, member: Member): readonly SettingEntry[] {
   const { name, facts } = option;
   // With this value, mesosc leaves the option out of the generated file: `clientPort = 0`.
   if (facts.omittedIf !== undefined) return [[name, toWordOrString(facts.omittedIf)]];

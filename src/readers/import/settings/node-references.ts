@@ -6,22 +6,22 @@ import type { ImportedNode } from "../nodes/imported-node.ts";
 import { stringOf, type StringPart } from "./setting-values.ts";
 import { writeValue } from "../../../formatter/write-value.ts";
 
-export type OnNode = readonly [node: ImportedNode, value: NewValue];
+export type NodeValue = readonly [node: ImportedNode, value: NewValue];
 
 /** Uses a reference only if it makes the values of several nodes equal, because any other match can be a coincidence. */
-export function withReferences(setting: string, values: readonly OnNode[]): readonly OnNode[] {
+export function withReferences(setting: string, values: readonly NodeValue[]): readonly NodeValue[] {
   if (values.length === 1) return values.map(([node, value]) => [node, referAlone(setting, value, node)]);
   if (countDistinct(values) < 2) return values;
   const pairs = values.map(([node, value]) => ({ node, value, referring: refer(value, node, true) }));
   const groups = groupBy(pairs, ({ referring }) => writeValue(referring));
-  const referring = pairs.map(({ node, value, referring }): OnNode => {
+  const referring = pairs.map(({ node, value, referring }): NodeValue => {
     const isShared = (groups.get(writeValue(referring))?.length ?? 0) > 1;
     return [node, isShared ? referring : value];
   });
   return countDistinct(referring) < countDistinct(values) ? referring : values;
 }
 
-function countDistinct(values: readonly OnNode[]): number {
+function countDistinct(values: readonly NodeValue[]): number {
   return new Set(values.map(([, value]) => writeValue(value))).size;
 }
 
@@ -40,18 +40,18 @@ function refer(value: NewValue, node: ImportedNode, includesName: boolean): NewV
   const { name, address = name } = node;
   if (!includesName && !/[.:]/.test(address)) return value;
   const text = plainText(value) ?? "";
-  const referenceTo = (found: string): StringPart => ({
+  const referenceTo = (matched: string): StringPart => ({
     kind: "interpolation",
-    path: found === name ? "node.name" : "node.address",
+    path: matched === name ? "node.name" : "node.address",
   });
   // This common case avoids compiling a regular expression for each node.
   if (text === address || (text === name && includesName)) return { kind: "string", parts: [referenceTo(text)] };
   if (!text.includes(name) && !text.includes(address)) return value;
   const parts: StringPart[] = [];
   let done = 0;
-  for (const { 0: found, index } of text.matchAll(patternFor(includesName ? name : address, address))) {
-    parts.push({ kind: "text", text: text.slice(done, index) }, referenceTo(found));
-    done = index + found.length;
+  for (const { 0: matched, index } of text.matchAll(patternFor(includesName ? name : address, address))) {
+    parts.push({ kind: "text", text: text.slice(done, index) }, referenceTo(matched));
+    done = index + matched.length;
   }
   return parts.length === 0 ? value : stringOf([...parts, { kind: "text", text: text.slice(done) }]);
 }

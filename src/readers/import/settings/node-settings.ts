@@ -2,7 +2,7 @@
 import { languageSetting } from "../../../compiler/link/values/language-settings.ts";
 import { plainText, type NewValue } from "../../../compiler/syntax/literal-value.ts";
 import type { ImportedNode } from "../nodes/imported-node.ts";
-import type { OnNode } from "./node-references.ts";
+import type { NodeValue } from "./node-references.ts";
 import { stringOf } from "./setting-values.ts";
 
 export interface NodeSettings {
@@ -15,7 +15,7 @@ export interface NodeSettings {
   readonly move: (
     name: string,
     role: string,
-    values: readonly OnNode[],
+    values: readonly NodeValue[],
     which: "any" | "shared",
   ) => NewValue | undefined;
 }

@@ -11,13 +11,13 @@ import type { NewValue } from "../../../compiler/syntax/literal-value.ts";
 import { memoizeByText } from "../../../support/memoize.ts";
 import { Secret } from "../../../support/secret.ts";
 import { mentionsPassword } from "../../../support/plain-passwords.ts";
-import { resolveOption, type ResolvedOption } from "../../hosts/given-option.ts";
+import { resolveOption, type ResolvedOption } from "../../hosts/resolve-option.ts";
 import { givenValue } from "../../hosts/daemon-record.ts";
 import { replacementsOf } from "../../../compiler/targets/defaults.ts";
 import { withoutPort } from "../nodes/host-names.ts";
 import type { ImportedDaemon } from "../nodes/imported-node.ts";
 import type { ExtractedFiles } from "./extracted-files.ts";
-import { listOf, settingsFor, type Setting } from "./setting-values.ts";
+import { listOf, settingsFor, type SettingEntry } from "./setting-values.ts";
 import { toWordOrString, wordOf } from "../../../formatter/write-value.ts";
 
 export interface OptionContext {
@@ -41,7 +41,7 @@ export function* convertOptions(
   member: Member,
   context: OptionContext,
   isWanted: (key: string) => boolean,
-): Iterable<Setting> {
+): Iterable<SettingEntry> {
   const { target, options, secrets, version = member.version } = daemon;
   for (const [name, given] of options) {
     if (binaryCharacter.test(given.text ?? "")) {
@@ -67,7 +67,7 @@ function convertOption(
   isPrivate: boolean,
   member: Member,
   context: OptionContext,
-): readonly Setting[] {
+): readonly SettingEntry[] {
   const { option, text = "true", content } = resolved;
   // The name in `secrets/` or `files/`, if the value is extracted from the cluster file.
   const fileName = `${member.role.name}-${option.name}`;
@@ -152,8 +152,8 @@ function toEnsemblePath(text: string, context: OptionContext): NewValue | undefi
 function findEnsemble(servers: readonly string[], { ensembles, hostName }: OptionContext): Ensemble | undefined {
   const used = new Set(servers.map((server) => hostName(withoutPort(server))));
   return ensembles.find((ensemble) => {
-    const own = new Set(ensemble.servers.map(({ clientHost }) => hostName(clientHost)));
-    return used.size === own.size && [...used].every((host) => own.has(host));
+    const ensembleHosts = new Set(ensemble.servers.map(({ clientHost }) => hostName(clientHost)));
+    return used.size === ensembleHosts.size && [...used].every((host) => ensembleHosts.has(host));
   });
 }
 

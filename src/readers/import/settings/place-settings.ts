@@ -11,16 +11,16 @@ import type { ImportedDaemon } from "../nodes/imported-node.ts";
 import type { ImportedRole } from "../roles/imported-role.ts";
 import type { NodeSettings } from "./node-settings.ts";
 import { selectorText, type Selector } from "../nodes/node-names.ts";
-import { withReferences, type OnNode } from "./node-references.ts";
-import type { Setting } from "./setting-values.ts";
+import { withReferences, type NodeValue } from "./node-references.ts";
+import type { SettingEntry } from "./setting-values.ts";
 import { writeValue } from "../../../formatter/write-value.ts";
 
 export type DaemonSettings = ReadonlyMap<ImportedDaemon, ReadonlyMap<string, NewValue>>;
 
 /** A setting of a role. The selector is empty if all its nodes have it. */
-export interface Placed {
+export interface PlacedSetting {
   readonly selector: string;
-  readonly setting: Setting;
+  readonly setting: SettingEntry;
 }
 
 interface RoleContext {
@@ -40,14 +40,14 @@ export function placeSettings(
   nodeSettings: NodeSettings,
   select: Selector,
   maxInRole = 0,
-): readonly Placed[] {
+): readonly PlacedSetting[] {
   const all: string[] = [];
-  const valuesByName = new Map<string, OnNode[]>();
+  const valuesByName = new Map<string, NodeValue[]>();
   for (const { node, daemon } of role.members) {
-    const own = settings.get(daemon);
-    if (own === undefined) continue;
+    const daemonSettings = settings.get(daemon);
+    if (daemonSettings === undefined) continue;
     all.push(node.name);
-    for (const [name, value] of own) {
+    for (const [name, value] of daemonSettings) {
       const values = valuesByName.get(name) ?? [];
       valuesByName.set(name, values);
       values.push([node, value]);
@@ -58,9 +58,9 @@ export function placeSettings(
   );
 }
 
-function placeSetting(name: string, values: readonly OnNode[], context: RoleContext): readonly Placed[] {
+function placeSetting(name: string, values: readonly NodeValue[], context: RoleContext): readonly PlacedSetting[] {
   const { role, all, nodeSettings, maxInRole } = context;
-  const place = (nodes: readonly OnNode[], value: NewValue): Placed => ({
+  const place = (nodes: readonly NodeValue[], value: NewValue): PlacedSetting => ({
     selector: scopeOf(nodes, context).selector,
     setting: [name, value],
   });
@@ -73,8 +73,8 @@ function placeSetting(name: string, values: readonly OnNode[], context: RoleCont
   const exceptions = hasMajority ? smaller : groups;
 
   // An explicit list of nodes doesn't cover new nodes. A reference to a node setting forces new nodes to define it.
-  const needsList = exceptions.some((group) => !scopeOf(group, context).isOpen);
-  if (needsList && groups.length > maxInRole && scopeOf(values, context).isOpen) {
+  const needsList = exceptions.some((group) => !scopeOf(group, context).matchesNewNodes);
+  if (needsList && groups.length > maxInRole && scopeOf(values, context).matchesNewNodes) {
     // If new nodes can inherit the majority's value, the setting only moves if the nodes already have a setting with the same
     // values ("shared"). Otherwise, a new node setting may be created ("any"). There is no reference if the move isn't possible.
     const canInherit = hasMajority && !isIdentity(name, largest, role);
@@ -85,7 +85,7 @@ function placeSetting(name: string, values: readonly OnNode[], context: RoleCont
   return hasMajority ? [place(values, valueIn(largest)), ...placed] : placed;
 }
 
-function valueIn([[, value]]: Group<OnNode>): NewValue {
+function valueIn([[, value]]: Group<NodeValue>): NewValue {
   return value;
 }
 
@@ -93,7 +93,7 @@ function valueIn([[, value]]: Group<OnNode>): NewValue {
  * A daemon can't change these settings later, so a new node must not silently inherit another group's value.
  * The option of "attributes rack" is `attributes`. A value such as "${node.name}" is safe, because it differs on each node.
  */
-function isIdentity(name: string, majority: readonly OnNode[], { members }: ImportedRole): boolean {
+function isIdentity(name: string, majority: readonly NodeValue[], { members }: ImportedRole): boolean {
   const [section] = name.split(" ");
   const identity = members[0]?.daemon.target.identity ?? [];
   return (
@@ -105,24 +105,25 @@ function isIdentity(name: string, majority: readonly OnNode[], { members }: Impo
 interface Scope {
   readonly selector: string;
   /** Whether new nodes get the setting. True for `gpu*` and `a* except a7`, and false for `a[1..20]`. */
-  readonly isOpen: boolean;
+  readonly matchesNewNodes: boolean;
 }
 
 /** The largest fraction of a role's nodes that is excluded with `except`. */
 const fewNodes = 1 / 4;
 
-function scopeOf(values: readonly OnNode[], { all, select }: RoleContext): Scope {
+function scopeOf(values: readonly NodeValue[], { all, select }: RoleContext): Scope {
   const selected = new Set(values.map(([node]) => node.name));
   const others = all.filter((node) => !selected.has(node));
-  if (others.length === 0) return { selector: "", isOpen: true };
+  if (others.length === 0) return { selector: "", matchesNewNodes: true };
 
   const terms = select([...selected]);
-  if (terms.every(({ isOpen }) => isOpen)) return { selector: selectorText(terms), isOpen: true };
+  if (terms.every(({ matchesNewNodes }) => matchesNewNodes))
+    return { selector: selectorText(terms), matchesNewNodes: true };
 
   if (others.length <= all.length * fewNodes) {
     const whole = select(all);
-    if (whole.every(({ isOpen }) => isOpen))
-      return { selector: `${selectorText(whole)} except ${selectorText(select(others))}`, isOpen: true };
+    if (whole.every(({ matchesNewNodes }) => matchesNewNodes))
+      return { selector: `${selectorText(whole)} except ${selectorText(select(others))}`, matchesNewNodes: true };
   }
-  return { selector: selectorText(terms), isOpen: false };
+  return { selector: selectorText(terms), matchesNewNodes: false };
 }

@@ -4,10 +4,10 @@ import type { NewValue } from "../../../compiler/syntax/literal-value.ts";
 import { toWordOrString, wordOf } from "../../../formatter/write-value.ts";
 
 /** A setting in a role's block. Its name is prefixed with its section, if any: `quorum`, `environment GLOG_v`. */
-export type Setting = readonly [name: string, value: NewValue];
+export type SettingEntry = readonly [name: string, value: NewValue];
 
 /** Each entry of `resources` and `attributes` becomes a separate setting. */
-export function settingsFor({ type, separator }: Option, name: string, text: string): readonly Setting[] {
+export function settingsFor({ type, separator }: Option, name: string, text: string): readonly SettingEntry[] {
   if (type === "resources" || type === "attributes") {
     const entries = text.split(type === "attributes" ? /[;\n]/ : ";").map((entry) => readEntry(entry, type));
     const joined = entries.every((entry) => entry !== undefined) ? joinRanges(entries) : undefined;
@@ -18,7 +18,7 @@ export function settingsFor({ type, separator }: Option, name: string, text: str
 }
 
 /** Merges repeated ranges, as in `ports:[1-2];ports:[5-6]`. Returns undefined if any other entry is repeated. */
-function joinRanges(entries: readonly Setting[]): readonly Setting[] | undefined {
+function joinRanges(entries: readonly SettingEntry[]): readonly SettingEntry[] | undefined {
   const joined = new Map<string, NewValue>();
   for (const [name, value] of entries) {
     const before = joined.get(name);
@@ -38,7 +38,7 @@ export function stringOf(parts: readonly StringPart[]): NewValue {
 }
 
 /** Formats a setting of the `service` section. Records store durations as seconds, so `20` becomes `20s`. */
-export function limitText(name: string, value: string): string {
+export function formatServiceSetting(name: string, value: string): string {
   return /_(?:delay|timeout)$/.test(name) ? `${value}s` : value;
 }
 
@@ -47,7 +47,7 @@ export function listOf(texts: readonly string[]): NewValue {
 }
 
 /** Parses `cpus:8` or `ports:[31000-32000]`. Returns undefined for entries that need a string, such as reservations. */
-function readEntry(entry: string, type: "resources" | "attributes"): Setting | undefined {
+function readEntry(entry: string, type: "resources" | "attributes"): SettingEntry | undefined {
   const [, name, value = ""] = /^([A-Za-z][\w-]*)\s*:\s*(.*)$/.exec(entry.trim()) ?? [];
   if (name === undefined || value === "") return undefined;
   if (type === "attributes") return [name, toWordOrString(value)];

@@ -4,7 +4,7 @@ import clientIncompatible from "../../../compiler/checks/clients/client-incompat
 import type { Diagnostic } from "../../../compiler/diagnostics/code.ts";
 import type { ImagesWithoutZooKeeper, Targets } from "../../../compiler/targets/target.ts";
 import { firstOfEach } from "../../../support/group-by.ts";
-import type { ContainerFacts } from "../../hosts/containers/container-facts.ts";
+import type { ContainerSpec } from "../../hosts/containers/container-spec.ts";
 import { imageName, isLatest, numberOfTag } from "../../hosts/containers/container-images.ts";
 import { finding } from "../finding.ts";
 import { locateOrDaemon } from "./context.ts";
@@ -13,30 +13,31 @@ import type { ContainerProject } from "./project.ts";
 /** Reports `KAFKA_ZOOKEEPER_CONNECT: zk:2181` in a container of `confluentinc/cp-kafka:8.0.0`. */
 export function* checkClientImages(project: ContainerProject, { clients }: Targets): Iterable<Diagnostic> {
   const images = [...clients.values()].flatMap(({ imagesWithoutZooKeeper = [] }) => imagesWithoutZooKeeper);
-  // `strings` are the clients' connection strings. One that isn't certain is a mere list of addresses, which may not be for
-  // ZooKeeper. A container that only runs the image's tools often has a dummy string, such as `ignored`.
-  const toServers = project.strings.filter(
-    ({ client, addresses, isCertain }) =>
-      isCertain && addresses.some(({ host }) => project.resolve(host.text.toLowerCase(), client)?.[0] !== undefined),
+  // A mere list of addresses may not be for ZooKeeper. A container that only runs the image's tools often has a dummy string,
+  // such as `ignored`.
+  const toServers = project.connectionStrings.filter(
+    ({ client, addresses, isKnownToBeZooKeeper }) =>
+      isKnownToBeZooKeeper &&
+      addresses.some(({ host }) => project.resolve(host.text.toLowerCase(), client)?.[0] !== undefined),
   );
   // An overlay can still change such a manifest, including the client's image and variables.
-  const isKustomizeBase = project.servers.some(({ host }) => host.doubts?.some(({ cause }) => cause === "base"));
+  const isKustomizeBase = project.servers.some(({ host }) => host.uncertainties?.some(({ cause }) => cause === "base"));
   for (const { client, list } of firstOfEach(toServers, (string) => string.client)) {
     const image = images.find((each) => includesImage(each, client.image));
     if (image === undefined || isGiven(image.requires, client)) continue;
     const mayBeConfigured = !startsFromVariables(client) || isKustomizeBase ? "unread-file" : undefined;
-    const reservation = isLatest(client.image) ? "moving-tag" : mayBeConfigured;
+    const severityCap = isLatest(client.image) ? "moving-tag" : mayBeConfigured;
     const subject = isLatest(client.image) ? `the newest ${imageName(client.image)}` : client.image;
     yield finding(
       clientIncompatible,
       locateOrDaemon(project.servers[0], list),
       {
         // Without the service's name, all services of one image share a finding.
-        message: `${subject} doesn't support ZooKeeper, so it ${reservation === undefined ? "doesn't start" : "can't use this server"}`,
+        message: `${subject} doesn't support ZooKeeper, so it ${severityCap === undefined ? "doesn't start" : "can't use this server"}`,
         label: `no ZooKeeper support since ${image.since}`,
         help: `use a tag of the ${image.last} series, or migrate the data out of ZooKeeper and set \`${image.requires}\``,
       },
-      reservation,
+      severityCap,
     );
   }
 }
@@ -48,12 +49,12 @@ function includesImage({ names, since }: ImagesWithoutZooKeeper, image: string):
   return tag === undefined ? isLatest(image) : compareVersions(tag, since) >= 0;
 }
 
-function isGiven(name: string, { variables, inheritedVariables }: ContainerFacts): boolean {
+function isGiven(name: string, { variables, inheritedVariables }: ContainerSpec): boolean {
   return variables.some(({ origin }) => origin.name.text === name) || inheritedVariables?.has(name) === true;
 }
 
 /** Whether the image's own command runs, with no other configuration than the variables that the files show. */
-function startsFromVariables({ inheritedVariables, command, mounts }: ContainerFacts): boolean {
+function startsFromVariables({ inheritedVariables, command, mounts }: ContainerSpec): boolean {
   const mayMountConfiguration = mounts?.some(({ target }) => /conf|\.properties$/.test(target.text)) ?? true;
   return inheritedVariables !== undefined && command.length === 0 && !mayMountConfiguration;
 }

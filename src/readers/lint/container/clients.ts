@@ -1,20 +1,19 @@
 // Reports the connection strings in a project that don't match its servers.
 //
-// A project is a set of containers that start together. If its server `zk` has `ports: ["2182:2181"]`, the string `zk:2182` is
-// reported, with the fix `zk:2181`. A string `isCertain` if it is known to be for ZooKeeper, like a `zk://` URL or the value of
-// `KAFKA_ZOOKEEPER_CONNECT`. Any other list of addresses is only checked if all its hosts are servers.
+// If the server `zk` has `ports: ["2182:2181"]`, the string `zk:2182` is reported, with the fix `zk:2181`. A `zk://` URL or the
+// value of `KAFKA_ZOOKEEPER_CONNECT` is always checked, and any other list of addresses only if all its hosts are servers.
 import type { Problem } from "../../../compiler/checks/check.ts";
 import type { Diagnostic } from "../../../compiler/diagnostics/code.ts";
 import { nearestNode } from "../../../compiler/diagnostics/nearest.ts";
 import { didYouMean } from "../../../compiler/diagnostics/wording.ts";
 import { connectionStringWrong } from "../codes.ts";
-import type { ContainerFacts } from "../../hosts/containers/container-facts.ts";
+import type { ContainerSpec } from "../../hosts/containers/container-spec.ts";
 import type { Traced } from "../../hosts/syntax/traced.ts";
 import { isAddress, isReachable } from "../../import/nodes/host-names.ts";
 import { isPlaceholderHost } from "../../hosts/syntax/placeholders.ts";
 import { finding } from "../finding.ts";
 import type { ConnectionString, ServerAddress } from "./connection-strings.ts";
-import { isCutOff, locateOrDaemon, replaceWritten, type ContainedServer } from "./context.ts";
+import { isCutOff, locateOrDaemon, replaceWritten, type ContainerizedServer } from "./context.ts";
 import { findListeners } from "./listeners.ts";
 import type { ContainerProject } from "./project.ts";
 import { hasSharedNetwork } from "./published-ports.ts";
@@ -23,14 +22,14 @@ interface ResolvedAddress extends ServerAddress {
   /** In lowercase. */
   readonly name: string;
   /** Several servers can share an alias. Undefined if no container has the name. */
-  readonly servers: readonly ContainedServer[] | undefined;
+  readonly servers: readonly ContainerizedServer[] | undefined;
 }
 
 interface StringContext extends ConnectionString {
   readonly project: ContainerProject;
   readonly resolved: readonly ResolvedAddress[];
   /** The servers of the same ensemble that the string doesn't name. */
-  readonly omitted: readonly ContainedServer[];
+  readonly omitted: readonly ContainerizedServer[];
 }
 
 interface Mistake extends Pick<Problem, "message" | "label" | "help"> {
@@ -42,7 +41,7 @@ const defaultPort = 2181;
 
 export function* checkClients(project: ContainerProject): Iterable<Diagnostic> {
   const [subject] = project.servers;
-  for (const string of project.strings) {
+  for (const string of project.connectionStrings) {
     for (const { at, replacement, ...words } of findMistakes(resolveString(string, project)))
       yield finding(connectionStringWrong, locateOrDaemon(subject, at), {
         ...words,
@@ -65,8 +64,8 @@ function resolveString(string: ConnectionString, project: ContainerProject): Str
 }
 
 function* findMistakes(context: StringContext): Iterable<Mistake> {
-  const { client, chroot, resolved, isCertain } = context;
-  if (!isCertain && !resolved.every(({ servers = [] }) => servers.length > 0)) return;
+  const { client, chroot, resolved, isKnownToBeZooKeeper } = context;
+  if (!isKnownToBeZooKeeper && !resolved.every(({ servers = [] }) => servers.length > 0)) return;
   if (/^\/[^,?]*,[\w.-]+:\d/.test(chroot.text))
     yield {
       at: chroot,
@@ -79,18 +78,18 @@ function* findMistakes(context: StringContext): Iterable<Mistake> {
   for (const address of resolved) {
     const { name, port, servers = [] } = address;
     // A server has several ports, and a list of unknown purpose can name them all.
-    const identity = servers.length === 1 && isCertain ? servers[0] : `${name}:${port?.text ?? defaultPort}`;
-    const mistake = seen.has(identity) ? describeRepetition(address, context) : judgeAddress(address, context);
+    const identity = servers.length === 1 && isKnownToBeZooKeeper ? servers[0] : `${name}:${port?.text ?? defaultPort}`;
+    const mistake = seen.has(identity) ? describeRepetition(address, context) : findAddressMistake(address, context);
     seen.add(identity);
     if (mistake !== undefined) yield mistake;
   }
 }
 
-function describeRepetition({ written, host, servers = [] }: ResolvedAddress, context: StringContext): Mistake {
+function describeRepetition({ sourceText, host, servers = [] }: ResolvedAddress, context: StringContext): Mistake {
   const [omitted, ...others] = servers.length === 0 ? [] : context.omitted;
   const replacement = omitted && formatAddress(omitted);
   return {
-    at: written,
+    at: sourceText,
     message: `the connection string of ${context.client.name} lists ${host.text} more than once${omitted === undefined ? "" : `, and lacks ${omitted.host.node.name}`}`,
     label: "repeated",
     help: replacement === undefined ? "list each server once" : `write ${replacement} instead`,
@@ -98,43 +97,46 @@ function describeRepetition({ written, host, servers = [] }: ResolvedAddress, co
   };
 }
 
-function judgeAddress(address: ResolvedAddress, context: StringContext): Mistake | undefined {
+function findAddressMistake(address: ResolvedAddress, context: StringContext): Mistake | undefined {
   const { name, servers } = address;
   const { network } = context.client;
   // With "shared", the client uses another container's network, so its own settings don't show what it can reach.
   if (network === undefined || network.mode === "shared") return undefined;
-  if (!isReachable(name) || name === "host.docker.internal") return judgeHostAddress(address, context);
+  if (!isReachable(name) || name === "host.docker.internal") return findHostAddressMistake(address, context);
   // On the host's network, the names are those of the host.
   if (network.mode === "host") return undefined;
-  if (servers === undefined) return judgeUnknownHost(address, context);
-  return judgeNetwork(address, context) ?? judgePort(address, context);
+  if (servers === undefined) return findUnknownHostMistake(address, context);
+  return findNetworkMistake(address, context) ?? findPortMistake(address, context);
 }
 
-function judgePort(address: ResolvedAddress, { client, isCertain }: StringContext): Mistake | undefined {
-  const { written, host, port, servers = [] } = address;
+function findPortMistake(
+  address: ResolvedAddress,
+  { client, isKnownToBeZooKeeper }: StringContext,
+): Mistake | undefined {
+  const { sourceText, host, port, servers = [] } = address;
   const used = readPort(address, client);
   const [server] = servers;
   if (server === undefined || used === undefined) return undefined;
-  const accepts = (each: ContainedServer): boolean => {
+  const accepts = (each: ContainerizedServer): boolean => {
     const { clientPorts, ports } = findListeners(each);
     // A Kubernetes Service has its own port, which other pods use too.
-    const isForwarded = each.facts.engine === "kubernetes" && findPublished(each, used) !== undefined;
+    const isForwarded = each.spec.engine === "kubernetes" && findPublished(each, used) !== undefined;
     return (
       clientPorts.length === 0 ||
       clientPorts.includes(used) ||
       isForwarded ||
-      (!isCertain && ports?.has(used) !== false)
+      (!isKnownToBeZooKeeper && ports?.has(used) !== false)
     );
   };
   if (servers.some(accepts)) return undefined;
   const [clientPort] = findListeners(server).clientPorts;
   // The name of a pod has a number, and any other name is that of a Service.
-  const isService = server.facts.engine === "kubernetes" && !/^[^.]*-\d+(?:\.|$)/.test(host.text);
-  const forwarded = server.facts.ports?.find((each) => each.published && each.target.text === String(clientPort));
+  const isService = server.spec.engine === "kubernetes" && !/^[^.]*-\d+(?:\.|$)/.test(host.text);
+  const forwarded = server.spec.ports?.find((each) => each.published && each.target.text === String(clientPort));
   const right = (isService ? forwarded?.published : undefined) ?? clientPort;
   const isPublished = findPublished(server, used) !== undefined;
   return {
-    at: written,
+    at: sourceText,
     message: `${client.name} connects to ${port === undefined ? "the default port" : "port"} ${used} of ${host.text}, but the client port is ${right}`,
     label: isPublished ? "a published port applies only on the host" : "wrong port",
     help: `write ${host.text}:${right}`,
@@ -142,9 +144,12 @@ function judgePort(address: ResolvedAddress, { client, isCertain }: StringContex
   };
 }
 
-function judgeNetwork({ host, name, servers = [] }: ResolvedAddress, { client }: StringContext): Mistake | undefined {
-  const [network] = servers[0]?.facts.network?.networks ?? [];
-  if (network === undefined || !servers.every(({ facts }) => isCutOff(client, facts, name))) return undefined;
+function findNetworkMistake(
+  { host, name, servers = [] }: ResolvedAddress,
+  { client }: StringContext,
+): Mistake | undefined {
+  const [network] = servers[0]?.spec.network?.networks ?? [];
+  if (network === undefined || !servers.every(({ spec }) => isCutOff(client, spec, name))) return undefined;
   return {
     at: host,
     message: `${client.name} can't reach ${host.text}, because the two containers have no network in common`,
@@ -154,57 +159,60 @@ function judgeNetwork({ host, name, servers = [] }: ResolvedAddress, { client }:
 }
 
 /** A loopback address is that of the host only on the host's network. */
-function judgeHostAddress(address: ResolvedAddress, { client, project }: StringContext): Mistake | undefined {
-  const { written, host, name } = address;
+function findHostAddressMistake(address: ResolvedAddress, { client, project }: StringContext): Mistake | undefined {
+  const { sourceText, host, name } = address;
   const used = readPort(address, client);
   // If any containers share a network, `localhost` may be a server there.
   if (used === undefined || client.engine !== "docker" || hasSharedNetwork(project.containers)) return undefined;
-  const listensOn = (server: ContainedServer): boolean => findListeners(server).clientPorts.includes(used);
-  const isOnHost = (server: ContainedServer): boolean =>
-    findPublished(server, used) !== undefined || (server.facts.network?.mode === "host" && listensOn(server));
+  const listensOn = (server: ContainerizedServer): boolean => findListeners(server).clientPorts.includes(used);
+  const isOnHost = (server: ContainerizedServer): boolean =>
+    findPublished(server, used) !== undefined || (server.spec.network?.mode === "host" && listensOn(server));
   // Any other port can be that of an embedded server, or of a server outside the project.
   const server = project.servers.find(isOnHost) ?? project.servers.find(listensOn);
   if (server === undefined) return undefined;
 
   if (!isReachable(name) && client.network?.mode === "own") {
-    const replacement = server.facts.network?.mode === "own" ? formatAddress(server) : undefined;
+    const replacement = server.spec.network?.mode === "own" ? formatAddress(server) : undefined;
     return {
-      at: written,
-      message: `${client.name} can't reach ${server.facts.name} at ${host.text}, because each container has its own network`,
+      at: sourceText,
+      message: `${client.name} can't reach ${server.spec.name} at ${host.text}, because each container has its own network`,
       label: `this is ${client.name} itself`,
       help: `write ${replacement ?? "an address of the host"}`,
       replacement,
     };
   }
-  const published = server.facts.ports?.find(({ target }) => target.text === String(used))?.published;
+  const published = server.spec.ports?.find(({ target }) => target.text === String(used))?.published;
   if (isOnHost(server) || published === undefined || !/^\d+$/.test(published)) return undefined;
   return {
-    at: written,
-    message: `${client.name} connects to port ${used} of the host, but ${server.facts.name} publishes its client port as ${published}`,
+    at: sourceText,
+    message: `${client.name} connects to port ${used} of the host, but ${server.spec.name} publishes its client port as ${published}`,
     label: "wrong port",
     help: `write ${host.text}:${published}`,
     replacement: `${host.text}:${published}`,
   };
 }
 
-function judgeUnknownHost({ written, host, name }: ResolvedAddress, context: StringContext): Mistake | undefined {
+function findUnknownHostMistake(
+  { sourceText, host, name }: ResolvedAddress,
+  context: StringContext,
+): Mistake | undefined {
   const { client, resolved, omitted, project } = context;
   if (isAddress(name) || isPlaceholderHost(name)) return undefined;
   // A name that differs from a server's only in its number was meant for the same ensemble, whatever else resolves.
   const withoutNumbers = (text: string): string => text.replaceAll(/\d+/g, "0");
   const sibling = resolved.find((each) => each.servers?.[0] && withoutNumbers(each.name) === withoutNumbers(name));
-  const { servers = [], lines = [] } = sibling?.servers?.[0]?.ensemble ?? {};
+  const { servers = [], majorityLines = [] } = sibling?.servers?.[0]?.ensemble ?? {};
   // If all servers in the `server.N` lines of that ensemble are in this project, `zk4` next to `zk1` can't be a further one.
-  const isEnsembleComplete = lines.length > 1 && servers.length >= lines.length;
-  const mayBeOutside = name.includes(".") || client.network?.isOpen !== false;
-  const isListed = project.servers.some((server) => server.lines.some((line) => line.host === name));
+  const isEnsembleComplete = majorityLines.length > 1 && servers.length >= majorityLines.length;
+  const mayBeOutside = name.includes(".") || client.network?.resolvesExternalNames !== false;
+  const isListed = project.servers.some((server) => server.serverLines.some((line) => line.host === name));
   // A name that could resolve outside the project is reported only if the ensemble is complete and no server lists that name.
   if (mayBeOutside && (!isEnsembleComplete || isListed)) return undefined;
 
-  const names = omitted.map(({ facts }) => facts.name);
+  const names = omitted.map(({ spec }) => spec.name);
   const near = nearestNode(name, names);
   // A single word that resembles no server can be a dummy, such as `ignored` in a container that only runs tools.
-  if (near === undefined && resolved.length === 1 && written.text === host.text && !/zk|zoo/.test(name))
+  if (near === undefined && resolved.length === 1 && sourceText.text === host.text && !/zk|zoo/.test(name))
     return undefined;
   const meant = near ?? (names.length === 1 ? names[0] : undefined);
   const replacement = client.engine === "docker" ? meant : undefined;
@@ -212,25 +220,25 @@ function judgeUnknownHost({ written, host, name }: ResolvedAddress, context: Str
     at: host,
     message: `${client.name} connects to ${host.text}, but no container of the project has that name`,
     label: didYouMean(replacement, "unknown server"),
-    help: omitted.length === 0 ? `remove ${written.text}` : "write the name of a server",
+    help: omitted.length === 0 ? `remove ${sourceText.text}` : "write the name of a server",
     replacement,
   };
 }
 
 /** Undefined if the address has no port, and another variable seems to provide it. */
-function readPort({ port }: ServerAddress, { variables }: ContainerFacts): number | undefined {
+function readPort({ port }: ServerAddress, { variables }: ContainerSpec): number | undefined {
   if (port !== undefined) return Number(port.text);
   return variables.some(({ origin: { name } }) => /zoo|zk/i.test(name.text) && /port/i.test(name.text))
     ? undefined
     : defaultPort;
 }
 
-function findPublished({ facts }: ContainedServer, port: number): Traced | undefined {
-  return facts.ports?.find(({ published }) => published === String(port))?.target;
+function findPublished({ spec }: ContainerizedServer, port: number): Traced | undefined {
+  return spec.ports?.find(({ published }) => published === String(port))?.target;
 }
 
 /** Undefined for a pod, whose address has the name of a Service. */
-function formatAddress(server: ContainedServer): string | undefined {
+function formatAddress(server: ContainerizedServer): string | undefined {
   const [port] = findListeners(server).clientPorts;
-  return port === undefined || server.facts.engine !== "docker" ? undefined : `${server.facts.name}:${port}`;
+  return port === undefined || server.spec.engine !== "docker" ? undefined : `${server.spec.name}:${port}`;
 }

@@ -1,21 +1,21 @@
 // Finds and parses the ZooKeeper connection strings in the variables and the command of a container.
 import type { Targets } from "../../../compiler/targets/target.ts";
-import type { ContainerFacts } from "../../hosts/containers/container-facts.ts";
+import type { ContainerSpec } from "../../hosts/containers/container-spec.ts";
 import { indexByName, join, matchAll, slice, type Traced } from "../../hosts/syntax/traced.ts";
 
 export interface ConnectionString {
-  readonly client: ContainerFacts;
+  readonly client: ContainerSpec;
   /** Without a scheme, credentials and a chroot. */
   readonly list: Traced;
   /** Lacks the addresses that are unknown. */
   readonly addresses: readonly ServerAddress[];
   readonly chroot: Traced;
   /** False for a mere list of addresses, which can have any purpose. */
-  readonly isCertain: boolean;
+  readonly isKnownToBeZooKeeper: boolean;
 }
 
 export interface ServerAddress {
-  readonly written: Traced;
+  readonly sourceText: Traced;
   readonly host: Traced;
   readonly port: Traced | undefined;
 }
@@ -26,7 +26,7 @@ const addressList = /(?<![\w.,:-])[\w.-]+:\d+(?:, ?[\w.-]+:\d+)+/g;
 /** `--zookeeper zk1:2181` or `-DzkHost=zk1:2181`. Without a port, the value can be that of another tool, as in `nc -z zk1 2181`. */
 const flagWithAddress = /(?<!\S)(-[\w.-]+)(?:=| +)["']?([\w.-]+:\d[^\s"';)]*)/dg;
 
-export function findConnectionStrings(client: ContainerFacts, { clients }: Targets): readonly ConnectionString[] {
+export function findConnectionStrings(client: ContainerSpec, { clients }: Targets): readonly ConnectionString[] {
   const products = [...clients.values()];
   const command = join(client.command, " ");
 
@@ -57,13 +57,13 @@ function matchesName(pattern: string, name: string): boolean {
 /** `zk://user:password@`, or Pulsar's `zk:`, which differs from the host in `zk:2181`. */
 const scheme = /^["']?(?:\w+:\/\/(?:.*@)?|(?:metadata-store:)?zk:(?=[a-z]|\d+\.))?/is;
 
-function parse(text: Traced, client: ContainerFacts, isCertain: boolean): ConnectionString {
+function parse(text: Traced, client: ContainerSpec, isCertain: boolean): ConnectionString {
   const rest = slice(text, scheme.exec(text.text)?.[0].length ?? 0);
   const end = rest.text.search(/[/?]|$/);
   const list = slice(rest, 0, end);
   const addresses = Array.from(
     matchAll(list, /(?<=^|[\s,;"']|^\[(?!.*\]:))([\w.-]+)(?::(\d+))?(?=$|[\s,;"']|\]$)/dg),
-    ([written, host = written, port]) => ({ written, host, port }),
+    ([sourceText, host = sourceText, port]) => ({ sourceText, host, port }),
   );
   // The words of a computed value, such as `$(cat zk)`, aren't hosts.
   const isComputed = /[$`({<]/.test(list.text);
@@ -74,6 +74,6 @@ function parse(text: Traced, client: ContainerFacts, isCertain: boolean): Connec
     list,
     addresses: isComputed ? [] : addresses,
     chroot: slice(rest, end),
-    isCertain: isCertain && !hasOtherScheme,
+    isKnownToBeZooKeeper: isCertain && !hasOtherScheme,
   };
 }

@@ -2,62 +2,62 @@
 import { replaceText, type Fix } from "../../../compiler/diagnostics/code.ts";
 import { spanText, type Span } from "../../../compiler/text/source.ts";
 import { firstOfEach } from "../../../support/group-by.ts";
-import type { ContainerFacts, ContainerNetwork } from "../../hosts/containers/container-facts.ts";
+import type { ContainerSpec, ContainerNetwork } from "../../hosts/containers/container-spec.ts";
 import { seemsToRunEnsemble } from "../../hosts/containers/kubernetes/mentions.ts";
-import { unknownText } from "../../hosts/syntax/shell-words.ts";
+import { unknownMarker } from "../../hosts/syntax/shell-words.ts";
 import type { Traced } from "../../hosts/syntax/traced.ts";
 import { isAddress, shortName } from "../../import/nodes/host-names.ts";
-import type { PlainEnsemble } from "../../import/plain/ensembles.ts";
-import type { Server } from "../../import/plain/server-lines.ts";
-import { locateDaemon, locateText, type Subject } from "../locate.ts";
+import type { InferredEnsemble } from "../../import/loose-files/ensembles.ts";
+import type { Server } from "../../import/loose-files/server-lines.ts";
+import { locateDaemon, locateText, type CheckedDaemon } from "../locate.ts";
 import { certaintyOf, certaintyOfVariable } from "../certainty.ts";
 import { imageOf } from "../variables.ts";
 
-export interface ContainedServer extends Server, Subject {
-  readonly facts: ContainerFacts;
-  readonly ensemble: PlainEnsemble;
+export interface ContainerizedServer extends Server, CheckedDaemon {
+  readonly spec: ContainerSpec;
+  readonly ensemble: InferredEnsemble;
 }
 
-export function listContainedServers(
-  ensembles: readonly PlainEnsemble[],
-  sourceOf: Subject["sourceOf"],
-): readonly ContainedServer[] {
+export function listContainerizedServers(
+  ensembles: readonly InferredEnsemble[],
+  sourceOf: CheckedDaemon["sourceOf"],
+): readonly ContainerizedServer[] {
   return ensembles.flatMap((ensemble) =>
     ensemble.servers.flatMap((server) => {
-      const { facts } = server.host.container ?? {};
-      return facts === undefined ? [] : [{ ...server, sourceOf, facts, ensemble }];
+      const { spec } = server.host.container ?? {};
+      return spec === undefined ? [] : [{ ...server, sourceOf, spec, ensemble }];
     }),
   );
 }
 
 /** One server for each workload whose image mesosc has no data on, but whose pods seem to form an ensemble. */
 export function listUnknownImages(
-  ensembles: readonly PlainEnsemble[],
-  sourceOf: Subject["sourceOf"],
-): readonly ContainedServer[] {
+  ensembles: readonly InferredEnsemble[],
+  sourceOf: CheckedDaemon["sourceOf"],
+): readonly ContainerizedServer[] {
   return ensembles.flatMap((ensemble) =>
     firstOfEach(ensemble.servers, ({ host }) => host.replicas).flatMap((server) => {
       const { container, podContainer } = server.host;
       const isUnknown = container === undefined && podContainer !== undefined && seemsToRunEnsemble(podContainer);
-      const facts = isUnknown ? podContainer.facts[0] : undefined;
-      return facts === undefined ? [] : [{ ...server, sourceOf, facts, ensemble }];
+      const spec = isUnknown ? podContainer.specByPod[0] : undefined;
+      return spec === undefined ? [] : [{ ...server, sourceOf, spec, ensemble }];
     }),
   );
 }
 
-/** Undefined if the option isn't set, and `unknownText` if the files don't show its value. */
+/** Undefined if the option isn't set, and `unknownMarker` if the files don't show its value. */
 export function readSetting(server: Server, option: string): string | undefined {
   const text = server.daemon.options.get(option)?.text ?? server.daemon.environment.get(option);
-  return certaintyOf(server, option) === "unknown" || text?.includes(unknownText) === true ? unknownText : text;
+  return certaintyOf(server, option) === "unknown" || text?.includes(unknownMarker) === true ? unknownMarker : text;
 }
 
 /** The values of the variables that can pass options to the JVM, such as those of an agent or of JMX. */
-export function listJvmVariables({ host, daemon }: ContainedServer): readonly string[] {
+export function listJvmVariables({ host, daemon }: ContainerizedServer): readonly string[] {
   const variables = host.container?.variables ?? new Map<string, string>();
   const names = [...variables.keys(), imageOf(daemon)?.jvmVariable ?? "JVMFLAGS"];
   return names
     .filter((name) => /JMX|JOLOKIA|OPTS|OPTIONS|FLAGS|ARGS/.test(name))
-    .map((name) => (certaintyOfVariable(host, name) === "unknown" ? unknownText : (variables.get(name) ?? "")));
+    .map((name) => (certaintyOfVariable(host, name) === "unknown" ? unknownMarker : (variables.get(name) ?? "")));
 }
 
 /** The names under which a container can be declared, from the most to the least specific. */
@@ -77,20 +77,25 @@ export function isOwnHost({ names, addresses }: ContainerNetwork, host: string):
 }
 
 /** Whether a container can't resolve the name of another one, because the two have no network in common. */
-export function isCutOff({ network: own }: ContainerFacts, { network: other }: ContainerFacts, name: string): boolean {
+export function isCutOff(
+  { network: ownNetwork }: ContainerSpec,
+  { network: other }: ContainerSpec,
+  name: string,
+): boolean {
   // On an open network, such as an external one, the name may also resolve to something outside the project.
-  if (own?.networks === undefined || own.isOpen || own.extraHosts.has(name)) return false;
-  return other?.mode === "own" && other.networks?.some((each) => own.networks?.includes(each)) === false;
+  if (ownNetwork?.networks === undefined || ownNetwork.resolvesExternalNames || ownNetwork.extraHosts.has(name))
+    return false;
+  return other?.mode === "own" && other.networks?.some((each) => ownNetwork.networks?.includes(each)) === false;
 }
 
-export function locateOrDaemon(subject: Subject, text: Traced): Span {
+export function locateOrDaemon(subject: CheckedDaemon, text: Traced): Span {
   return locateText(subject, text) ?? locateDaemon(subject);
 }
 
 /** Undefined unless the file spells the text out. */
-export function replaceWritten(subject: Subject, written: Traced, text: string | undefined): Fix | undefined {
-  const span = locateText(subject, written);
-  return span === undefined || text === undefined || spanText(span) !== written.text
+export function replaceWritten(subject: CheckedDaemon, sourceText: Traced, text: string | undefined): Fix | undefined {
+  const span = locateText(subject, sourceText);
+  return span === undefined || text === undefined || spanText(span) !== sourceText.text
     ? undefined
     : replaceText(span, text);
 }

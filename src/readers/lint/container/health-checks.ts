@@ -5,16 +5,16 @@ import type { Diagnostic } from "../../../compiler/diagnostics/code.ts";
 import { isLoopback } from "../../../compiler/model/network/loopback.ts";
 import { endpointUnavailable } from "../codes.ts";
 import { parsePort } from "../../../compiler/record/server-line.ts";
-import type { HealthCheck } from "../../hosts/containers/container-facts.ts";
-import { unknownText } from "../../hosts/syntax/shell-words.ts";
+import type { HealthCheck } from "../../hosts/containers/container-spec.ts";
+import { unknownMarker } from "../../hosts/syntax/shell-words.ts";
 import { join, matchAll, type Traced } from "../../hosts/syntax/traced.ts";
 import { isReachable } from "../../import/nodes/host-names.ts";
-import type { Assumptions } from "../assumptions.ts";
-import { judgeVersions } from "../failing-versions.ts";
+import type { VersionMatrix } from "../version-matrix.ts";
+import { findFailingVersions } from "../failing-versions.ts";
 import { finding } from "../finding.ts";
 import { howToSet } from "../spelling.ts";
-import { listJvmVariables, locateOrDaemon, readSetting, replaceWritten, type ContainedServer } from "./context.ts";
-import { findListeners, findMeantListener } from "./listeners.ts";
+import { listJvmVariables, locateOrDaemon, readSetting, replaceWritten, type ContainerizedServer } from "./context.ts";
+import { findListeners, findIntendedListener } from "./listeners.ts";
 
 interface Request {
   /** Undefined if the engine connects to the container's own address. */
@@ -23,10 +23,10 @@ interface Request {
   readonly isHttp: boolean;
 }
 
-export function* checkHealthChecks(server: ContainedServer, assumptions: Assumptions): Iterable<Diagnostic> {
-  for (const check of server.facts.healthChecks ?? []) {
+export function* checkHealthChecks(server: ContainerizedServer, versionMatrix: VersionMatrix): Iterable<Diagnostic> {
+  for (const check of server.spec.healthChecks ?? []) {
     for (const request of listRequests(check, server)) yield* checkRequest(request, server);
-    if (check.kind === "command") yield* checkCommands(join(check.words, " "), server, assumptions);
+    if (check.kind === "command") yield* checkCommands(join(check.words, " "), server, versionMatrix);
   }
 }
 
@@ -34,7 +34,7 @@ export function* checkHealthChecks(server: ContainedServer, assumptions: Assumpt
 const endpoint = /(?<![\w.-])(?:(\w+):\/\/)?([\w.-]+)(?=(?::|\/| +)(\d{2,5})(?![\w.]))/dg;
 
 /** Lists only the requests to the container itself. */
-function listRequests(check: HealthCheck, { facts }: ContainedServer): readonly Request[] {
+function listRequests(check: HealthCheck, { spec }: ContainerizedServer): readonly Request[] {
   if (check.kind !== "command") return [{ port: check.port, isHttp: check.kind === "http" }];
   const script = join(check.words, " ");
   // A script that reads the exit status can expect the request to fail.
@@ -43,31 +43,31 @@ function listRequests(check: HealthCheck, { facts }: ContainedServer): readonly 
     const sendsHttp = /\b(?:curl|wget)\b/.test(command.text) && !mayExpectFailure;
     return [...matchAll(command, endpoint)].flatMap(([, scheme, host, port]) => {
       const name = host?.text.toLowerCase() ?? "";
-      const isOwn = !isReachable(name) || facts.network?.names.includes(name) === true;
+      const isOwn = !isReachable(name) || spec.network?.names.includes(name) === true;
       return isOwn && port !== undefined ? [{ host, port, isHttp: sendsHttp && scheme?.text !== "telnet" }] : [];
     });
   });
 }
 
-function* checkRequest({ host, port: written, isHttp }: Request, server: ContainedServer): Iterable<Diagnostic> {
+function* checkRequest({ host, port: sourceText, isHttp }: Request, server: ContainerizedServer): Iterable<Diagnostic> {
   const { ports, clientPorts, clientAddress } = findListeners(server);
-  const [port, clientPort] = [parsePort(written.text), clientPorts[0]];
+  const [port, clientPort] = [parsePort(sourceText.text), clientPorts[0]];
   if (ports === undefined || port === undefined || clientPort === undefined) return;
-  const subject = `the health check of ${server.facts.name}`;
+  const subject = `the health check of ${server.spec.name}`;
   const useClientPort = `send \`srvr\` to the client port, as in \`echo srvr | nc localhost ${clientPort} | grep Mode\``;
   const alternative = host === undefined ? `open a TCP connection to the client port, ${clientPort}` : useClientPort;
 
   if (!ports.has(port)) {
-    const meant = findMeantListener(server, port);
+    const meant = findIntendedListener(server, port);
     const replacement = meant === undefined && !isHttp ? String(clientPort) : meant?.port;
-    yield finding(endpointUnavailable, locateOrDaemon(server, written), {
+    yield finding(endpointUnavailable, locateOrDaemon(server, sourceText), {
       message: `${subject} connects to port ${port}, but ${meant?.state ?? `the client port is ${clientPort}`}`,
       label: "nothing listens on this port",
       help: replacement === undefined ? (meant?.howToEnable ?? alternative) : `use port ${replacement}`,
-      fix: replaceWritten(server, written, replacement),
+      fix: replaceWritten(server, sourceText, replacement),
     });
   } else if (port === clientPort && isHttp) {
-    yield finding(endpointUnavailable, locateOrDaemon(server, written), {
+    yield finding(endpointUnavailable, locateOrDaemon(server, sourceText), {
       message: `${subject} sends an HTTP request to the client port, ${port}, so it always fails`,
       label: "not an HTTP port",
       help: alternative,
@@ -88,13 +88,17 @@ const whitelist = "4lw.commands.whitelist";
 /** `echo ruok`, `printf 'ruok\n'` or `<<< ruok`. */
 const sentWord = /(?:\b(?:echo|printf) (?: *-\w+ )?|<<<) *\\?["']?([a-z]{4})\b/dg;
 
-function* checkCommands(script: Traced, server: ContainedServer, assumptions: Assumptions): Iterable<Diagnostic> {
+function* checkCommands(
+  script: Traced,
+  server: ContainerizedServer,
+  versionMatrix: VersionMatrix,
+): Iterable<Diagnostic> {
   const option = server.daemon.target.options.get(whitelist);
   const given = readSetting(server, whitelist);
-  if (option === undefined || given === unknownText) return;
+  if (option === undefined || given === unknownMarker) return;
   const inJvm = listJvmVariables(server);
   // A start script can pass on variables that the readers have no data on.
-  if (inJvm.some((text) => text.includes(unknownText) || (given === undefined && text.includes(whitelist)))) return;
+  if (inJvm.some((text) => text.includes(unknownMarker) || (given === undefined && text.includes(whitelist)))) return;
   const listEnabled = (version: Version): readonly string[] => {
     const inVersion = optionIn(option, version);
     const list = inVersion === undefined ? "*" : (given ?? String(inVersion.default ?? "*"));
@@ -106,20 +110,22 @@ function* checkCommands(script: Traced, server: ContainedServer, assumptions: As
     if (word === undefined || option.suggestions?.some(({ name }) => name === word.text) !== true) continue;
     const isRefused = (version: Version): boolean =>
       !listEnabled(version).some((each) => ["*", word.text].includes(each));
-    const failure = judgeVersions(server.daemon, assumptions, (_, version) => isRefused(version));
+    const failure = findFailingVersions(server.daemon, versionMatrix, (_, version) => isRefused(version));
     if (failure === undefined) continue;
     const enabled = splitList(given ?? "srvr");
     const reason =
-      given === undefined ? `${failure.who} enables only \`srvr\` by default` : `the whitelist is \`${given}\``;
+      given === undefined
+        ? `${failure.failingVersions} enables only \`srvr\` by default`
+        : `the whitelist is \`${given}\``;
     yield finding(
       endpointUnavailable,
       locateOrDaemon(server, word),
       {
-        message: `the health check of ${server.facts.name} sends \`${word.text}\`, but ${reason}`,
+        message: `the health check of ${server.spec.name} sends \`${word.text}\`, but ${reason}`,
         label: "refused, even by a healthy server",
         help: howToSet(server, whitelist, [...enabled, word.text].join(",")),
       },
-      failure.reservation,
+      failure.severityCap,
     );
   }
 }

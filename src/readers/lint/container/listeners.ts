@@ -5,9 +5,9 @@ import { isWildcard } from "../../../compiler/model/network/loopback.ts";
 import { parsePort } from "../../../compiler/record/server-line.ts";
 import type { PortFacts } from "../../../compiler/targets/target.ts";
 import { memoize } from "../../../support/memoize.ts";
-import { unknownText } from "../../hosts/syntax/shell-words.ts";
+import { unknownMarker } from "../../hosts/syntax/shell-words.ts";
 import { howToSet } from "../spelling.ts";
-import { listJvmVariables, readSetting, type ContainedServer } from "./context.ts";
+import { listJvmVariables, readSetting, type ContainerizedServer } from "./context.ts";
 
 export interface Listeners {
   /** The plaintext port comes first. Empty if they are unknown. */
@@ -18,14 +18,13 @@ export interface Listeners {
   readonly ports: ReadonlySet<number> | undefined;
 }
 
-/**
- * For the service `zookeeper:3.9` with its defaults, `clientPorts` is [2181], and `ports` adds the admin server's 8080. `lines`
- * are the `server.N` lines, and `isListKnown` is false if a template or a missing file can have more of them.
- */
-export const findListeners = memoize((server: ContainedServer): Listeners => {
-  const { daemon, lines } = server;
+/** For the service `zookeeper:3.9` with its defaults, `clientPorts` is [2181], and `ports` adds the admin server's 8080. */
+export const findListeners = memoize((server: ContainerizedServer): Listeners => {
+  const { daemon, serverLines } = server;
   // Without a known ID, any line may be the server's own. A single line with a different ID has its own finding.
-  const ownLines = lines.filter(({ id }) => daemon.id === undefined || id === daemon.id || lines.length === 1);
+  const ownLines = serverLines.filter(
+    ({ id }) => daemon.id === undefined || id === daemon.id || serverLines.length === 1,
+  );
   const enabled = daemon.target.ports.filter((port) => mayBeEnabled(port, server));
   const readPorts = (ports: readonly PortFacts[]): readonly string[] =>
     ports.flatMap(({ setting, fallback }) => readSetting(server, setting) ?? fallback?.toString() ?? []);
@@ -35,14 +34,14 @@ export const findListeners = memoize((server: ContainedServer): Listeners => {
     ...ownLines.flatMap(({ client }) => client?.port ?? []),
   ];
   // A standalone server opens no quorum port and no election port.
-  const forPeers = lines.length > 1 ? ownLines.flatMap(({ ports }) => ports) : [];
+  const forPeers = serverLines.length > 1 ? ownLines.flatMap(({ ports }) => ports) : [];
   const inJvm = listJvmVariables(server).flatMap((text) =>
-    text.includes(unknownText) ? unknownText : (text.match(/\b\d{2,5}\b/g)?.filter(parsePort) ?? []),
+    text.includes(unknownMarker) ? unknownMarker : (text.match(/\b\d{2,5}\b/g)?.filter(parsePort) ?? []),
   );
   const clientPorts = parsePorts(forClients) ?? [];
   const ports = parsePorts([...forClients, ...readPorts(enabled), ...forPeers, ...inJvm]);
   const address = readSetting(server, "clientPortAddress") ?? (ownLines.length === 1 ? ownLines[0]?.client?.host : "");
-  const isSpecific = address !== undefined && address !== "" && address !== unknownText && !isWildcard(address);
+  const isSpecific = address !== undefined && address !== "" && address !== unknownMarker && !isWildcard(address);
   return {
     clientPorts,
     clientAddress: isSpecific ? address.toLowerCase() : undefined,
@@ -56,7 +55,7 @@ function parsePorts(texts: readonly string[]): readonly number[] | undefined {
   return ports.length === texts.length ? [...new Set(ports)] : undefined;
 }
 
-function mayBeEnabled(port: PortFacts, server: ContainedServer): boolean {
+function mayBeEnabled(port: PortFacts, server: ContainerizedServer): boolean {
   const version = server.daemon.container?.version;
   if (version !== undefined && !inVersionRange(port, version)) return false;
   return (
@@ -66,14 +65,14 @@ function mayBeEnabled(port: PortFacts, server: ContainedServer): boolean {
 }
 
 /** Undefined if the files don't settle the condition. */
-function evaluate({ option, is }: Condition, server: ContainedServer): boolean | undefined {
-  const value = option === undefined ? unknownText : readSetting(server, option);
-  if (value === unknownText) return undefined;
+function evaluate({ option, is }: Condition, server: ContainerizedServer): boolean | undefined {
+  const value = option === undefined ? unknownMarker : readSetting(server, option);
+  if (value === unknownMarker) return undefined;
   return value !== undefined && (is === undefined || listOf(is).includes(value));
 }
 
 /** A listener that has the port by default, but that is disabled or has another port. */
-export interface MeantListener {
+export interface IntendedListener {
   /** Completes a sentence: `the admin server is disabled`. */
   readonly state: string;
   /** The port that it has instead. */
@@ -82,12 +81,12 @@ export interface MeantListener {
 }
 
 /** The listener that the user probably meant by `port`, on which nothing listens: the admin server for 8080. */
-export function findMeantListener(server: ContainedServer, port: number): MeantListener | undefined {
+export function findIntendedListener(server: ContainerizedServer, port: number): IntendedListener | undefined {
   const meant = server.daemon.target.ports.find(({ fallback }) => fallback === port);
   if (meant === undefined) return undefined;
   const subject = `the ${meant.purpose} port`;
-  const own = readSetting(server, meant.setting);
-  if (mayBeEnabled(meant, server)) return { state: `${subject} is ${own ?? port}`, port: own };
+  const configuredValue = readSetting(server, meant.setting);
+  if (mayBeEnabled(meant, server)) return { state: `${subject} is ${configuredValue ?? port}`, port: configuredValue };
   const version = server.daemon.container?.version;
   if (version !== undefined && !inVersionRange(meant, version))
     return { state: `${server.daemon.target.title} ${version} has no ${meant.purpose} port` };

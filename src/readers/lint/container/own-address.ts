@@ -5,29 +5,29 @@ import { replaceText, type Diagnostic } from "../../../compiler/diagnostics/code
 import { isWildcard } from "../../../compiler/model/network/loopback.ts";
 import { addressNotLocal } from "../codes.ts";
 import { spanText, type Span } from "../../../compiler/text/source.ts";
-import type { ContainerNetwork } from "../../hosts/containers/container-facts.ts";
-import { unknownText } from "../../hosts/syntax/shell-words.ts";
+import type { ContainerNetwork } from "../../hosts/containers/container-spec.ts";
+import { unknownMarker } from "../../hosts/syntax/shell-words.ts";
 import { isAddress, isReachable } from "../../import/nodes/host-names.ts";
-import type { PlainEnsemble } from "../../import/plain/ensembles.ts";
+import type { InferredEnsemble } from "../../import/loose-files/ensembles.ts";
 import { isPlaceholderHost, standsForHost } from "../../hosts/syntax/placeholders.ts";
-import { isValidLine, ownLine, type Server, type ServerLine } from "../../import/plain/server-lines.ts";
-import type { Assumptions } from "../assumptions.ts";
+import { isValidLine, ownLine, type Server, type ServerLine } from "../../import/loose-files/server-lines.ts";
+import type { VersionMatrix } from "../version-matrix.ts";
 import { possibleVersionsOf } from "../failing-versions.ts";
 import { finding } from "../finding.ts";
 import { replacePart } from "../line-fixes.ts";
-import { locateOptionOrDaemon, locateOptionPart, type Subject } from "../locate.ts";
+import { locateOptionOrDaemon, locateOptionPart, type CheckedDaemon } from "../locate.ts";
 import { howToSet } from "../spelling.ts";
-import { isOwnHost, readSetting, type ContainedServer } from "./context.ts";
+import { isOwnHost, readSetting, type ContainerizedServer } from "./context.ts";
 import { findListeners } from "./listeners.ts";
 import { certaintyOf } from "../certainty.ts";
 import { serverKey } from "../../../compiler/record/server-line.ts";
 
-export function* checkBoundAddresses(server: ContainedServer): Iterable<Diagnostic> {
-  const { name, network } = server.facts;
+export function* checkBoundAddresses(server: ContainerizedServer): Iterable<Diagnostic> {
+  const { name, network } = server.spec;
   if (network?.mode !== "own" || certaintyOf(server, serverKey("N")) === "unknown") return;
   const line = findOwnLine(server);
   const bindsLine = (readSetting(server, "quorumListenOnAllIPs") ?? "false").toLowerCase() === "false";
-  if (line !== undefined && bindsLine && isForeign(line.host, network, server))
+  if (line !== undefined && bindsLine && isOutsideContainer(line.host, network, server))
     yield finding(addressNotLocal, locateHost(server, line), {
       message: `${name} must bind ${line.host} from its own line, \`${line.key}\`, but its container doesn't have that address`,
       label: "the server can't join the ensemble",
@@ -35,7 +35,7 @@ export function* checkBoundAddresses(server: ContainedServer): Iterable<Diagnost
     });
 
   const { clientAddress } = findListeners(server);
-  if (clientAddress === undefined || !isForeign(clientAddress, network, server)) return;
+  if (clientAddress === undefined || !isOutsideContainer(clientAddress, network, server)) return;
   const option = line?.client?.host.toLowerCase() === clientAddress ? line.key : "clientPortAddress";
   const { value } = locateOptionOrDaemon(server, option);
   yield finding(addressNotLocal, value, {
@@ -50,18 +50,20 @@ export function* checkBoundAddresses(server: ContainedServer): Iterable<Diagnost
 const enginePool = /^172\.(?:1[6-9]|2\d|3[01])\./;
 
 /** Whether the container certainly doesn't have this name or address, like 192.0.2.1 of the host that it runs on. */
-function isForeign(host: string, network: ContainerNetwork, { facts, ensemble }: ContainedServer): boolean {
-  const isUnknown = [host, ...network.names, ...network.addresses].some((text) => text.includes(unknownText));
+function isOutsideContainer(host: string, network: ContainerNetwork, { spec, ensemble }: ContainerizedServer): boolean {
+  const isUnknown = [host, ...network.names, ...network.addresses].some((text) => text.includes(unknownMarker));
   if (isUnknown || isPlaceholderHost(host) || standsForHost(host)) return false;
   const resolved = network.extraHosts.get(host) ?? host;
   // An unreachable address is a loopback address or 0.0.0.0, which every container can bind.
-  if (!isReachable(resolved) || resolved.includes(unknownText) || isOwnHost(network, host)) return false;
+  if (!isReachable(resolved) || resolved.includes(unknownMarker) || isOwnHost(network, host)) return false;
   if (isOwnHost(network, resolved)) return false;
   if (isAddress(resolved)) return network.addresses.length > 0 || !enginePool.test(resolved);
   if (resolved === "host-gateway" || host.endsWith(".docker.internal")) return true;
   // A name that isn't the container's own. On an open network, such as an external one, it may have further names. A short name
   // is left to `container-names.ts` if several servers are in the project.
-  return facts.engine === "docker" && !network.isOpen && (host.includes(".") || ensemble.servers.length === 1);
+  return (
+    spec.engine === "docker" && !network.resolvesExternalNames && (host.includes(".") || ensemble.servers.length === 1)
+  );
 }
 
 /**
@@ -69,45 +71,45 @@ function isForeign(host: string, network: ContainerNetwork, { facts, ensemble }:
  * outside containers too, but only if the files or `--as` show the version.
  */
 export function* checkWildcardLines(
-  ensemble: PlainEnsemble,
-  assumptions: Assumptions,
-  sourceOf: Subject["sourceOf"],
+  ensemble: InferredEnsemble,
+  versionMatrix: VersionMatrix,
+  sourceOf: CheckedDaemon["sourceOf"],
 ): Iterable<Diagnostic> {
   for (const server of ensemble.servers) {
     const line = findOwnLine(server);
     if (line === undefined || !isWildcard(line.host)) continue;
     // Only a server with a higher ID connects back to the address that it receives. On the same host, 0.0.0.0 works for that.
-    if (!server.lines.some(({ id, host }) => id > line.id && isReachable(host))) continue;
+    if (!server.serverLines.some(({ id, host }) => id > line.id && isReachable(host))) continue;
     const { title, traits, releases } = server.daemon.target;
     const isAffected = (version: string): boolean =>
       traits["advertises-wildcard-address"]?.some((range) => inVersionRange(range, version)) === true;
-    const { likely } = possibleVersionsOf(server.daemon, assumptions);
+    const { likely } = possibleVersionsOf(server.daemon, versionMatrix);
     const version = likely.at(-1);
     if (version === undefined || !likely.every(isAffected)) continue;
 
     const fixed = releases.slice(releases.indexOf(version)).find((each) => !isAffected(each));
     const span = locateHost({ ...server, sourceOf }, line);
-    const usual = ensemble.lines.find(({ id, host }) => id === line.id && isReachable(host))?.host;
-    const network = server.host.container?.facts?.network;
-    const own = usual !== undefined && network !== undefined && isOwnHost(network, usual) ? usual : undefined;
+    const usual = ensemble.majorityLines.find(({ id, host }) => id === line.id && isReachable(host))?.host;
+    const network = server.host.container?.spec?.network;
+    const ownHost = usual !== undefined && network !== undefined && isOwnHost(network, usual) ? usual : undefined;
     yield finding(addressLoopback, span, {
       message: `${server.host.node.name} can fail to join the ensemble, because ${title} ${version} sends the address ${line.host} in \`${line.key}\` to the other servers`,
       label: "the other servers connect to themselves instead",
-      help: `write ${own ?? "a name or an address of the server's own host"} instead, or upgrade to ${fixed ?? "a newer version"} (ZOOKEEPER-2164)`,
-      fix: own !== undefined && spanText(span) === line.host ? replaceText(span, own) : undefined,
+      help: `write ${ownHost ?? "a name or an address of the server's own host"} instead, or upgrade to ${fixed ?? "a newer version"} (ZOOKEEPER-2164)`,
+      fix: ownHost !== undefined && spanText(span) === line.host ? replaceText(span, ownHost) : undefined,
     });
   }
 }
 
 /** Undefined if the server is standalone, or if its ID is wrong, which the check of the IDs reports. */
 function findOwnLine(server: Server): ServerLine | undefined {
-  const line = server.lines.find(({ id }) => id === server.daemon.id);
-  if (line === undefined || server.lines.length < 2 || !isValidLine(line)) return undefined;
+  const line = server.serverLines.find(({ id }) => id === server.daemon.id);
+  if (line === undefined || server.serverLines.length < 2 || !isValidLine(line)) return undefined;
   const lineWithOwnName = ownLine(server);
   return lineWithOwnName === undefined || lineWithOwnName === line ? line : undefined;
 }
 
-function locateHost(subject: Subject, { key, text, host }: ServerLine): Span {
+function locateHost(subject: CheckedDaemon, { key, text, host }: ServerLine): Span {
   const start = text.toLowerCase().indexOf(host);
   return (
     locateOptionPart(subject, key, { start, end: start + host.length }) ?? locateOptionOrDaemon(subject, key).value

@@ -1,42 +1,45 @@
-// Groups ZooKeeper servers into projects, and finds the servers that each client's connection string refers to. A project is
-// a set of containers that start together, such as the services of a Compose file.
+// Groups the ZooKeeper servers that start together, such as the services of a Compose file, and finds the servers that each
+// client's connection string refers to.
 import type { Targets } from "../../../compiler/targets/target.ts";
 import { groupBy, type Group } from "../../../support/group-by.ts";
-import type { ContainerFacts } from "../../hosts/containers/container-facts.ts";
+import type { ContainerSpec } from "../../hosts/containers/container-spec.ts";
 import { findConnectionStrings, type ConnectionString } from "./connection-strings.ts";
-import { listDeclaredNames, type ContainedServer } from "./context.ts";
+import { listDeclaredNames, type ContainerizedServer } from "./context.ts";
 
 export interface ContainerProject {
-  readonly servers: Group<ContainedServer>;
+  readonly servers: Group<ContainerizedServer>;
   /** Includes the containers of the servers. */
-  readonly containers: readonly ContainerFacts[];
+  readonly containers: readonly ContainerSpec[];
   /** The connection strings of the containers that aren't servers. */
-  readonly strings: readonly ConnectionString[];
+  readonly connectionStrings: readonly ConnectionString[];
   /**
    * The servers that a client reaches at a host name or address. Empty if the name is defined, but leads to something other
    * than a server of this project. Undefined if neither a container nor the client's `extra_hosts` define the name.
    */
-  readonly resolve: (hostName: string, client: ContainerFacts) => readonly ContainedServer[] | undefined;
+  readonly resolve: (hostName: string, client: ContainerSpec) => readonly ContainerizedServer[] | undefined;
 }
 
-export function listProjects(allServers: readonly ContainedServer[], targets: Targets): readonly ContainerProject[] {
-  // `project` is the array of a project's containers. Its servers all share that one array, so it can be the key.
-  const serversByContainers = groupBy(allServers, (server) => server.host.container?.project);
+export function listProjects(
+  allServers: readonly ContainerizedServer[],
+  targets: Targets,
+): readonly ContainerProject[] {
+  // The servers of a project all share one array of containers, so it can be the key.
+  const serversByContainers = groupBy(allServers, (server) => server.host.container?.siblingContainers);
   return Array.from(serversByContainers, ([containers, servers]) => createProject(containers, servers, targets));
 }
 
 function createProject(
-  containers: readonly ContainerFacts[],
-  servers: Group<ContainedServer>,
+  containers: readonly ContainerSpec[],
+  servers: Group<ContainerizedServer>,
   targets: Targets,
 ): ContainerProject {
-  const serversByContainer = groupBy(servers, ({ facts: container }) => container);
+  const serversByContainer = groupBy(servers, ({ spec: container }) => container);
   const containersByName = indexByName(containers);
   const clients = containers.filter((container) => !serversByContainer.has(container));
   return {
     servers,
     containers,
-    strings: clients.flatMap((client) => findConnectionStrings(client, targets)),
+    connectionStrings: clients.flatMap((client) => findConnectionStrings(client, targets)),
     resolve(hostName, client) {
       const reached = findContainers(hostName, client, containersByName);
       return reached?.flatMap((container) => serversByContainer.get(container) ?? []);
@@ -45,10 +48,10 @@ function createProject(
 }
 
 /** Addresses count as names. Several containers can share a name, such as a network alias. */
-type ContainersByName = ReadonlyMap<string, readonly ContainerFacts[]>;
+type ContainersByName = ReadonlyMap<string, readonly ContainerSpec[]>;
 
-function indexByName(containers: readonly ContainerFacts[]): ContainersByName {
-  const byName = new Map<string, ContainerFacts[]>();
+function indexByName(containers: readonly ContainerSpec[]): ContainersByName {
+  const byName = new Map<string, ContainerSpec[]>();
   for (const container of containers) {
     const { names = [], addresses = [] } = container.network ?? {};
     for (const name of new Set([...names, ...addresses])) {
@@ -62,9 +65,9 @@ function indexByName(containers: readonly ContainerFacts[]): ContainersByName {
 
 function findContainers(
   hostName: string,
-  client: ContainerFacts,
+  client: ContainerSpec,
   byName: ContainersByName,
-): readonly ContainerFacts[] | undefined {
+): readonly ContainerSpec[] | undefined {
   // The client's `extra_hosts` and `links` redirect a name to an address or to another container's name.
   const redirect = client.network?.extraHosts.get(hostName);
   const destination = redirect ?? hostName;
@@ -79,6 +82,6 @@ function findContainers(
 const kubernetesServiceDomain = /\.svc\b/;
 
 /** True for `zk`, `zk.backend` and `zk-0.zk-hs.default.svc`. False for `zk.example.com`, which isn't the container `zk`. */
-function isLocalName(hostName: string, { engine }: ContainerFacts): boolean {
+function isLocalName(hostName: string, { engine }: ContainerSpec): boolean {
   return hostName.split(".").length <= 2 || (engine === "kubernetes" && kubernetesServiceDomain.test(hostName));
 }

@@ -8,11 +8,11 @@ import { endpointUnavailable } from "../codes.ts";
 import { parsePort } from "../../../compiler/record/server-line.ts";
 import { firstOfEach, groupsOfSeveral } from "../../../support/group-by.ts";
 import { memoize } from "../../../support/memoize.ts";
-import type { ContainerFacts, ContainerPort } from "../../hosts/containers/container-facts.ts";
-import { unknownText } from "../../hosts/syntax/shell-words.ts";
+import type { ContainerSpec, ContainerPort } from "../../hosts/containers/container-spec.ts";
+import { unknownMarker } from "../../hosts/syntax/shell-words.ts";
 import { finding } from "../finding.ts";
-import { locateOrDaemon, replaceWritten, type ContainedServer } from "./context.ts";
-import { findListeners, findMeantListener } from "./listeners.ts";
+import { locateOrDaemon, replaceWritten, type ContainerizedServer } from "./context.ts";
+import { findListeners, findIntendedListener } from "./listeners.ts";
 
 /** Images expose these for SSH and for peers, so files publish them out of habit. */
 const habitualPorts: ReadonlySet<number> = new Set([22, 2888, 3888]);
@@ -27,13 +27,13 @@ interface SinglePort extends ContainerPort {
   readonly isClientPortCovered: boolean;
 }
 
-export function* checkPublishedPorts(server: ContainedServer): Iterable<Diagnostic> {
+export function* checkPublishedPorts(server: ContainerizedServer): Iterable<Diagnostic> {
   const { ports: listeningPorts, clientPorts, clientAddress } = findListeners(server);
   const [clientPort] = clientPorts;
   if (listeningPorts === undefined || clientPort === undefined || !hasOwnNetwork(server)) return;
 
   const listensOnLoopback = clientAddress !== undefined && isLoopback(clientAddress);
-  for (const port of selectPortsToCheck(server.facts.ports ?? [], clientPorts)) {
+  for (const port of selectPortsToCheck(server.spec.ports ?? [], clientPorts)) {
     const publishesClientPort = port.isPublished && port.number === clientPort;
     if (publishesClientPort && listensOnLoopback) yield reportLoopback(server, port, clientAddress);
     if (!listeningPorts.has(port.number)) yield reportNoListener(server, port, clientPort);
@@ -41,48 +41,48 @@ export function* checkPublishedPorts(server: ContainedServer): Iterable<Diagnost
 }
 
 /** Takes the servers of one ensemble. Only the first clash is reported, because a copied service repeats all its ports. */
-export function* checkSharedPorts(servers: readonly ContainedServer[]): Iterable<Diagnostic> {
+export function* checkSharedPorts(servers: readonly ContainerizedServer[]): Iterable<Diagnostic> {
   const uses = servers.filter(runsBesidePeers).flatMap((server) => {
-    const own = (server.facts.ports ?? []).flatMap(({ target, published = "", address = "" }) => {
-      if (!/^[1-9]\d*$/.test(published) || address.includes(unknownText)) return [];
+    const serverPorts = (server.spec.ports ?? []).flatMap(({ target, published = "", address = "" }) => {
+      if (!/^[1-9]\d*$/.test(published) || address.includes(unknownMarker)) return [];
       return { server, target, published, key: [server.host.path, address || "0.0.0.0", published].join("\0") };
     });
-    return firstOfEach(own, ({ key }) => key);
+    return firstOfEach(serverPorts, ({ key }) => key);
   });
   const [group = []] = groupsOfSeveral(uses, ({ key }) => key).values();
   const [first, second] = group;
   if (first === undefined || second === undefined) return;
   yield finding(portClash, locateOrDaemon(second.server, second.target), {
-    message: `${formatList(group.map(({ server }) => server.facts.name))} publish the same port of the host, ${first.published}, so only one of them starts`,
+    message: `${formatList(group.map(({ server }) => server.spec.name))} publish the same port of the host, ${first.published}, so only one of them starts`,
     label: "already in use",
     help: "give each server its own port of the host, as in `2182:2181`",
-    related: [{ span: locateOrDaemon(first.server, first.target), message: `used by ${first.server.facts.name}` }],
+    related: [{ span: locateOrDaemon(first.server, first.target), message: `used by ${first.server.spec.name}` }],
   });
 }
 
 /** One Compose file can also have a service for each host. Its list then has names that don't come from the project's network. */
-function runsBesidePeers({ facts: { network, scheduling }, ensemble }: ContainedServer): boolean {
+function runsBesidePeers({ spec: { network, scheduling }, ensemble }: ContainerizedServer): boolean {
   if (scheduling === undefined || scheduling.mayUseSwarm || (scheduling.replicas?.text ?? "1") !== "1") return false;
-  if (network?.mode !== "own" || network.isOpen) return false;
-  const isListed = ensemble.lines.some(
+  if (network?.mode !== "own" || network.resolvesExternalNames) return false;
+  const isListed = ensemble.majorityLines.some(
     ({ host }) => network.addresses.includes(host) || (network.names.includes(host) && !host.includes(".")),
   );
-  return isListed && !ensemble.lines.some(({ host }) => network.extraHosts.has(host));
+  return isListed && !ensemble.majorityLines.some(({ host }) => network.extraHosts.has(host));
 }
 
 /** The host's network ignores published ports, and in a shared one they can be those of another container. */
-function hasOwnNetwork({ facts, host }: ContainedServer): boolean {
-  const mode = facts.network?.mode ?? "own";
-  return mode === "own" && !hasSharedNetwork(host.container?.project ?? []);
+function hasOwnNetwork({ spec, host }: ContainerizedServer): boolean {
+  const mode = spec.network?.mode ?? "own";
+  return mode === "own" && !hasSharedNetwork(host.container?.siblingContainers ?? []);
 }
 
-export function hasSharedNetwork(project: readonly ContainerFacts[]): boolean {
+export function hasSharedNetwork(project: readonly ContainerSpec[]): boolean {
   return listNetworkModes(project).has("shared");
 }
 
 /** Cached, because it is needed for each server of the project. */
 const listNetworkModes = memoize(
-  (project: readonly ContainerFacts[]) => new Set(project.map(({ network }) => network?.mode)),
+  (project: readonly ContainerSpec[]) => new Set(project.map(({ network }) => network?.mode)),
 );
 
 function* selectPortsToCheck(declared: readonly ContainerPort[], clientPorts: readonly number[]): Iterable<SinglePort> {
@@ -109,7 +109,7 @@ function isForwarded({ isPublished, published }: ContainerPort): boolean {
   return isPublished || published !== undefined;
 }
 
-function reportLoopback(server: ContainedServer, port: SinglePort, clientAddress: string): Diagnostic {
+function reportLoopback(server: ContainerizedServer, port: SinglePort, clientAddress: string): Diagnostic {
   return finding(endpointUnavailable, locateOrDaemon(server, port.target), {
     message: `${describePort(server, port)}, but the server listens there only on ${clientAddress}`,
     label: "unreachable from outside the container",
@@ -117,8 +117,8 @@ function reportLoopback(server: ContainedServer, port: SinglePort, clientAddress
   });
 }
 
-function reportNoListener(server: ContainedServer, port: SinglePort, clientPort: number): Diagnostic {
-  const meantListener = findMeantListener(server, port.number);
+function reportNoListener(server: ContainerizedServer, port: SinglePort, clientPort: number): Diagnostic {
+  const meantListener = findIntendedListener(server, port.number);
   const isMeantForClients = meantListener === undefined && !port.isClientPortCovered;
   const isOnlySuperfluous = meantListener === undefined && port.isClientPortCovered;
   const replacement = isMeantForClients ? String(clientPort) : meantListener?.port;
@@ -133,8 +133,8 @@ function reportNoListener(server: ContainedServer, port: SinglePort, clientPort:
   });
 }
 
-function describePort({ facts }: ContainedServer, port: SinglePort): string {
-  return `${facts.name} ${isForwarded(port) ? "publishes" : "declares"} the container's port ${port.number}`;
+function describePort({ spec }: ContainerizedServer, port: SinglePort): string {
+  return `${spec.name} ${isForwarded(port) ? "publishes" : "declares"} the container's port ${port.number}`;
 }
 
 function suggestRemoval(howToEnable: string | undefined): string {

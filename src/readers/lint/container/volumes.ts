@@ -1,7 +1,6 @@
 // Reports the data of a server that doesn't outlive its container, and data directories that are the same one.
 //
 // For example, `volumes: ["zk:/data"]` in the official image keeps the snapshots, but not the transaction log in /datalog.
-// `lines` are the `server.N` lines of a server, or those that most servers of an ensemble have.
 import pathClash from "../../../compiler/checks/hosts/path-clash.ts";
 import type { Diagnostic } from "../../../compiler/diagnostics/code.ts";
 import { formatList } from "../../../compiler/diagnostics/wording.ts";
@@ -9,17 +8,17 @@ import { dataNotPersisted } from "../codes.ts";
 import type { Targets } from "../../../compiler/targets/target.ts";
 import { groupsOfSeveral } from "../../../support/group-by.ts";
 import { memoize } from "../../../support/memoize.ts";
-import type { Mount } from "../../hosts/containers/container-facts.ts";
+import type { Mount } from "../../hosts/containers/container-spec.ts";
 import { findMentionedValue } from "../../hosts/containers/kubernetes/mentions.ts";
 import { listClaimTemplates } from "../../hosts/containers/kubernetes/volumes.ts";
-import { unknownText } from "../../hosts/syntax/shell-words.ts";
-import type { PlainEnsemble } from "../../import/plain/ensembles.ts";
-import type { Assumptions } from "../assumptions.ts";
-import { judgeVersions } from "../failing-versions.ts";
+import { unknownMarker } from "../../hosts/syntax/shell-words.ts";
+import type { InferredEnsemble } from "../../import/loose-files/ensembles.ts";
+import type { VersionMatrix } from "../version-matrix.ts";
+import { findFailingVersions } from "../failing-versions.ts";
 import { finding } from "../finding.ts";
 import { locateDaemon } from "../locate.ts";
 import { imageOf } from "../variables.ts";
-import { isOwnHost, locateOrDaemon, type ContainedServer } from "./context.ts";
+import { isOwnHost, locateOrDaemon, type ContainerizedServer } from "./context.ts";
 import type { ContainerProject } from "./project.ts";
 import { certaintyOf } from "../certainty.ts";
 
@@ -32,11 +31,11 @@ interface DataDirectory {
   readonly isCovered: boolean;
 }
 
-export function* checkVolumes(server: ContainedServer, assumptions: Assumptions): Iterable<Diagnostic> {
-  const { mounts } = server.facts;
+export function* checkVolumes(server: ContainerizedServer, versionMatrix: VersionMatrix): Iterable<Diagnostic> {
+  const { mounts } = server.spec;
   if (mounts === undefined || mounts.some(({ target }) => !isKnownPath(target.text))) return;
   const directories = findDataDirectories(server, mounts);
-  yield* checkSharedDirectory(server, directories, assumptions);
+  yield* checkSharedDirectory(server, directories, versionMatrix);
   yield* checkPersistence(server, directories, mounts);
 }
 
@@ -45,14 +44,14 @@ export function* checkVolumes(server: ContainedServer, assumptions: Assumptions)
  * directory has no snapshots. Its first run writes one there, and its second start fails.
  */
 function* checkSharedDirectory(
-  server: ContainedServer,
+  server: ContainerizedServer,
   [snapshots, log]: readonly DataDirectory[],
-  assumptions: Assumptions,
+  versionMatrix: VersionMatrix,
 ): Iterable<Diagnostic> {
   if (snapshots === undefined || log?.mount === undefined) return;
   const outside = pathInVolume(log);
   if (outside === undefined || outside !== pathInVolume(snapshots)) return;
-  const failure = judgeVersions(server.daemon, assumptions, (has) => has("rejects-misplaced-data"));
+  const failure = findFailingVersions(server.daemon, versionMatrix, (has) => has("rejects-misplaced-data"));
   if (failure === undefined) return;
   const isKnown =
     server.host.container !== undefined &&
@@ -61,7 +60,7 @@ function* checkSharedDirectory(
     pathClash,
     locateOrDaemon(server, log.mount.target),
     {
-      message: `${snapshots.path} and ${log.path} of ${server.facts.name} are the same directory, so ${failure.who} exits at its second start`,
+      message: `${snapshots.path} and ${log.path} of ${server.spec.name} are the same directory, so ${failure.failingVersions} exits at its second start`,
       label: `mounts ${log.mount.source ?? ""} a second time`,
       help: `set \`dataLogDir\` to ${snapshots.path} too, or give the transaction log its own volume and move the files \`version-2/log.*\` there`,
       severity: failure.severity,
@@ -71,17 +70,17 @@ function* checkSharedDirectory(
 }
 
 /** Reports the servers that keep their data in the same claim, or in the same volume or directory of a Compose project's host. */
-export function* checkSharedVolumes(servers: readonly ContainedServer[]): Iterable<Diagnostic> {
+export function* checkSharedVolumes(servers: readonly ContainerizedServer[]): Iterable<Diagnostic> {
   const uses = servers.flatMap((server) => {
     // Pods, services in a Swarm and the containers of a script can each run on a different host.
-    const isOnOneHost = server.facts.scheduling?.mayUseSwarm === false;
-    return findDataDirectories(server, server.facts.mounts ?? []).flatMap((directory) => {
+    const isOnOneHost = server.spec.scheduling?.mayUseSwarm === false;
+    return findDataDirectories(server, server.spec.mounts ?? []).flatMap((directory) => {
       const [{ mount }, outside] = [directory, pathInVolume(directory)];
       if (outside === undefined || mount === undefined) return [];
       return isOnOneHost || mount.claim !== undefined ? { server, outside, mount } : [];
     });
   });
-  const reported = new Set<ContainedServer>();
+  const reported = new Set<ContainerizedServer>();
   for (const group of groupsOfSeveral(uses, ({ server, outside }) => `${server.host.path}\0${outside}`).values()) {
     const [first] = group;
     const second = group.find(({ server }) => server !== first.server);
@@ -89,7 +88,7 @@ export function* checkSharedVolumes(servers: readonly ContainedServer[]): Iterab
     reported.add(second.server);
     const sharing = [...new Set(group.map(({ server }) => server))];
     const areReplicas = first.mount === second.mount;
-    const names = sharing.map(({ host, facts }) => (host.replicas === undefined ? facts.name : host.node.name));
+    const names = sharing.map(({ host, spec }) => (host.replicas === undefined ? spec.name : host.node.name));
     yield finding(pathClash, locateOrDaemon(second.server, second.mount.target), {
       message: `${formatList(names)} keep their data in the same directory, ${first.outside}`,
       label: "the servers overwrite each other's files",
@@ -98,16 +97,17 @@ export function* checkSharedVolumes(servers: readonly ContainedServer[]): Iterab
         : "give each server its own volume or directory",
       related: areReplicas
         ? []
-        : [{ span: locateOrDaemon(first.server, first.mount.target), message: `used by ${first.server.facts.name}` }],
+        : [{ span: locateOrDaemon(first.server, first.mount.target), message: `used by ${first.server.spec.name}` }],
       severity: sharing.every(hasKnownLocation) ? "error" : "warning",
     });
   }
 }
 
 /** A server that isn't listed under its container's name can be started alone, on a host of its own. */
-function hasKnownLocation(server: ContainedServer): boolean {
-  const { network } = server.facts;
-  const isListed = network?.mode === "own" && server.ensemble.lines.some(({ host }) => isOwnHost(network, host));
+function hasKnownLocation(server: ContainerizedServer): boolean {
+  const { network } = server.spec;
+  const isListed =
+    network?.mode === "own" && server.ensemble.majorityLines.some(({ host }) => isOwnHost(network, host));
   return isListed && ["dataDir", "dataLogDir"].every((option) => certaintyOf(server, option) === "known");
 }
 
@@ -117,15 +117,15 @@ function pathInVolume({ path, mount, isCovered }: DataDirectory): string | undef
   const rest = path.slice(normalize(mount.target.text).length);
   const whole = normalize(`${mount.claim ?? mount.source}/${mount.subPath ?? ""}/${rest}`);
   // A `subPathExpr` such as `$(POD_NAME)` can differ between the pods, and a script can replace `$NAME` in a claim's name.
-  return whole.includes(unknownText) || (mount.claim !== undefined && whole.includes("$")) ? undefined : whole;
+  return whole.includes(unknownMarker) || (mount.claim !== undefined && whole.includes("$")) ? undefined : whole;
 }
 
 function* checkPersistence(
-  server: ContainedServer,
+  server: ContainerizedServer,
   directories: readonly DataDirectory[],
   mounts: readonly Mount[],
 ): Iterable<Diagnostic> {
-  const { name } = server.facts;
+  const { name } = server.spec;
   const kept = directories.find(isKept);
   const lost = directories.filter((each) => !isKept(each));
   const [firstLost] = lost;
@@ -162,36 +162,38 @@ function* checkPersistence(
       label: "a new container starts empty",
       help,
     });
-  } else if (server.lines.length > 1 || (server.host.replicas?.count ?? 1) > 1) {
+  } else if (server.serverLines.length > 1 || (server.host.replicas?.count ?? 1) > 1) {
     yield finding(dataNotPersisted, locateDaemon(server), {
       message: `a server of an ensemble has no persistent volume for ${paths}`,
       label: "a new container starts empty",
       help,
-      severity:
-        server.facts.engine === "docker" && findTraits(server.ensemble).isDisposable ? "information" : "warning",
+      severity: server.spec.engine === "docker" && findTraits(server.ensemble).isDisposable ? "information" : "warning",
     });
   }
 }
 
-function hasClaimTemplate({ host: { podContainer } }: ContainedServer): boolean {
+function hasClaimTemplate({ host: { podContainer } }: ContainerizedServer): boolean {
   return podContainer !== undefined && listClaimTemplates(podContainer.workload).length > 0;
 }
 
 /** Reports a server that would pass as disposable, if a client such as Kafka keeps data that is useless without the server's. */
-export function* checkClientData({ strings, resolve }: ContainerProject, targets: Targets): Iterable<Diagnostic> {
+export function* checkClientData(
+  { connectionStrings, resolve }: ContainerProject,
+  targets: Targets,
+): Iterable<Diagnostic> {
   const directories = new Set([...targets.clients.values()].flatMap(({ dataDirectories = [] }) => dataDirectories));
-  const reported = new Set<PlainEnsemble>();
-  for (const { client, addresses } of strings) {
+  const reported = new Set<InferredEnsemble>();
+  for (const { client, addresses } of connectionStrings) {
     const kept = client.mounts?.find((mount) => isPersistent(mount) && directories.has(normalize(mount.target.text)));
     const [server] = addresses.flatMap(({ host }) => resolve(host.text.toLowerCase(), client) ?? []);
     if (kept === undefined || server === undefined || reported.has(server.ensemble)) continue;
     // `KAFKA_LOG_DIRS` can move the data out of the volume.
     const moved = client.variables.findLast(({ origin }) => origin.name.text.endsWith("_LOG_DIRS"));
     if (moved?.text.includes(normalize(kept.target.text)) === false) continue;
-    const { name, mounts } = server.facts;
+    const { name, mounts } = server.spec;
     // `checkPersistence` has the warning for any other server.
     if (mounts === undefined || !findTraits(server.ensemble).isDisposable || hasClaimTemplate(server)) continue;
-    if (server.facts.engine !== "docker" && server.ensemble.servers.length > 1) continue;
+    if (server.spec.engine !== "docker" && server.ensemble.servers.length > 1) continue;
     const lost = mounts.every(({ target }) => isKnownPath(target.text)) ? findDataDirectories(server, mounts) : [];
     if (lost.length === 0 || lost.some(({ mount }) => isPersistent(mount))) continue;
     reported.add(server.ensemble);
@@ -210,29 +212,29 @@ function suggestVolumes(volumes: string): string {
 }
 
 /** An ensemble is a disposable development setup if one file declares all its servers, and none of them has a data volume. */
-const findTraits = memoize(({ servers, lines }: PlainEnsemble) => ({
+const findTraits = memoize(({ servers, majorityLines }: InferredEnsemble) => ({
   isDisposable:
-    servers.length >= lines.length &&
+    servers.length >= majorityLines.length &&
     servers.every(
       ({ host }) =>
         host.path === servers[0].host.path &&
-        host.container?.facts?.mounts?.some((mount) => isPersistent(mount) && seemsMeantForData(mount)) !== true,
+        host.container?.spec?.mounts?.some((mount) => isPersistent(mount) && seemsMeantForData(mount)) !== true,
     ),
 }));
 
 /** Undefined if the option isn't set, or if the files don't show the path. */
-function readDirectory(server: ContainedServer, option: "dataDir" | "dataLogDir"): string | undefined {
+function readDirectory(server: ContainerizedServer, option: "dataDir" | "dataLogDir"): string | undefined {
   // `container` is only set if mesosc has data on the image. `podContainer` is set for any container of a Kubernetes manifest.
   const { container, podContainer } = server.host;
   const isImageKnown = container !== undefined;
   // The daemon's options have the paths on the host, so this comes from its configuration file.
   if (isImageKnown && certaintyOf(server, option) !== "unknown")
-    return server.daemon.written.properties.get(option)?.at(-1)?.text;
+    return server.daemon.traced.properties.get(option)?.at(-1)?.text;
   // Otherwise, the path is taken from the pod's scripts, and for an unknown image also from its variables.
   return podContainer && findMentionedValue(podContainer, option, isImageKnown)?.text;
 }
 
-function findDataDirectories(server: ContainedServer, mounts: readonly Mount[]): readonly DataDirectory[] {
+function findDataDirectories(server: ContainerizedServer, mounts: readonly Mount[]): readonly DataDirectory[] {
   const [snapshots, log] = [readDirectory(server, "dataDir"), readDirectory(server, "dataLogDir")].map(
     (path) => path && normalize(path),
   );
@@ -260,7 +262,7 @@ function normalize(path: string): string {
 }
 
 function isKnownPath(path: string): boolean {
-  return path.startsWith("/") && !path.includes(unknownText);
+  return path.startsWith("/") && !path.includes(unknownMarker);
 }
 
 function isKept({ mount, isCovered }: DataDirectory): boolean {

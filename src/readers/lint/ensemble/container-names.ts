@@ -6,7 +6,7 @@ import { isLoopback } from "../../../compiler/model/network/loopback.ts";
 import { serverListMismatch } from "../codes.ts";
 import { isReachable } from "../../import/nodes/host-names.ts";
 import { isPlaceholderHost } from "../../hosts/syntax/placeholders.ts";
-import { isValidLine, namesHost, type Server, type ServerLine } from "../../import/plain/server-lines.ts";
+import { isValidLine, lineMatchesHost, type Server, type ServerLine } from "../../import/loose-files/server-lines.ts";
 import { isCutOff } from "../container/context.ts";
 import { finding } from "../finding.ts";
 import { locateDaemon, locateNames } from "../locate.ts";
@@ -28,16 +28,16 @@ export function* checkContainerNames(context: EnsembleContext): Iterable<Diagnos
 }
 
 /** Reports only the server that reaches the fewest peers, because its peers can't reach it either. */
-function* separatedPeers({ servers, ids, subjectOf }: EnsembleContext): Iterable<Diagnostic> {
-  const byId = new Map(servers.map((server) => [ids.get(server), server.host.container?.facts]));
+function* separatedPeers({ servers, expectedIds, subjectOf }: EnsembleContext): Iterable<Diagnostic> {
+  const byId = new Map(servers.map((server) => [expectedIds.get(server), server.host.container?.spec]));
   const results = servers.map((server) => {
-    const own = server.host.container?.facts;
-    const peers = server.lines.flatMap(({ id, host }) => {
+    const ownSpec = server.host.container?.spec;
+    const peers = server.serverLines.flatMap(({ id, host }) => {
       const peer = byId.get(id);
       // A name with a domain can also lead to a published port.
-      if (own?.scheduling === undefined || peer?.network?.names.includes(host) !== true || !isShortName(host))
+      if (ownSpec?.scheduling === undefined || peer?.network?.names.includes(host) !== true || !isShortName(host))
         return [];
-      return isCutOff(own, peer, host) ? peer : [];
+      return isCutOff(ownSpec, peer, host) ? peer : [];
     });
     return { server, peers };
   });
@@ -54,14 +54,14 @@ function* separatedPeers({ servers, ids, subjectOf }: EnsembleContext): Iterable
 }
 
 function listing(line: ServerLine, servers: readonly Server[]): Server | undefined {
-  return servers.find(({ lines }) => lines.some(({ id, host }) => id === line.id && host === line.host));
+  return servers.find(({ serverLines }) => serverLines.some(({ id, host }) => id === line.id && host === line.host));
 }
 
 /** One finding is enough, because such a list was written for a single host. */
 function* loopbackPeers(context: EnsembleContext): Iterable<Diagnostic> {
-  const { servers, lines, ids } = context;
-  for (const line of lines.filter(({ host }) => isLoopback(host))) {
-    const peer = servers.find((each) => ids.get(each) === line.id);
+  const { servers, majorityLines, expectedIds } = context;
+  for (const line of majorityLines.filter(({ host }) => isLoopback(host))) {
+    const peer = servers.find((each) => expectedIds.get(each) === line.id);
     const others = servers.filter(
       (each) => each !== peer && each.daemon.id !== undefined && each.daemon.id !== line.id,
     );
@@ -70,20 +70,22 @@ function* loopbackPeers(context: EnsembleContext): Iterable<Diagnostic> {
     yield finding(serverListMismatch, spanOfLine(server, line.key, context), {
       message: `${nameOf(server)} can't reach \`${line.key}\` at ${line.host}, because each container has its own network`,
       label: `this is ${nameOf(server)} itself`,
-      help: `list each server by the name of its ${server.host.spelling === "script" ? "container" : "service"}, such as \`${(peer ?? server).host.service ?? ""}\``,
+      help: `list each server by the name of its ${server.host.fileKind === "script" ? "container" : "service"}, such as \`${(peer ?? server).host.containerName ?? ""}\``,
     });
     return;
   }
 }
 
 function* unknownPeers(context: EnsembleContext): Iterable<Diagnostic> {
-  const { servers, lines } = context;
-  const unmatched = lines.filter((line) => isValidLine(line) && !servers.some((server) => namesHost(line, server)));
-  if (unmatched.length === 0 || lines.length - unmatched.length < 2) return;
+  const { servers, majorityLines } = context;
+  const unmatched = majorityLines.filter(
+    (line) => isValidLine(line) && !servers.some((server) => lineMatchesHost(line, server)),
+  );
+  if (unmatched.length === 0 || majorityLines.length - unmatched.length < 2) return;
   const { network } = servers[0].host.compose ?? {};
-  if (network === undefined || network.isOpen) return;
-  const unlisted = servers.filter((server) => !lines.some((line) => namesHost(line, server)));
-  const services = unlisted.flatMap((server) => server.host.service ?? []);
+  if (network === undefined || network.resolvesExternalNames) return;
+  const unlisted = servers.filter((server) => !majorityLines.some((line) => lineMatchesHost(line, server)));
+  const services = unlisted.flatMap((server) => server.host.containerName ?? []);
   for (const line of unmatched) {
     const server = listing(line, servers);
     if (server === undefined || !isShortName(line.host) || isDeclared(line.host, network.names, services)) continue;

@@ -1,11 +1,11 @@
 // What the checks of an ensemble's files share: its servers, and the places of their lines.
 import type { Span } from "../../../compiler/text/source.ts";
-import type { PlainEnsemble } from "../../import/plain/ensembles.ts";
-import type { Server } from "../../import/plain/server-lines.ts";
-import { locateDaemon, locateOption, type Subject } from "../locate.ts";
+import type { InferredEnsemble } from "../../import/loose-files/ensembles.ts";
+import type { Server } from "../../import/loose-files/server-lines.ts";
+import { locateDaemon, locateOption, type CheckedDaemon } from "../locate.ts";
 
-export interface EnsembleContext extends PlainEnsemble {
-  readonly subjectOf: (server: Server) => Subject;
+export interface EnsembleContext extends InferredEnsemble {
+  readonly subjectOf: (server: Server) => CheckedDaemon;
 }
 
 export function nameOf({ host }: Server): string {

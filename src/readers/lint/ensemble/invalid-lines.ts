@@ -1,9 +1,6 @@
 // Reports the `server.N` lines that ZooKeeper rejects or can't use, as they are written.
 //
-// `server.2=zk2:2888` gives "`server.2` has only one port, so ZooKeeper doesn't start". That can depend on the version. A trait
-// is a behavior of some versions, such as "has-one-address-per-server", and `has(trait)` tests one version for it.
-// `judgeVersions` applies a predicate (`Fails`) to the versions that the server may have, and returns undefined if it holds for
-// no likely one.
+// `server.2=zk2:2888` gives "`server.2` has only one port, so ZooKeeper doesn't start". That can depend on the version.
 import myidDuplicate from "../../../compiler/checks/zookeeper/myid-duplicate.ts";
 import serverLineInvalid from "../../../compiler/checks/zookeeper/server-line-invalid.ts";
 import { replaceText, type Diagnostic, type Fix } from "../../../compiler/diagnostics/code.ts";
@@ -15,29 +12,29 @@ import {
   type ServerValue,
 } from "../../../compiler/record/server-line.ts";
 import { partOf, spanText, type Span } from "../../../compiler/text/source.ts";
-import { findInvalidKeys, groupByRepeatedId, type Server } from "../../import/plain/server-lines.ts";
-import type { Assumptions } from "../assumptions.ts";
-import { judgeVersions, type Fails } from "../failing-versions.ts";
+import { findInvalidKeys, groupByRepeatedId, type Server } from "../../import/loose-files/server-lines.ts";
+import type { VersionMatrix } from "../version-matrix.ts";
+import { findFailingVersions, type VersionPredicate } from "../failing-versions.ts";
 import { finding } from "../finding.ts";
 import { moveComment } from "../line-fixes.ts";
-import { locateOption, locateOptionOrDaemon, type Place, type Subject } from "../locate.ts";
+import { locateOption, locateOptionOrDaemon, type Place, type CheckedDaemon } from "../locate.ts";
 import { isKnownOption } from "../unread-options.ts";
 import { findListFault, reportListFault } from "./list-separators.ts";
-import { faultFacts, newerSyntaxWords, type FaultWords } from "./server-faults.ts";
+import { faultFacts, newerSyntaxMessages, type FaultMessage } from "./server-faults.ts";
 import { certaintyOfVariable } from "../certainty.ts";
 import { imageOf } from "../variables.ts";
 
 interface LineContext {
   readonly server: Server;
-  readonly subject: Subject;
-  readonly assumptions: Assumptions;
+  readonly subject: CheckedDaemon;
+  readonly versionMatrix: VersionMatrix;
 }
 
 /** A reason why some versions can't use a line. */
-interface Objection extends FaultWords {
-  readonly fails: Fails;
+interface LineRejection extends FaultMessage {
+  readonly fails: VersionPredicate;
   /** The consequence in a version that accepts the line. With it, the line gets a warning even if every version starts. */
-  readonly harm?: string | undefined;
+  readonly effectIfAccepted?: string | undefined;
   readonly fix?: Fix | undefined;
   /** The whole value by default. */
   readonly span?: Span | undefined;
@@ -45,8 +42,8 @@ interface Objection extends FaultWords {
 
 export function* checkServerLines(
   server: Server,
-  assumptions: Assumptions,
-  sourceOf: Subject["sourceOf"],
+  versionMatrix: VersionMatrix,
+  sourceOf: CheckedDaemon["sourceOf"],
 ): Iterable<Diagnostic> {
   const subject = { host: server.host, daemon: server.daemon, sourceOf };
   const fault = findListFault(server);
@@ -54,15 +51,15 @@ export function* checkServerLines(
     yield reportListFault(fault, subject);
     return;
   }
-  const context = { server, subject, assumptions };
+  const context = { server, subject, versionMatrix };
   for (const key of findInvalidKeys(server.daemon)) yield reportInvalidKey(key, subject);
   yield* checkRepeatedIds(context);
-  for (const { key, text } of server.lines)
-    yield* checkValue(key, server.daemon.options.get(key)?.written?.untrimmed ?? text, context);
+  for (const { key, text } of server.serverLines)
+    yield* checkValue(key, server.daemon.options.get(key)?.traced?.untrimmed ?? text, context);
   yield* checkSeveralAddresses(context);
 }
 
-function reportInvalidKey(key: string, subject: Subject): Diagnostic {
+function reportInvalidKey(key: string, subject: CheckedDaemon): Diagnostic {
   const { target } = subject.daemon;
   const isProperty = isKnownOption(target, key) && target.options.get(key)?.systemProperty !== undefined;
   return finding(serverLineInvalid, locateOptionOrDaemon(subject, key).name, {
@@ -75,7 +72,7 @@ function reportInvalidKey(key: string, subject: Subject): Diagnostic {
 }
 
 function* checkRepeatedIds({ server, subject }: LineContext): Iterable<Diagnostic> {
-  for (const [first, ...others] of groupByRepeatedId(server.lines)) {
+  for (const [first, ...others] of groupByRepeatedId(server.serverLines)) {
     for (const { id, key } of others) {
       yield finding(myidDuplicate, locateOptionOrDaemon(subject, key).name, {
         message: `\`${first.key}\` and \`${key}\` both have the ID ${id}, so ZooKeeper ignores one of the two servers`,
@@ -89,50 +86,52 @@ function* checkRepeatedIds({ server, subject }: LineContext): Iterable<Diagnosti
 
 /** Reports at most one finding, with the cause that stops the most versions. */
 function* checkValue(key: string, text: string, context: LineContext): Iterable<Diagnostic> {
-  const { subject, assumptions } = context;
+  const { subject, versionMatrix } = context;
   const value = parseServerValue(text);
   if (value.faults.length === 0 && findNewerSyntax(value).length === 0) return;
   const written = locateOption(subject, key);
   // An image's default line suits the image's own version.
   if (written === undefined && subject.daemon.container !== undefined && value.faults.length === 0) return;
   const place = includeBlanks(written ?? locateOptionOrDaemon(subject, key), text);
-  const objections = listObjections(value, place, context);
-  const judge = (fails: Fails): ReturnType<typeof judgeVersions> => judgeVersions(subject.daemon, assumptions, fails);
-  const judged = objections.map((objection) => ({ objection, failure: judge(objection.fails) }));
+  const rejections = listRejections(value, place, context);
+  const findFailure = (fails: VersionPredicate): ReturnType<typeof findFailingVersions> =>
+    findFailingVersions(subject.daemon, versionMatrix, fails);
+  const failures = rejections.map((rejection) => ({ rejection, failure: findFailure(rejection.fails) }));
   const worst =
-    judged.find(({ failure }) => failure?.severity === "error") ??
-    judged.find(({ failure }) => failure !== undefined) ??
-    judged.find(({ objection }) => objection.harm !== undefined);
+    failures.find(({ failure }) => failure?.severity === "error") ??
+    failures.find(({ failure }) => failure !== undefined) ??
+    failures.find(({ rejection }) => rejection.effectIfAccepted !== undefined);
   if (worst === undefined) return;
-  const { cause, label, help, harm = "", fix, span = place.value } = worst.objection;
+  const { cause, label, help, effectIfAccepted = "", fix, span = place.value } = worst.rejection;
   // Each version may fail for a different reason.
-  const overall = judge((has, version) => objections.some(({ fails }) => fails(has, version)));
+  const overall = findFailure((has, version) => rejections.some(({ fails }) => fails(has, version)));
   yield finding(serverLineInvalid, span, {
-    message: `\`${key}\` ${cause}, so ${worst.failure === undefined ? harm : `${worst.failure.who} doesn't start`}`,
+    message: `\`${key}\` ${cause}, so ${worst.failure === undefined ? effectIfAccepted : `${worst.failure.failingVersions} doesn't start`}`,
     label,
     help,
     fix,
-    // A fault with `harm` matters in the versions that start, too.
-    severity: overall !== undefined && (harm === "" || overall.severity === "error") ? overall.severity : "warning",
+    // A fault with `effectIfAccepted` matters in the versions that start, too.
+    severity:
+      overall !== undefined && (effectIfAccepted === "" || overall.severity === "error") ? overall.severity : "warning",
   });
 }
 
-function listObjections(value: ServerValue, place: Place, { server }: LineContext): readonly Objection[] {
+function listRejections(value: ServerValue, place: Place, { server }: LineContext): readonly LineRejection[] {
   const { options } = server.daemon;
   // The election algorithm 0 has no port of its own.
-  const needsElectionPort = server.lines.length > 1 && options.get("electionAlg")?.text !== "0";
+  const needsElectionPort = server.serverLines.length > 1 && options.get("electionAlg")?.text !== "0";
   // The value of a template differs from the text in its file.
   const isLiteral = spanText(place.value) === value.text;
   const correction = value.faults.every(({ isCorrected }) => isCorrected) ? correctValue(value, place) : undefined;
-  const ofFaults = value.faults.map((fault): Objection => {
-    const { describe, isRejected, harm } = faultFacts[fault.kind];
+  const ofFaults = value.faults.map((fault): LineRejection => {
+    const { describe, isRejected, effectIfAccepted } = faultFacts[fault.kind];
     const fix = fault.kind === "third-port" ? fixThirdPort(value, place.value, server) : correction;
-    const fails: Fails = (has) => isRejected?.({ has, needsElectionPort }) ?? true;
-    return { ...describe(fault, value), fails, harm, fix: isLiteral ? fix : undefined };
+    const fails: VersionPredicate = (has) => isRejected?.({ has, needsElectionPort }) ?? true;
+    return { ...describe(fault, value), fails, effectIfAccepted, fix: isLiteral ? fix : undefined };
   });
   // These traits are limitations of old versions. For `;2181`, it is "has-no-client-port-in-server-lines".
-  const ofSyntax = findNewerSyntax(value).flatMap((trait): Objection[] => {
-    const words = newerSyntaxWords[trait];
+  const ofSyntax = findNewerSyntax(value).flatMap((trait): LineRejection[] => {
+    const words = newerSyntaxMessages[trait];
     if (words === undefined) return [];
     const span = isLiteral ? partOf(place.value, value.text.indexOf(words.startsAt), value.text.length) : undefined;
     return [{ ...words, span, fails: (has) => has(trait) }];
@@ -169,21 +168,21 @@ function fixThirdPort(value: ServerValue, span: Span, { daemon }: Server): Fix |
 const enabling = "multiAddress.enabled";
 
 /** ZooKeeper parses the lines before it applies the option from zoo.cfg, so only the system property counts. */
-function* checkSeveralAddresses({ server, subject, assumptions }: LineContext): Iterable<Diagnostic> {
+function* checkSeveralAddresses({ server, subject, versionMatrix }: LineContext): Iterable<Diagnostic> {
   const { daemon, host } = subject;
-  const line = server.lines.find(({ addresses, faults }) => addresses.length > 1 && faults.length === 0);
+  const line = server.serverLines.find(({ addresses, faults }) => addresses.length > 1 && faults.length === 0);
   const flag = `-D${daemon.target.propertyPrefix ?? ""}${enabling}=true`;
-  if (line === undefined || daemon.written.jvm.some(({ text }) => text.toLowerCase() === flag.toLowerCase())) return;
-  const supportsFlag: Fails = (has) => !has("has-one-address-per-server");
-  const maySupportFlag = judgeVersions(daemon, assumptions, supportsFlag) !== undefined;
+  if (line === undefined || daemon.traced.jvm.some(({ text }) => text.toLowerCase() === flag.toLowerCase())) return;
+  const supportsFlag: VersionPredicate = (has) => !has("has-one-address-per-server");
+  const maySupportFlag = findFailingVersions(daemon, versionMatrix, supportsFlag) !== undefined;
   // `checkValue` reports the versions that have no such flag.
   if (!maySupportFlag) return;
-  const hasUnknownFlags = daemon.unused.some(({ because }) => because === "unknown");
+  const hasUnknownFlags = daemon.importIssues.some(({ cause }) => cause === "unknown");
   const areFlagsKnown =
     host.container !== undefined &&
     certaintyOfVariable(host, imageOf(daemon)?.jvmVariable ?? "") === "known" &&
     !hasUnknownFlags;
-  const isInFile = daemon.written.properties.has(enabling);
+  const isInFile = daemon.traced.properties.has(enabling);
   yield finding(serverLineInvalid, locateOptionOrDaemon(subject, line.key).value, {
     message: `\`${line.key}\` has several addresses, so ZooKeeper doesn't start without the JVM flag \`${flag}\``,
     label: "requires a JVM flag",

@@ -5,11 +5,11 @@ import { findListSeparators } from "../../../compiler/record/server-line.ts";
 import type { ImageList } from "../../../compiler/targets/target.ts";
 import { memoize } from "../../../support/memoize.ts";
 import { hasForm, isValidNumber, readPart, splitList } from "../../hosts/containers/image-lists.ts";
-import { unknownText } from "../../hosts/syntax/shell-words.ts";
-import { listVariableOf } from "../../import/plain/known-service.ts";
-import { findInvalidKeys, groupByRepeatedId, type Server } from "../../import/plain/server-lines.ts";
+import { unknownMarker } from "../../hosts/syntax/shell-words.ts";
+import { listVariableOf } from "../../import/loose-files/recognized-service.ts";
+import { findInvalidKeys, groupByRepeatedId, type Server } from "../../import/loose-files/server-lines.ts";
 import { finding } from "../finding.ts";
-import { locateDaemon, locateNames, type Subject } from "../locate.ts";
+import { locateDaemon, locateNames, type CheckedDaemon } from "../locate.ts";
 import { remindOfKeptConfiguration } from "../spelling.ts";
 import { imageOf } from "../variables.ts";
 import { certaintyOfImage } from "../certainty.ts";
@@ -46,7 +46,7 @@ const listFaults = memoize((server: Server): readonly ListFault[] => {
   const list = findServerList(server);
   if (list === undefined) return [];
   // Only some versions reject a semicolon at the end of a line, which the check of that line reports.
-  const isSplit = server.lines.every(({ faults }) => faults.every(({ kind }) => kind === "final-semicolon"));
+  const isSplit = server.serverLines.every(({ faults }) => faults.every(({ kind }) => kind === "final-semicolon"));
   const separator = isSplit ? undefined : findWrongSeparator(list);
   const faults = [
     findQuotes(list),
@@ -61,13 +61,13 @@ const listFaults = memoize((server: Server): readonly ListFault[] => {
 
 /** False if the list is unknown, or if a mistake hides some of its servers or their roles. */
 export function hasUsableList(server: Server): boolean {
-  const hasWrongIds = findInvalidKeys(server.daemon).length > 0 || groupByRepeatedId(server.lines).length > 0;
-  const faults = server.lines.flatMap((line) => line.faults);
+  const hasWrongIds = findInvalidKeys(server.daemon).length > 0 || groupByRepeatedId(server.serverLines).length > 0;
+  const faults = server.serverLines.flatMap((line) => line.faults);
   const isAmbiguous = faults.some(({ kind }) => kind === "several-servers" || kind === "mixed-roles");
   return server.isListKnown && !hasWrongIds && !isAmbiguous && findListFault(server) === undefined;
 }
 
-export function reportListFault({ variable, help, ...words }: ListFault, subject: Subject): Diagnostic {
+export function reportListFault({ variable, help, ...words }: ListFault, subject: CheckedDaemon): Diagnostic {
   const span = locateNames(subject, [variable])?.value ?? locateDaemon(subject);
   return finding(serverLineInvalid, span, { ...words, help: help + remindOfKeptConfiguration(subject) });
 }
@@ -119,14 +119,14 @@ function findUnreadLines({ variable, text, syntax }: ServerList): ListFault | un
 function findRejectedEntry({ variable, text, syntax }: ServerList): ListFault | undefined {
   const { values: form, numberAfter = "" } = syntax;
   if (form === undefined) return undefined;
-  const items = splitList({ text }, syntax).filter(({ value }) => !value.text.includes(unknownText));
+  const items = splitList({ text }, syntax).filter(({ value }) => !value.text.includes(unknownMarker));
   const label = "the container exits at once";
   const invalid = items.find(({ value }) => !hasForm(value.text, form));
   if (invalid !== undefined) {
     const message = `the image rejects the entry \`${invalid.value.text}\` of \`${variable}\``;
     return { variable, message, label, help: `write each server as ${form.means}; the image adds the client port` };
   }
-  const unnumbered = items.find(({ number = "" }) => !isValidNumber(number, syntax) && !number.includes(unknownText));
+  const unnumbered = items.find(({ number = "" }) => !isValidNumber(number, syntax) && !number.includes(unknownMarker));
   if (unnumbered === undefined || items.every(({ number }) => number === undefined)) return undefined;
   const message = `\`${variable}\` has server IDs after \`${numberAfter}\`, but no valid one for \`${unnumbered.value.text}\``;
   const help = `end every entry with \`${numberAfter}\` and the ID of its server, which is ${syntax.numbers?.means ?? "a number"}`;

@@ -4,7 +4,7 @@ import type { Diagnostic } from "../../../compiler/diagnostics/code.ts";
 import { isWildcard } from "../../../compiler/model/network/loopback.ts";
 import { isReachable } from "../../import/nodes/host-names.ts";
 import { isPlaceholderHost } from "../../hosts/syntax/placeholders.ts";
-import { isValidLine, type Server, type ServerLine } from "../../import/plain/server-lines.ts";
+import { isValidLine, type Server, type ServerLine } from "../../import/loose-files/server-lines.ts";
 import { finding } from "../finding.ts";
 import { spanOfLine, type EnsembleContext } from "./context.ts";
 import { hasUsableList } from "./list-separators.ts";
@@ -23,7 +23,7 @@ export function* checkLocalAddresses(context: EnsembleContext): Iterable<Diagnos
 }
 
 function findUnreachableLines(server: Server, context: EnsembleContext): readonly ServerLine[] {
-  const lines = server.lines.filter(isValidLine);
+  const lines = server.serverLines.filter(isValidLine);
   const local = lines.filter(({ host }) => !isReachable(host));
   const wildcards = local.filter(({ host }) => isWildcard(host));
   const hasRemoteLine = lines.some(({ host }) => isReachable(host) && !isPlaceholderHost(host));
@@ -33,14 +33,18 @@ function findUnreachableLines(server: Server, context: EnsembleContext): readonl
   // A server binds the address in its own line, so that line works with a wildcard, or if the server binds all addresses anyway.
   const bindsAll = server.daemon.options.get("quorumListenOnAllIPs")?.text?.toLowerCase() === "true";
   const bindable = bindsAll ? local : wildcards;
-  const own = bindable.find(({ id }) => id === server.daemon.id || id === context.ids.get(server));
+  const ownEntry = bindable.find(({ id }) => id === server.daemon.id || id === context.expectedIds.get(server));
   // If the server's ID selects another line, the check of the IDs reports that.
-  const excused = own ?? bindable[0];
+  const excused = ownEntry ?? bindable[0];
   return local.filter((line) => line !== excused && !isReportedAsMismatch(line, server, context));
 }
 
 /** The comparison of the lists reports a peer for which the other servers have a usable address. */
-function isReportedAsMismatch({ id }: ServerLine, server: Server, { lines, ids }: EnsembleContext): boolean {
-  const isOwn = id === ids.get(server) || id === server.daemon.id;
-  return !isOwn && lines.some((usual) => usual.id === id && isReachable(usual.host));
+function isReportedAsMismatch(
+  { id }: ServerLine,
+  server: Server,
+  { majorityLines, expectedIds }: EnsembleContext,
+): boolean {
+  const isOwn = id === expectedIds.get(server) || id === server.daemon.id;
+  return !isOwn && majorityLines.some((usual) => usual.id === id && isReachable(usual.host));
 }

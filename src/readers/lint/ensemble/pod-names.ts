@@ -6,7 +6,7 @@ import { listAt, valueAt } from "../../hosts/containers/kubernetes/resources.ts"
 import { isHeadless, listSelector, type Pod, type Workload } from "../../hosts/containers/kubernetes/workloads.ts";
 import { isAddress, isReachable, shortName } from "../../import/nodes/host-names.ts";
 import { isPlaceholderHost } from "../../hosts/syntax/placeholders.ts";
-import { namesOf } from "../../import/plain/server-lines.ts";
+import { namesOf } from "../../import/loose-files/server-lines.ts";
 import { serverListMismatch } from "../codes.ts";
 import { finding } from "../finding.ts";
 import type { EnsembleContext } from "./context.ts";
@@ -26,13 +26,13 @@ export function* checkPodNames(servers: ServerWorkload, context: EnsembleContext
   const workload = servers.container?.workload;
   if (workload === undefined) return;
   // A wildcard, an address or a placeholder can stand for the only pod, and then the names are those of other servers.
-  const hasUnnamedHost = servers.listed.some(
+  const hasUnnamedHost = servers.listedHosts.some(
     ({ host }) => isAddress(host) || !isReachable(host) || isPlaceholderHost(host),
   );
   if (hasOwnResolver(workload) || (hasUnnamedHost && servers.count === 1)) return;
   for (const pod of workload.pods) {
     // The same pod name in a different namespace or cluster is a different server, so one right name is enough.
-    const entries = servers.listed.filter(({ host }) => shortName(host) === pod.hostname);
+    const entries = servers.listedHosts.filter(({ host }) => shortName(host) === pod.hostname);
     const faults = entries.map((entry) => findFault(entry, pod, workload));
     const [[entry], [fault]] = [entries, faults];
     if (entry === undefined || fault === undefined || faults.includes(undefined)) continue;
@@ -40,7 +40,7 @@ export function* checkPodNames(servers: ServerWorkload, context: EnsembleContext
       message: `${entry.host} in the server list doesn't resolve to the pod ${pod.name}, because ${fault.reason}`,
       label: fault.isCertain === true ? "no such host" : "nothing in these files declares this host",
       help: fault.help,
-      severity: servers.isCertain && fault.isCertain === true ? "error" : "warning",
+      severity: servers.hasKnownImageAndList && fault.isCertain === true ? "error" : "warning",
     });
     return;
   }
@@ -113,8 +113,8 @@ function* checkUnlistedPods(
   workload: Workload,
   context: EnsembleContext,
 ): Iterable<Diagnostic> {
-  const { name, listed } = servers;
-  const listedNames = new Set(listed.map(({ host }) => shortName(host)));
+  const { name, listedHosts } = servers;
+  const listedNames = new Set(listedHosts.map(({ host }) => shortName(host)));
   const unlisted = workload.pods.filter(
     ({ ownNames }) => ownNames.length > 0 && !ownNames.some((each) => listedNames.has(each)),
   );
@@ -123,7 +123,7 @@ function* checkUnlistedPods(
     ...context.servers.flatMap(({ host }) => namesOf(host)),
   ]);
   const namesOtherPods = [...listedNames].some((each) => podNames.has(each));
-  const stray = listed.find(({ host }) => {
+  const stray = listedHosts.find(({ host }) => {
     const [first = "", second, , fourth] = host.split(".");
     const isDeclared = podNames.has(first) || workload.findService(first) !== undefined;
     // The check of the count reports an ordinal that is out of range.

@@ -6,12 +6,12 @@ import { serverKey } from "../../../compiler/record/server-line.ts";
 import { groupBy } from "../../../support/group-by.ts";
 import { memoize } from "../../../support/memoize.ts";
 import { fieldsOf, textOf } from "../../hosts/containers/compose/yaml.ts";
-import type { ContainerFacts } from "../../hosts/containers/container-facts.ts";
+import type { ContainerSpec } from "../../hosts/containers/container-spec.ts";
 import { textAt, valueAt, type Resource } from "../../hosts/containers/kubernetes/resources.ts";
 import type { Pod, Workload } from "../../hosts/containers/kubernetes/workloads.ts";
 import { join, type Traced } from "../../hosts/syntax/traced.ts";
 import { shortName } from "../../import/nodes/host-names.ts";
-import type { Server } from "../../import/plain/server-lines.ts";
+import type { Server } from "../../import/loose-files/server-lines.ts";
 import { certaintyOf } from "../certainty.ts";
 import { endpointUnavailable } from "../codes.ts";
 import { finding } from "../finding.ts";
@@ -24,9 +24,9 @@ import type { ServerWorkload } from "./workloads.ts";
 const requiresQuorum = /(?:zkServer\.sh status|\bgrep (?:-\w+ )*["']?\^?Mode:?["']?)(?: +[\d&]?>>? ?[^\s>]+)*\s*$/;
 
 function findQuorumProbe(commands: readonly Traced[], { host, daemon }: Server): Traced | undefined {
-  const facts = host.podContainer?.facts[0] ?? host.container?.facts;
+  const spec = host.podContainer?.specByPod[0] ?? host.container?.spec;
   // A server in read-only mode reports a mode without a quorum.
-  const mayBeReadOnly = facts?.variables.some(({ text }) => text.includes("readonlymode.enabled=true"));
+  const mayBeReadOnly = spec?.variables.some(({ text }) => text.includes("readonlymode.enabled=true"));
   if (mayBeReadOnly === true || daemon.options.has("readonlymode.enabled")) return undefined;
   // With groups, a quorum isn't a majority of the voters.
   if ([...daemon.options.keys()].some((key) => key.startsWith("group."))) return undefined;
@@ -37,11 +37,17 @@ function findQuorumProbe(commands: readonly Traced[], { host, daemon }: Server):
 }
 
 /** Reports Compose services that wait for a healthy server, if that server has no quorum without them. */
-export function* checkStartOrder({ servers, lines, ids, subjectOf }: EnsembleContext): Iterable<Diagnostic> {
+export function* checkStartOrder({
+  servers,
+  majorityLines,
+  expectedIds,
+  subjectOf,
+}: EnsembleContext): Iterable<Diagnostic> {
   const probes = servers.flatMap((server) => {
-    const { facts, project = [] } = server.host.container ?? {};
-    if (facts?.scheduling === undefined || !hasUsableList(server) || server.lines.length !== lines.length) return [];
-    const commands = facts.healthChecks?.flatMap((check) =>
+    const { spec, siblingContainers = [] } = server.host.container ?? {};
+    if (spec?.scheduling === undefined || !hasUsableList(server) || server.serverLines.length !== majorityLines.length)
+      return [];
+    const commands = spec.healthChecks?.flatMap((check) =>
       check.kind === "command"
         ? join(
             check.words.filter(({ text }) => !text.startsWith("CMD")),
@@ -50,7 +56,9 @@ export function* checkStartOrder({ servers, lines, ids, subjectOf }: EnsembleCon
         : [],
     );
     const probe = findQuorumProbe(commands ?? [], server);
-    return probe === undefined ? [] : [{ server, name: facts.name, probe, dependents: indexDependents(project) }];
+    return probe === undefined
+      ? []
+      : [{ server, name: spec.name, probe, dependents: indexDependents(siblingContainers) }];
   });
   const awaited = probes.flatMap(({ dependents, ...each }) =>
     (dependents.get(each.name) ?? []).flatMap(({ service, condition }) =>
@@ -63,8 +71,10 @@ export function* checkStartOrder({ servers, lines, ids, subjectOf }: EnsembleCon
   // The loop also visits the services that it adds.
   for (const name of waiting) for (const { service } of first.dependents.get(name) ?? []) waiting.add(service);
 
-  const voters = new Set(lines.flatMap(({ id, observes }) => (observes ? [] : id)));
-  const blocked = servers.filter((each) => waiting.has(each.host.service ?? "") && voters.has(ids.get(each) ?? NaN));
+  const voters = new Set(majorityLines.flatMap(({ id, isObserver }) => (isObserver ? [] : id)));
+  const blocked = servers.filter(
+    (each) => waiting.has(each.host.containerName ?? "") && voters.has(expectedIds.get(each) ?? NaN),
+  );
   if (blocked.length === 0 || voters.size - blocked.length >= majority(voters.size)) return;
   const subject = subjectOf(first.server);
   yield finding(endpointUnavailable, locateText(subject, first.probe) ?? locateDaemon(subject), {
@@ -76,7 +86,7 @@ export function* checkStartOrder({ servers, lines, ids, subjectOf }: EnsembleCon
 }
 
 /** For each service, the services that depend on it. */
-const indexDependents = memoize((project: readonly ContainerFacts[]) =>
+const indexDependents = memoize((project: readonly ContainerSpec[]) =>
   groupBy(
     project.flatMap(({ name: service, scheduling }) =>
       Array.from(scheduling?.dependencies ?? [], ([dependency, condition]) => ({ service, dependency, condition })),
@@ -86,12 +96,12 @@ const indexDependents = memoize((project: readonly ContainerFacts[]) =>
 );
 
 export function* checkPodReadiness(servers: ServerWorkload): Iterable<Diagnostic> {
-  const { name, container, listed, server, subject, isCertain } = servers;
+  const { name, container, listedHosts, server, subject, hasKnownImageAndList } = servers;
   const probe = container && findQuorumProbe(container.readinessCommands, server);
   if (container === undefined || probe === undefined) return;
   const { workload } = container;
 
-  const voters = listed.filter(({ observes }) => !observes);
+  const voters = listedHosts.filter(({ isObserver }) => !isObserver);
   const own = workload.pods.flatMap((pod) => {
     const entry = voters.find(({ host }) => pod.ownNames.includes(shortName(host)));
     return entry === undefined ? [] : [{ pod, host: entry.host }];
@@ -114,7 +124,7 @@ export function* checkPodReadiness(servers: ServerWorkload): Iterable<Diagnostic
     message: `${name} can't start: a pod is ready only with a quorum, but ${obstacle}`,
     label: "fails without a quorum",
     help: `set ${changes.join(", and ")}\nor use a probe that needs no quorum, such as \`tcpSocket\` with the client port`,
-    severity: isCertain ? "error" : "warning",
+    severity: hasKnownImageAndList ? "error" : "warning",
   });
 }
 

@@ -1,9 +1,7 @@
 // Compares the number of replicas of a workload or a Compose service with the server list that all of them share.
 //
-// `replicas: 2` with three server lines gives "zk has 2 replicas, but its server list has 3 servers". If a script builds the
-// list, `hasKnownList` is false, and `listed` has the hosts that the script mentions. `isCertain` means that both the list and
-// the image are known. Only then can a finding be an error, and only then does an empty list prove that the servers are
-// standalone.
+// `replicas: 2` with three server lines gives "zk has 2 replicas, but its server list has 3 servers". Unless both the list and
+// the image are known, no finding is an error, and an empty list doesn't prove that the servers are standalone.
 import ensembleEven from "../../../compiler/checks/zookeeper/ensemble-even.ts";
 import { replaceText, type Diagnostic } from "../../../compiler/diagnostics/code.ts";
 import { formatList, pluralize } from "../../../compiler/diagnostics/wording.ts";
@@ -28,15 +26,16 @@ interface ListedPods {
 const podName = /^(.*)-(\d+)$/;
 
 export function* checkReplicas(workload: ServerWorkload): Iterable<Diagnostic> {
-  const { count, server, container, listed, hasKnownList, isCertain, isOnlyWorkload } = workload;
-  // `service` is set if the container itself was recognized as a server. One that only mounts a zoo.cfg can be a client.
-  const runsServers = server.host.service !== undefined || (container !== undefined && seemsToRunEnsemble(container));
-  if (listed.length > 0) {
+  const { count, server, container, listedHosts, hasKnownList, hasKnownImageAndList, isOnlyWorkload } = workload;
+  // `containerName` is set if the container itself was recognized as a server. One that only mounts a zoo.cfg can be a client.
+  const runsServers =
+    server.host.containerName !== undefined || (container !== undefined && seemsToRunEnsemble(container));
+  if (listedHosts.length > 0) {
     yield* compareWithList(workload);
-    // The ordinary checks count the voters in a known list.
-    const isEven = count === listed.length && count % 2 === 0 && !listed.some(({ observes }) => observes);
+    // The compiler's checks count the voters in a known list.
+    const isEven = count === listedHosts.length && count % 2 === 0 && !listedHosts.some(({ isObserver }) => isObserver);
     if (isEven && !hasKnownList) yield reportEvenCount(workload);
-  } else if (isCertain && count > 1) {
+  } else if (hasKnownImageAndList && count > 1) {
     yield reportStandalone(workload);
   } else if (isOnlyWorkload && runsServers && count % 2 === 0 && !(container && mentionsOtherPods(container))) {
     // Without a list, the replicas are all the voters only if no other workload adds any.
@@ -45,7 +44,7 @@ export function* checkReplicas(workload: ServerWorkload): Iterable<Diagnostic> {
 }
 
 function* compareWithList(workload: ServerWorkload): Iterable<Diagnostic> {
-  const { count, listed, isOnlyWorkload } = workload;
+  const { count, listedHosts, isOnlyWorkload } = workload;
   const pods = findListedPods(workload);
   // A list with more servers than replicas is wrong only if all of them are this workload's pods, because others can run
   // elsewhere. That is assumed too if the list has no pod's name, and no other workload exists. But a single replica may be one
@@ -53,17 +52,17 @@ function* compareWithList(workload: ServerWorkload): Iterable<Diagnostic> {
   const mayListPodsByOtherNames = pods.all.length === 0 && isOnlyWorkload && count > 1;
   // A StatefulSet of the same name can run in several namespaces or clusters.
   const distinctPods = new Set(pods.all.map(({ host }) => shortName(host)));
-  const listsOnlyOwnPods = distinctPods.size === listed.length || mayListPodsByOtherNames;
-  const isCountWrong = count > listed.length || (listsOnlyOwnPods && count < listed.length);
+  const listsOnlyOwnPods = distinctPods.size === listedHosts.length || mayListPodsByOtherNames;
+  const isCountWrong = count > listedHosts.length || (listsOnlyOwnPods && count < listedHosts.length);
   // The count comes first, because too few replicas also leave listed pods missing.
   if (isCountWrong) yield reportWrongCount(workload, pods);
   else if (pods.outOfRange.length > 0) yield reportMissingPods(workload, pods);
 }
 
-function findListedPods({ kind, name, count, firstOrdinal, listed }: ServerWorkload): ListedPods {
+function findListedPods({ kind, name, count, firstOrdinal, listedHosts }: ServerWorkload): ListedPods {
   const all: ListedHost[] = [];
   const outOfRange: ListedHost[] = [];
-  for (const entry of listed) {
+  for (const entry of listedHosts) {
     const [, prefix, ordinal] = podName.exec(shortName(entry.host)) ?? [];
     if (kind !== "StatefulSet" || prefix !== name) continue;
     all.push(entry);
@@ -75,28 +74,28 @@ function findListedPods({ kind, name, count, firstOrdinal, listed }: ServerWorkl
 }
 
 function reportWrongCount(workload: ServerWorkload, pods: ListedPods): Diagnostic {
-  const { name, count, span, written, unit, isCertain } = workload;
-  const listed = workload.listed.length;
-  const voters = workload.listed.filter(({ observes }) => !observes).length;
+  const { name, count, span, tracedCount, replicaNoun, hasKnownImageAndList } = workload;
+  const listed = workload.listedHosts.length;
+  const voters = workload.listedHosts.filter(({ isObserver }) => !isObserver).length;
   const lacksQuorum = count < majority(voters);
   // If no line names a pod, the rest of the quorum may run elsewhere.
   const isFatal = count > listed || (lacksQuorum && pods.all.length > 0);
-  const related = pods.outOfRange[0] ?? workload.listed.at(-1);
-  const isBase = workload.server.host.doubts?.some(({ cause }) => cause === "base") === true;
+  const related = pods.outOfRange[0] ?? workload.listedHosts.at(-1);
+  const isBase = workload.server.host.uncertainties?.some(({ cause }) => cause === "base") === true;
   const condition = isBase ? "unless a Kustomize overlay changes the count, " : "";
   return finding(serverListMismatch, span, {
     message: `${name} has ${pluralize(count, "replica")}, but its server list has ${listed} servers`,
     label: describeWrongCount(workload, listed, lacksQuorum),
-    help: `${condition}set \`replicas: ${listed}\`, or list one server for each ${unit}`,
+    help: `${condition}set \`replicas: ${listed}\`, or list one server for each ${replicaNoun}`,
     related: [{ span: related?.span ?? span, message: "the server list" }],
-    // `written` is the value of `replicas`. Without that key, there is nothing to replace.
-    fix: isBase ? undefined : written && replaceText(span, String(listed)),
-    severity: isCertain && isFatal ? "error" : "warning",
+    // Without the key `replicas`, there is nothing to replace.
+    fix: isBase ? undefined : tracedCount && replaceText(span, String(listed)),
+    severity: hasKnownImageAndList && isFatal ? "error" : "warning",
   });
 }
 
-function describeWrongCount({ count, unit }: ServerWorkload, listed: number, lacksQuorum: boolean): string {
-  if (count > listed) return `${pluralize(count - listed, unit)} can't join the ensemble`;
+function describeWrongCount({ count, replicaNoun }: ServerWorkload, listed: number, lacksQuorum: boolean): string {
+  if (count > listed) return `${pluralize(count - listed, replicaNoun)} can't join the ensemble`;
   return lacksQuorum ? "the ensemble has no quorum" : `${pluralize(listed - count, "listed server")} can't start`;
 }
 
@@ -115,16 +114,16 @@ function reportMissingPods(
   });
 }
 
-function reportStandalone({ name, count, server, span, unit }: ServerWorkload): Diagnostic {
+function reportStandalone({ name, count, server, span, replicaNoun }: ServerWorkload): Diagnostic {
   const [list = serverKey(1)] = variablesFor(server.daemon, serverKey(1));
-  const servers = unit === "pod" ? "run a StatefulSet whose pods" : "declare several services that";
+  const servers = replicaNoun === "pod" ? "run a StatefulSet whose pods" : "declare several services that";
   return finding(serverListMismatch, span, {
-    message: `${name} has ${count} replicas but no server list, so each ${unit} runs standalone and has its own data`,
-    label: `a client gets the data of whichever ${unit} it reaches`,
+    message: `${name} has ${count} replicas but no server list, so each ${replicaNoun} runs standalone and has its own data`,
+    label: `a client gets the data of whichever ${replicaNoun} it reaches`,
     help: `set \`replicas: 1\`, or ${servers} are listed in \`${list}\` and have different IDs`,
     fix: replacePart(span, String(count), "1"),
     // Clients can use each container of a Compose service separately, through its own published port.
-    severity: unit === "pod" ? "error" : "warning",
+    severity: replicaNoun === "pod" ? "error" : "warning",
   });
 }
 

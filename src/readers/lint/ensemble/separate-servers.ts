@@ -11,10 +11,10 @@ import { variablesFor } from "../variables.ts";
 import { nameOf } from "./context.ts";
 import { hasUsableList } from "./list-separators.ts";
 
-export function* separateServers({ strings, resolve }: ContainerProject): Iterable<Diagnostic> {
-  for (const { client, list, addresses } of strings) {
+export function* checkStandaloneServers({ connectionStrings, resolve }: ContainerProject): Iterable<Diagnostic> {
+  for (const { client, list, addresses } of connectionStrings) {
     const named = new Set(addresses.flatMap(({ host }) => resolve(host.text.toLowerCase(), client) ?? []));
-    const used = [...named].filter((server) => server.ensemble.lines.length < 2 && hasUsableList(server));
+    const used = [...named].filter((server) => server.ensemble.majorityLines.length < 2 && hasUsableList(server));
     const [first, second] = used;
     if (first === undefined || second === undefined) continue;
     const variables = [serverKey(1), "myid"].map((option) => `\`${variablesFor(first.daemon, option)[0] ?? option}\``);

@@ -15,7 +15,7 @@ export interface FaultContext {
   readonly needsElectionPort: boolean;
 }
 
-export interface FaultWords {
+export interface FaultMessage {
   /** Follows the key: "`server.2` ends with a blank". */
   readonly cause: string;
   readonly label: string;
@@ -23,11 +23,11 @@ export interface FaultWords {
 }
 
 export interface FaultFacts {
-  readonly describe: (fault: ServerFault, value: ServerValue) => FaultWords;
+  readonly describe: (fault: ServerFault, value: ServerValue) => FaultMessage;
   /** By default, every version rejects the fault. */
   readonly isRejected?: (context: FaultContext) => boolean;
   /** The consequence in a version that accepts the line. Undefined if there is none. */
-  readonly harm?: string;
+  readonly effectIfAccepted?: string;
   /** Whether the correction changes only the notation. */
   readonly isSafe?: true;
 }
@@ -36,7 +36,7 @@ const never = (): boolean => false;
 const unreachable = "the host name can't be resolved";
 const usualForm = "write the host, the quorum port and the election port, such as `zk1:2888:3888`";
 
-function words(cause: string, label: string, help: string): () => FaultWords {
+function words(cause: string, label: string, help: string): () => FaultMessage {
   return () => ({ cause, label, help });
 }
 
@@ -75,7 +75,7 @@ export const faultFacts: Readonly<Record<FaultKind, FaultFacts>> = {
   "blank-beside-host": {
     describe: words("has a blank next to a host name", "the blank is part of the name", "remove the blank"),
     isRejected: never,
-    harm: unreachable,
+    effectIfAccepted: unreachable,
     isSafe: true,
   },
   "final-punctuation": {
@@ -170,12 +170,12 @@ export const faultFacts: Readonly<Record<FaultKind, FaultFacts>> = {
   "zero-quorum-port": {
     describe: words("has the quorum port 0", "a port is a number from 1 to 65535", usualForm),
     isRejected: never,
-    harm: "the other servers can't connect to that server",
+    effectIfAccepted: "the other servers can't connect to that server",
   },
   "zero-election-port": {
     describe: words("has the election port 0", "a port is a number from 1 to 65535", usualForm),
     isRejected: ({ has, needsElectionPort }) => needsElectionPort && has("skips-unused-server-fields"),
-    harm: "the other servers can't connect to that server",
+    effectIfAccepted: "the other servers can't connect to that server",
   },
   "equal-ports": {
     describe: ({ part }) => ({
@@ -184,7 +184,7 @@ export const faultFacts: Readonly<Record<FaultKind, FaultFacts>> = {
       help: "use two different ports, such as 2888 and 3888",
     }),
     isRejected: ({ has }) => has("rejects-equal-server-ports"),
-    harm: "that server can't listen for followers if it is elected",
+    effectIfAccepted: "that server can't listen for followers if it is elected",
   },
   "third-port": {
     describe: ({ part }) => ({
@@ -203,7 +203,7 @@ export const faultFacts: Readonly<Record<FaultKind, FaultFacts>> = {
       help: usualForm,
     }),
     isRejected: never,
-    harm: "the other servers can't connect to that server",
+    effectIfAccepted: "the other servers can't connect to that server",
   },
   "invalid-client": {
     describe: ({ part }) => ({
@@ -225,17 +225,18 @@ export const faultFacts: Readonly<Record<FaultKind, FaultFacts>> = {
 const tooNew = "requires a newer version";
 
 /** `ensemble-ipv6` reports the versions without IPv6. */
-export const newerSyntaxWords: Readonly<Partial<Record<NewerSyntax, FaultWords & { readonly startsAt: string }>>> = {
-  "has-no-client-port-in-server-lines": {
-    startsAt: ";",
-    cause: "has a client port",
-    label: tooNew,
-    help: "remove the `;` and what follows it, and set `clientPort`, or upgrade ZooKeeper",
-  },
-  "has-one-address-per-server": {
-    startsAt: "|",
-    cause: "has several addresses",
-    label: tooNew,
-    help: "keep one address, or upgrade ZooKeeper",
-  },
-};
+export const newerSyntaxMessages: Readonly<Partial<Record<NewerSyntax, FaultMessage & { readonly startsAt: string }>>> =
+  {
+    "has-no-client-port-in-server-lines": {
+      startsAt: ";",
+      cause: "has a client port",
+      label: tooNew,
+      help: "remove the `;` and what follows it, and set `clientPort`, or upgrade ZooKeeper",
+    },
+    "has-one-address-per-server": {
+      startsAt: "|",
+      cause: "has several addresses",
+      label: tooNew,
+      help: "keep one address, or upgrade ZooKeeper",
+    },
+  };

@@ -1,8 +1,6 @@
 // Reports server IDs that are missing, duplicate, or not the one that the server list has for the host.
 //
-// `server.daemon.id` is the ID that a server has, from `myid` or its image's variable. `context.ids` has the ID that it should
-// have: that of its line in the list, or of a line that no other server uses. If zk2 and zk3 both have the ID 2, the finding is
-// on zk3, with the help "give zk3 the ID 3".
+// If zk2 and zk3 both have the ID 2, the finding is on zk3, with the help "give zk3 the ID 3".
 import type { Problem } from "../../../compiler/checks/check.ts";
 import myidDuplicate from "../../../compiler/checks/zookeeper/myid-duplicate.ts";
 import { replaceText, type Diagnostic } from "../../../compiler/diagnostics/code.ts";
@@ -11,10 +9,10 @@ import { myidWrong } from "../codes.ts";
 import { spanText, type Span } from "../../../compiler/text/source.ts";
 import { groupsOfSeveral } from "../../../support/group-by.ts";
 import { isValidNumber, splitList } from "../../hosts/containers/image-lists.ts";
-import { unknownText } from "../../hosts/syntax/shell-words.ts";
+import { unknownMarker } from "../../hosts/syntax/shell-words.ts";
 import { traceBack } from "../../hosts/syntax/trace-back.ts";
 import { isIdPlaceholder } from "../../hosts/syntax/placeholders.ts";
-import { ownLine, type Server } from "../../import/plain/server-lines.ts";
+import { ownLine, type Server } from "../../import/loose-files/server-lines.ts";
 import { finding } from "../finding.ts";
 import { locateDaemon, locateId } from "../locate.ts";
 import { remindOfKeptConfiguration, spellVariable } from "../spelling.ts";
@@ -31,11 +29,11 @@ interface WrittenId {
 
 export function* checkServerIds(context: EnsembleContext): Iterable<Diagnostic> {
   const written: WrittenId[] = [];
-  // Replicas share their settings, so pod-ids.ts checks their IDs. Only a container has a `service`.
+  // Replicas share their settings, so pod-ids.ts checks their IDs.
   for (const server of context.servers.filter((each) => !isReplica(each))) {
     const span = locateId(context.subjectOf(server))?.value;
     if (span !== undefined) written.push({ server, span });
-    else if (server.host.service === undefined) yield* missingFile(server, context);
+    else if (server.host.containerName === undefined) yield* missingFile(server, context);
     else yield* missingVariable(server, context);
   }
   const duplicates = groupsOfSeveral(written, ({ server }) => server.daemon.id);
@@ -43,12 +41,15 @@ export function* checkServerIds(context: EnsembleContext): Iterable<Diagnostic> 
   for (const each of written) if (!duplicates.has(each.server.daemon.id ?? NaN)) yield* wrongId(each, context);
 }
 
-function* duplicateIds(same: readonly [WrittenId, ...WrittenId[]], { ids }: EnsembleContext): Iterable<Diagnostic> {
+function* duplicateIds(
+  same: readonly [WrittenId, ...WrittenId[]],
+  { expectedIds }: EnsembleContext,
+): Iterable<Diagnostic> {
   // The server that should have this ID keeps it.
-  const holder = same.find(({ server }) => ids.get(server) === server.daemon.id) ?? same[0];
+  const holder = same.find(({ server }) => expectedIds.get(server) === server.daemon.id) ?? same[0];
   const first = nameOf(holder.server);
   for (const { server, span } of same.filter((each) => each !== holder)) {
-    const expected = ids.get(server);
+    const expected = expectedIds.get(server);
     // Both services can get the variable from one anchor.
     const isShared = span.source === holder.span.source && span.start === holder.span.start;
     yield finding(myidDuplicate, span, {
@@ -67,7 +68,7 @@ function* duplicateIds(same: readonly [WrittenId, ...WrittenId[]], { ids }: Ense
 function* wrongId({ server, span }: WrittenId, context: EnsembleContext): Iterable<Diagnostic> {
   const { id } = server.daemon;
   const name = nameOf(server);
-  const expected = context.ids.get(server);
+  const expected = context.expectedIds.get(server);
   const advice = expected === undefined ? {} : adviseOnId({ server, span }, expected, context);
   if (id === undefined) {
     const message = `the server ID of ${name} is not a number`;
@@ -75,21 +76,21 @@ function* wrongId({ server, span }: WrittenId, context: EnsembleContext): Iterab
       yield finding(myidWrong, span, { message, label: "expected a number", ...advice });
     return;
   }
-  if (!hasUsableList(server) || server.lines.length < 2) return;
-  const selected = server.lines.find((line) => line.id === id);
-  const own = ownLine(server, context.lines);
+  if (!hasUsableList(server) || server.serverLines.length < 2) return;
+  const selected = server.serverLines.find((line) => line.id === id);
+  const ownEntry = ownLine(server, context.majorityLines);
   if (selected === undefined) {
     // The ID is right, and the line that the list lacks is reported.
     if (expected === id) return;
-    const listed = formatList(server.lines.map((line) => String(line.id)));
+    const listed = formatList(server.serverLines.map((line) => String(line.id)));
     const message = `the server ID of ${name}, ${id}, is not in its server list, which has ${listed}`;
     yield finding(myidWrong, span, { message, label: "not in the server list", ...advice });
-  } else if (own !== undefined && own.id !== id) {
+  } else if (ownEntry !== undefined && ownEntry.id !== id) {
     yield finding(myidWrong, span, {
-      message: `${name} has the server ID ${id}, but the list has it as \`${own.key}\``,
+      message: `${name} has the server ID ${id}, but the list has it as \`${ownEntry.key}\``,
       label: `the ID of ${selected.host}`,
       ...advice,
-      related: [{ span: spanOfLine(server, own.key, context), message: "its own line" }],
+      related: [{ span: spanOfLine(server, ownEntry.key, context), message: "its own line" }],
     });
   }
 }
@@ -111,12 +112,12 @@ function adviseOnId(
 }
 
 /** The list with the ID that each server has, as in `zk1:2888:3888::10`. Undefined if the image or the IDs don't allow that. */
-function numberServerList(server: Server, { servers, ids }: EnsembleContext): ServerList | undefined {
+function numberServerList(server: Server, { servers, expectedIds }: EnsembleContext): ServerList | undefined {
   const list = findServerList(server);
   const { numberAfter } = list?.syntax ?? {};
-  if (list === undefined || numberAfter === undefined || list.text.includes(unknownText)) return undefined;
+  if (list === undefined || numberAfter === undefined || list.text.includes(unknownMarker)) return undefined;
   // Maps the ID of each line to the ID that its server really has.
-  const actual = new Map(servers.map((each) => [ids.get(each), each.daemon.id]));
+  const actual = new Map(servers.map((each) => [expectedIds.get(each), each.daemon.id]));
   const entries = splitList(list, list.syntax).map(({ value, number }, index) => {
     const listed = Number(number ?? index + 1);
     return { address: value.text, id: actual.has(listed) ? actual.get(listed) : listed };
@@ -130,23 +131,23 @@ function numberServerList(server: Server, { servers, ids }: EnsembleContext): Se
 export function remindOfKeptId({ host, daemon }: Server, id: number | string): string {
   const path = host.container?.keptIdFile;
   // If the ID comes from a file that the user mounts, and not from the variable, the instruction already changes that file.
-  const isOwnFile = daemon.written.id && traceBack(daemon.written.id)?.settings.at(-1)?.form === "file";
+  const isOwnFile = daemon.traced.id && traceBack(daemon.traced.id)?.settings.at(-1)?.form === "file";
   if (path === undefined || isOwnFile === true) return "";
   return `; if the server has started before, also write ${id} into \`${path}\`, because the image doesn't rewrite that file`;
 }
 
 /** The file may exist on the host, so this is only suspicious if the other servers have theirs. */
-function* missingFile(server: Server, { servers, ids, subjectOf }: EnsembleContext): Iterable<Diagnostic> {
+function* missingFile(server: Server, { servers, expectedIds, subjectOf }: EnsembleContext): Iterable<Diagnostic> {
   const others = servers.filter(({ daemon }) => daemon.id !== undefined);
   if (server.daemon.id !== undefined || others.length < 2) return;
   yield finding(myidWrong, locateDaemon(subjectOf(server)), {
     message: `${nameOf(server)} has no \`myid\` file, unlike ${formatList(others.map(nameOf))}`,
-    help: `unless the host has that file already, create it in the data directory, with the number ${ids.get(server) ?? "of its line"}`,
+    help: `unless the host has that file already, create it in the data directory, with the number ${expectedIds.get(server) ?? "of its line"}`,
     severity: "warning",
   });
 }
 
-function* missingVariable(server: Server, { servers, ids, subjectOf }: EnsembleContext): Iterable<Diagnostic> {
+function* missingVariable(server: Server, { servers, expectedIds, subjectOf }: EnsembleContext): Iterable<Diagnostic> {
   const { id } = server.daemon;
   const [variable] = variablesFor(server.daemon, "myid");
   const { compose, container } = server.host;
@@ -156,16 +157,17 @@ function* missingVariable(server: Server, { servers, ids, subjectOf }: EnsembleC
   // The variable can come from the environment in which Compose runs.
   if ((container.variables.get(variable) ?? "") !== "" || compose.unsetVariables.has(variable)) return;
   // A script or an unread file may set the variable, or the image's default may happen to be the right ID.
-  if (certaintyOfVariable(server.host, variable) === "unknown" || (id !== undefined && id === ids.get(server))) return;
+  if (certaintyOfVariable(server.host, variable) === "unknown" || (id !== undefined && id === expectedIds.get(server)))
+    return;
   // A directory of the host can have the file already, so this is only suspicious if another server has an ID.
   const mayHaveFile = server.host.container?.mountsIdFile === true;
   if (mayHaveFile && servers.every(({ daemon }) => daemon.id === undefined)) return;
-  const reminder = remindOfKeptId(server, ids.get(server) ?? "the ID");
+  const reminder = remindOfKeptId(server, expectedIds.get(server) ?? "the ID");
   const lack = id === undefined ? "no server ID" : `the image's default server ID, ${id}`;
   yield finding(myidWrong, locateDaemon(subjectOf(server)), {
     message: `${nameOf(server)} has ${lack}`,
     label: `without \`${variable}\``,
-    help: `set ${spellVariable(subjectOf(server), variable, String(ids.get(server) ?? "ID"))} in its environment${reminder}`,
+    help: `set ${spellVariable(subjectOf(server), variable, String(expectedIds.get(server) ?? "ID"))} in its environment${reminder}`,
     severity: mayHaveFile ? "warning" : "error",
   });
 }

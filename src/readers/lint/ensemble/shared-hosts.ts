@@ -5,7 +5,7 @@ import type { Diagnostic } from "../../../compiler/diagnostics/code.ts";
 import { isWildcard } from "../../../compiler/model/network/loopback.ts";
 import { groupsOfSeveral } from "../../../support/group-by.ts";
 import { standsForHost } from "../../hosts/syntax/placeholders.ts";
-import { isValidLine, type Server, type ServerLine } from "../../import/plain/server-lines.ts";
+import { isValidLine, type Server, type ServerLine } from "../../import/loose-files/server-lines.ts";
 import { finding } from "../finding.ts";
 import { locateOption } from "../locate.ts";
 import { nameOf, spanOfLine, type EnsembleContext } from "./context.ts";
@@ -18,14 +18,14 @@ export function* checkSharedHosts(context: EnsembleContext): Iterable<Diagnostic
 
 function* sharedEndpoints(context: EnsembleContext): Iterable<Diagnostic> {
   const users = new Map<string, ServerLine>();
-  for (const line of context.lines) {
+  for (const line of context.majorityLines) {
     if (!isValidLine(line) || isWildcard(line.host) || standsForHost(line.host)) continue;
     const endpoints = line.ports.map((port) => `${line.host}:${port}`);
     const taken = endpoints.find((endpoint) => users.has(endpoint)) ?? "";
     const first = users.get(taken);
     for (const endpoint of endpoints) if (!users.has(endpoint)) users.set(endpoint, line);
     if (first === undefined) continue;
-    const server = context.servers.find(({ lines }) => lines.includes(line)) ?? context.servers[0];
+    const server = context.servers.find(({ serverLines }) => serverLines.includes(line)) ?? context.servers[0];
     yield finding(portClash, spanOfLine(server, line.key, context), {
       message: `\`${first.key}\` and \`${line.key}\` both use ${taken}`,
       label: "already in use",
@@ -35,16 +35,19 @@ function* sharedEndpoints(context: EnsembleContext): Iterable<Diagnostic> {
   }
 }
 
-/** The ordinary checks compare the ports of each server that the files have. Any other server probably has the same `clientPort`. */
+/**
+ * The compiler's checks compare the ports of each server that the files have. Any other server probably has the same
+ * `clientPort`.
+ */
 function* clientPortInLines(context: EnsembleContext): Iterable<Diagnostic> {
   const [server] = context.servers;
   const { options } = server.daemon;
-  const clashes = server.lines.filter(isValidLine).flatMap((line) => {
+  const clashes = server.serverLines.filter(isValidLine).flatMap((line) => {
     const { host = "", port = options.get("clientPort")?.text ?? "" } = line.client ?? {};
     return line.ports.includes(port) && (host === "" || isWildcard(host)) ? { line, port } : [];
   });
   const [first] = clashes;
-  const checked = new Set(context.ids.values());
+  const checked = new Set(context.expectedIds.values());
   if (first === undefined || options.has("clientPortAddress") || clashes.some(({ line }) => checked.has(line.id)))
     return;
   const { line, port } = first;
@@ -57,12 +60,12 @@ function* clientPortInLines(context: EnsembleContext): Iterable<Diagnostic> {
 }
 
 function* sharedOption(option: string, context: EnsembleContext): Iterable<Diagnostic> {
-  const { servers, lines, ids, guessedIds, subjectOf } = context;
-  const hasOneHost = lines.every(({ host }) => host === lines[0]?.host);
+  const { servers, majorityLines, expectedIds, serversWithAssumedId, subjectOf } = context;
+  const hasOneHost = majorityLines.every(({ host }) => host === majorityLines[0]?.host);
   const isPort = option === "clientPort";
   const useBy = (server: Server): string | undefined => {
     const { options, container } = server.daemon;
-    const host = lines.find(({ id }) => id === ids.get(server))?.host;
+    const host = majorityLines.find(({ id }) => id === expectedIds.get(server))?.host;
     const value = options.get(option)?.text ?? "";
     // A container has its own ports and directories, and a relative path depends on where the server starts.
     if (host === undefined || standsForHost(host) || container !== undefined || !/^[\d/]/.test(value)) return undefined;
@@ -70,19 +73,21 @@ function* sharedOption(option: string, context: EnsembleContext): Iterable<Diagn
   };
   for (const [first, ...others] of groupsOfSeveral(servers, useBy).values()) {
     for (const other of others) {
-      const [own, earlier] = [other, first].map((server) => locateOption(subjectOf(server), option)?.value);
+      const [laterSpan, earlier] = [other, first].map((server) => locateOption(subjectOf(server), option)?.value);
       // One file for all servers is a template that a script adapts.
-      if (own === undefined || earlier === undefined || own.source === earlier.source) continue;
+      if (laterSpan === undefined || earlier === undefined || laterSpan.source === earlier.source) continue;
       yield finding(
         isPort ? portClash : pathClash,
-        own,
+        laterSpan,
         {
           message: `${nameOf(first)} and ${nameOf(other)} run on the same host, and have the same \`${option}\``,
           label: "already in use",
           help: `give each server its own \`${option}\``,
           related: [{ span: earlier, message: `used by ${nameOf(first)}` }],
         },
-        !hasOneHost && (guessedIds.has(first) || guessedIds.has(other)) ? "guessed-grouping" : undefined,
+        !hasOneHost && (serversWithAssumedId.has(first) || serversWithAssumedId.has(other))
+          ? "assumed-grouping"
+          : undefined,
       );
     }
   }

@@ -3,12 +3,12 @@ import type { Diagnostic } from "../../../compiler/diagnostics/code.ts";
 import { serverListMismatch } from "../codes.ts";
 import { groupBy } from "../../../support/group-by.ts";
 import { isReachable } from "../../import/nodes/host-names.ts";
-import { parentOf, type PlainEnsemble } from "../../import/plain/ensembles.ts";
-import { listsAgree } from "../../import/plain/linked-servers.ts";
+import { parentOf, type InferredEnsemble } from "../../import/loose-files/ensembles.ts";
+import { listsAgree } from "../../import/loose-files/linked-servers.ts";
 import { isPlaceholderHost } from "../../hosts/syntax/placeholders.ts";
-import type { Server, ServerLine } from "../../import/plain/server-lines.ts";
+import type { Server, ServerLine } from "../../import/loose-files/server-lines.ts";
 import { finding } from "../finding.ts";
-import type { Subject } from "../locate.ts";
+import type { CheckedDaemon } from "../locate.ts";
 import { nameOf, spanOfLine, type EnsembleContext } from "./context.ts";
 
 interface Listing {
@@ -19,14 +19,14 @@ interface Listing {
 
 /** This is only a notice, because such files are usually variants, such as `dev/zoo.cfg` and `prod/zoo.cfg`. */
 export function* reportSplitEnsembles(
-  ensembles: readonly PlainEnsemble[],
-  sourceOf: Subject["sourceOf"],
+  ensembles: readonly InferredEnsemble[],
+  sourceOf: CheckedDaemon["sourceOf"],
 ): Iterable<Diagnostic> {
   const listings = ensembles.flatMap((ensemble): Listing[] => {
     const context: EnsembleContext = { ...ensemble, subjectOf: ({ host, daemon }) => ({ host, daemon, sourceOf }) };
     const [server] = ensemble.servers;
-    const lines = server.lines.filter(({ host }) => isReachable(host) && !isPlaceholderHost(host));
-    return server.lines.length < 2 ? [] : lines.map((line) => ({ context, server, line }));
+    const lines = server.serverLines.filter(({ host }) => isReachable(host) && !isPlaceholderHost(host));
+    return server.serverLines.length < 2 ? [] : lines.map((line) => ({ context, server, line }));
   });
   const reported = new Set<Server>();
   for (const [first, ...others] of groupBy(listings, describeEndpoint).values()) {
@@ -46,7 +46,9 @@ export function* reportSplitEnsembles(
 
 /** Separate Compose projects have separate networks. */
 function describeEndpoint({ server: { host }, line }: Listing): string {
-  return [host.service === undefined ? parentOf(host) : (host.project ?? host.path), line.host, line.ports[0]].join(
-    " ",
-  );
+  return [
+    host.containerName === undefined ? parentOf(host) : (host.projectKey ?? host.path),
+    line.host,
+    line.ports[0],
+  ].join(" ");
 }

@@ -6,9 +6,9 @@ import type { PodContainer } from "../../hosts/containers/kubernetes/containers.
 import { findMentionedServers } from "../../hosts/containers/kubernetes/mentions.ts";
 import type { Replicas } from "../../hosts/containers/kubernetes/workloads.ts";
 import { isReachable, shortName } from "../../import/nodes/host-names.ts";
-import type { Server, ServerLine } from "../../import/plain/server-lines.ts";
+import type { Server, ServerLine } from "../../import/loose-files/server-lines.ts";
 import { certaintyOf } from "../certainty.ts";
-import { locateDaemon, locateOptionPart, locateText, type Subject } from "../locate.ts";
+import { locateDaemon, locateOptionPart, locateText, type CheckedDaemon } from "../locate.ts";
 import { spanOfLine, type EnsembleContext } from "./context.ts";
 import { hasUsableList } from "./list-separators.ts";
 
@@ -17,18 +17,18 @@ export interface ServerWorkload extends Replicas {
   /** Undefined for a Compose service. */
   readonly container: PodContainer | undefined;
   /** What messages call one replica. */
-  readonly unit: "pod" | "container";
+  readonly replicaNoun: "pod" | "container";
   /** The first of the workload's servers, which stands for all of them. */
   readonly server: Server;
-  readonly subject: Subject;
+  readonly subject: CheckedDaemon;
   /** The value of `replicas`, or else the image. */
   readonly span: Span;
   /** Empty for a standalone server, and if the list is unknown. */
-  readonly listed: readonly ListedHost[];
-  /** False if `listed` is only what the container's variables, scripts and files mention. */
+  readonly listedHosts: readonly ListedHost[];
+  /** False if `listedHosts` is only what the container's variables, scripts and files mention. */
   readonly hasKnownList: boolean;
   /** Whether the image and the list are known, as an error requires. */
-  readonly isCertain: boolean;
+  readonly hasKnownImageAndList: boolean;
   /** False if other workloads run servers of the same ensemble. */
   readonly isOnlyWorkload: boolean;
 }
@@ -37,7 +37,7 @@ export interface ListedHost {
   /** In lowercase. */
   readonly host: string;
   readonly span: Span;
-  readonly observes: boolean;
+  readonly isObserver: boolean;
   /** False if a script can append a domain. */
   readonly isFullName: boolean;
 }
@@ -46,42 +46,47 @@ export interface ListedHost {
 export function* listRunningWorkloads(context: EnsembleContext): Iterable<ServerWorkload> {
   const serversByWorkload = groupBy(context.servers, ({ host }) => host.replicas);
   for (const [replicas, [server]] of serversByWorkload) {
-    const { count, written } = replicas;
+    const { count, tracedCount } = replicas;
     const container = server.host.podContainer;
     if (count === undefined || count === 0) continue;
     const subject = context.subjectOf(server);
-    const span = (written && locateText(subject, written)) ?? locateDaemon(subject);
+    const span = (tracedCount && locateText(subject, tracedCount)) ?? locateDaemon(subject);
     const hasKnownList = hasUsableList(server);
     const hosts = server.isListKnown
-      ? server.lines.filter(() => hasKnownList).map((line) => describeLine(line, server, context))
+      ? server.serverLines.filter(() => hasKnownList).map((line) => describeLine(line, server, context))
       : listMentionedHosts(container, subject, span);
     yield {
       ...replicas,
       count,
       container,
-      unit: container === undefined ? "container" : "pod",
+      replicaNoun: container === undefined ? "container" : "pod",
       server,
       subject,
       span,
-      listed: hosts.length > 1 ? hosts : [],
+      listedHosts: hosts.length > 1 ? hosts : [],
       hasKnownList,
-      isCertain: hasKnownList && server.host.container !== undefined && certaintyOf(server, serverKey("N")) === "known",
+      hasKnownImageAndList:
+        hasKnownList && server.host.container !== undefined && certaintyOf(server, serverKey("N")) === "known",
       isOnlyWorkload: serversByWorkload.size === 1 && (container !== undefined || context.servers.length === 1),
     };
   }
 }
 
-function describeLine({ key, host, text, observes }: ServerLine, server: Server, context: EnsembleContext): ListedHost {
+function describeLine(
+  { key, host, text, isObserver }: ServerLine,
+  server: Server,
+  context: EnsembleContext,
+): ListedHost {
   const inLine = text.toLowerCase().startsWith(host)
     ? locateOptionPart(context.subjectOf(server), key, { start: 0, end: host.length })
     : undefined;
-  return { host, span: inLine ?? spanOfLine(server, key, context), observes, isFullName: true };
+  return { host, span: inLine ?? spanOfLine(server, key, context), isObserver, isFullName: true };
 }
 
 /** Empty if a mention can stand for any server, as `zk-$i` does in a loop, or `0.0.0.0` in a replacement. */
 function listMentionedHosts(
   container: PodContainer | undefined,
-  subject: Subject,
+  subject: CheckedDaemon,
   fallback: Span,
 ): readonly ListedHost[] {
   if (container === undefined) return [];

@@ -10,21 +10,21 @@ import { findOption } from "../../../compiler/link/roles/option-lookup.ts";
 import type { DaemonTarget, ImageFacts } from "../../../compiler/targets/target.ts";
 import { spanText } from "../../../compiler/text/source.ts";
 import { memoize } from "../../../support/memoize.ts";
-import { variablesOfImage } from "../../hosts/containers/contained-service.ts";
+import { variablesOfImage } from "../../hosts/containers/containerized-service.ts";
 import { factsOfTag, ignoresVariable, listLaterTags } from "../../hosts/containers/container-images.ts";
-import { unknownText } from "../../hosts/syntax/shell-words.ts";
-import { idFileOf, listVariableOf } from "../../import/plain/known-service.ts";
-import type { PlainContainer } from "../../import/plain/read-host.ts";
-import { linesIn } from "../../import/plain/server-lines.ts";
+import { unknownMarker } from "../../hosts/syntax/shell-words.ts";
+import { idFileOf, listVariableOf } from "../../import/loose-files/recognized-service.ts";
+import type { ContainerSettings } from "../../import/loose-files/read-host.ts";
+import { linesIn } from "../../import/loose-files/server-lines.ts";
 import { finding } from "../finding.ts";
-import { locateDaemon, locateNames, locateOption, type Subject } from "../locate.ts";
+import { locateDaemon, locateNames, locateOption, type CheckedDaemon } from "../locate.ts";
 import { optionNamed } from "../options.ts";
 import { howToSet } from "../spelling.ts";
 import { imageVariables } from "../variables.ts";
 
-interface Ignored {
+interface IgnoredVariable {
   readonly reason?: string;
-  readonly meant?: string | undefined;
+  readonly intendedName?: string | undefined;
   /** Set if the variable only has to be renamed. That of another image can have a different syntax too. */
   readonly replacement?: string | undefined;
   readonly help: string | undefined;
@@ -32,38 +32,38 @@ interface Ignored {
   readonly matters: boolean;
 }
 
-export function* ignoredVariables(
-  subject: Subject,
+export function* checkIgnoredVariables(
+  subject: CheckedDaemon,
   image: ImageFacts,
-  container: PlainContainer,
+  container: ContainerSettings,
 ): Iterable<Diagnostic> {
-  const shown = subject.daemon.container?.image.replaceAll(unknownText, "…") ?? "";
-  const own = variablesOfImage(image);
+  const shown = subject.daemon.container?.image.replaceAll(unknownMarker, "…") ?? "";
+  const readByImage = variablesOfImage(image);
   for (const name of container.variables.keys()) {
-    // The container's own start script may set this variable (`names`), or read it (`reads`).
-    const isForScript = subject.host.doubts?.some(
-      ({ names, reads }) => names?.has(name) === true || reads?.has(name) === true,
+    // The container's own start script may set or read this variable.
+    const isForScript = subject.host.uncertainties?.some(
+      ({ settingsWritten, variablesRead }) => settingsWritten?.has(name) === true || variablesRead?.has(name) === true,
     );
     if (isForScript === true) continue;
     const ignored = ignoresVariable(image, name)
       ? explainOtherTag(subject, name, image)
-      : own.has(name)
+      : readByImage.has(name)
         ? explainMountedFile(subject, name, image)
-        : explainForeign(subject, name, image);
+        : explainUnknownVariable(subject, name, image);
     if (ignored === undefined) continue;
     const span = locateNames(subject, [name])?.name ?? locateDaemon(subject);
     const { replacement } = ignored;
     yield finding(environmentUnknown, span, {
       fix: replacement !== undefined && spanText(span) === name ? replaceText(span, replacement) : undefined,
       message: `the image ${shown} ignores \`${name}\`${ignored.reason ?? ""}`,
-      label: didYouMean(ignored.meant, "has no effect"),
+      label: didYouMean(ignored.intendedName, "has no effect"),
       help: ignored.help,
       severity: ignored.matters ? "warning" : "information",
     });
   }
 }
 
-function explainOtherTag(subject: Subject, name: string, image: ImageFacts): Ignored {
+function explainOtherTag(subject: CheckedDaemon, name: string, image: ImageFacts): IgnoredVariable {
   const { target, container } = subject.daemon;
   const later = listLaterTags(container?.image ?? "", target);
   const reader = later.find((each) => readsVariable(factsOfTag(target, each), name));
@@ -85,7 +85,7 @@ function hasOptionPrefix(image: ImageFacts | undefined, name: string): boolean {
 }
 
 /** The image writes its configuration only if there is none. */
-function explainMountedFile(subject: Subject, name: string, image: ImageFacts): Ignored | undefined {
+function explainMountedFile(subject: CheckedDaemon, name: string, image: ImageFacts): IgnoredVariable | undefined {
   const { host, daemon } = subject;
   if (host.container?.mountsConfiguration !== true) return undefined;
   const [lines = [], ...others] = Object.values(image.writes ?? {});
@@ -103,7 +103,7 @@ function explainMountedFile(subject: Subject, name: string, image: ImageFacts): 
 }
 
 /** A variable of another image, a misspelled one, or one that is named after an option. */
-function explainForeign(subject: Subject, name: string, image: ImageFacts): Ignored | undefined {
+function explainUnknownVariable(subject: CheckedDaemon, name: string, image: ImageFacts): IgnoredVariable | undefined {
   const { daemon, host } = subject;
   // Bitnami's images turn `ZOO_CFG_NAME` into an option. But `ZOO_CFG_EXTRA` is a variable of the official image.
   const isOption = hasOptionPrefix(image, name) && !name.endsWith("_EXTRA");
@@ -113,16 +113,21 @@ function explainForeign(subject: Subject, name: string, image: ImageFacts): Igno
   if (!/^ZOO/i.test(name) || isOption || namesFile || isChecked) return undefined;
   const owner = daemon.target.images.find((each) => variablesOfImage(each).has(name));
   const option = findIntendedOption(subject, name, owner === undefined ? [] : [owner]);
-  const own = [...variablesOfImage(image)].filter((each) => !ignoresVariable(image, each));
-  const meant = owner === undefined ? mistyped(name, own) : equivalentOf(name, owner, image);
+  const readByImage = [...variablesOfImage(image)].filter((each) => !ignoresVariable(image, each));
+  const intendedName = owner === undefined ? mistyped(name, readByImage) : equivalentOf(name, owner, image);
   const origin = owner?.names[0] === image.names[0] ? "another version" : `the image ${owner?.names[0] ?? ""}`;
   const belongs = owner && `the variable belongs to ${origin}`;
-  if (meant !== undefined) {
-    const isMissed = host.container?.variables.has(meant) === false;
+  if (intendedName !== undefined) {
+    const isMissed = host.container?.variables.has(intendedName) === false;
     // A single server works without an ID.
-    const isHarmless = meant === idFileOf(image)?.variable && linesIn(daemon.options).length < 2;
-    const replacement = isMissed && owner === undefined ? meant : undefined;
-    return { meant: isMissed ? meant : undefined, replacement, help: belongs, matters: isMissed && !isHarmless };
+    const isHarmless = intendedName === idFileOf(image)?.variable && linesIn(daemon.options).length < 2;
+    const replacement = isMissed && owner === undefined ? intendedName : undefined;
+    return {
+      intendedName: isMissed ? intendedName : undefined,
+      replacement,
+      help: belongs,
+      matters: isMissed && !isHarmless,
+    };
   }
   // Only an image with `changes` is described tag by tag. Any other may read a variable that mesosc's data doesn't list.
   const matters = option !== undefined && image.changes !== undefined && wouldChange(subject, name, option);
@@ -137,7 +142,7 @@ function equivalentOf(name: string, owner: ImageFacts, image: ImageFacts): strin
 
 /** The option that one of the images sets from the variable, or else the one that the variable is named after. */
 function findIntendedOption(
-  { daemon: { target } }: Subject,
+  { daemon: { target } }: CheckedDaemon,
   name: string,
   images: readonly ImageFacts[],
 ): string | undefined {
@@ -160,26 +165,26 @@ function toLetters(name: string): string {
   return name.toLowerCase().replaceAll(/[^a-z\d]/g, "");
 }
 
-function readVariable({ host }: Subject, name: string): string {
+function readVariable({ host }: CheckedDaemon, name: string): string {
   return host.container?.variables.get(name) ?? "";
 }
 
 /** False if the user sets the option in another way too, or if it has that value anyway. */
-function wouldChange(subject: Subject, name: string, option: string): boolean {
+function wouldChange(subject: CheckedDaemon, name: string, option: string): boolean {
   const { daemon, host } = subject;
   const wanted = readVariable(subject, name);
-  const given = daemon.written.properties.get(option)?.at(-1)?.text ?? daemon.options.get(option)?.text;
+  const given = daemon.traced.properties.get(option)?.at(-1)?.text ?? daemon.options.get(option)?.text;
   const fallback = option === "dataLogDir" ? daemon.options.get("dataDir")?.text : optionNamed(daemon, option)?.default;
   const actual = given ?? fallback;
   const isSetOtherwise = host.container?.mountsConfiguration !== true && locateOption(subject, option) !== undefined;
-  return !isSetOtherwise && wanted !== "" && !wanted.includes(unknownText) && wanted !== String(actual);
+  return !isSetOtherwise && wanted !== "" && !wanted.includes(unknownMarker) && wanted !== String(actual);
 }
 
 /** Undefined if the daemon's version lacks the option. */
-function instructionFor(subject: Subject, name: string, option: string): string | undefined {
+function instructionFor(subject: CheckedDaemon, name: string, option: string): string | undefined {
   const { target, version = target.defaultRelease } = subject.daemon;
   const facts = findOption(target, version, option)?.facts;
   const value = readVariable(subject, name);
-  const isShown = facts?.sensitive !== true && !value.includes(unknownText);
+  const isShown = facts?.sensitive !== true && !value.includes(unknownMarker);
   return facts && howToSet(subject, option, isShown ? value.replaceAll(/,\s+/g, ",") : "…");
 }

@@ -3,15 +3,19 @@ import settingIneffective from "../../../compiler/checks/options/setting-ineffec
 import type { Diagnostic } from "../../../compiler/diagnostics/code.ts";
 import { bytesIn } from "../../../compiler/model/java/java-options.ts";
 import type { ImageFacts } from "../../../compiler/targets/target.ts";
-import { appliesHeapVariable, effectiveVariables } from "../../hosts/containers/contained-service.ts";
-import type { PlainContainer } from "../../import/plain/read-host.ts";
+import { appliesHeapVariable, effectiveVariables } from "../../hosts/containers/containerized-service.ts";
+import type { ContainerSettings } from "../../import/loose-files/read-host.ts";
 import { certaintyOfVariable } from "../certainty.ts";
 import { finding } from "../finding.ts";
-import { locateDaemon, locateNames, type Subject } from "../locate.ts";
+import { locateDaemon, locateNames, type CheckedDaemon } from "../locate.ts";
 import { spellVariable } from "../spelling.ts";
 
 /** With `JVMFLAGS=-Xmx4g`, Bitnami's image runs `java -Xmx4g -Xmx1024m -Xms1024m`, and the last flag counts. */
-export function* overriddenHeap(subject: Subject, image: ImageFacts, container: PlainContainer): Iterable<Diagnostic> {
+export function* checkOverriddenHeap(
+  subject: CheckedDaemon,
+  image: ImageFacts,
+  container: ContainerSettings,
+): Iterable<Diagnostic> {
   const { heapVariable, jvmVariable } = image;
   if (heapVariable === undefined || jvmVariable === undefined) return;
   if ([heapVariable, jvmVariable].some((name) => certaintyOfVariable(subject.host, name) === "unknown")) return;

@@ -6,15 +6,15 @@ import { formatList } from "../../../compiler/diagnostics/wording.ts";
 import { wrongType } from "../../../compiler/catalog/codes.ts";
 import type { ImageFacts, StartRule, ValueForm } from "../../../compiler/targets/target.ts";
 import { firstOfEach } from "../../../support/group-by.ts";
-import { effectiveVariables, isSwitchOn } from "../../hosts/containers/contained-service.ts";
+import { effectiveVariables, isSwitchOn } from "../../hosts/containers/containerized-service.ts";
 import { ignoresVariable } from "../../hosts/containers/container-images.ts";
 import { hasForm, splitList } from "../../hosts/containers/image-lists.ts";
-import { listVariableOf } from "../../import/plain/known-service.ts";
-import type { PlainContainer } from "../../import/plain/read-host.ts";
-import type { Assumptions } from "../assumptions.ts";
-import { judgeTags } from "../failing-versions.ts";
+import { listVariableOf } from "../../import/loose-files/recognized-service.ts";
+import type { ContainerSettings } from "../../import/loose-files/read-host.ts";
+import type { VersionMatrix } from "../version-matrix.ts";
+import { findFailingTags } from "../failing-versions.ts";
 import { finding } from "../finding.ts";
-import { locateDaemon, locateNames, type Subject } from "../locate.ts";
+import { locateDaemon, locateNames, type CheckedDaemon } from "../locate.ts";
 import { isParsedKey, optionNamed } from "../options.ts";
 import { spellVariable } from "../spelling.ts";
 import { certaintyOfVariable } from "../certainty.ts";
@@ -29,7 +29,7 @@ interface Fault {
 
 /** A container's environment with one tag of its image. */
 interface Environment {
-  readonly subject: Subject;
+  readonly subject: CheckedDaemon;
   readonly image: ImageFacts;
   /** Includes the image's defaults. */
   readonly values: ReadonlyMap<string, string>;
@@ -40,15 +40,15 @@ const containerExits = "the container exits at once";
 const optionFromVariable = /^([^=]+)=\$(\w+)$/;
 
 export function* checkStartRules(
-  subject: Subject,
+  subject: CheckedDaemon,
   image: ImageFacts,
-  container: PlainContainer,
-  assumptions: Assumptions,
+  container: ContainerSettings,
+  versionMatrix: VersionMatrix,
 ): Iterable<Diagnostic> {
   for (const fault of firstOfEach(findFaults(subject, image, container), identifyFault)) {
     const hasSameFault = (otherTag: ImageFacts): boolean =>
       Array.from(findFaults(subject, otherTag, container), identifyFault).includes(identifyFault(fault));
-    const { severity, affected } = judgeTags(subject.daemon, assumptions, hasSameFault);
+    const { severity, affected } = findFailingTags(subject.daemon, versionMatrix, hasSameFault);
     const span = locateNames(subject, fault.variables)?.value ?? locateDaemon(subject);
     yield finding(fault.code, span, { message: fault.message + affected, help: fault.help, severity });
   }
@@ -58,7 +58,7 @@ function identifyFault({ variables }: Fault): string | undefined {
   return variables[0];
 }
 
-function* findFaults(subject: Subject, image: ImageFacts, container: PlainContainer): Iterable<Fault> {
+function* findFaults(subject: CheckedDaemon, image: ImageFacts, container: ContainerSettings): Iterable<Fault> {
   const environment = { subject, image, values: effectiveVariables(image, container.variables) };
   const writesConfiguration = container.mountsConfiguration !== true;
   yield* checkRequiredSwitches(environment);
@@ -161,7 +161,7 @@ function* checkEmptyValues({ subject, image, values }: Environment): Iterable<Fa
   }
 }
 
-function rejectsEmptyValue({ daemon }: Subject, option: string): boolean {
+function rejectsEmptyValue({ daemon }: CheckedDaemon, option: string): boolean {
   if (!isParsedKey(daemon.target, option)) return false;
   const isNumber = ["integer", "duration", "port"].includes(optionNamed(daemon, option)?.type ?? "");
   // Only some versions reject an empty value for the other booleans.

@@ -2,18 +2,18 @@
 import groupWrong from "../../../compiler/checks/zookeeper/group-wrong.ts";
 import type { Diagnostic } from "../../../compiler/diagnostics/code.ts";
 import { isGroupOrWeightKey, isJavaLong } from "../../hosts/cleaned-text.ts";
-import { unknownText } from "../../hosts/syntax/shell-words.ts";
+import { unknownMarker } from "../../hosts/syntax/shell-words.ts";
 import { finding } from "../finding.ts";
 import { locateOptionOrDaemon } from "../locate.ts";
 import type { Configuration } from "./configuration.ts";
 
-export function* invalidGroups(configuration: Configuration): Iterable<Diagnostic> {
+export function* checkGroups(configuration: Configuration): Iterable<Diagnostic> {
   const { daemon, readOption } = configuration;
   // `properties` has every line of the file. `options` lacks those that weren't imported, such as a group with an unknown value.
-  const hasGroup = [...daemon.written.properties.keys()].some((key) => key.startsWith("group"));
+  const hasGroup = [...daemon.traced.properties.keys()].some((key) => key.startsWith("group"));
   for (const key of daemon.options.keys()) {
     // `readOption` is undefined for a value with a placeholder, and for one that no line sets.
-    if (!isGroupOrWeightKey(key) || key.includes(unknownText) || readOption(key) === undefined) continue;
+    if (!isGroupOrWeightKey(key) || key.includes(unknownMarker) || readOption(key) === undefined) continue;
     if (!isJavaLong(key.slice(key.indexOf(".") + 1))) yield invalidKey(configuration, key);
     else if (key.startsWith("group")) yield* repeatedMember(configuration, key);
     else if (!hasGroup) yield* weightWithoutGroup(configuration, key);
@@ -22,18 +22,18 @@ export function* invalidGroups(configuration: Configuration): Iterable<Diagnosti
 
 /**
  * Reports a weight of any value. The check `group-wrong`, which runs on the imported cluster file, would miss `weight.1=1`,
- * because import leaves out defaults. `judge` returns the versions for which its predicate holds, or undefined if there are none.
+ * because import leaves out defaults.
  */
 function* weightWithoutGroup(configuration: Configuration, key: string): Iterable<Diagnostic> {
-  const { lines, lacks, judge } = configuration;
-  // `lines` are the `server.N` lines. With `oraclePath`, ZooKeeper ignores all weights. The trait marks 3.4 and earlier, which
-  // validate groups by a different rule.
-  const failure = lines.length > 0 && lacks("oraclePath") && judge(({ has }) => !has("counts-group-members"));
+  const { serverLines, lacks, findFailure } = configuration;
+  // With `oraclePath`, ZooKeeper ignores all weights. The trait marks 3.4 and earlier, which validate groups by a different rule.
+  const failure =
+    serverLines.length > 0 && lacks("oraclePath") && findFailure(({ has }) => !has("counts-group-members"));
   if (!failure) return;
   yield finding(groupWrong, locateOptionOrDaemon(configuration, key).value, {
-    message: `\`${key}\` is set without any group, so ${failure.who} does not start`,
+    message: `\`${key}\` is set without any group, so ${failure.failingVersions} does not start`,
     label: "a weight applies within a group",
-    help: `add \`group.1=${lines.flatMap(({ id, observes }) => (observes ? [] : id)).join(":")}\`, or remove the weights`,
+    help: `add \`group.1=${serverLines.flatMap(({ id, isObserver }) => (isObserver ? [] : id)).join(":")}\`, or remove the weights`,
     severity: failure.severity,
   });
 }

@@ -1,7 +1,6 @@
 // Finds the places where Java's parser reads zoo.cfg or its dynamic file differently from how an editor shows them.
 //
 // If `dataDir=/data\` precedes `clientPort=2181`, the finding is "a backslash makes `clientPort` part of the value of `dataDir`".
-// A stray character is an invisible one or an unusual space. Membership keys are `server.N`, `group.N` and `weight.N`.
 import type { Diagnostic, Edit, Fix } from "../../../compiler/diagnostics/code.ts";
 import { textMisread } from "../codes.ts";
 import { isServerKey } from "../../../compiler/record/server-line.ts";
@@ -9,7 +8,7 @@ import { codePointName } from "../../../compiler/text/look-alikes.ts";
 import type { Range, Span } from "../../../compiler/text/source.ts";
 import { hasHarmfulBlank, isMembershipKey } from "../../hosts/cleaned-text.ts";
 import { findLostBackslashes, readPropertyEntries, type Property } from "../../hosts/syntax/properties.ts";
-import { unknownText } from "../../hosts/syntax/shell-words.ts";
+import { unknownMarker } from "../../hosts/syntax/shell-words.ts";
 import { traceBack } from "../../hosts/syntax/trace-back.ts";
 import { fromFile, join } from "../../hosts/syntax/traced.ts";
 import { traceWithoutTags, withoutPlaceholders } from "../../hosts/syntax/placeholders.ts";
@@ -30,7 +29,7 @@ interface Entry extends Property {
   /** The key that the user sees. Undefined if the line looks empty, or like a comment. */
   readonly name: string | undefined;
   /** The value with its escapes and line breaks. */
-  readonly written: string;
+  readonly sourceText: string;
   readonly locate: (range: Range) => Span;
 }
 
@@ -45,7 +44,11 @@ interface Misreading extends Consequence {
 
 const exits: Consequence = { severity: "error", effect: "ZooKeeper does not start" };
 
-export function* misreadText(configuration: Configuration, file: RawFile, isDynamic: boolean): Iterable<Diagnostic> {
+export function* checkMisreadText(
+  configuration: Configuration,
+  file: RawFile,
+  isDynamic: boolean,
+): Iterable<Diagnostic> {
   const { source, encoding } = file;
   if (encoding === "UTF-16") {
     const span = { source, start: 0, end: source.text.search(/[\r\n]|$/) };
@@ -53,8 +56,8 @@ export function* misreadText(configuration: Configuration, file: RawFile, isDyna
     yield finding(textMisread, span, { message, label: "read as ISO-8859-1", help: howToSave });
     return;
   }
-  const mark = encoding === "UTF-8 with a mark" ? byteOrderMark : "";
-  const traced = join([mark, traceWithoutTags(fromFile(source.name, source.text))]);
+  const bom = encoding === "UTF-8 with a mark" ? byteOrderMark : "";
+  const traced = join([bom, traceWithoutTags(fromFile(source.name, source.text))]);
   const locate = (range: Range): Span => {
     const { start = 0, end = 0 } = traceBack(traced, range) ?? {};
     return { source, start, end };
@@ -63,10 +66,10 @@ export function* misreadText(configuration: Configuration, file: RawFile, isDyna
   for (const property of readPropertyEntries(text)) {
     const { keyAt, valueAt } = property;
     const name = readPropertyEntries(withoutStrays(text.slice(keyAt.start, valueAt.end)))[0]?.key;
-    const written = text.slice(valueAt.start, valueAt.end);
-    const found = findMisreading({ ...property, configuration, file, isDynamic, text, name, written, locate });
-    if (found === undefined) continue;
-    const { at, cause, effect, ...words } = found;
+    const sourceText = text.slice(valueAt.start, valueAt.end);
+    const misreading = findMisreading({ ...property, configuration, file, isDynamic, text, name, sourceText, locate });
+    if (misreading === undefined) continue;
+    const { at, cause, effect, ...words } = misreading;
     yield finding(textMisread, locate(at), { message: `${cause}, so ${effect}`, ...words });
   }
 }
@@ -75,7 +78,7 @@ export function* misreadText(configuration: Configuration, file: RawFile, isDyna
 function findMisreading(entry: Entry): Misreading | undefined {
   const inKey = findStrayInKey(entry);
   if (inKey !== undefined) return inKey;
-  if (entry.name === undefined || entry.name.includes(unknownText)) return undefined;
+  if (entry.name === undefined || entry.name.includes(unknownMarker)) return undefined;
   const swallowed = findSwallowedLine(entry);
   if (swallowed !== undefined) return swallowed;
   // In `dataDir=/data # C:\data`, the comment is the real mistake, which the check of the value reports. But a malformed `\u` in
@@ -84,12 +87,12 @@ function findMisreading(entry: Entry): Misreading | undefined {
   const inValue = findStrayInValue(entry);
   if (inValue !== undefined) return inValue;
   // The text of a placeholder can have backslashes and blanks of its own.
-  if (withoutPlaceholders(entry.written).includes(unknownText)) return undefined;
+  if (withoutPlaceholders(entry.sourceText).includes(unknownMarker)) return undefined;
   return findBackslashes(entry) ?? findUtf8Path(entry) ?? findTrailingBlank(entry);
 }
 
-function hasPathComment({ configuration: { daemon }, key, written }: Entry): boolean {
-  return optionNamed(daemon, key)?.type === "path" && /[ \t](?:#|\/\/)/.test(written);
+function hasPathComment({ configuration: { daemon }, key, sourceText }: Entry): boolean {
+  return optionNamed(daemon, key)?.type === "path" && /[ \t](?:#|\/\/)/.test(sourceText);
 }
 
 function withoutStrays(text: string): string {
@@ -120,7 +123,7 @@ function withoutPadding(text: string, { start, end }: Range): Range {
 function findStrayInKey(entry: Entry): Misreading | undefined {
   const { text, name, keyAt, locate, file, isDynamic } = entry;
   const [stray] = straysIn(entry, keyAt);
-  const consequence = stray && judgeStrayKey(entry);
+  const consequence = stray && consequenceOfGarbledKey(entry);
   if (stray === undefined || consequence === undefined) return undefined;
   const character = describeStray(text.charAt(stray.start));
   const subject = name === undefined ? "a line that looks like a comment or an empty line" : `\`${name}\``;
@@ -135,14 +138,14 @@ function findStrayInKey(entry: Entry): Misreading | undefined {
 }
 
 /** Undefined if the garbled key is harmless. */
-function judgeStrayKey(entry: Entry): Consequence | undefined {
+function consequenceOfGarbledKey(entry: Entry): Consequence | undefined {
   const { configuration, name, key, isDynamic, malformedEscapes } = entry;
   // ZooKeeper rejects any unknown key in a dynamic file, and parses the rest of a membership key as a number.
   if (isDynamic || isMembershipKey(key) || malformedEscapes.length > 0) return exits;
   const lost = name ?? swallowedKey(entry);
   if (lost === undefined || !isKnownOption(configuration.daemon.target, lost)) return undefined;
   // Another line can have the same setting.
-  const lines = configuration.daemon.written.properties.get(lost) ?? [];
+  const lines = configuration.daemon.traced.properties.get(lost) ?? [];
   return lines.length > 1 && name !== undefined ? undefined : ifKeyIsLost(configuration, lost);
 }
 
@@ -162,7 +165,7 @@ function findStrayInValue(entry: Entry): Misreading | undefined {
 
 /** Whether ZooKeeper has the option, and no later line overrides this one. */
 function isEffective({ configuration: { daemon }, key, value }: Entry): boolean {
-  const lines = daemon.written.properties.get(key) ?? [];
+  const lines = daemon.traced.properties.get(key) ?? [];
   const isLast = lines.length < 2 || lines.at(-1)?.text === withoutStrays(value).trim();
   return isLast && isKnownOption(daemon.target, key);
 }
@@ -195,17 +198,18 @@ function findSwallowedLine(entry: Entry): Misreading | undefined {
 }
 
 function findBackslashes(entry: Entry): Misreading | undefined {
-  const { configuration, key, written, valueAt, malformedEscapes, locate } = entry;
+  const { configuration, key, sourceText, valueAt, malformedEscapes, locate } = entry;
   // A number or an address has no use for a backslash, so its own check judges the value that Java reads.
   const type = isMembershipKey(key) ? undefined : optionNamed(configuration.daemon, key)?.type;
   const isPath = type === "path";
-  const lost = isPath || type === "string" ? findLostBackslashes(written).map((offset) => valueAt.start + offset) : [];
+  const lost =
+    isPath || type === "string" ? findLostBackslashes(sourceText).map((offset) => valueAt.start + offset) : [];
   const [malformed] = malformedEscapes;
   const [first = malformed?.start] = lost;
   if (first === undefined || (malformed === undefined && !isEffective(entry))) return undefined;
   const edits = lost.map((start): Edit => ({ span: locate({ start, end: start + 1 }), text: "\\\\" }));
   // A network path starts with two backslashes, which Java reads as one.
-  if (/^\\\\[^\\]/.test(written))
+  if (/^\\\\[^\\]/.test(sourceText))
     edits.unshift({ span: locate({ start: valueAt.start, end: valueAt.start + 2 }), text: "\\\\\\\\" });
   const help = `double each backslash${isPath ? ", or write `/`, which Windows accepts too" : ""}`;
   const fix = edits.length === 0 ? undefined : { title: "Double the backslashes", edits };
@@ -226,8 +230,8 @@ function findBackslashes(entry: Entry): Misreading | undefined {
 }
 
 function findUtf8Path(entry: Entry): Misreading | undefined {
-  const { configuration, key, file, written, valueAt, locate } = entry;
-  const characters = [...written.matchAll(/[^\0-\x7f]/g)];
+  const { configuration, key, file, sourceText, valueAt, locate } = entry;
+  const characters = [...sourceText.matchAll(/[^\0-\x7f]/g)];
   const isPath = optionNamed(configuration.daemon, key)?.type === "path";
   if (characters.length === 0 || file.encoding === "other" || !isPath || !isEffective(entry)) return undefined;
   const edits = characters.map(({ 0: character, index }): Edit => {
@@ -249,7 +253,7 @@ function findTrailingBlank(entry: Entry): Misreading | undefined {
   const { configuration, key, text, valueAt, locate } = entry;
   if (isServerKey(key) || !hasHarmfulBlank(entry) || !isEffective(entry)) return undefined;
   // ZooKeeper stopped trimming these values in 3.5, the first version with `dynamicConfigFile`.
-  const consequence = toConsequence(configuration.judge(({ reads }) => reads("dynamicConfigFile")));
+  const consequence = toConsequence(configuration.findFailure(({ reads }) => reads("dynamicConfigFile")));
   const at = { start: withoutPadding(text, valueAt).end, end: valueAt.end };
   const fix = { title: "Remove the blank", edits: [{ span: locate(at), text: "" }], safe: true };
   const help = "remove the blank at the end of the line";

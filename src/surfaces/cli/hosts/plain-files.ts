@@ -5,8 +5,8 @@ import { visible } from "../../../compiler/diagnostics/visible.ts";
 import { UsageError } from "../../../compiler/shell.ts";
 import { openText, realDisk } from "../../../compiler/workspace/real-disk.ts";
 import { directoryStore } from "../../../readers/hosts/stores/directory-store.ts";
-import type { PlainOperands } from "../../../readers/import/plain/plain-clusters.ts";
-import { withOperands, type PlainFiles } from "../../../readers/import/plain/plain-files.ts";
+import type { InputPaths } from "../../../readers/import/loose-files/infer-clusters.ts";
+import { withOperands, type UserFiles } from "../../../readers/import/loose-files/user-files.ts";
 import { maxPlainFileSize, maxSearchedFiles } from "../../../support/limits.ts";
 import { tryTo } from "../../../support/try-to.ts";
 
@@ -15,15 +15,15 @@ export function plainFiles(
   operands: readonly string[],
   folder: string,
   texts: ReadonlyMap<string, string> = new Map(),
-): PlainOperands & { readonly disk: PlainFiles } {
+): InputPaths & { readonly disk: UserFiles } {
   const pathOf = (operand: string): string => resolve(folder, operand === "-" ? "stdin" : operand);
   const names = new Map(operands.map((operand) => [pathOf(operand), operand === "-" ? "<stdin>" : operand]));
   const keepsAbsolute = operands.every((operand) => isAbsolute(operand));
-  const disk: PlainFiles = {
+  const disk: UserFiles = {
     store: directoryStore(""),
-    peek: (path) => tryTo(() => smallText(path)),
+    tryRead: (path) => tryTo(() => smallText(path)),
     isUnreadable: (path) => tryTo(() => isReadable(path)) !== true,
-    shown: (path) => names.get(path) ?? (keepsAbsolute ? path : relative(folder, path) || "."),
+    displayPath: (path) => names.get(path) ?? (keepsAbsolute ? path : relative(folder, path) || "."),
   };
   const paths = [...names.keys()];
   const folders = new Set(paths.filter((path) => realDisk.kind(path) === "folder"));

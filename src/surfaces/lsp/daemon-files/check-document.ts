@@ -5,11 +5,11 @@ import type { Diagnostic, Fix } from "../../../compiler/diagnostics/code.ts";
 import { fileUnrecognized } from "../../../readers/lint/codes.ts";
 import type { DaemonTarget } from "../../../compiler/targets/target.ts";
 import type { Source } from "../../../compiler/text/source.ts";
-import { plainFilesOn } from "../../../readers/import/plain/disk-files.ts";
-import type { PlainOperands } from "../../../readers/import/plain/plain-clusters.ts";
-import { recognizeFile } from "../../../readers/import/plain/recognize.ts";
-import { findCommonFolder } from "../../../readers/import/plain/paths.ts";
-import { withTexts } from "../../../readers/import/plain/plain-files.ts";
+import { userFilesOn } from "../../../readers/import/loose-files/disk-files.ts";
+import type { InputPaths } from "../../../readers/import/loose-files/infer-clusters.ts";
+import { recognizeFile } from "../../../readers/import/loose-files/recognize.ts";
+import { findCommonFolder } from "../../../readers/import/loose-files/paths.ts";
+import { withTexts } from "../../../readers/import/loose-files/user-files.ts";
 import { lint, type LintInput, type LintResult } from "../../../readers/lint/lint.ts";
 import { verifyLintFix } from "../../../readers/lint/verify-fixes.ts";
 import { maxPlainFileSize } from "../../../support/limits.ts";
@@ -45,20 +45,20 @@ interface CheckedFiles extends LintResult, Pick<CheckedDocument, "verify"> {
 export function createChecker(context: DaemonFilesContext): (document: OpenDocument) => CheckedDocument {
   const { session, disk } = context;
   const texts = new Map(session.documents.all().map(({ identity, text }) => [identity, text]));
-  const unsaved = withTexts(plainFilesOn(disk), texts);
+  const unsaved = withTexts(userFilesOn(disk), texts);
   const isExcluded = (path: string): boolean => context.files.settings(path).isExcluded;
 
-  function kindOf(path: string, text = unsaved.peek(path) ?? ""): string | undefined {
+  function kindOf(path: string, text = unsaved.tryRead(path) ?? ""): string | undefined {
     if (text.length > maxPlainFileSize) return undefined;
     return recognizeFile(path, text, context.settingsOf(path).targets.targets)?.kind;
   }
 
-  function check(operands: PlainOperands, base: string): CheckedFiles {
+  function check(operands: InputPaths, base: string): CheckedFiles {
     const input: LintInput = {
       ...operands,
       disk: {
         ...unsaved,
-        shown: (path) => relative(base, path) || ".",
+        displayPath: (path) => relative(base, path) || ".",
         // A search reads neither subdirectories nor other formats, which would be too slow for a keystroke.
         isExcluded: (path) => path.endsWith("/") || isExcluded(path),
         isExamined: isContainerFormat,
@@ -128,10 +128,10 @@ function selectFindings(
     ({ span, code, allowed }) => names.has(span.source.uri) && !allowed && code.code !== fileUnrecognized.code,
   );
   const program = target?.program ?? "";
-  const assumptions = clusters[0]?.assumptions;
-  // `assumptions.all` has each combination of versions that was checked. A version that the files state is the same in each.
-  const isStated = assumptions?.unknownVersions.has(program) === false;
-  return { diagnostics, paths, version: isStated ? assumptions.all[0]?.versions.get(program) : undefined };
+  const versionMatrix = clusters[0]?.versionMatrix;
+  // `versionMatrix.all` has each combination of versions that was checked. A version that the files state is the same in each.
+  const isStated = versionMatrix?.unknownVersions.has(program) === false;
+  return { diagnostics, paths, version: isStated ? versionMatrix.all[0]?.versions.get(program) : undefined };
 }
 
 function withLocationsIn(base: string, session: Session): Session {

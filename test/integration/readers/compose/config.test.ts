@@ -4,9 +4,9 @@ import { join } from "node:path";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { listServices, resolveProject, selectedBy } from "../../../../src/readers/hosts/containers/compose/compose.ts";
-import type { ContainerFacts } from "../../../../src/readers/hosts/containers/container-facts.ts";
+import type { ContainerSpec } from "../../../../src/readers/hosts/containers/container-spec.ts";
 import { createNodeFiles, storeOf } from "../../../../src/readers/hosts/files/node-files.ts";
-import { unknownText } from "../../../../src/readers/hosts/syntax/shell-words.ts";
+import { unknownMarker } from "../../../../src/readers/hosts/syntax/shell-words.ts";
 import { toText } from "../../../../src/readers/hosts/syntax/traced.ts";
 import { acceptedKeys, rejectedKeys, serviceWithKeys } from "../../../helpers/compose-keys.ts";
 import { seed } from "../../../helpers/fuzz.ts";
@@ -70,18 +70,18 @@ function runReader({ files, named }: GeneratedProject): Readonly<Record<string, 
   const project = resolveProject(named, tree);
   if (project === undefined) return {};
   const active = selectedBy({ options: new Map(), services: [] }, project);
-  const services = listServices(project, tree).flatMap(({ compose }) => compose?.facts ?? []);
+  const services = listServices(project, tree).flatMap(({ compose }) => compose?.spec ?? []);
   return Object.fromEntries(
     services.filter(({ name }) => active.has(name)).map((facts) => [facts.name, summarize(facts)]),
   );
 }
 
-function summarize({ image, variables, command, ports = [], mounts = [] }: ContainerFacts): Summary {
+function summarize({ image, variables, command, ports = [], mounts = [] }: ContainerSpec): Summary {
   return {
     image,
     // A variable of the shell is unknown to mesosc, and Compose runs without any here.
     environment: Object.fromEntries(
-      variables.map(({ origin, text }) => [origin.name.text, text.replaceAll(unknownText, "")]),
+      variables.map(({ origin, text }) => [origin.name.text, text.replaceAll(unknownMarker, "")]),
     ),
     command: command.map(toText),
     ports: ports.map(({ published = "", target }) => `${published}:${target.text}`).sort(),

@@ -37,7 +37,7 @@ export function findMiss({ sample: { kind }, parsed, findings, fitsVersion }: Co
   if (rejections === 0)
     return severity === "warning" && kind.isHarmless === true && fitsVersion ? "false warning" : undefined;
   if (kind.dependsOnHost !== undefined) return undefined;
-  // If the rejection depends on a guessed version, its error or warning is lowered to a notice.
+  // If the rejection depends on an assumed version, its error or warning is lowered to a notice.
   const dependsOnVersion = parsed.length > 1 && (!isAlwaysRejected || kind.acceptedBy !== undefined);
   const isReported = severity === "warning" || findings.some(({ code }) => !commonNotices.has(code));
   return isReported && dependsOnVersion ? undefined : "silent rejection";

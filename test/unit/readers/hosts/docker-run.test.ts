@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { containerIn } from "../../../../src/readers/hosts/containers/docker-run.ts";
 import { createNodeFiles, storeOf } from "../../../../src/readers/hosts/files/node-files.ts";
-import { unknownText } from "../../../../src/readers/hosts/syntax/shell-words.ts";
+import { unknownMarker } from "../../../../src/readers/hosts/syntax/shell-words.ts";
 
 function containerOf(command: string): ReturnType<typeof containerIn> {
   const files = createNodeFiles(storeOf([{ kind: "file", path: "/etc/own.env", content: "# own\nA=1 2\nHOST\n" }]));
@@ -38,8 +38,8 @@ test("reads an env file literally", () => {
 test("doesn't guess the host directory of a named volume", () => {
   const options = "run -v data:/data --mount type=bind,source=/srv/log,target=/log image";
   const mounts = (program: string) => Object.fromEntries(containerOf(`${program} ${options}`)?.mounts ?? []);
-  expect(mounts("podman")).toEqual({ "/data": unknownText, "/log": "/srv/log" });
-  expect(mounts("docker")).toEqual({ "/data": unknownText, "/log": "/srv/log" });
+  expect(mounts("podman")).toEqual({ "/data": unknownMarker, "/log": "/srv/log" });
+  expect(mounts("docker")).toEqual({ "/data": unknownMarker, "/log": "/srv/log" });
 });
 
 test("reports ports and networks only if they change how clients connect", () => {

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { createNodeFiles, storeOf } from "../../../../src/readers/hosts/files/node-files.ts";
 import { servicesOn } from "../../../../src/readers/hosts/init/services.ts";
-import { unknownText } from "../../../../src/readers/hosts/syntax/shell-words.ts";
+import { unknownMarker } from "../../../../src/readers/hosts/syntax/shell-words.ts";
 
 /** Links start with an arrow. */
 function servicesIn(files: Readonly<Record<string, string>>) {
@@ -26,7 +26,7 @@ test("systemd: a unit with its drop-in", () => {
   });
   expect(others).toEqual([]);
   expect(service).toMatchObject({ name: "m", init: "systemd", user: "mesos", commands: [["/m", "--port=1"]] });
-  expect(service?.behavior.get("open_files")).toBe("9");
+  expect(service?.serviceSettings.get("open_files")).toBe("9");
 });
 
 test("systemd: drop-ins apply in name order, and one in /etc shadows others with the same name", () => {
@@ -68,7 +68,7 @@ test("Compose: compose.yaml takes precedence, with its override", () => {
         "--env=A=1",
         "--volume=/srv/zk:/data",
         "--env=B=2",
-        `--volume=${unknownText}:/datalog`,
+        `--volume=${unknownMarker}:/datalog`,
         "zookeeper:3.9",
       ],
     ],

@@ -1,7 +1,7 @@
 // Tests that the variables and commands of shell scripts are read as a shell would read them.
 import { expect, test } from "vitest";
 import { maxExpansionSize } from "../../../../src/support/limits.ts";
-import { unknownText } from "../../../../src/readers/hosts/syntax/shell-words.ts";
+import { unknownMarker } from "../../../../src/readers/hosts/syntax/shell-words.ts";
 import { environmentOf, readShell } from "../../../../src/readers/hosts/syntax/shell.ts";
 
 const files: Readonly<Record<string, string>> = {
@@ -22,7 +22,7 @@ test.each([
   ["B=x\nA=${B:+y}", "y"],
   [': ${A:="1 2"}', "1 2"],
   ['A=1; : "${A:=2}"', "1"],
-  ["A=${B:?is missing}", unknownText],
+  ["A=${B:?is missing}", unknownMarker],
   ['A=1; B="2 3"; A+=" x"; export A+=$B', "1 x2 3"],
   ["A=`cat /etc/mesos/zk`", "zk://z1:2181/mesos"],
   ["A=$(cat /etc/mesos/zk)/x", "zk://z1:2181/mesos/x"],
@@ -30,14 +30,14 @@ test.each([
   ["A=1\r\n", "1"],
   ["if true; then A=1; fi", "1"],
   ["B=-Xmx1g (production)\nA=1", "1"],
-  [String.raw`A=$'a\tb'`, unknownText],
+  [String.raw`A=$'a\tb'`, unknownMarker],
   ["B=$(printf '\\n.')\nA=x${B%.}y", "x\ny"],
   ["B=/a/b; A=${B%/c}", "/a/b"],
-  ["B=/a/b; A=${B%/*}", unknownText],
-  ["A=${B%/}", unknownText],
-  ["A=$(printf %s x)", unknownText],
-  [String.raw`A=$(printf 'a\tb')`, unknownText],
-  ["A=$(printf a | tr a b)", unknownText],
+  ["B=/a/b; A=${B%/*}", unknownMarker],
+  ["A=${B%/}", unknownMarker],
+  ["A=$(printf %s x)", unknownMarker],
+  [String.raw`A=$(printf 'a\tb')`, unknownMarker],
+  ["A=$(printf a | tr a b)", unknownMarker],
 ])("%j sets A to %j", (text, expected) => {
   expect(read(text).variables.get("A")).toBe(expected);
 });
@@ -78,7 +78,7 @@ test("files that a script sources are part of it", () => {
 
 test("values that depend on other commands are marked as unknown", () => {
   const { variables } = read("A=1\nB=`hostname -f`\nC=$B:1\nD=`id`\nD=2\n");
-  expect([...variables.values()]).toEqual(["1", unknownText, `${unknownText}:1`, "2"]);
+  expect([...variables.values()]).toEqual(["1", unknownMarker, `${unknownMarker}:1`, "2"]);
 });
 
 test.each([

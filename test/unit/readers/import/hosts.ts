@@ -2,13 +2,13 @@
 import { mkdirSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { storeOf } from "../../../../src/readers/hosts/files/node-files.ts";
-import { importCluster, type Imported } from "../../../../src/readers/import/import-cluster.ts";
+import { importCluster, type ImportResult } from "../../../../src/readers/import/import-cluster.ts";
 import type { Part } from "../../../helpers/golden-case.ts";
 import { targets } from "../../../helpers/init.ts";
 
 export type Files = Readonly<Record<string, string>>;
 
-export function importHosts(hosts: Readonly<Record<string, Files>>): Promise<Imported> {
+export function importHosts(hosts: Readonly<Record<string, Files>>): Promise<ImportResult> {
   const sources = Object.entries(hosts).map(([name, files]) => {
     const all = Object.entries({ "/etc/os-release": 'ID=debian\nVERSION_ID="12"\n', ...files });
     return { name, files: storeOf(all.map(([path, content]) => ({ kind: "file", path, content }))) };

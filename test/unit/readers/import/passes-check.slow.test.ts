@@ -33,7 +33,7 @@ const faults: Readonly<Record<string, readonly string[]>> = {
   "compose-on-each-host": ["setting-ineffective"],
   // The file with the passwords is missing.
   "compose-relative-mounts": ["option-required"],
-  // A host's data is in a volume whose location is unknown, and a guess could start the server without it.
+  // A host's data is in a volume whose location is unknown, and an assumption could start the server without it.
   "docker-run": ["members-differ", "wrong-type"],
   "invalid-setting": ["wrong-type"],
   "local-zookeeper": ["address-loopback", "setting-ineffective", "wrong-type"],

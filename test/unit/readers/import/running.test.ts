@@ -4,7 +4,7 @@ import { dirname, join } from "node:path";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { storeOf } from "../../../../src/readers/hosts/files/node-files.ts";
-import { importCluster, type Imported } from "../../../../src/readers/import/import-cluster.ts";
+import { importCluster, type ImportResult } from "../../../../src/readers/import/import-cluster.ts";
 import { mesosc } from "../../../helpers/cli.ts";
 import { temporaryFolder } from "../../../helpers/folder.ts";
 import { runs } from "../../../helpers/fuzz.ts";
@@ -14,7 +14,7 @@ type Files = Readonly<Record<string, string>>;
 
 const system = { "/etc/os-release": 'ID=debian\nVERSION_ID="12"\n' };
 
-interface Result extends Imported {
+interface Result extends ImportResult {
   /** The questions and the "not imported" list. */
   readonly report: string;
 }
@@ -82,7 +82,7 @@ describe("membership", () => {
     ...running(["/usr/sbin/mesos-master", `--zk=${url}`, "--quorum=1", ...options], "mesos-master"),
   };
   const agent = { ...packages, ...running(["/usr/sbin/mesos-slave", `--master=${url}`, ...options], "mesos-slave") };
-  const membersOf = ({ cluster }: Imported, kind: string): readonly string[] =>
+  const membersOf = ({ cluster }: ImportResult, kind: string): readonly string[] =>
     cluster.roles.filter((role) => role.kind === kind).flatMap(({ members }) => members.map(({ node }) => node.name));
 
   test("an enabled service that doesn't run isn't a member", async () => {

@@ -1,6 +1,6 @@
 // Tests that a loopback name identifies only the host on which it is written, and that import names the hosts that it wasn't given.
 import { expect, test } from "vitest";
-import type { Imported } from "../../../../src/readers/import/import-cluster.ts";
+import type { ImportResult } from "../../../../src/readers/import/import-cluster.ts";
 import { importHosts, unit, zooKeeperHost, type Files } from "./hosts.ts";
 
 const packages = { "/mesosc/packages": "mesos 1.11.0-2.0.1\nmarathon 1.8.222\n" };
@@ -20,7 +20,7 @@ const marathon = (zk: string): Files => ({
 const hostsFile = { "/etc/hosts": "127.0.0.1 localhost zk\n127.0.1.1 ubuntu\n" };
 const loopback = ["localhost", "LOCALHOST", "127.0.0.1", "127.0.1.1", "0.0.0.0", "zk", "ubuntu"];
 
-function membersOf({ cluster }: Imported): readonly string[] {
+function membersOf({ cluster }: ImportResult): readonly string[] {
   return cluster.roles.map(({ kind, members }) => `${kind} ${members.map(({ node }) => node.name).join()}`);
 }
 

@@ -1,4 +1,4 @@
-// A doubt about a container hides only the checks that it touches, and a guess causes no error.
+// An uncertainty about a container hides only the checks that it touches, and an assumption causes no error.
 import { describe, expect, test } from "vitest";
 import { mistakesIn, problemsIn, type Files } from "../../../helpers/plain-files.ts";
 
@@ -117,7 +117,7 @@ test("a missing `envFrom` can set only the variables that `env` doesn't", async 
   expect(await check({ container, variables: { ZOO_MY_ID: "1" } })).toEqual(["error myid-duplicate"]);
 });
 
-describe("a guess causes no error", () => {
+describe("an assumption causes no error", () => {
   const variables = { ZOO_MY_ID: "1" };
 
   test("about the image", async () => {
@@ -157,8 +157,8 @@ describe("a guess causes no error", () => {
   test("but leaves the errors of the other containers", async () => {
     const server = (id: number, image: string, tick: string): string =>
       `  zk-${id - 1}: { image: "${image}", environment: [ZOO_MY_ID=${id}, ZOO_TICK_TIME=${tick}, "ZOO_SERVERS=${lines.join(" ")}"] }\n`;
-    const [known, guessed] = ["zookeeper:3.9.4", "acme/zookeeper:3.9.4"];
-    const compose = `services:\n${server(1, known, "soon")}${server(2, known, "2000")}${server(3, guessed, "later")}`;
+    const [known, assumed] = ["zookeeper:3.9.4", "acme/zookeeper:3.9.4"];
+    const compose = `services:\n${server(1, known, "soon")}${server(2, known, "2000")}${server(3, assumed, "later")}`;
     expect((await problemsIn({ "compose.yaml": compose })).filter((each) => each.includes("wrong-type"))).toEqual([
       "error wrong-type compose.yaml:2",
     ]);

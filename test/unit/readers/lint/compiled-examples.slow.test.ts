@@ -52,11 +52,11 @@ const rank = (found: Found, name: string): number =>
 const levels = ["information", "warning", "error"];
 
 test.each(bad.filter(({ example }) => example === undefined))(
-  "$name is no more severe with a guessed version, and a notice if it names only some versions",
+  "$name is no more severe with an assumed version, and a notice if it names only some versions",
   async (entry) => {
-    const [stated, guessed] = [(await check(entry, true)).found, (await check(entry, false)).found];
-    expect.soft(rank(guessed, entry.name)).toBeLessThanOrEqual(rank(stated, entry.name));
-    const partial = guessed.filter(({ message }) => message.includes("; this affects"));
+    const [stated, assumed] = [(await check(entry, true)).found, (await check(entry, false)).found];
+    expect.soft(rank(assumed, entry.name)).toBeLessThanOrEqual(rank(stated, entry.name));
+    const partial = assumed.filter(({ message }) => message.includes("; this affects"));
     expect(partial.filter(({ severity }) => severity !== "information")).toEqual([]);
   },
 );

@@ -110,7 +110,7 @@ test.each(layouts)("a corrupted list is reported in %s", async (layout) => {
       const { diagnostics } = await checkFiles(writeServers(servers, layout));
       const found = diagnostics.filter(({ code }) => code === "server-list-mismatch");
       expect(found).not.toEqual([]);
-      // The finding is a notice only if the grouping is a guess.
+      // The finding is a notice only if the grouping is an assumption.
       for (const each of found.filter(({ severity }) => severity === "information"))
         expect(JSON.stringify(each)).toContain("assumed to be part of the same cluster");
     },

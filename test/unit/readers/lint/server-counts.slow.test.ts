@@ -23,7 +23,7 @@ function importServers(files: Files): readonly (readonly string[])[] {
   );
   const { clusters } = lint({ ...operands, targets, stated: new Map(), settingsFor: () => noSettings });
   return clusters.flatMap((checked) => {
-    const { platform = "", versions = new Map<string, string>() } = checked.assumptions.all[0] ?? {};
+    const { platform = "", versions = new Map<string, string>() } = checked.versionMatrix.all[0] ?? {};
     const header = { name: "checked", platform, versions, questions: [], unconfirmed: undefined };
     const cluster = withRunningNames(oneCluster([...consistentNodes(checked).values()]));
     const extracted = createExtractedFiles();

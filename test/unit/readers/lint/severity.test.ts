@@ -85,7 +85,7 @@ test.each<[string, string, readonly string[], Files]>([
   ],
   ["syntax that only old versions reject", "server-line-invalid", ["information"], { "zoo.cfg": withClientPort }],
   [
-    "an option that is too new for a guessed version",
+    "an option that is too new for an assumed version",
     "option-too-new",
     ["information"],
     {

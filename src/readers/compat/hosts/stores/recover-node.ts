@@ -33,7 +33,7 @@ export async function recoverNode(
     services: daemons.map((daemon) => {
       const { service, instance, id } = daemon;
       // The manifest lists IDs by ensemble, and additional ensembles on a node are named after their instances.
-      const role = instance ?? ids.find(([ensemble, own]) => own === id && !instances.has(ensemble))?.[0];
+      const role = instance ?? ids.find(([ensemble, serverId]) => serverId === id && !instances.has(ensemble))?.[0];
       return { ...daemonRecord(daemon, releases[service], address), role };
     }),
   };

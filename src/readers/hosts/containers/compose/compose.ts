@@ -9,24 +9,21 @@
 //     variables.ts   expands variables                    `zookeeper:3.9`, if `.env` has `TAG=3.9`
 //     keys.ts        translates each key to options       `--volume=/srv/zk/data:/data`
 //     service.ts     assembles the command                docker run --volume=/srv/zk/data:/data --env=ZOO_MY_ID=2 zookeeper:3.9
-//
-// A project is the set of files that one Compose command reads. A layer is one file's definition of a service. An `unused` entry
-// reports configuration that wasn't imported. `unknownText` is the placeholder for a value that the files don't show.
 import type { NodeFiles } from "../../files/node-files.ts";
 import { commandsOf } from "../../init/start-commands.ts";
 import { composeCommandIn, type ComposeCommand } from "./command.ts";
 import { variableFileIn } from "./keys.ts";
 import { listValues } from "./merge.ts";
-import { composeFiles, readProject, resolvePath, type Layer, type Project } from "./project.ts";
+import { composeFiles, readProject, resolvePath, type ServiceLayer, type Project } from "./project.ts";
 import { readService } from "./service.ts";
-import { unknownText } from "../../syntax/shell-words.ts";
-import { fromShell, interpolate, listRequired, type Variables } from "./variables.ts";
+import { unknownMarker } from "../../syntax/shell-words.ts";
+import { unknownShellValue, interpolate, listRequired, type Variables } from "./variables.ts";
 import { listOf, withoutTag } from "./yaml.ts";
-import { serviceWith, type ServiceDefinition, type StarterReader } from "../../init/service-definition.ts";
+import { serviceWith, type ServiceDefinition, type ProcessManagerReader } from "../../init/service-definition.ts";
 import { toText } from "../../syntax/traced.ts";
-import { traceVariables } from "../../syntax/written.ts";
+import { traceVariables } from "../../syntax/traced-commands.ts";
 
-export const compose: StarterReader = { services: composeServices, startedBy: startedByCompose };
+export const compose: ProcessManagerReader = { services: composeServices, startedBy: startedByCompose };
 
 /** Reads the Compose files in common locations, as if `docker compose up` had been run there. */
 function composeServices(files: NodeFiles): readonly ServiceDefinition[] {
@@ -38,8 +35,8 @@ function composeServices(files: NodeFiles): readonly ServiceDefinition[] {
     if (project !== undefined) projects.push(project);
   }
   // A file that a larger project includes isn't a separate project.
-  const isIncluded = ({ files: own }: Project): boolean =>
-    projects.some((other) => other.files.length > own.length && other.files.includes(own[0] ?? ""));
+  const isIncluded = ({ files: projectFiles }: Project): boolean =>
+    projects.some((other) => other.files.length > projectFiles.length && other.files.includes(projectFiles[0] ?? ""));
   return projects
     .filter((project) => !isIncluded(project))
     .flatMap((project) => servicesOf(project, project.services, files));
@@ -52,7 +49,7 @@ function composeServices(files: NodeFiles): readonly ServiceDefinition[] {
 export function resolveProject(named: readonly string[], files: NodeFiles): Project | undefined {
   const read = (unset: readonly string[]): Project | undefined => {
     const environment: Variables = new Map([
-      ...unset.map((name) => [name, fromShell] as const),
+      ...unset.map((name) => [name, unknownShellValue] as const),
       // The root stands for the project's directory, whose real path is unknown, so `$PWD/data` is read as `./data`.
       ["PWD", { text: "." }],
     ]);
@@ -79,7 +76,7 @@ export function resolveProject(named: readonly string[], files: NodeFiles): Proj
 
 /** The services of all profiles. One that is built from a missing Dockerfile is listed too, with an unknown image. */
 export function listServices(project: Project, files: NodeFiles): readonly ServiceDefinition[] {
-  return servicesOf(project, project.services, files, unknownText);
+  return servicesOf(project, project.services, files, unknownMarker);
 }
 
 /** Searches two levels of all directories except the system's own, plus one more level in `/home`, `/root`, `/opt` and `/srv`. */
@@ -99,10 +96,10 @@ export function startedByCompose(service: ServiceDefinition, files: NodeFiles): 
   if (!service.commands.flat().some(mentionsCompose)) return [];
   const started: ServiceDefinition[] = [];
   const folder = service.workingDirectory ?? "/";
-  for (const { words, environment, file, written } of commandsOf(service, files)) {
+  for (const { words, environment, file, traced } of commandsOf(service, files)) {
     // A container service that mesosc generated is recognized by its layout.
     if (words.includes(`/etc/${service.name}/compose.yaml`)) continue;
-    const variables = traceVariables(new Map([...service.environment, ...environment]), written.variables);
+    const variables = traceVariables(new Map([...service.environment, ...environment]), traced.variables);
     const command = composeCommandIn(words, folder, variables);
     const project = command === undefined ? undefined : readProject(command, files);
     if (command === undefined || project === undefined) continue;
@@ -111,7 +108,7 @@ export function startedByCompose(service: ServiceDefinition, files: NodeFiles): 
     if (isMissing && !/zookeeper|\bzk|mesos|marathon|chronos/i.test([service.name, ...project.files].join())) continue;
     // `others` are the unrecognized options. An entry without names is never reported.
     const names = command.others;
-    project.unused.push({ names, file, reason: `import ignores ${names.join(", ")} in \`docker compose\`` });
+    project.importIssues.push({ names, file, reason: `import ignores ${names.join(", ")} in \`docker compose\`` });
     started.push(...servicesOf(project, selectedBy(command, project), files));
   }
   return started;
@@ -121,14 +118,14 @@ export function startedByCompose(service: ServiceDefinition, files: NodeFiles): 
 export function selectedBy(
   command: Pick<ComposeCommand, "options" | "services">,
   project: Project,
-): ReadonlyMap<string, readonly Layer[]> {
+): ReadonlyMap<string, readonly ServiceLayer[]> {
   const active = command.options.get("--profile") ?? listDefaultProfiles(project);
   const isActive = (name: string): boolean => {
     const profiles = listValues(project.services.get(name) ?? [], "profiles");
     return profiles.length === 0 || active.some((profile) => profile === "*" || profiles.includes(profile));
   };
   const names = new Set(command.services.length > 0 ? command.services : [...project.services.keys()].filter(isActive));
-  const selected = new Map<string, readonly Layer[]>();
+  const selected = new Map<string, readonly ServiceLayer[]>();
   // The loop also visits the names that it adds.
   for (const name of names) {
     const layers = project.services.get(name) ?? [];
@@ -152,7 +149,7 @@ export function listDefaultProfiles({ variables }: Project): readonly string[] {
  */
 function servicesOf(
   project: Project,
-  selected: ReadonlyMap<string, readonly Layer[]>,
+  selected: ReadonlyMap<string, readonly ServiceLayer[]>,
   files: NodeFiles,
   unbuiltImage?: string,
 ): readonly ServiceDefinition[] {
@@ -161,5 +158,5 @@ function servicesOf(
   );
   if (project.problems.length === 0) return services;
   const [file = ""] = project.files;
-  return [...services, serviceWith({ name: file, init: "other", file, unused: project.problems })];
+  return [...services, serviceWith({ name: file, init: "other", file, importIssues: project.problems })];
 }

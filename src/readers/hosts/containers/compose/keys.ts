@@ -1,17 +1,16 @@
 // Translates the keys of a Compose service to `docker run` options. Unrecognized keys are reported.
 //
-// For example, `volumes: [./data:/data]` in /srv/zk/compose.yaml becomes `--volume=/srv/zk/data:/data`. A layer is one file's
-// definition of the service, with that file's directory and variables. `unknownText` stands for a value that no file shows.
+// For example, `volumes: [./data:/data]` in /srv/zk/compose.yaml becomes `--volume=/srv/zk/data:/data`.
 import type { NodeFiles } from "../../files/node-files.ts";
-import { resolvePath, type Layer, type Project } from "./project.ts";
+import { resolvePath, type ServiceLayer, type Project } from "./project.ts";
 import { interpolate, parseVariables } from "./variables.ts";
 import { entryOf, fieldsOf, listOf, textOf, textsOf, traceTexts, type YamlEntry } from "./yaml.ts";
-import { copiedDirectory } from "../docker-run.ts";
-import { unknownText } from "../../syntax/shell-words.ts";
+import { projectDirectoryMarker } from "../docker-run.ts";
+import { unknownMarker } from "../../syntax/shell-words.ts";
 import { expanded, join, type Traceable, type Traced } from "../../syntax/traced.ts";
 
 export interface KeyContext {
-  readonly layer: Layer;
+  readonly layer: ServiceLayer;
   readonly project: Project;
   readonly files: NodeFiles;
   /** Collects the variables that the service uses but that are unset. */
@@ -153,29 +152,29 @@ export function shortPort(port: unknown): string {
 function volumeOptions(volume: unknown, context: KeyContext): readonly string[] {
   const { type, source, target, volume: details } = fieldsOf(volume);
   if (textOf(type) === "tmpfs") return [`--tmpfs=${textOf(target) ?? ""}`];
-  const written = textOf(volume) ?? `${textOf(source) ?? ""}:${textOf(target) ?? ""}`;
-  const { text, unset } = interpolate(written, context.layer.variables);
+  const sourceText = textOf(volume) ?? `${textOf(source) ?? ""}:${textOf(target) ?? ""}`;
+  const { text, unset } = interpolate(sourceText, context.layer.variables);
   const [from = "", to] = text.split(":");
   // Without a source, the volume belongs to this one container.
   if (unset.length === 0 && (to === undefined || from === "")) return [];
   const path = type === "bind" || /^[./]/.test(from) ? from : boundDirectory(from, context);
   const { folder } = context.layer;
   // With `subpath`, only a part of the volume is mounted, so the volume's own directory isn't the source.
-  if (fieldsOf(details)["subpath"] !== undefined) return [`--volume=${unknownText}:${to ?? from}`];
+  if (fieldsOf(details)["subpath"] !== undefined) return [`--volume=${unknownMarker}:${to ?? from}`];
   return [
-    `--volume=${unset.length === 0 && path !== undefined ? sourceOnHost(path, folder) : unknownText}:${to ?? from}`,
+    `--volume=${unset.length === 0 && path !== undefined ? sourceOnHost(path, folder) : unknownMarker}:${to ?? from}`,
   ];
 }
 
 /**
  * `./data` in the folder /srv/zk is `/srv/zk/data`. The folder `/` means that the Compose file is at the root of a copy, whose
- * place on the host is unknown. The result then starts with the marker `copiedDirectory`: its files can be read, but its real
+ * place on the host is unknown. The result then starts with `projectDirectoryMarker`: its files can be read, but its real
  * path is unknown.
  */
 function sourceOnHost(path: string, folder: string): string {
-  if (path.startsWith("~")) return unknownText;
+  if (path.startsWith("~")) return unknownMarker;
   if (path.startsWith("/") || folder !== "/") return resolvePath(path, folder);
-  return copiedDirectory + resolvePath(path, folder);
+  return projectDirectoryMarker + resolvePath(path, folder);
 }
 
 /** The directory of a named volume that only binds a directory of the host. */

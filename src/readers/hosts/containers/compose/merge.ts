@@ -4,9 +4,9 @@
 // which removes them. Both are parsed as a `Replacement`. `withoutTag` returns its value, which is undefined for `!reset`.
 import { isObject } from "../../../../support/json.ts";
 import { toText } from "../../syntax/traced.ts";
-import { parseVolume } from "../container-facts.ts";
+import { parseVolume } from "../container-spec.ts";
 import { shortPort } from "./keys.ts";
-import type { Layer } from "./project.ts";
+import type { ServiceLayer } from "./project.ts";
 import { interpolate } from "./variables.ts";
 import { selectEntries } from "./yaml-positions.ts";
 import { entryOf, fieldsOf, Replacement, textOf, textsOf, withoutTag, type YamlEntry } from "./yaml.ts";
@@ -16,7 +16,7 @@ export interface Entry {
   /** `ports`, or `ulimits.nofile` for a key inside another. */
   readonly key: string;
   readonly yaml: YamlEntry;
-  readonly layer: Layer;
+  readonly layer: ServiceLayer;
 }
 
 /** Keys whose nested keys are read individually. */
@@ -28,9 +28,9 @@ const accumulating = new Set(
 );
 
 /** Returns the effective entries, in order. */
-export function mergeLayers(layers: readonly Layer[]): readonly Entry[] {
+export function mergeLayers(layers: readonly ServiceLayer[]): readonly Entry[] {
   let entries: Entry[] = [];
-  const add = (key: string, yaml: YamlEntry, layer: Layer): void => {
+  const add = (key: string, yaml: YamlEntry, layer: ServiceLayer): void => {
     const value = withoutTag(yaml.value);
     // A key without a value has no effect, except that it restores the image's command.
     const isEmptied = value === null && (key === "command" || key === "entrypoint");
@@ -49,12 +49,14 @@ export function mergeLayers(layers: readonly Layer[]): readonly Entry[] {
 }
 
 /** The effective items of a list such as `profiles`, or the keys of a map such as `depends_on`. */
-export function listValues(layers: readonly Layer[], key: string): readonly string[] {
+export function listValues(layers: readonly ServiceLayer[], key: string): readonly string[] {
   let values: readonly string[] = [];
   for (const { fields, variables } of layers) {
     const value = withoutTag(fields[key]);
-    const own = isObject(value) ? Object.keys(value) : textsOf(value).map((text) => interpolate(text, variables).text);
-    values = fields[key] instanceof Replacement ? own : [...values, ...own];
+    const layerValues = isObject(value)
+      ? Object.keys(value)
+      : textsOf(value).map((text) => interpolate(text, variables).text);
+    values = fields[key] instanceof Replacement ? layerValues : [...values, ...layerValues];
   }
   return values;
 }

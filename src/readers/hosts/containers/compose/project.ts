@@ -1,8 +1,8 @@
 // Finds the files of a Compose project, and each file's definition of a service, including overrides, `extends` and `include`.
 import { normalize, type NodeFiles } from "../../files/node-files.ts";
-import type { Unused } from "../../daemon-arguments.ts";
+import type { ImportIssue } from "../../daemon-arguments.ts";
 import type { ComposeCommand } from "./command.ts";
-import { fromShell, interpolate, parseVariables, type Variables } from "./variables.ts";
+import { unknownShellValue, interpolate, parseVariables, type Variables } from "./variables.ts";
 import { validateAliases } from "./yaml-aliases.ts";
 import { fieldsOf, listOf, parseYaml, Replacement, textOf, textsOf, type Fields } from "./yaml.ts";
 import { join, toText } from "../../syntax/traced.ts";
@@ -21,19 +21,19 @@ export interface Project {
   /** The project's Compose files in order, including those from `include`. */
   readonly files: string[];
   /** Later layers override earlier ones. */
-  readonly services: Map<string, readonly Layer[]>;
+  readonly services: Map<string, readonly ServiceLayer[]>;
   readonly volumes: Map<string, Fields>;
   readonly networks: Map<string, Fields>;
   /** The documents of each file that was read, including the files from `extends`. */
   readonly documents: Map<string, readonly Fields[]>;
   /** Files or parts of files that can't be read, and that could define any service. */
-  readonly problems: Unused[];
+  readonly problems: ImportIssue[];
   /** Project-level settings that aren't imported. They are reported with every service. */
-  readonly unused: Unused[];
+  readonly importIssues: ImportIssue[];
 }
 
 /** One file's definition of a service. */
-export interface Layer extends Place {
+export interface ServiceLayer extends Place {
   readonly fields: Fields;
   /** The service as it was parsed, for the positions of its keys. */
   readonly parsed: unknown;
@@ -76,7 +76,7 @@ export function readProject(command: ComposeCommand, files: NodeFiles): Project 
     networks: new Map(),
     documents: new Map(),
     problems: [],
-    unused: variableFiles.filter((path) => files.resolve(path) === undefined).map(missingFile),
+    importIssues: variableFiles.filter((path) => files.resolve(path) === undefined).map(missingFile),
   };
   for (const file of paths) addFile({ file, folder, variables }, project, files);
   return project;
@@ -111,8 +111,8 @@ function variablesOf(named: readonly string[], folder: string, environment: Vari
   const { variables, uncertain } = parseVariables(text, environment);
   const result = new Map(environment);
   for (const [name, { origin }] of variables) {
-    // `fromShell` is only a placeholder for a value that the user's shell might set, so a file overrides it.
-    const isSetAlready = (environment.get(name) ?? fromShell) !== fromShell;
+    // `unknownShellValue` is only a placeholder for a value that the user's shell might set, so a file overrides it.
+    const isSetAlready = (environment.get(name) ?? unknownShellValue) !== unknownShellValue;
     if (!uncertain.has(name) && !isSetAlready) result.set(name, origin.value);
   }
   return result;
@@ -139,7 +139,7 @@ function addDocument(document: Fields, place: Place, project: Project, files: No
     for (const [name, fields] of Object.entries(fieldsOf(document[kind])))
       project[kind].set(name, { ...project[kind].get(name), ...fieldsOf(fields) });
   const names = Object.keys(document).filter((key) => !understood.test(key));
-  project.unused.push({ names, file, reason: `mesosc has no setting for ${names.join(", ")}` });
+  project.importIssues.push({ names, file, reason: `mesosc has no setting for ${names.join(", ")}` });
 }
 
 /** An included file has its own directory and variables. */
@@ -154,8 +154,14 @@ function addIncluded(included: unknown, parent: Place, project: Project, files: 
 }
 
 /** Returns the layers of a service, with the services that it extends first. */
-function layersOf(name: string, document: Fields, place: Place, project: Project, files: NodeFiles): readonly Layer[] {
-  const layers: Layer[] = [];
+function layersOf(
+  name: string,
+  document: Fields,
+  place: Place,
+  project: Project,
+  files: NodeFiles,
+): readonly ServiceLayer[] {
+  const layers: ServiceLayer[] = [];
   const visited = new Set<string>();
   let current = { name, document, place };
   for (;;) {
@@ -166,9 +172,9 @@ function layersOf(name: string, document: Fields, place: Place, project: Project
     if (base === undefined) return layers;
     const { file, folder, variables } = current.place;
     const baseName = interpolate(textOf(base) ?? textOf(fieldsOf(base)["service"]) ?? "", variables).text;
-    const written = textOf(fieldsOf(base)["file"]);
-    if (written !== undefined) {
-      const path = resolvePath(interpolate(written, variables).text, folder);
+    const sourceText = textOf(fieldsOf(base)["file"]);
+    if (sourceText !== undefined) {
+      const path = resolvePath(interpolate(sourceText, variables).text, folder);
       const basePlace = { file: path, folder: folderOf(path), variables };
       const defining = readDocuments(path, project, files).findLast((each) => baseName in servicesOf(each));
       current = { name: baseName, document: defining ?? {}, place: basePlace };
@@ -204,7 +210,7 @@ function parseFile(file: string, { problems }: Project, files: NodeFiles): reado
   return [];
 }
 
-function missingFile(file: string): Unused {
+function missingFile(file: string): ImportIssue {
   return { names: [file], file, reason: "Compose reads this file, but it is missing from the host's files" };
 }
 
@@ -219,16 +225,16 @@ function servicesOf(document: Fields): Fields {
 
 /**
  * A Compose file that is checked on its own is placed at the root of a virtual tree. This name stands for `..` above that root:
- * `resolvePath("../x", "/")` is `/^/x`. src/readers/import/plain/mounts.ts maps it to the real parent directory.
+ * `resolvePath("../x", "/")` is `/^/x`. src/readers/import/loose-files/virtual-store.ts maps it to the real parent directory.
  */
-export const parentName = "^";
+export const parentDirectoryMarker = "^";
 
 export function resolvePath(path: string, folder: string): string {
   if (path.startsWith("/")) return normalize(path);
   const parts: string[] = [];
   for (const part of `${folder}/${path}`.split("/")) {
-    if (part === ".." && (parts.at(-1) ?? parentName) !== parentName) parts.pop();
-    else if (part !== "" && part !== ".") parts.push(part === ".." ? parentName : part);
+    if (part === ".." && (parts.at(-1) ?? parentDirectoryMarker) !== parentDirectoryMarker) parts.pop();
+    else if (part !== "" && part !== ".") parts.push(part === ".." ? parentDirectoryMarker : part);
   }
   return `/${parts.join("/")}`;
 }

@@ -1,13 +1,13 @@
 // Converts a Compose service to the equivalent `docker run` command.
 import type { NodeFiles } from "../../files/node-files.ts";
-import type { Unused } from "../../daemon-arguments.ts";
+import type { ImportIssue } from "../../daemon-arguments.ts";
 import { splitTracedWords } from "../../syntax/unit.ts";
 import { serviceWith, type ComposeKey, type ServiceDefinition } from "../../init/service-definition.ts";
-import { describeService, type ServiceValue } from "./facts.ts";
+import { buildComposeSpec, type ServiceValue } from "./spec.ts";
 import { expand, expandTraced, optionsFor, type KeyContext } from "./keys.ts";
 import { mergeLayers } from "./merge.ts";
 import { readNetwork } from "./network.ts";
-import { resolvePath, type Layer, type Project } from "./project.ts";
+import { resolvePath, type ServiceLayer, type Project } from "./project.ts";
 import { interpolate } from "./variables.ts";
 import { fieldsOf, textOf, textsOf, traceText, traceTexts, type YamlEntry } from "./yaml.ts";
 import {
@@ -18,7 +18,7 @@ import {
   toText,
   toTraced,
   trim,
-  type Setting,
+  type TracedSetting,
   type Traceable,
   type Traced,
 } from "../../syntax/traced.ts";
@@ -38,7 +38,7 @@ const commandKeys: ReadonlySet<string> = new Set(["image", "build", "container_n
 /** Returns undefined if the files don't specify the service's image. `unbuiltImage` stands in for a missing Dockerfile. */
 export function readService(
   name: string,
-  layers: readonly Layer[],
+  layers: readonly ServiceLayer[],
   project: Project,
   files: NodeFiles,
   unbuiltImage?: string,
@@ -56,7 +56,8 @@ export function readService(
   const built = imageBuiltBy(find("build"));
   const image = built?.image ?? textIn(find("image"))?.text ?? (find("build") && unbuiltImage);
   if (image === undefined) return undefined;
-  if (image === "") return serviceWith({ name: file, file, init: "other", unused: [unknownImage(unset, name, file)] });
+  if (image === "")
+    return serviceWith({ name: file, file, init: "other", importIssues: [unknownImage(unset, name, file)] });
 
   const options: Traceable[] = [...(built?.options ?? [])];
   const keys: ComposeKey[] = find("build") === undefined ? [] : [{ name: "build", file, option: "--build" }];
@@ -64,9 +65,9 @@ export function readService(
   const isFile = ({ key }: Entry): boolean => key === "env_file";
   for (const { key, yaml, context } of [...entries.filter(isFile), ...entries.filter((entry) => !isFile(entry))]) {
     if (commandKeys.has(key)) continue;
-    const own = optionsFor(key, yaml, context);
-    if (own === undefined) keys.push({ name: key, file: context.layer.file, option: undefined });
-    for (const option of own ?? []) {
+    const keyOptions = optionsFor(key, yaml, context);
+    if (keyOptions === undefined) keys.push({ name: key, file: context.layer.file, option: undefined });
+    for (const option of keyOptions ?? []) {
       options.push(option);
       keys.push({ name: key, file: context.layer.file, option: toText(option).replace(/=.*/s, "") });
     }
@@ -81,7 +82,7 @@ export function readService(
     init: "other",
     file,
     commands: [words.map(toText)],
-    written: { commands: [words], variables: [], keys: entries.map(traceKey) },
+    traced: { commands: [words], variables: [], keys: entries.map(traceKey) },
     compose: {
       name,
       hosts: [name, ...hostsOf(entries)],
@@ -90,18 +91,18 @@ export function readService(
       listsVariables,
       unsetVariables: unset,
       network: readNetwork(project),
-      facts: describeService({
+      spec: buildComposeSpec({
         name,
         image,
         options: options.map(toTraced),
         command: [...wordsIn(find("entrypoint")), ...wordsIn(find("command"))],
         unset,
-        isNetworkOpen: readNetwork(project).isOpen,
+        resolvesExternalNames: readNetwork(project).resolvesExternalNames,
         nameOfNetwork: (key) => interpolate(textOf(project.networks.get(key)?.["name"]) ?? key, project.variables).text,
         valuesOf: (key) => entries.filter((entry) => entry.key === key).map(toServiceValue),
       }),
     },
-    unused: [...project.unused, unsetVariables(unset, name, file)],
+    importIssues: [...project.importIssues, unsetVariables(unset, name, file)],
   });
 }
 
@@ -110,12 +111,12 @@ function toServiceValue({ yaml, context }: Entry): ServiceValue {
 }
 
 /** A key inside another has only its own name, such as `memory`. */
-function traceKey({ key, yaml, context }: Entry): Setting {
+function traceKey({ key, yaml, context }: Entry): TracedSetting {
   const scalar = traceText(yaml);
   return setting(
     "key",
     yaml.key ?? key,
-    scalar === undefined ? yaml.written : interpolate(scalar, context.layer.variables),
+    scalar === undefined ? yaml.sourceText : interpolate(scalar, context.layer.variables),
   );
 }
 
@@ -123,19 +124,19 @@ function hostsOf(entries: readonly Entry[]): readonly string[] {
   return entries.flatMap(({ key, value, context }) => {
     const networks = key === "networks" ? Object.values(fieldsOf(value)).map(fieldsOf) : [];
     const inNetworks = networks.flatMap((network) => [network["aliases"], network["ipv4_address"]]);
-    const own = key === "container_name" || key === "hostname" ? [value] : inNetworks;
-    return own.flatMap(textsOf).map((text) => interpolate(text, context.layer.variables).text);
+    const hostNames = key === "container_name" || key === "hostname" ? [value] : inNetworks;
+    return hostNames.flatMap(textsOf).map((text) => interpolate(text, context.layer.variables).text);
   });
 }
 
-function unknownImage(unset: ReadonlySet<string>, service: string, file: string): Unused {
+function unknownImage(unset: ReadonlySet<string>, service: string, file: string): ImportIssue {
   const names = [...unset];
   return { names, file, reason: `the service ${service} uses ${names.join(", ")}, which no file sets` };
 }
 
-function unsetVariables(unset: ReadonlySet<string>, service: string, file: string): Unused {
+function unsetVariables(unset: ReadonlySet<string>, service: string, file: string): ImportIssue {
   const names = [...unset];
-  const explain: Unused["explain"] = (_, shown) =>
+  const explain: ImportIssue["explain"] = (_, shown) =>
     `The service ${service} in ${shown} uses this, but no file sets it. Assumed the default in the file, or an empty value.`;
   const question = {
     ask: `Was Compose started with ${names.join(", ")}`,

@@ -1,5 +1,5 @@
 // Interpolates Compose variables such as `${NAME:-default}`, and parses the files that set them.
-import { unknownText } from "../../syntax/shell-words.ts";
+import { unknownMarker } from "../../syntax/shell-words.ts";
 import {
   decoded,
   expanded,
@@ -9,7 +9,7 @@ import {
   slice,
   toText,
   toTraced,
-  type Setting,
+  type TracedSetting,
   type Traceable,
   type Traced,
 } from "../../syntax/traced.ts";
@@ -21,7 +21,7 @@ export type Variables = ReadonlyMap<string, Traceable>;
  * The unknown value that `resolveProject` gives to a variable that the project requires but doesn't set, because the user's shell
  * may set it. Any file that does set the variable, such as the `.env` of an included file, overrides it.
  */
-export const fromShell: Traced = { text: unknownText };
+export const unknownShellValue: Traced = { text: unknownMarker };
 
 export interface Interpolated extends Traced {
   /** Variables that the string uses but that are unset. Compose uses their defaults, or treats them as empty. */
@@ -84,14 +84,14 @@ const assignment =
  */
 export function listRequired(text: string): readonly string[] {
   const uses = /(?<!\$)\$(?:([A-Za-z_]\w*)|\{(\w+)(?=\}|:?\?))|^[ \t]*(?:- +)?([A-Z][A-Z\d_]*):?[ \t]*$/gm;
-  return [...withoutComments(text).matchAll(uses)].map((found) => found.slice(1).join(""));
+  return [...withoutComments(text).matchAll(uses)].map((match) => match.slice(1).join(""));
 }
 
 /** `\$` becomes `$$`, because the value is interpolated next, which turns that into one literal dollar sign. */
 const escapes: Readonly<Record<string, string>> = { n: "\n", r: "\r", t: "\t", $: "$$" };
 
 interface VariableFile {
-  readonly variables: ReadonlyMap<string, Setting>;
+  readonly variables: ReadonlyMap<string, TracedSetting>;
   readonly unset: readonly string[];
   /** The variables whose values use an unset one that has no default. */
   readonly uncertain: ReadonlySet<string>;
@@ -102,9 +102,9 @@ interface VariableFile {
  * `known`, the earlier lines of this file, and `earlier`, which has the variables of the service's previous `env_file` entries.
  */
 export function parseVariables(file: Traced, known: Variables, earlier: Variables = new Map()): VariableFile {
-  const variables = new Map<string, Setting>();
+  const variables = new Map<string, TracedSetting>();
   const visible = new Map(known);
-  const hasKnownValue = (name: string): boolean => (known.get(name) ?? fromShell) !== fromShell;
+  const hasKnownValue = (name: string): boolean => (known.get(name) ?? unknownShellValue) !== unknownShellValue;
   for (const [name, value] of earlier) if (!hasKnownValue(name)) visible.set(name, value);
   const unset: string[] = [];
   const uncertain = new Set<string>();

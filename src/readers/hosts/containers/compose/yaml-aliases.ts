@@ -15,13 +15,13 @@ export function validateAliases(parsed: Fields | readonly Fields[], file: Traced
     if (known !== undefined) return known;
     sizes.set(value, Infinity);
     let size = 1;
-    for (const [key, own] of Object.entries(value)) {
-      size += measure(own) + (Array.isArray(value) ? 0 : key.length);
+    for (const [key, child] of Object.entries(value)) {
+      size += measure(child) + (Array.isArray(value) ? 0 : key.length);
       if (size <= limit) continue;
       // The entries of a value that contains itself have no position, but the entry that has this value does.
-      const { written } = entryOf(value, key);
-      if (written.origin === undefined && value !== parsed && !documents.has(value)) return Infinity;
-      throw new ExpansionTooLarge(written.origin === undefined ? file : written);
+      const { sourceText } = entryOf(value, key);
+      if (sourceText.origin === undefined && value !== parsed && !documents.has(value)) return Infinity;
+      throw new ExpansionTooLarge(sourceText.origin === undefined ? file : sourceText);
     }
     sizes.set(value, size);
     return size;

@@ -2,7 +2,7 @@
 import type { EventType, State } from "js-yaml";
 import { slice, trim, type Traced } from "../../syntax/traced.ts";
 
-export interface WrittenEntry {
+export interface TracedEntry {
   readonly key: Traced | undefined;
   readonly value: Traced;
 }
@@ -10,16 +10,16 @@ export interface WrittenEntry {
 interface Node {
   readonly result: unknown;
   /** Without its anchor, its tag, its quotes and the header of a block. */
-  readonly written: Traced;
+  readonly sourceText: Traced;
   /** Whether a colon follows, which makes it a key that has a value. */
   readonly hasValue: boolean;
 }
 
 /** An alias is the same object as its anchor, so it has the same entries. */
-const entriesByParent = new WeakMap<object, ReadonlyMap<string, WrittenEntry>>();
+const entriesByParent = new WeakMap<object, ReadonlyMap<string, TracedEntry>>();
 
 /** `key` can be the index of an item. */
-export function findEntry(parent: unknown, key: string): WrittenEntry | undefined {
+export function findEntry(parent: unknown, key: string): TracedEntry | undefined {
   return isCollection(parent) ? entriesByParent.get(parent)?.get(key) : undefined;
 }
 
@@ -29,7 +29,7 @@ export function selectEntries(parent: unknown, keys: readonly (string | number)[
   const isList = Array.isArray(parent);
   const pairs = keys.map((key) => [key, Reflect.get(parent, key)] as const);
   const copy = isList ? pairs.map(([, item]): unknown => item) : Object.fromEntries(pairs);
-  const entries = new Map<string, WrittenEntry>();
+  const entries = new Map<string, TracedEntry>();
   for (const [index, key] of keys.entries()) {
     const entry = findEntry(parent, String(key));
     if (entry !== undefined) entries.set(String(isList ? index : key), entry);
@@ -57,39 +57,40 @@ export function createRecorder(
     if (event === "open") return void open.push({ start: position, children: [] });
     const { start = position, children = [] } = open.pop() ?? {};
     const result = unwrap(state.result);
-    const { anchor, written: own } = withoutDecoration(slice(file, start, position));
+    const { anchor, sourceText: undecorated } = withoutDecoration(slice(file, start, position));
     // The parser reports a value twice if it first tried to read the value as a key.
     const repeated = children.find((child) => child.result === result);
-    const alias = own.text.startsWith("*") && !isCollection(result) ? anchors.get(own.text.slice(1)) : undefined;
-    const written = repeated?.written ?? alias ?? own;
-    if (anchor !== undefined) anchors.set(anchor, written);
+    const alias =
+      undecorated.text.startsWith("*") && !isCollection(result) ? anchors.get(undecorated.text.slice(1)) : undefined;
+    const sourceText = repeated?.sourceText ?? alias ?? undecorated;
+    if (anchor !== undefined) anchors.set(anchor, sourceText);
     if (isCollection(result) && !entriesByParent.has(result))
       entriesByParent.set(result, Array.isArray(result) ? pairItems(result, children) : pairKeys(children));
     colon.lastIndex = position;
-    open.at(-1)?.children.push({ result, written, hasValue: colon.test(file.text) });
+    open.at(-1)?.children.push({ result, sourceText, hasValue: colon.test(file.text) });
   };
 }
 
 const decoration = /\s+|#.*|!\S*|&([^\s,[\]{}]+)/gy;
 const scalarStart = /^(?:[|>][-+\d]*[ \t]*(?:#.*)?|["'])/;
 
-function withoutDecoration(node: Traced): { readonly anchor: string | undefined; readonly written: Traced } {
+function withoutDecoration(node: Traced): { readonly anchor: string | undefined; readonly sourceText: Traced } {
   let anchor: string | undefined;
   let start = 0;
   for (const [text, name] of node.text.matchAll(decoration)) [start, anchor] = [start + text.length, name ?? anchor];
   const value = trim(slice(node, start));
   const [opening = ""] = scalarStart.exec(value.text) ?? [];
   const isQuoted = /^["']$/.test(opening);
-  return { anchor, written: slice(value, opening.length, value.text.length - Number(isQuoted)) };
+  return { anchor, sourceText: slice(value, opening.length, value.text.length - Number(isQuoted)) };
 }
 
 /** The parser reports no node for an empty item. */
-function pairItems(items: readonly unknown[], children: readonly Node[]): ReadonlyMap<string, WrittenEntry> {
-  const entries = new Map<string, WrittenEntry>();
+function pairItems(items: readonly unknown[], children: readonly Node[]): ReadonlyMap<string, TracedEntry> {
+  const entries = new Map<string, TracedEntry>();
   const rest = children.toReversed();
   for (const [index, item] of items.entries()) {
     const node = item === null && rest.at(-1)?.result !== null ? undefined : rest.pop();
-    if (node !== undefined) entries.set(String(index), { key: undefined, value: node.written });
+    if (node !== undefined) entries.set(String(index), { key: undefined, value: node.sourceText });
     // In `[A: 1]`, the item is a map that has no node of its own.
     if (node?.hasValue === true) rest.pop();
   }
@@ -97,8 +98,8 @@ function pairItems(items: readonly unknown[], children: readonly Node[]): Readon
 }
 
 /** Includes the keys that `<<` adds, of which the first one counts. */
-function pairKeys(children: readonly Node[]): ReadonlyMap<string, WrittenEntry> {
-  const entries = new Map<string, WrittenEntry>();
+function pairKeys(children: readonly Node[]): ReadonlyMap<string, TracedEntry> {
+  const entries = new Map<string, TracedEntry>();
   const rest = children.toReversed();
   for (let key = rest.pop(); key !== undefined; key = rest.pop()) {
     // In `{A, B: 1}`, the first key has no value.
@@ -107,8 +108,8 @@ function pairKeys(children: readonly Node[]): ReadonlyMap<string, WrittenEntry> 
       const merged = [value?.result].flat().filter(isCollection);
       for (const [name, entry] of merged.flatMap((each) => [...(entriesByParent.get(each) ?? [])]))
         if (!entries.has(name)) entries.set(name, entry);
-    } else if (!isCollection(key.result) && key.written.text !== "")
-      entries.set(String(key.result), { key: key.written, value: (value ?? key).written });
+    } else if (!isCollection(key.result) && key.sourceText.text !== "")
+      entries.set(String(key.result), { key: key.sourceText, value: (value ?? key).sourceText });
   }
   return entries;
 }

@@ -28,9 +28,9 @@ export function* readStream(file: Traced): Iterable<StreamDocument> {
   let start = 0;
   let linesBefore = 0;
   for (const end of findEnds(file.text)) {
-    const written = slice(file, start, end);
-    if (content.test(written.text)) yield* readDocument(written, linesBefore);
-    linesBefore += splitLines(written.text).length - 1;
+    const sourceText = slice(file, start, end);
+    if (content.test(sourceText.text)) yield* readDocument(sourceText, linesBefore);
+    linesBefore += splitLines(sourceText.text).length - 1;
     start = end;
   }
 }
@@ -46,10 +46,10 @@ function* findEnds(text: string): Iterable<number> {
 const definitionKind = /^kind: CustomResourceDefinition\r?$/m;
 const definition = { apiVersion: "apiextensions.k8s.io/v1", kind: "CustomResourceDefinition" };
 
-function readDocument(written: Traced, linesBefore: number): readonly StreamDocument[] {
-  const { text } = written;
+function readDocument(sourceText: Traced, linesBefore: number): readonly StreamDocument[] {
+  const { text } = sourceText;
   if (definitionKind.test(text)) return [{ text, form: "parsed", value: definition }];
-  const parsed = parseYamlDocuments(written, { allowsRepeatedKeys: true });
+  const parsed = parseYamlDocuments(sourceText, { allowsRepeatedKeys: true });
   if ("documents" in parsed) {
     if (parsed.hasMapAsKey && hasTags(text)) return [{ text, form: "template" }];
     return parsed.documents.map((value) => ({ text, form: "parsed", value }));

@@ -93,22 +93,22 @@ export interface YamlEntry {
   /** Undefined for the item of a list. */
   readonly key: Traced | undefined;
   readonly value: unknown;
-  readonly written: Traced;
+  readonly sourceText: Traced;
 }
 
 /** `parent` is a map or a list, as it was parsed. */
 export function entryOf(parent: unknown, key: string | number): YamlEntry {
-  const own = withoutTag(parent);
-  const value = typeof key === "number" ? listOf(own)[key] : fieldsOf(own)[key];
-  const found = findEntry(own, String(key));
-  const writtenKey = typeof key === "number" ? undefined : decoded(found?.key ?? { text: "" }, key);
-  return { key: writtenKey, value, written: found?.value ?? { text: "" } };
+  const collection = withoutTag(parent);
+  const value = typeof key === "number" ? listOf(collection)[key] : fieldsOf(collection)[key];
+  const position = findEntry(collection, String(key));
+  const writtenKey = typeof key === "number" ? undefined : decoded(position?.key ?? { text: "" }, key);
+  return { key: writtenKey, value, sourceText: position?.value ?? { text: "" } };
 }
 
 /** Like `textOf`, with the position. */
-export function traceText({ value, written }: YamlEntry): Traced | undefined {
+export function traceText({ value, sourceText }: YamlEntry): Traced | undefined {
   const text = textOf(value);
-  return text === undefined ? undefined : decoded(written, text);
+  return text === undefined ? undefined : decoded(sourceText, text);
 }
 
 /** `a: 1` and `- a=1` mean the same, and so do `a:` and `- a`. */
@@ -116,8 +116,8 @@ export function traceTexts(entry: YamlEntry): readonly Traced[] {
   const value = withoutTag(entry.value);
   if (!isObject(value)) return traceItems(entry);
   return Object.keys(value).flatMap((name) => {
-    const own = entryOf(value, name);
-    const [key, texts] = [own.key ?? { text: name }, traceItems(own)];
+    const entry = entryOf(value, name);
+    const [key, texts] = [entry.key ?? { text: name }, traceItems(entry)];
     return texts.length === 0 ? [key] : texts.map((text) => join([key, "=", text]));
   });
 }
@@ -129,5 +129,5 @@ function traceItems(entry: YamlEntry): readonly Traced[] {
 }
 
 export function textsOf(value: unknown): readonly string[] {
-  return traceTexts({ key: undefined, value, written: { text: "" } }).map(toText);
+  return traceTexts({ key: undefined, value, sourceText: { text: "" } }).map(toText);
 }

@@ -1,4 +1,4 @@
-// Converts the containers of a workload to the equivalent `docker run` commands, and to the facts about each replica.
+// Converts the containers of a workload to the equivalent `docker run` commands, and to a `ContainerSpec` for each replica.
 //
 // Suppose that a manifest has the StatefulSet `zk` with three replicas, and the ConfigMap `conf` with a zoo.cfg:
 //
@@ -8,16 +8,13 @@
 //     variables.ts         reads `env` and `envFrom`               --env=ZOO_TICK_TIME=3000
 //     volumes.ts           reads `volumeMounts`                    --volume=/.volumes/0:/conf, with the file /.volumes/0/zoo.cfg
 //     this file            assembles the command                   docker run --env=… --volume=… --publish-all zookeeper:3.9
-//
-// A resource is one document of a manifest, and a workload is a resource that runs pods. The facts describe a container's ports,
-// mounts and names in one pod. A doubt is a reason why its settings can differ from what the manifests show.
 import { memoize } from "../../../../support/memoize.ts";
 import type { ServiceDefinition } from "../../init/service-definition.ts";
-import { unknownText } from "../../syntax/shell-words.ts";
-import { expanded, join, setting, toText, type Setting, type Traced } from "../../syntax/traced.ts";
+import { unknownMarker } from "../../syntax/shell-words.ts";
+import { expanded, join, setting, toText, type TracedSetting, type Traced } from "../../syntax/traced.ts";
 import { entryOf, fieldsOf, type Fields } from "../compose/yaml.ts";
-import type { ContainerFacts, ContainerPort, HealthCheck } from "../container-facts.ts";
-import { toService } from "../written-container.ts";
+import type { ContainerSpec, ContainerPort, HealthCheck } from "../container-spec.ts";
+import { toService } from "../declared-container.ts";
 import {
   listAt,
   maxVariants,
@@ -32,8 +29,8 @@ import { withoutSubstitutions } from "../../syntax/placeholders.ts";
 import { expandReferences, readVariables } from "./variables.ts";
 import { readVolumes } from "./volumes.ts";
 import type { Pod, Workload } from "./workloads.ts";
-import type { Doubt } from "../doubt.ts";
-import { readInitContainers, type Preparation } from "./init-containers.ts";
+import type { Uncertainty } from "../uncertainty.ts";
+import { readInitContainers, type InitContainerEffects } from "./init-containers.ts";
 
 export interface PodContainer {
   readonly workload: Workload;
@@ -44,9 +41,9 @@ export interface PodContainer {
   readonly initFiles: readonly Traced[];
   readonly sources: readonly ConfigMap[];
   /** One for each of the workload's pods. */
-  readonly facts: readonly ContainerFacts[];
+  readonly specByPod: readonly ContainerSpec[];
   /** The variables as one pod gets them, including those from its own name and index. */
-  readonly variablesIn: (pod: Pod) => ReadonlyMap<string, Setting>;
+  readonly variablesIn: (pod: Pod) => ReadonlyMap<string, TracedSetting>;
   /** The commands that have to succeed before the pod is ready. */
   readonly readinessCommands: readonly Traced[];
 }
@@ -64,7 +61,7 @@ function readContainer(
   workload: Workload,
   configMaps: ConfigMaps,
   isPatch: boolean,
-  prepared: Preparation,
+  prepared: InitContainerEffects,
 ): PodContainer | undefined {
   const writtenImage = traceKey(container, "image");
   if (writtenImage === undefined) return undefined;
@@ -92,37 +89,41 @@ function readContainer(
     ...(memory === undefined ? [] : [memory]),
     ...(usesHostNetwork ? [setting("key", "network_mode", traceKey(pod, "hostNetwork") ?? "")] : []),
   ];
-  const doubts: Doubt[] = [];
-  if (isPatch) doubts.push({ cause: "unread-options", reason: "it is a patch for Kustomize" });
-  if (prepared.writesId) doubts.push({ cause: "script", reason: "it has an init container", names: new Set(["myid"]) });
+  const uncertainties: Uncertainty[] = [];
+  if (isPatch) uncertainties.push({ cause: "unread-options", reason: "it is a patch for Kustomize" });
+  if (prepared.writesId)
+    uncertainties.push({ cause: "script", reason: "it has an init container", settingsWritten: new Set(["myid"]) });
   if (variables.hasUnknownSource)
-    doubts.push({ cause: "unread-variables", reason: "it has variables from a Secret or from another manifest" });
+    uncertainties.push({
+      cause: "unread-variables",
+      reason: "it has variables from a Secret or from another manifest",
+    });
   const { name, file } = resource;
   const common = {
     name,
     engine: "kubernetes",
     image: image.text,
     variables: [...variables.values.values()],
-    inheritedVariables: doubts.length > 0 ? undefined : new Set<string>(),
+    inheritedVariables: uncertainties.length > 0 ? undefined : new Set<string>(),
     command: [...command, ...words],
     mounts: isPatch ? undefined : volumes.mounts,
     ports: readPorts(container),
     healthChecks: ["startupProbe", "readinessProbe", "livenessProbe"].flatMap((key) => readProbe(container, key) ?? []),
   } as const;
-  const facts = workload.pods.map((each) => ({
+  const specByPod = workload.pods.map((each) => ({
     ...common,
     ports: [...common.ports, ...each.services.flatMap((service) => readServicePorts(service, container, pod))],
     network: describeNetwork(each, usesHostNetwork),
   }));
   const rest = [...command.slice(1), ...words];
-  const service = toService({ name, file, options, image, words: rest, keys, doubts, hosts: [], facts: common });
+  const service = toService({ name, file, options, image, words: rest, keys, uncertainties, hosts: [], spec: common });
   return {
     workload,
     service,
     files: volumes.files,
     initFiles: prepared.files,
     sources: [...variables.sources, ...volumes.sources],
-    facts,
+    specByPod,
     variablesIn: (each) => readVariables(container, workload, configMaps, each).values,
     readinessCommands: ["startupProbe", "readinessProbe"].map((key) =>
       join(traceList(valueAt(container, `${key}.exec`), "command"), " "),
@@ -141,7 +142,7 @@ export function traceList(parent: unknown, key: string): readonly Traced[] {
 const unitPowers = ["", "K", "M", "G", "T"];
 
 /** In bytes, because `M` is a million bytes here, and a mebibyte for Docker. */
-function readMemoryLimit(container: unknown): Setting | undefined {
+function readMemoryLimit(container: unknown): TracedSetting | undefined {
   const limits = valueAt(container, "resources.limits");
   const written = traceKey(limits, "memory");
   const [, amount, unit = "", binary] = /^(\d+(?:\.\d+)?)(?:([kKMGT])(i)?)?$/.exec(written?.text ?? "") ?? [];
@@ -172,7 +173,7 @@ function readProbe(container: unknown, key: string): HealthCheck | undefined {
 /** A probe or a Service can refer to a port by its name. */
 function resolvePort(written: Traced, container: unknown): Traced {
   if (/^\d+$/.test(written.text)) return written;
-  return expanded(written, indexPorts(fieldsOf(container)).get(written.text) ?? unknownText);
+  return expanded(written, indexPorts(fieldsOf(container)).get(written.text) ?? unknownMarker);
 }
 
 /** The numbers of the declared ports, by name and by number. */
@@ -196,7 +197,13 @@ function readServicePorts({ value }: Resource, container: unknown, pod: unknown)
 }
 
 /** Other manifests can define any Service, so the network is always open. */
-function describeNetwork({ ownNames, services }: Pod, usesHostNetwork: boolean): ContainerFacts["network"] {
+function describeNetwork({ ownNames, services }: Pod, usesHostNetwork: boolean): ContainerSpec["network"] {
   const names = [...new Set([...ownNames, ...services.map(({ name }) => name)])];
-  return { mode: usesHostNetwork ? "host" : "own", names, addresses: [], extraHosts: new Map(), isOpen: true };
+  return {
+    mode: usesHostNetwork ? "host" : "own",
+    names,
+    addresses: [],
+    extraHosts: new Map(),
+    resolvesExternalNames: true,
+  };
 }

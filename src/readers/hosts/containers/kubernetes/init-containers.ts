@@ -5,7 +5,7 @@ import { listAt, textAt, type ConfigMaps } from "./resources.ts";
 import { readVolumes } from "./volumes.ts";
 import type { Workload } from "./workloads.ts";
 
-export interface Preparation {
+export interface InitContainerEffects {
   /** The names of the volumes that can have such files when the server starts. */
   readonly volumes: ReadonlySet<string>;
   /** Whether a script mentions `myid`. */
@@ -14,7 +14,7 @@ export interface Preparation {
   readonly files: readonly Traced[];
 }
 
-export function readInitContainers(workload: Workload, configMaps: ConfigMaps): Preparation {
+export function readInitContainers(workload: Workload, configMaps: ConfigMaps): InitContainerEffects {
   const volumes = new Set<string>();
   const files: Traced[] = [];
   let writesId = false;
@@ -38,7 +38,7 @@ const filesOrCopies = ["myid", "cp", "mv", "ln", "tar", "rsync", "curl", "wget"]
 
 /** True for `sh -c "mkdir -p /data && chown -R 1000 /data"`. */
 function writesNoSettings(script: StartScript): boolean {
-  if (!script.isWhole || !commonProgram.test(script.text)) return false;
+  if (!script.isComplete || !commonProgram.test(script.text)) return false;
   const mentions = listMentions(script);
   return findConfigurationChange(script) === "none" && !filesOrCopies.some((word) => mentions.has(word));
 }

@@ -11,7 +11,7 @@ import { listAt } from "./resources.ts";
 export interface MentionedServer {
   /** It can contain a reference, as in `zk-0.$DOMAIN`. */
   readonly host: Traced;
-  readonly observes: boolean;
+  readonly isObserver: boolean;
   /** False in a list without ports, which a script completes, possibly with a domain. */
   readonly isFullName: boolean;
 }
@@ -20,7 +20,7 @@ export interface MentionedServer {
 export function seemsToRunEnsemble(container: PodContainer): boolean {
   const { replicas, pods, subdomain } = container.workload;
   if ((replicas.count ?? 0) === 0) return false;
-  const ports = new Set(container.facts[0]?.ports?.map(({ target }) => target.text));
+  const ports = new Set(container.specByPod[0]?.ports?.map(({ target }) => target.text));
   if (ports.has("2888") && ports.has("3888")) return true;
   const names = new Set([subdomain, ...pods.flatMap(({ ownNames }) => ownNames)].filter((name) => name !== ""));
   return findMentionedServers(container).some(
@@ -43,19 +43,19 @@ const listVariable = /^(?:ZOO|ZOOKEEPER|ZK)_SERVERS$/;
 
 /** Each `HOST:2888:3888`, or else the names in a variable such as `ZOOKEEPER_SERVERS=zk-0,zk-1,zk-2`. */
 export const findMentionedServers = memoize((container: PodContainer): readonly MentionedServer[] => {
-  const variables = container.facts[0]?.variables ?? [];
+  const variables = container.specByPod[0]?.variables ?? [];
   const servers: MentionedServer[] = [];
   for (const text of [...variables.map(({ origin }) => origin.value), ...listStatements(container)]) {
     for (const [address, host] of matchAll(text, serverAddress))
       if (host !== undefined)
-        servers.push({ host, observes: parseServerValue(address.text).role === "observer", isFullName: true });
+        servers.push({ host, isObserver: parseServerValue(address.text).role === "observer", isFullName: true });
   }
   if (servers.length > 0) return firstOfEach(servers, ({ host }) => host.text);
   const list = variables.find(({ origin, text }) => listVariable.test(origin.name.text) && !text.includes(":"));
   if (list === undefined) return [];
   return Array.from(matchAll(list.origin.value, /[^\s,;]+/g), ([host]) => ({
     host,
-    observes: false,
+    isObserver: false,
     isFullName: false,
   }));
 });
@@ -99,7 +99,7 @@ export function findMentionedValue(
   isImageKnown: boolean,
 ): Traced | undefined {
   const { sets, copies, literal } = assignments[setting];
-  const variables = isImageKnown ? [] : (container.facts[0]?.variables ?? []);
+  const variables = isImageKnown ? [] : (container.specByPod[0]?.variables ?? []);
   const values = [
     ...variables.map(({ origin }) => join([origin.name, "=", origin.value])),
     ...listStatements(container),
@@ -110,11 +110,11 @@ export function findMentionedValue(
 }
 
 /** The lines of the commands, including those of init containers, and of the mounted files. A line is split at `;` and `&&`. */
-const listStatements = memoize(({ workload, facts, files }: PodContainer): readonly Traced[] => {
+const listStatements = memoize(({ workload, specByPod, files }: PodContainer): readonly Traced[] => {
   const ofInitContainers = listAt(workload.pod, "initContainers").flatMap((each) =>
     ["command", "args"].flatMap((key) => traceList(each, key)),
   );
-  return [...ofInitContainers, ...(facts[0]?.command ?? []), ...files.values()]
+  return [...ofInitContainers, ...(specByPod[0]?.command ?? []), ...files.values()]
     .flatMap((text) => Array.from(matchAll(text, /.+/g), ([line]) => line))
     .map((line) => slice(line, 0, findCommentStart(line.text)))
     .flatMap((line) => Array.from(matchAll(line, /[^;&]+/g), ([statement]) => statement));

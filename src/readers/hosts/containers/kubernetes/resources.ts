@@ -63,7 +63,7 @@ export function listAt(parent: unknown, path: string): readonly unknown[] {
   return listOf(valueAt(parent, path));
 }
 
-/** A tag such as `{{ name }}` becomes `unknownText`. */
+/** A tag such as `{{ name }}` becomes `unknownMarker`. */
 export function textAt(parent: unknown, path: string): string {
   return valueWithoutTags({ text: textOf(valueAt(parent, path)) ?? "" }).text;
 }
@@ -112,9 +112,9 @@ export function indexConfigMaps(all: readonly ConfigMap[]): ConfigMaps {
   // If thousands of workloads each took a large ConfigMap, the time would be quadratic. The later ones get an unknown one.
   let remaining = maxExpansionSize;
   const take: ConfigMaps["take"] = (name, user) => {
-    const found = remaining > 0 ? find(name, user) : undefined;
-    for (const [key, { value }] of found?.data ?? []) remaining -= key.length + value.text.length;
-    return found;
+    const configMap = remaining > 0 ? find(name, user) : undefined;
+    for (const [key, { value }] of configMap?.data ?? []) remaining -= key.length + value.text.length;
+    return configMap;
   };
   return { find, take };
 }

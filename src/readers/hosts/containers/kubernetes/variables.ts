@@ -1,12 +1,12 @@
 // Determines the variables of a container in a pod. Those from a Secret are unknown.
-import { unknownText } from "../../syntax/shell-words.ts";
-import { expanded, join, replaceAll, setting, type Setting, type Traced } from "../../syntax/traced.ts";
+import { unknownMarker } from "../../syntax/shell-words.ts";
+import { expanded, join, replaceAll, setting, type TracedSetting, type Traced } from "../../syntax/traced.ts";
 import { listAt, textAt, traceKey, valueAt, type ConfigMap, type ConfigMaps } from "./resources.ts";
 import type { Pod, Workload } from "./workloads.ts";
 import { withoutSubstitutions } from "../../syntax/placeholders.ts";
 
 export interface PodVariables {
-  readonly values: ReadonlyMap<string, Setting>;
+  readonly values: ReadonlyMap<string, TracedSetting>;
   /** Whether `envFrom` can add any other variable. */
   readonly hasUnknownSource: boolean;
   readonly sources: readonly ConfigMap[];
@@ -15,7 +15,7 @@ export interface PodVariables {
 /** `env` overrides `envFrom`, and a later entry overrides an earlier one. Without `pod`, the values that differ between pods are unknown. */
 export function readVariables(container: unknown, workload: Workload, configMaps: ConfigMaps, pod?: Pod): PodVariables {
   const { resource } = workload;
-  const values = new Map<string, Setting>();
+  const values = new Map<string, TracedSetting>();
   const sources: ConfigMap[] = [];
   const set = (name: Traced, value: Traced): unknown => values.set(name.text, setting("variable", name, value));
   let hasUnknownSource = false;
@@ -39,9 +39,9 @@ export function readVariables(container: unknown, workload: Workload, configMaps
       continue;
     }
     const configMap = configMaps.find(textAt(entry, "valueFrom.configMapKeyRef.name"), resource);
-    const found = configMap?.data.get(textAt(entry, "valueFrom.configMapKeyRef.key"));
+    const configMapValue = configMap?.data.get(textAt(entry, "valueFrom.configMapKeyRef.key"));
     if (configMap !== undefined) sources.push(configMap);
-    set(name, found === undefined ? { text: unknownText } : withoutSubstitutions(found.value));
+    set(name, configMapValue === undefined ? { text: unknownMarker } : withoutSubstitutions(configMapValue.value));
   }
   return { values, hasUnknownSource, sources };
 }
@@ -54,14 +54,14 @@ function readField(path: Traced, { resource, metadata }: Workload, pod: Pod | un
   if (key === "metadata.namespace" && resource.namespace !== "") return expanded(path, resource.namespace);
   if (key === "apps.kubernetes.io/pod-index" && pod?.ordinal !== undefined) return expanded(path, String(pod.ordinal));
   const isName = key === "metadata.name" || key === "statefulset.kubernetes.io/pod-name";
-  if (!isName || pod === undefined) return { text: unknownText };
+  if (!isName || pod === undefined) return { text: unknownMarker };
   const hasRandomSuffix = pod.ordinal === undefined && resource.kind !== "Pod";
-  return expanded(path, hasRandomSuffix ? `${resource.name}-${unknownText}` : pod.name);
+  return expanded(path, hasRandomSuffix ? `${resource.name}-${unknownMarker}` : pod.name);
 }
 
 /** Expands `$(NAME)`. Kubernetes adds variables for Services, so a name that the manifest doesn't set is unknown. */
 export function expandReferences(text: Traced, values: PodVariables["values"]): Traced {
   return replaceAll(text, /\$\$|\$\(([\w.-]+)\)/g, ([, name]) =>
-    name === undefined ? "$" : (values.get(name)?.origin.value ?? unknownText),
+    name === undefined ? "$" : (values.get(name)?.origin.value ?? unknownMarker),
   );
 }

@@ -7,10 +7,10 @@ import { memoize } from "../../../../support/memoize.ts";
 import { normalize } from "../../files/node-files.ts";
 import type { Traced } from "../../syntax/traced.ts";
 import { fieldsOf } from "../compose/yaml.ts";
-import type { Mount } from "../container-facts.ts";
+import type { Mount } from "../container-spec.ts";
 import { listAt, textAt, traceKey, valueAt, type ConfigMap, type ConfigMaps } from "./resources.ts";
 import type { Workload } from "./workloads.ts";
-import { hostPathOf } from "../contained-service.ts";
+import { hostPathOf } from "../containerized-service.ts";
 
 export interface PodVolumes {
   readonly mounts: readonly Mount[];
@@ -98,7 +98,7 @@ function selectFiles({ data }: ConfigMap, reference: unknown): readonly (readonl
   const items = listAt(reference, "items");
   if (items.length === 0) return Array.from(data, ([key, { value }]) => [key, value]);
   return items.flatMap((item) => {
-    const found = data.get(textAt(item, "key"));
-    return found === undefined ? [] : [[textAt(item, "path"), found.value] as const];
+    const content = data.get(textAt(item, "key"));
+    return content === undefined ? [] : [[textAt(item, "path"), content.value] as const];
   });
 }

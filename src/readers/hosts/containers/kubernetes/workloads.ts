@@ -25,7 +25,7 @@ export interface Replicas {
   /** Undefined for a placeholder, and for a DaemonSet. */
   readonly count: number | undefined;
   /** Undefined if the count is the default. */
-  readonly written: Traced | undefined;
+  readonly tracedCount: Traced | undefined;
   /** The number in the name of a StatefulSet's first pod. */
   readonly firstOrdinal: number;
 }
@@ -60,8 +60,11 @@ export function findWorkloads(resources: readonly Resource[]): readonly Workload
     (service) => service,
   );
   const withServiceNames = (pod: Pod): Pod => {
-    const own = pod.services.filter((service) => podsByService.get(service)?.length === 1);
-    const names = own.flatMap(({ name, value }) => [name, ...(/^\d.*/.exec(textAt(value, "spec.clusterIP")) ?? [])]);
+    const exclusiveServices = pod.services.filter((service) => podsByService.get(service)?.length === 1);
+    const names = exclusiveServices.flatMap(({ name, value }) => [
+      name,
+      ...(/^\d.*/.exec(textAt(value, "spec.clusterIP")) ?? []),
+    ]);
     return { ...pod, ownNames: [...pod.ownNames, ...names] };
   };
   return workloads.map((workload) => ({ ...workload, pods: workload.pods.map(withServiceNames) }));
@@ -89,9 +92,9 @@ function readWorkload(resource: Resource, bySelector: ServiceIndex, byName: Serv
       const ownNames = hostname === undefined ? [] : [hostname];
       return { name: count === 1 ? name : `${name}-${ordinal}`, hostname, ownNames, services: findServices([]) };
     }
-    const own = `${name}-${ordinal}`;
-    const added = [`statefulset.kubernetes.io/pod-name=${own}`, `apps.kubernetes.io/pod-index=${ordinal}`];
-    return { name: own, ordinal, hostname: own, ownNames: [own], services: findServices(added) };
+    const podName = `${name}-${ordinal}`;
+    const added = [`statefulset.kubernetes.io/pod-name=${podName}`, `apps.kubernetes.io/pod-index=${ordinal}`];
+    return { name: podName, ordinal, hostname: podName, ownNames: [podName], services: findServices(added) };
   });
   const subdomain = kind === "StatefulSet" ? textAt(value, "spec.serviceName") : textAt(pod, "subdomain");
   const findService = (serviceName: string): Resource | undefined => {
@@ -104,10 +107,10 @@ function readWorkload(resource: Resource, bySelector: ServiceIndex, byName: Serv
 
 function readReplicas({ kind, name, value }: Resource): Replicas {
   const spec = valueAt(value, "spec");
-  const written = traceKey(spec, "replicas");
+  const tracedCount = traceKey(spec, "replicas");
   const isOne = kind !== "DaemonSet" && valueAt(spec, "replicas") === undefined;
-  const count = isOne ? 1 : /^\d{1,10}$/.test(written?.text ?? "") ? Number(written?.text) : undefined;
-  return { kind, name, count, written, firstOrdinal: Number(textAt(spec, "ordinals.start")) || 0 };
+  const count = isOne ? 1 : /^\d{1,10}$/.test(tracedCount?.text ?? "") ? Number(tracedCount?.text) : undefined;
+  return { kind, name, count, tracedCount, firstOrdinal: Number(textAt(spec, "ordinals.start")) || 0 };
 }
 
 export function isHeadless({ value }: Resource): boolean {

@@ -1,11 +1,11 @@
 // Imports the operands as the trees of hosts or as plain files, whichever reading finds more daemons.
 import { visible } from "../../../../compiler/diagnostics/visible.ts";
 import { UsageError, type Shell } from "../../../../compiler/shell.ts";
-import { importHosts, type Imported, type ImportOptions } from "../../../../readers/import/import-cluster.ts";
+import { importHosts, type ImportResult, type ImportOptions } from "../../../../readers/import/import-cluster.ts";
 import { readNode, type ImportedNode } from "../../../../readers/import/nodes/imported-node.ts";
-import { importPlain } from "../../../../readers/import/plain/import-plain.ts";
-import { findPlainClusters } from "../../../../readers/import/plain/plain-clusters.ts";
-import { startsContainers } from "../../../../readers/import/plain/recognize.ts";
+import { importLooseFiles } from "../../../../readers/import/loose-files/import-loose-files.ts";
+import { inferClusters } from "../../../../readers/import/loose-files/infer-clusters.ts";
+import { startsContainers } from "../../../../readers/import/loose-files/recognize.ts";
 import { nodeSources, NoNodes } from "../../hosts/node-sources.ts";
 import { plainFiles, searchLimit } from "../../hosts/plain-files.ts";
 
@@ -13,7 +13,7 @@ export async function importFiles(
   operands: readonly string[],
   shell: Shell,
   options: ImportOptions,
-): Promise<Imported> {
+): Promise<ImportResult> {
   const nodes: ImportedNode[] = [];
   let isCollected = false;
   let refusal: NoNodes | undefined;
@@ -33,17 +33,17 @@ export async function importFiles(
 
   const texts = new Map(operands.includes("-") ? [["-", shell.readStandardInput()]] : []);
   const { disk, ...paths } = plainFiles(operands, shell.folder, texts);
-  const { clusters, stoppedAt, inputs } = findPlainClusters(paths, disk, options.targets, "import");
+  const { clusters, stoppedAt, inputs } = inferClusters(paths, disk, options.targets, "import");
   const [largest, ...others] = clusters;
   const countToExceed = refusal === undefined ? count : 0;
   const plainCount = countDaemons(largest?.hosts.map(({ node }) => node) ?? []);
   if (largest !== undefined && (plainCount > countToExceed || (plainCount === count && nodes.some(isComposeProject))))
-    return importPlain([largest, ...others], disk, options);
+    return importLooseFiles([largest, ...others], disk, options);
   if (stoppedAt !== undefined && countToExceed === 0) throw searchLimit(operands);
   const unsupported = countToExceed === 0 ? inputs.find(startsContainers) : undefined;
   if (unsupported !== undefined) {
     const kind = unsupported.kind === "manifest" ? "Kubernetes manifests" : "scripts with `docker run`";
-    const message = `import doesn't read ${kind}, such as ${visible(disk.shown(unsupported.path))}`;
+    const message = `import doesn't read ${kind}, such as ${visible(disk.displayPath(unsupported.path))}`;
     throw new UsageError(message, "to find mistakes in them, run `mesosc check` instead");
   }
   if (refusal !== undefined) throw refusal;

@@ -6,7 +6,7 @@ import type { Palette } from "../../../../compiler/diagnostics/palette.ts";
 import { visible } from "../../../../compiler/diagnostics/visible.ts";
 import { formatList, pluralize } from "../../../../compiler/diagnostics/wording.ts";
 import type { ServiceComparison } from "../../../../readers/import/report/compare-services.ts";
-import type { Imported } from "../../../../readers/import/import-cluster.ts";
+import type { ImportResult } from "../../../../readers/import/import-cluster.ts";
 import type { Skipped } from "../../../../readers/import/report/skipped.ts";
 import { joinNames } from "../../../../compiler/link/names/collapse-ranges.ts";
 import type { RecordValue } from "../../../../compiler/record/record.ts";
@@ -25,7 +25,7 @@ export interface WrittenFiles {
 }
 
 /** `written` is undefined if the cluster file went to standard output. */
-export function printImport(imported: Imported, written: WrittenFiles | undefined, palette: Palette): string {
+export function printImport(imported: ImportResult, written: WrittenFiles | undefined, palette: Palette): string {
   return paragraphs([
     [printRead(imported), ...(written === undefined ? printNotWritten(imported) : printWritten(imported, written))],
     imported.unconfirmed === undefined
@@ -39,7 +39,7 @@ export function printImport(imported: Imported, written: WrittenFiles | undefine
   ]);
 }
 
-function printRead({ cluster: { nodes, roles, absent } }: Imported): string {
+function printRead({ cluster: { nodes, roles, absent } }: ImportResult): string {
   const members = roles.flatMap((role) => role.members);
   const counts = [...groupBy(members, ({ daemon }) => daemon.target.title)].map(
     ([title, own]) => `${title} on ${new Set(own.map(({ node }) => node.name)).size}`,
@@ -48,7 +48,7 @@ function printRead({ cluster: { nodes, roles, absent } }: Imported): string {
   return `read ${pluralize(nodes.length - absent.size, "node")}: ${found}`;
 }
 
-function printWritten({ text, files }: Imported, { file, stateFile }: WrittenFiles): readonly string[] {
+function printWritten({ text, files }: ImportResult, { file, stateFile }: WrittenFiles): readonly string[] {
   const secrets = files.filter(({ content }) => content instanceof Secret).length;
   const parts = [`${file} (${pluralize(text.split("\n").length - 1, "line")})`];
   if (secrets > 0) parts.push(`${pluralize(secrets, "secret")} in secrets/`);
@@ -59,19 +59,19 @@ function printWritten({ text, files }: Imported, { file, stateFile }: WrittenFil
   return lines;
 }
 
-function printNotWritten({ files }: Imported): readonly string[] {
+function printNotWritten({ files }: ImportResult): readonly string[] {
   if (files.length === 0) return [];
   if (files.every(({ content }) => content instanceof Secret))
     return [`${pluralize(files.length, "secret")} not written: use -o to create their files`];
   return [`${pluralize(files.length, "file")} not written: use -o to create them`];
 }
 
-function printComparison({ cluster, comparison, open, replacedNames }: Imported): readonly string[] {
+function printComparison({ cluster, comparison, invalidSettingNames, replacedNames }: ImportResult): readonly string[] {
   if (comparison === undefined)
     return ["not compared with the original configuration: the cluster file has errors; run `mesosc check`"];
   const addresses = new Map(cluster.nodes.map(({ name, address }) => [name, address]));
   const groups = groupBy(comparison, (each) =>
-    [each.service, describe(each, open, addresses.get(each.node))].join("\0"),
+    [each.service, describe(each, invalidSettingNames, addresses.get(each.node))].join("\0"),
   );
   const rows = [...groups].map(([key, same]) => [`  ${joinNames(same.map(({ node }) => node))}`, ...key.split("\0")]);
   const lines = ["compared with the original configuration, by service:", ...alignColumns(rows)];
@@ -90,24 +90,24 @@ function mergeByName(settings: readonly string[]): readonly string[] {
   return [...byName].map(([start, own]) => start + own.map((setting) => setting.slice(start.length)).join(" or "));
 }
 
-function printErrors({ diagnostics, allowed }: Imported): readonly string[] {
+function printErrors({ diagnostics, allowed }: ImportResult): readonly string[] {
   const errors = [...diagnostics, ...allowed].filter(({ code }) => code.severity === "error");
   if (errors.length === 0) return [];
   const codes = new Set(errors.map(({ code }) => code.code));
   return [`${pluralize(errors.length, "error")} in the existing configuration: ${[...codes].join(", ")}`];
 }
 
-function printOtherMembers({ otherMembers }: Imported): readonly string[] {
+function printOtherMembers({ otherMembers }: ImportResult): readonly string[] {
   if (otherMembers.length === 0) return [];
   return [`the configuration mentions other hosts, whose files weren't provided: ${visible(joinNames(otherMembers))}`];
 }
 
-function printSuggestions({ diagnostics }: Imported): readonly string[] {
+function printSuggestions({ diagnostics }: ImportResult): readonly string[] {
   const count = diagnostics.filter(({ code }) => code.code === defaultRecommended.code).length;
   return count === 0 ? [] : [`\`mesosc check\` suggests a safer default for ${pluralize(count, "setting")}`];
 }
 
-function printQuestions({ questions }: Imported, palette: Palette): readonly string[] {
+function printQuestions({ questions }: ImportResult, palette: Palette): readonly string[] {
   if (questions.length === 0) return [];
   const title =
     "Resolve these questions, then remove their TODO lines from the cluster file. If an assumption is correct, just remove its line:";

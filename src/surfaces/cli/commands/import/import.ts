@@ -9,7 +9,7 @@ import { prepareSecretsDirectory } from "../../../../compiler/emit/secrets-direc
 import { locationOf } from "../../../../compiler/output/output-location.ts";
 import { STATE_SUFFIX, MANIFEST } from "../../../../compiler/emit/output.ts";
 import { importFiles } from "./import-files.ts";
-import { importCluster, type Imported } from "../../../../readers/import/import-cluster.ts";
+import { importCluster, type ImportResult } from "../../../../readers/import/import-cluster.ts";
 import { deployedRecord } from "../../../../compiler/record/state-file.ts";
 import { realDisk } from "../../../../compiler/workspace/real-disk.ts";
 import { defaultOutputDirectory } from "../../../../compiler/workspace/workspace.ts";
@@ -94,7 +94,7 @@ function clusterNameFor(file: string): string {
   return name === "cluster" ? basename(dirname(file)) : name;
 }
 
-function nothingFound({ cluster, skipped }: Imported, from: "files" | "ssh"): UsageError {
+function nothingFound({ cluster, skipped }: ImportResult, from: "files" | "ssh"): UsageError {
   const help = skipped.map(({ node, path, reason }) => `${visible(`${node} ${path}`)}: ${reason}`);
   if (help.length === 0) {
     help.push(
@@ -109,7 +109,7 @@ function nothingFound({ cluster, skipped }: Imported, from: "files" | "ssh"): Us
 }
 
 /** Writes the state file for `plan` and `compile`. Skipped after the first compile, when the playbook maintains the state. */
-function saveDeployedState(shell: Shell, { deployed: hosts }: Imported, file: string): WrittenFiles["stateFile"] {
+function saveDeployedState(shell: Shell, { deployed: hosts }: ImportResult, file: string): WrittenFiles["stateFile"] {
   if (hosts === undefined) return undefined;
   const { folder } = shell;
   const addresses = new Map(hosts.nodes.map(({ name, address }) => [name, address]));
@@ -134,7 +134,7 @@ function saveDeployedState(shell: Shell, { deployed: hosts }: Imported, file: st
 }
 
 /** Whether every service keeps its configuration. */
-function isUnchanged(comparison: Imported["comparison"]): boolean {
+function isUnchanged(comparison: ImportResult["comparison"]): boolean {
   return comparison?.every(({ differences }) => differences.length === 0) ?? false;
 }
 export { import_ as import };

@@ -96,7 +96,7 @@ test("unreadable files and directories get a warning", () => {
   const entries: typeof disk.store.entries = (path) => (path === folder ? disk.store.entries(path) : undefined);
   const { diagnostics } = lint({
     ...operands,
-    disk: { ...disk, store: { ...disk.store, entries }, peek: () => undefined, isUnreadable: () => true },
+    disk: { ...disk, store: { ...disk.store, entries }, tryRead: () => undefined, isUnreadable: () => true },
     targets: linkTargets(builtinTargets()),
     stated: new Map(),
     settingsFor: () => noSettings,
