@@ -101,7 +101,7 @@ const changeVersions = "If that is wrong, change `versions` in the `cluster` blo
 function versionsOf(members: readonly ImportedMember[]): Pick<Header, "versions" | "questions"> {
   const versions = new Map<string, Version>();
   const questions: Question[] = [];
-  const guessed: string[] = [];
+  const assumedPrograms: string[] = [];
   // Frameworks come last, because the masters' version limits which framework versions can run.
   const masters = members.find(({ daemon }) => daemon.target.role === "masters");
   const isFramework = ({ daemon }: ImportedMember): boolean => daemon.target.role === "framework";
@@ -113,15 +113,15 @@ function versionsOf(members: readonly ImportedMember[]): Pick<Header, "versions"
     const version = mostCommon(services.map((service) => service.version));
     if (version === undefined) {
       versions.set(name, likelyVersion(services, versions.get(masters?.daemon.target.program ?? "")));
-      guessed.push(name);
+      assumedPrograms.push(name);
     } else {
       versions.set(name, version);
       questions.push(...versionQuestions(name, version, running));
     }
   }
-  if (guessed.length > 0) {
-    const subject = guessed.length === 1 ? "version" : "versions";
-    const text = `Which ${subject} of ${formatList(guessed)} does the cluster run? Assumed ${guessed.length === 1 ? "one that fits" : "ones that fit"} the configuration.`;
+  if (assumedPrograms.length > 0) {
+    const subject = assumedPrograms.length === 1 ? "version" : "versions";
+    const text = `Which ${subject} of ${formatList(assumedPrograms)} does the cluster run? Assumed ${assumedPrograms.length === 1 ? "one that fits" : "ones that fit"} the configuration.`;
     questions.push({ text, help: changeVersions });
   }
   return { versions, questions };

@@ -100,6 +100,8 @@ function mergeHosts(treeHost: InferredHost, assembled: readonly InferredHost[]):
 /** Marks a host whose daemon was inferred from file names. A container's daemon follows from its service instead. */
 function markAssumedRole(host: InferredHost, { inputs }: HostReader): InferredHost {
   // With one file for each option, as in /etc/mesos-master, the recognized input is the directory.
-  const guesses = host.paths.flatMap((path) => inputs.get(folderOf(path))?.assumedRole ?? []);
-  return guesses.length === 0 || host.containerName !== undefined ? host : { ...host, assumedRole: guesses[0] };
+  const assumedRoles = host.paths.flatMap((path) => inputs.get(folderOf(path))?.assumedRole ?? []);
+  return assumedRoles.length === 0 || host.containerName !== undefined
+    ? host
+    : { ...host, assumedRole: assumedRoles[0] };
 }

@@ -117,10 +117,12 @@ function readTogether(
   // 3. The workloads that have no host so far, but seem to run ZooKeeper with an unknown image.
   const withHosts = new Set([...replicas, ...loose].map((host) => host.replicas));
   const ensembles = selected.filter((each) => !withHosts.has(each.workload.replicas) && seemsToRunEnsemble(each));
-  const guessed = firstOfEach(ensembles, ({ workload }) => workload).flatMap((each) => assumeServers(each, directory));
+  const assumedServers = firstOfEach(ensembles, ({ workload }) => workload).flatMap((each) =>
+    assumeServers(each, directory),
+  );
 
   // 4. The remaining containers that seem to run a daemon are reported as skipped.
-  const partlyRead = new Set(guessed.map(({ podContainer }) => podContainer));
+  const partlyRead = new Set(assumedServers.map(({ podContainer }) => podContainer));
   const unread = selected.filter(
     (each) => !daemons.has(each) && !partlyRead.has(each) && seemsToRunDaemon(each.service),
   );
@@ -129,7 +131,7 @@ function readTogether(
   const fragments = new Set(
     loose.filter(({ podContainer }) => podContainer !== undefined && daemons.has(podContainer)),
   );
-  const hosts = [...replicas, ...loose, ...guessed]
+  const hosts = [...replicas, ...loose, ...assumedServers]
     .map((host) => (patches.has(host.path) || fragments.has(host) ? { ...host, isFragment: true } : host))
     .map((host) => (bases.has(host.path) ? markAsBase(host) : host));
   return withUnreadServices(hosts, unread, directory);

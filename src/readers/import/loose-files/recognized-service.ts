@@ -51,12 +51,12 @@ export function rewriteForKnownImage(
   if (replacesScript && isClient(command)) return withoutDaemon(declared);
   const keptFiles = findKeptFiles(imageFacts, container, files);
   const mountsConfiguration = keptFiles.mountsConfiguration === true;
-  const guess: Uncertainty = {
+  const assumedImage: Uncertainty = {
     cause: "assumed-image",
     reason: `the image is only assumed to work like ${isKnown ? parseImage(image).name : image}`,
   };
   const uncertainties = [
-    ...(isKnown && !mayBeOwnBuild(container, imageFacts) ? [] : [guess]),
+    ...(isKnown && !mayBeOwnBuild(container, imageFacts) ? [] : [assumedImage]),
     ...(replacesScript ? findScriptUncertainties(container, imageFacts, files, mountsConfiguration) : []),
     ...findServiceUncertainties(declared, container, files),
     ...findUnreadConfiguration(imageFacts, container, files),
