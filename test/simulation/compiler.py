@@ -14,8 +14,8 @@ from hashlib import sha256
 from pathlib import Path
 from typing import Any
 
+from mesosc_rollout.inputs.compiled_output import CompiledOutput
 from mesosc_rollout.inputs.plan import Plan
-from mesosc_rollout.inputs.project import Project
 from mesosc_rollout.inputs.records import Record
 from mesosc_rollout.inputs.scripts import node_file
 
@@ -96,7 +96,7 @@ class Compiled:
 
     def __init__(self, directory: Path, plays: list[dict[str, Any]], state: str) -> None:
         self.plays, self.state = plays, state
-        project = Project(str(directory))
+        project = CompiledOutput(str(directory))
         self.plan = project.plan
         nodes = self.plan.nodes if self.plan.groups else ()
         paths = [f"{node}/.services/{name}" for node in nodes for name in ("gather", "preflight")]
@@ -139,7 +139,7 @@ class Compiled:
         }
 
 
-class LoadedProject(Project):
+class LoadedProject(CompiledOutput):
     """A project in memory. Only the state file is on disk."""
 
     def __init__(self, directory: Path, compiled: Compiled) -> None:

@@ -6,7 +6,7 @@ import { executorResult } from "./executor.ts";
 
 const script = `
 from itertools import combinations, product
-from mesosc_rollout.facts.report import Report
+from mesosc_rollout.facts.probe_result import ProbeResult
 from mesosc_rollout.inputs.plan import Step
 from mesosc_rollout.maintenance.turns import rank
 from mesosc_rollout.run import master_connections
@@ -17,8 +17,8 @@ master_connections.cut_off = lambda *_: []
 def chosen(left, roles):
     steps = [Step("cycle", service=name, group=name, hosts=tuple(h for h in hosts if h in left)) for name, hosts, _ in roles]
     leaders = {name: leader for name, _, leader in roles}
-    report = lambda host, service: Report("leading" if leaders[service] == host else "working")
-    run = Fake(cluster=Fake(report=report), plan=Fake(masters=Fake(name="masters")))
+    probe_result = lambda host, service: ProbeResult("leading" if leaders[service] == host else "working")
+    run = Fake(cluster=Fake(probe_result=probe_result), plan=Fake(masters=Fake(name="masters")))
     return [min(left, key=lambda host: rank(run, steps, host))]
 
 def elections(left, roles, candidates):
@@ -46,14 +46,14 @@ test.skipIf(lacks("python3"))("no order of three hosts has fewer elections, and 
 });
 
 const interruptions = `
-from mesosc_rollout.facts.report import Report
+from mesosc_rollout.facts.probe_result import ProbeResult
 from mesosc_rollout.inputs.plan import Step
 from mesosc_rollout.maintenance.maintenance_steps import _MaintenancePlanner
 
 def announced(leader, needs_count=2, by_standby=""):
     group = Fake(members="abc", majority=2, interrupts="marathon", interrupts_by_downtime="marathon", interrupts_by_standby=by_standby)
-    report = lambda host, _: Report("leading" if host == leader else "working")
-    planner = Fake(run=Fake(plan=Fake(group=lambda _: group)), cluster=Fake(report=report))
+    probe_result = lambda host, _: ProbeResult("leading" if host == leader else "working")
+    planner = Fake(run=Fake(plan=Fake(group=lambda _: group)), cluster=Fake(probe_result=probe_result))
     return _MaintenancePlanner._interruption(planner, Step("halt", service="m", group="m", hosts=("a",), needs_count=needs_count))
 
 result = {

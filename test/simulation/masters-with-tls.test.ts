@@ -10,15 +10,15 @@ import { lacks } from "../helpers/needs.ts";
 const watch = (probes: unknown, changed: string): string => `
 from pathlib import Path
 from tempfile import TemporaryDirectory
-from mesosc_rollout.facts.report import Report
+from mesosc_rollout.facts.probe_result import ProbeResult
 from mesosc_rollout.base.store import FileStore
 from mesosc_rollout.mesos.watch import Watch
 with TemporaryDirectory() as directory:
     run = Fake(store=FileStore(Path(directory)), plan=Fake(masters=Fake(service="master", members="abc")))
-    watch = Watch(run, 0, None, {(host, "master"): Report("working") for host in "${changed}"})
+    watch = Watch(run, 0, None, {(host, "master"): ProbeResult("working") for host in "${changed}"})
     result = {"failed": [], "read": []}
     for name, time, status in ${JSON.stringify(probes)}:
-        host = Fake(name=name, probe=lambda _: Report(status, time), note_errors=lambda _: result["read"].append(name))
+        host = Fake(name=name, probe=lambda _: ProbeResult(status, time), note_errors=lambda _: result["read"].append(name))
         if watch._find_exit(Fake(host=host)):
             result["failed"].append(name)`;
 
@@ -54,12 +54,12 @@ from dataclasses import fields
 from mesosc_rollout.cluster.membership import Membership
 from mesosc_rollout.gate.quorum import quorum_remains
 from mesosc_rollout.gate.turn import Turn
-from mesosc_rollout.facts.report import Report
+from mesosc_rollout.facts.probe_result import ProbeResult
 from mesosc_rollout.inputs.plan import Group, Step
 turn = dict.fromkeys((each.name for each in fields(Turn)), ()) | dict(
     step=Step("${action}", needs_of="abc", needs_count=2), hosts="a", owner="",
     group=Group("m", voters="abc", members="abc", is_masters=True), membership=Membership(tuple("abc")),
-    reports=dict(a=Report("working"), b=Report("starting"), c=Report("${status}")))
+    probe_results=dict(a=ProbeResult("working"), b=ProbeResult("starting"), c=ProbeResult("${status}")))
 result = quorum_remains(Turn(**turn)) is None`;
     expect(await executorResult(script)).toBe(passes);
   });

@@ -7,7 +7,7 @@ import { lacks } from "../helpers/needs.ts";
 const cluster = `
 from dataclasses import replace
 from mesosc_rollout.base.errors import RolloutError
-from mesosc_rollout.facts.report import Report
+from mesosc_rollout.facts.probe_result import ProbeResult
 from mesosc_rollout.mesos import goal as goals
 from mesosc_rollout.mesos import skipped
 from mesosc_rollout.facts.master_state import Agent, Framework, MasterState
@@ -27,8 +27,8 @@ def master_state(time, hosts):
     agents = {host.upper(): Agent(host, True, 20, True, endpoint=f"{host}:1") for host in hosts if host != "f"}
     return MasterState(time, "m", time, agents, frameworks=(Framework("marathon", "", "f"),) * ("f" in hosts), active_agents=len(agents))
 run.master_state.put(master_state(0, "abf"))
-def goal(b="working", f=Report("working")):
-    run.cluster.note_reports({("a", "agent"): Report("working", agent_id="A"), ("b", "agent"): Report(b, agent_id="B"), ("f", "f"): f})
+def goal(b="working", f=ProbeResult("working")):
+    run.cluster.note_probe_results({("a", "agent"): ProbeResult("working", agent_id="A"), ("b", "agent"): ProbeResult(b, agent_id="B"), ("f", "f"): f})
     return goals.goal_after(run, 0, 300, is_last=False)
 def task(*dead):
     return Fake(run=run, host=Fake(unanswered=lambda _: dead))
@@ -52,9 +52,9 @@ describe.skipIf(lacks("python3"))("after a restart of the masters", () => {
   });
 
   test.each([
-    ["had exited before", 'Report("restarting", 5)', "reached"],
-    ["has exited since", 'Report("restarting", 15)', "other"],
-    ["didn't answer before", 'Report("unknown")', "doubtful"],
+    ["had exited before", 'ProbeResult("restarting", 5)', "reached"],
+    ["has exited since", 'ProbeResult("restarting", 15)', "other"],
+    ["didn't answer before", 'ProbeResult("unknown")', "doubtful"],
     ["has no SSH server", "None", "doubtful"],
   ])("a framework is missing that %s", async (_, report, expected) => {
     expect(await decide(`result = outcome(goal(f=${report}), master_state(60, "ab"))`)).toEqual([expected]);
@@ -82,7 +82,7 @@ result = outcome(goal(), master_state(60, "af"))`;
     const script = `
 result = outcome(goal(), master_state(21, "af"), "b:1")
 try:
-    goals.require_no_cut_off_agents(run, run.cluster.reports)
+    goals.require_no_cut_off_agents(run, run.cluster.probe_results)
 except RolloutError as error:
     result = str(error)`;
     expect(await decide(script)).toContain("The agents on b are running");
@@ -107,7 +107,7 @@ result = [hosts and sorted(hosts) for hosts in (skipped._hosts_in_use(task(), vi
 test.skipIf(lacks("python3"))("the canary of the agents has to keep its registration", async () => {
   const outcomes = await executorResult(`
 from mesosc_rollout.base.errors import RolloutError
-from mesosc_rollout.facts.report import Report
+from mesosc_rollout.facts.probe_result import ProbeResult
 from mesosc_rollout.mesos.registration import await_registered
 from mesosc_rollout.facts.master_state import Agent, MasterState
 from mesosc_rollout.run.run import Done, Run, Scope
@@ -117,7 +117,7 @@ def outcome(registered):
     controller = Fake(variable=lambda _: None, now=lambda: sum(clock), sleep=clock.append)
     run = Run(Fake(plan=Fake(group=lambda _: Fake(backoff=0, silent_deadline=30))), MemoryStore(), controller, None, Scope())
     run.remaining_steps.put(Fake(steps=[Fake(group="", service="agent", hosts="ab", kind=Fake(restarts_in_place=True))]))
-    run.done(0).put(Done(0, "a", Report("working", agent_id="A")), "a")
+    run.done(0).put(Done(0, "a", ProbeResult("working", agent_id="A")), "a")
     master_state = lambda *_: MasterState(sum(clock), "m", 0, {"A": Agent("a", True, registered(sum(clock)), True)})
     try:
         await_registered(Fake(run=run, step=0, host=Fake(master_state=master_state)))

@@ -8,7 +8,7 @@ from itertools import combinations
 from pathlib import Path
 
 from mesosc_rollout.cluster.membership import Membership
-from mesosc_rollout.facts.report import Report
+from mesosc_rollout.facts.probe_result import ProbeResult
 from mesosc_rollout.gate.quorum import quorum_remains
 from mesosc_rollout.inputs.plan import Group, Step
 from mesosc_rollout.inputs.quorum import Quorum
@@ -29,9 +29,9 @@ class SharedCases(unittest.TestCase):
 def refusal_of_restart(host: str, *stopped: str) -> str | None:
     weights = {"z1": 2, "z2": 2, "z3": 1, "z4": 1, "z5": 1}
     group = Group("main", voters=tuple(weights), members=tuple(weights), weights=(weights,))
-    reports = {each: Report("stopped") if each in stopped else CURRENT for each in weights}
+    probe_results = {each: ProbeResult("stopped") if each in stopped else CURRENT for each in weights}
     step = Step("restart", service="zookeeper", wait="each", needs_of=group.voters, needs_count=4)
-    known = {"owner": "c", "hosts": (host,), "reports": reports, "membership": Membership()}
+    known = {"owner": "c", "hosts": (host,), "probe_results": probe_results, "membership": Membership()}
     return quorum_remains(turn_with(step=step, group=group, **known))
 
 

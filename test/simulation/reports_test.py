@@ -1,4 +1,4 @@
-"""Conclusions from combinations of reports that the generated scenarios rarely reach."""
+"""Conclusions from combinations of probe results that the generated scenarios rarely reach."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from unittest.mock import patch
 from mesosc_rollout.cluster.data_order import DataOrder, first_data_id
 from mesosc_rollout.cluster.ownership import clones
 from mesosc_rollout.facts.facts import Facts
-from mesosc_rollout.facts.report import Report
+from mesosc_rollout.facts.probe_result import ProbeResult
 from mesosc_rollout.inputs.plan import Group
 from mesosc_rollout.inputs.records import Record
 from mesosc_rollout.run import clients
@@ -19,17 +19,17 @@ from mesosc_rollout.run.review import health_lines
 from mesosc_rollout.run.run import Scope
 
 
-def order_of(reports: dict[str, Report]) -> DataOrder:
-    return DataOrder("c 1", Group("main", voters=tuple(reports)), reports)
+def order_of(probe_results: dict[str, ProbeResult]) -> DataOrder:
+    return DataOrder("c 1", Group("main", voters=tuple(probe_results)), probe_results)
 
 
 def stopped_with(*copies: str) -> DataOrder:
     """Each copy is `ID EPOCH`, as in fixtures/data-order.json."""
     ids = {"own": first_data_id("c 1", "main", ()), "own2": first_data_id("c 1", "main", ["other"]), "-": ""}
-    reports = [
-        Report("stopped", data_id=ids.get(name, name), epoch=int(epoch)) for name, epoch in map(str.split, copies)
+    probe_results = [
+        ProbeResult("stopped", data_id=ids.get(name, name), epoch=int(epoch)) for name, epoch in map(str.split, copies)
     ]
-    return order_of(dict(zip("abcde", reports)))
+    return order_of(dict(zip("abcde", probe_results)))
 
 
 class Reports(unittest.TestCase):
@@ -37,16 +37,23 @@ class Reports(unittest.TestCase):
         for case in json.loads((Path(__file__).parents[2] / "fixtures/data-order.json").read_text()):
             with self.subTest(case["name"]):
                 order = stopped_with(*case["copies"])
-                self.assertEqual(" ".join(map(order.status_of, order.reports)), case.get("executor", case["standings"]))
+                self.assertEqual(
+                    " ".join(map(order.status_of, order.probe_results)), case.get("executor", case["standings"])
+                )
 
     def test_older_data_is_only_replaceable_if_a_majority_has_the_restore(self) -> None:
         self.assertEqual(stopped_with("restore-9 10", "restore-9 10", "own 2").replaceable, ["c"])
         self.assertEqual(stopped_with("restore-9 10", "x 2", "x 2").replaceable, [])
 
     def test_only_the_latest_restore_counts_even_if_its_servers_are_down(self) -> None:
-        reports = {"a": Report("leading", data_id="restore-9", epoch=10), "b": Report("working", data_id="x", epoch=10)}
-        self.assertEqual(order_of(reports).caught_up, ["b"])
-        self.assertEqual(order_of({**reports, "c": Report("stopped", data_id="restore-20", epoch=21)}).caught_up, [])
+        probe_results = {
+            "a": ProbeResult("leading", data_id="restore-9", epoch=10),
+            "b": ProbeResult("working", data_id="x", epoch=10),
+        }
+        self.assertEqual(order_of(probe_results).caught_up, ["b"])
+        self.assertEqual(
+            order_of({**probe_results, "c": ProbeResult("stopped", data_id="restore-20", epoch=21)}).caught_up, []
+        )
 
     def test_advice_cites_no_step_that_the_review_omits(self) -> None:
         plan = SimpleNamespace(outline=[{"text": "stop z1"}, {"text": "start z4"}, {"text": "restart"}])
@@ -61,7 +68,7 @@ class Reports(unittest.TestCase):
         run = SimpleNamespace(
             plan=SimpleNamespace(groups=[group], host=str, title=lambda _: "zookeeper"), scope=Scope()
         )
-        health = {(host, "zookeeper"): Report("stopped", stopped_by="by ann") for host in group.members}
+        health = {(host, "zookeeper"): ProbeResult("stopped", stopped_by="by ann") for host in group.members}
         self.assertEqual(health_lines(run, health), ["zookeeper: 0 of 2 healthy; a and b are out of service"])
 
     def test_a_standalone_member_is_neither_healthy_nor_the_leader(self) -> None:
@@ -71,7 +78,7 @@ class Reports(unittest.TestCase):
         run = SimpleNamespace(plan=SimpleNamespace(groups=[group], host=str, title=lambda _: "zk"), scope=Scope())
 
         def summary(*statuses: str) -> list[str]:
-            return health_lines(run, {(host, "zk"): Report(each) for host, each in zip(group.members, statuses)})
+            return health_lines(run, {(host, "zk"): ProbeResult(each) for host, each in zip(group.members, statuses)})
 
         self.assertEqual(
             summary("sole", "working", "leading"), ["zk: 2 of 3 healthy; a runs standalone; c is the leader"]

@@ -57,8 +57,8 @@ describe.skipIf(lacks("python3"))("the scripts of many agents", () => {
   test("have complete records", async () => {
     const out = await compiled();
     expect(statSync(join(out, "a14/.services/records")).size).toBeLessThan(500);
-    const records = await executorResult(`from mesosc_rollout.inputs.project import Project
-project = Project(${JSON.stringify(out)})
+    const records = await executorResult(`from mesosc_rollout.inputs.compiled_output import CompiledOutput
+project = CompiledOutput(${JSON.stringify(out)})
 result = [project.record("a13", "mesos-slave").service["options"]["port"], list(project.bundles("a14"))]`);
     expect(records).toEqual(["5151", ["bundle@c-firewall"]]);
   });

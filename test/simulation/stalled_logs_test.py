@@ -5,7 +5,7 @@ from __future__ import annotations
 import unittest
 from unittest.mock import Mock
 
-from mesosc_rollout.facts.report import Report, parse_report
+from mesosc_rollout.facts.probe_result import ProbeResult, parse_probe_result
 from mesosc_rollout.inputs.plan import Group, Step
 from mesosc_rollout.maintenance import stalled_logs
 
@@ -16,7 +16,9 @@ def describe(fact_of_z1: str, *hosts: str, needs_count: int = 2) -> str:
     lines = [f"report zookeeper {fact}" for fact in ("status working", fact_of_z1, "end")]
     run = Mock()
     run.plan.group.return_value = Group("main", voters=VOTERS)
-    run.cluster.report = lambda host, _: parse_report("zookeeper", lines, 0) if host == "z1" else Report("working")
+    run.cluster.probe_result = lambda host, _: (
+        parse_probe_result("zookeeper", lines, 0) if host == "z1" else ProbeResult("working")
+    )
     step = Step("cycle", service="zookeeper", hosts=hosts, needs_of=VOTERS, needs_count=needs_count)
     return "\n".join(stalled_logs.describe(run, step))
 

@@ -12,17 +12,17 @@ from mesosc_rollout.base.store import MemoryStore
 from mesosc_rollout.cluster.cluster import Cluster
 from mesosc_rollout.facts.facts import Facts, parse_facts
 from mesosc_rollout.inputs.records import Record
-from mesosc_rollout.facts.report import Report
+from mesosc_rollout.facts.probe_result import ProbeResult
 from mesosc_rollout.restore.restore_steps import RestorePlanner
 def cluster_of(facts, **plan):
     cluster = Cluster(Fake(plan=Fake(nodes=["z1"], **plan), record=lambda *_: Record({}, {})), None, MemoryStore())
-    cluster.gathered.put(facts, "z1")
+    cluster.gathered_facts.put(facts, "z1")
     cluster.complete(Fake())
     return cluster
-def decide(report):${decide}
+def decide(probe):${decide}
 def outcome(status):
     try:
-        return decide(Report(status, data="present"))
+        return decide(ProbeResult(status, data="present"))
     except RolloutError as error:
         return str(error)
 result = {status: outcome(status) for status in ("working", "stopped", "unknown", "refused")}`);
@@ -30,7 +30,7 @@ result = {status: outcome(status) for status in ("working", "stopped", "unknown"
 const restorePlanner = `
     planner = object.__new__(RestorePlanner)
     planner.plan, planner.run = Fake(ensemble="main", services={"z1": "zookeeper"}), Fake(plan=Fake(imported=()))
-    planner.reports, planner.facts = {"z1": report}, {"z1": Fake(owners={})}
+    planner.probe_results, planner.facts = {"z1": probe}, {"z1": Fake(owners={})}
     restore = Fake(before=lambda phase: ["z1"], servers={}, former=(), again="AGAIN")`;
 
 describe.skipIf(lacks("python3"))("unknown health", () => {
@@ -56,11 +56,11 @@ describe.skipIf(lacks("python3"))("unknown health", () => {
 
   test("a refusal only suggests a restore for servers that have lost their data", async () => {
     const decide = (data: string): string => `
-    report = Report(report.status, data="${data}")
+    probe = ProbeResult(probe.status, data="${data}")
     from mesosc_rollout import gate
     from mesosc_rollout.inputs.plan import Group
     group = Group("main", voters=("z1",), service="zookeeper")
-    turn = Fake(group=group, step=Fake(needs_of=()), joining=(), damaged=(), departed=(), membership=None, report=lambda _: report)
+    turn = Fake(group=group, step=Fake(needs_of=()), joining=(), damaged=(), former_hosts=(), membership=None, probe_result=lambda _: probe)
     turn.all_copies = Fake(caught_up=())
     return "[[restore]]" in gate.refusal_by([lambda _: "No."], turn)`;
     const never = { working: false, stopped: false, unknown: false, refused: false };
@@ -70,8 +70,8 @@ describe.skipIf(lacks("python3"))("unknown health", () => {
 
   test("a rerun keeps the backup of an earlier run only if the ensemble is known not to serve", async () => {
     const decide = `
-    backup = Fake(service="zookeeper", host="z1", change="c", time=0, origin="")
-    facts = Facts(files={"zookeeper": "changed"}, reports={"zookeeper": report}, backups=[backup])
+    backup = Fake(service="zookeeper", host="z1", change="c", time=0, state_digests="")
+    facts = Facts(files={"zookeeper": "changed"}, probe_results={"zookeeper": probe}, backups=[backup])
     planner = BackupPlanner(cluster_of(facts, change="c"), (), (), 0)
     vars(planner)["_begun"] = None
     return planner._is_kept(Fake(service="zookeeper", members=["z1"]))`;

@@ -24,8 +24,8 @@ const rollout = `import os, sys
 sys.path.insert(0, "out/action_plugins")
 from mesosc_rollout.cluster.staleness import Staleness
 from mesosc_rollout.facts.lock import Holder
-from mesosc_rollout.inputs import checkout, project, state_file
-out = project.Project(os.path.abspath("out"))
+from mesosc_rollout.inputs import checkout, compiled_output, state_file
+out = compiled_output.CompiledOutput(os.path.abspath("out"))
 records = [out.record(host, "zookeeper") for host in out.plan.nodes]
 records += [each for host in out.plan.nodes for each in out.bundles(host).values()]
 state = state_file.State()

@@ -86,8 +86,8 @@ const exceptions: Readonly<Record<string, Readonly<Record<string, readonly strin
   "the file is a marker or a record of mesosc, or has a process ID": {
     "internals/records.md": ["rm /var/lib/mesosc/history-*"],
     "rollout/install.sh": ["delete $PWD/installing-daemons"],
-    "inputs/deployment.py": ["delete its line"],
-    "mesos/displaced.py": ["delete it on all masters"],
+    "inputs/history_entry.py": ["delete its line"],
+    "mesos/evictions.py": ["delete it on all masters"],
     "backup/take.sh": ["delete $last_mount"],
     "guard/guard.sh": ["rm %s && %s", "rm $(quoted"],
     "guard/version-0.5.hbs": ["rm %s && %s", "rm $(quoted"],

@@ -1,4 +1,4 @@
-// The runs that the hosts have recorded, and what they have left unfinished. The executor's deployment.py writes the lines.
+// The runs that the hosts have recorded, and what they have left unfinished. The executor's history_entry.py writes the lines.
 import { joinNames } from "../../../compiler/link/names/collapse-ranges.ts";
 import { groupBy } from "../../../support/group-by.ts";
 import { formatInstant } from "../../../support/instant.ts";

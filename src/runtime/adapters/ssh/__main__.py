@@ -40,7 +40,7 @@ from mesosc_rollout.base.errors import RolloutError, UnreachableError
 from mesosc_rollout.base.store import MemoryStore
 from mesosc_rollout.facts.findings import Results
 from mesosc_rollout.facts.lock import Holder
-from mesosc_rollout.inputs.project import Project
+from mesosc_rollout.inputs.compiled_output import CompiledOutput
 from mesosc_rollout.inputs.scripts import Read
 from mesosc_rollout.inputs.types_generated import (
     ActionEvent,
@@ -155,19 +155,19 @@ class SshDriver:
     """The `Driver` and the `Controller` of one run."""
 
     def __init__(self, channel: Channel, start: StartMessage) -> None:
-        self.channel, self.project, self.store = channel, Project(start["project"]), MemoryStore()
+        self.channel, self.compiled, self.store = channel, CompiledOutput(start["project"]), MemoryStore()
         self.holder = Holder.of_process(os.getpid(), secrets.token_hex())
         self.variables = _playbook_variables(start["variables"])
         self.parallel = start["parallel"]
         self.action: ActionEvent | None = None
 
     def new_run(self, scope: Scope) -> Run:
-        return Run(self.project, self.store, self, self.holder, scope)
+        return Run(self.compiled, self.store, self, self.holder, scope)
 
     def perform(self, name: str, host: str, step: int, scope: Scope) -> Result:
         run = self.new_run(scope)
         shown = run.plan.former_names.get(host, host)
-        connection = SshConnection(self.channel, self.project.directory, self.read, shown, run.plan.address(host))
+        connection = SshConnection(self.channel, self.compiled.directory, self.read, shown, run.plan.address(host))
         return perform(name, Task(run, Host(run, host, connection), step, run.options, run.plan.inventory))
 
     def in_parallel(self, function: Callable[[str], object], hosts: Sequence[str]) -> None:
@@ -194,9 +194,9 @@ class SshDriver:
 
     def read(self, path: str) -> bytes:
         try:
-            return (self.project.directory / path).read_bytes()
+            return (self.compiled.directory / path).read_bytes()
         except OSError as error:
-            raise RolloutError(f"{self.project.directory}/{path} can't be read: {error.strerror}.") from error
+            raise RolloutError(f"{self.compiled.directory}/{path} can't be read: {error.strerror}.") from error
 
     def now(self) -> float:
         """Uses the wall clock. Unlike the monotonic clock, it advances while a laptop sleeps."""

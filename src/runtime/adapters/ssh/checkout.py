@@ -36,7 +36,7 @@ def main() -> None:
     # The hosts that only the state file has. `Plan.left` has their addresses by name, but only the addresses matter here.
     left = {record.address: record.address for record in state if record.address not in request["nodes"].values()}
     plan = Plan(mesosc=request["mesosc"], cluster=request["cluster"], nodes=request["nodes"], left=left)
-    # The lines are an excerpt, so they lack the "end" that marks complete facts. They have no health reports, so the time is 0.
+    # The lines are an excerpt, so they lack the "end" that marks complete facts. They have no probe results, so the time is 0.
     facts = {host: parse_facts(host, [*lines, "end"], 0) for host, lines in request["facts"].items()}
     # The operator is USER@HOST, as a lock would record it. That name doesn't depend on the two arguments.
     checkout, operator = Checkout(Path(request["project"])), Holder.of_process(0, "").name

@@ -156,7 +156,7 @@ def _check_health(runner: Runner, index: int) -> None:
         runner.on_each("check", hosts, index)
         result = runner.in_order(Checkpoint(runner.run(hosts), index).calls(), hosts, hosts, index)
         run = runner.run()
-        if not run.has_failed and (caveat := checkpoint.describe_caveat(run.cluster.reports)):
+        if not run.has_failed and (caveat := checkpoint.describe_caveat(run.cluster.probe_results)):
             result = {"msg": [caveat, *result.get("msg", ())]}
         action.end("", result, is_done=not run.has_failed)
 

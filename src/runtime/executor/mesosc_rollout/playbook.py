@@ -39,7 +39,7 @@ def _calls(calls: Sequence[Call]) -> list[dict[str, str]]:
 
 
 LOOKUPS: dict[str, Callable[[Run, int], Sequence[object]]] = {
-    "departed_hosts": lambda run, _: gather.departed_hosts(run),
+    "departed_hosts": lambda run, _: gather.add_host_arguments(run),
     "gather_calls": lambda run, _: _calls(gather.gather_calls(run)),
     "prepare_hosts": lambda run, _: prepare.hosts(run),
     "fetching_hosts": lambda run, _: software_tasks.fetching_hosts(run),

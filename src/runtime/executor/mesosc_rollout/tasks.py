@@ -9,7 +9,7 @@ from typing import Optional
 from .base.errors import RolloutError, UnreachableError
 from .inputs.types_generated import StartMessageOperation
 from .maintenance import actions, maintenance_steps, maintenance_summary
-from .mesos import displaced, jobs, registration, skipped
+from .mesos import evictions, jobs, registration, skipped
 from .restore import restore_steps, restore_summary, restore_tasks, undo
 from .rollout import host_records, rollout_steps, rollout_summary
 from .run import master_connections, moved_cluster, preflight
@@ -54,7 +54,7 @@ IN_STEPS: dict[str, Function] = {
     "await_registered": registration.await_registered,
     "await_apps": relocation.await_apps,
     "await_relocation": relocation.await_relocation,
-    "copy_displaced": displaced.copy_record,
+    "copy_displaced": evictions.copy_record,
     "drain": drain.drain,
     "install": step_tasks.install,
     "hand_over": step_tasks.hand_over,

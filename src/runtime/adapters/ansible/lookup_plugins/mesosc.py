@@ -35,6 +35,6 @@ def _inventory_group(run: Run, variables: Mapping[str, object]) -> str:
     """Fails if the generated inventory is missing. Otherwise, the plays would match no host, and the playbook would succeed."""
     groups, name = variables.get("groups"), run.plan.inventory
     if isinstance(groups, Mapping) and name not in groups and not context.CLIARGS.get("syntax"):
-        inventory = run.project.directory / "inventory.yml"
+        inventory = run.compiled.directory / "inventory.yml"
         raise RolloutError(f"This playbook requires its own inventory. Add -i {inventory} beside yours.")
     return name

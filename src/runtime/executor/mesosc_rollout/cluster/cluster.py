@@ -23,47 +23,48 @@ from typing import Literal
 from ..base.options import Options
 from ..base.store import Store, Table
 from ..facts.facts import Facts
-from ..facts.report import Report
+from ..facts.probe_result import ProbeResult
+from ..inputs.compiled_output import CompiledOutput
 from ..inputs.plan import Group, Plan
-from ..inputs.project import Project
 from ..inputs.records import Record
 from .data_order import DataOrder
 from .lost_majority import advice_without_quorum
 from .membership import quorum_in, votes_needed
 from .ownership import Ownership
 
-Reports = Mapping[tuple[str, str], Report]
-"""Reports by host and service."""
+ProbeResults = Mapping[tuple[str, str], ProbeResult]
+"""By host and service."""
 Presence = Literal["deployed", "imported", "wiped", "new", "unknown"]
 
 
 class Cluster:
     """The state of the cluster. It is complete once all facts are gathered, and each action and health check updates it."""
 
-    def __init__(self, project: Project, options: Options, store: Store) -> None:
-        self.project, self.options = project, options
-        self.gathered: Table[Facts] = Table(store, "facts")
+    def __init__(self, compiled: CompiledOutput, options: Options, store: Store) -> None:
+        self.compiled, self.options = compiled, options
+        self.gathered_facts: Table[Facts] = Table(store, "facts")
+        """For every host that the run has tried to lock, including the unreachable ones."""
         self.deployed: Table[Record | None] = Table(store, "deployed")
         """The records that this run has deployed, by host and service."""
         self._ownership: Table[Ownership] = Table(store, "ownership")
-        self._reports: Table[Reports] = Table(store, "reports")
+        self._probe_results: Table[ProbeResults] = Table(store, "reports")
 
     def complete(self, ownership: Ownership) -> None:
         """Ends the gathering of facts. `ownership` says which hosts and services belong to this cluster."""
         self._ownership.put(ownership)
         for name in ("facts", "ownership"):
             vars(self).pop(name, None)
-        found = {host: {**each.leaving_voter_reports, **each.reports} for host, each in self.facts.items()}
-        self.note_reports({(host, service): each for host in found for service, each in found[host].items()})
+        found = {host: {**each.leaving_voter_probe_results, **each.probe_results} for host, each in self.facts.items()}
+        self.note_probe_results({(host, service): each for host in found for service, each in found[host].items()})
 
     def amend(self, host: str, facts: Facts) -> None:
         """Replaces the facts of a host, to add conclusions that follow from the facts of the other hosts."""
-        self.gathered.put(facts, host)
+        self.gathered_facts.put(facts, host)
         self.facts[host] = facts
 
-    def note_reports(self, reports: Reports) -> None:
-        self.reports = {**(self._reports.get() or {}), **reports}
-        self._reports.put(self.reports)
+    def note_probe_results(self, probe_results: ProbeResults) -> None:
+        self.probe_results = {**(self._probe_results.get() or {}), **probe_results}
+        self._probe_results.put(self.probe_results)
 
     def note_deployed(self, host: str, service: str, record: Record | None) -> None:
         """Stores the record that this run has deployed.
@@ -74,7 +75,7 @@ class Cluster:
 
     @property
     def plan(self) -> Plan:
-        return self.project.plan
+        return self.compiled.plan
 
     @property
     def is_complete(self) -> bool:
@@ -87,7 +88,7 @@ class Cluster:
     @cached_property
     def facts(self) -> dict[str, Facts]:
         """The facts of the hosts that have answered: first the nodes in the order of the cluster file, then the removed hosts."""
-        facts = self.gathered.all()
+        facts = self.gathered_facts.all()
         return {
             host: facts[host] for host in [*self.plan.nodes, *facts] if host in facts and not facts[host].unreachable
         }
@@ -99,51 +100,51 @@ class Cluster:
 
     def facts_of(self, host: str) -> Facts:
         """The facts of one host. Unlike `facts`, this doesn't load the facts of all other hosts."""
-        return self.gathered.get(host) or Facts(unreachable="it wasn't contacted")
+        return self.gathered_facts.get(host) or Facts(unreachable="it wasn't contacted")
 
     @cached_property
-    def reports(self) -> Reports:
+    def probe_results(self) -> ProbeResults:
         """The latest health of each service that was probed."""
-        return self._reports.get() or {}
+        return self._probe_results.get() or {}
 
-    def find_report(self, host: str, service: str) -> Report | None:
-        return self.reports.get((host, service))
+    def find_probe_result(self, host: str, service: str) -> ProbeResult | None:
+        return self.probe_results.get((host, service))
 
-    def data_report(self, host: str, service: str) -> Report | None:
-        """Like `find_report`, but includes a member without mesosc's files. Its report shows its data, but not its health."""
-        return self.find_report(host, service) or self.facts_of(host).unrecorded_members.get(service)
+    def data_probe_result(self, host: str, service: str) -> ProbeResult | None:
+        """Like `find_probe_result`, but includes a member without mesosc's files. Its probe shows its data, but not its health."""
+        return self.find_probe_result(host, service) or self.facts_of(host).unrecorded_members.get(service)
 
-    def report(self, host: str, service: str) -> Report:
-        return self.find_report(host, service) or Report("unknown")
+    def probe_result(self, host: str, service: str) -> ProbeResult:
+        return self.find_probe_result(host, service) or ProbeResult("unknown")
 
     def serving(self, service: str, hosts: Iterable[str]) -> list[str]:
         """The given hosts on which the service is known to be healthy."""
-        return [host for host in hosts if self.report(host, service).is_serving]
+        return [host for host in hosts if self.probe_result(host, service).is_serving]
 
-    def voter_reports(self, group: Group, joining: Collection[str] = ()) -> dict[str, Report]:
-        """The report of each voter that has joined.
+    def voter_probe_results(self, group: Group, joining: Collection[str] = ()) -> dict[str, ProbeResult]:
+        """The probe of each voter that has joined.
 
         A voter that wasn't probed counts as unreachable, because its data is unknown.
         """
         voters = [host for host in group.voters if host not in joining]
-        return {host: self.data_report(host, group.service) or Report("unreachable") for host in voters}
+        return {host: self.data_probe_result(host, group.service) or ProbeResult("unreachable") for host in voters}
 
     def lacks_quorum(self, group: Group) -> bool:
         return bool(group.voters) and not group.quorum.is_met_by(self.serving(group.service, group.voters))
 
     def has_outage(self, group: Group) -> bool:
         """Whether the group is known to serve no clients. Unlike in `lacks_quorum`, a voter in an unknown state may serve."""
-        may_vote = [host for host in group.voters if self.report(host, group.service).is_serving is not False]
+        may_vote = [host for host in group.voters if self.probe_result(host, group.service).is_serving is not False]
         is_lost = bool(group.voters) and not group.quorum.is_met_by(may_vote)
         return is_lost and not self.serving(group.service, group.members)
 
     def advice_without_quorum(self, group: Group, damaged: Collection[str] = ()) -> str:
-        return advice_without_quorum(group, self.voter_reports(group), self.ownership.departed, damaged)
+        return advice_without_quorum(group, self.voter_probe_results(group), self.ownership.former_hosts, damaged)
 
     def data_order(self, group: Group) -> DataOrder:
         """Classifies each member's data as current, older than a restore, foreign (from another history) or unknown."""
-        reports = {host: self.report(host, group.service) for host in group.members}
-        return DataOrder(self.ownership.owner, group, reports)
+        probe_results = {host: self.probe_result(host, group.service) for host in group.members}
+        return DataOrder(self.ownership.owner, group, probe_results)
 
     def is_gone(self, host: str) -> bool:
         """Whether the operator has declared that the host will never return."""
@@ -162,11 +163,11 @@ class Cluster:
     def host_record(self, host: str, service: str) -> Record | None:
         """The configuration that the host has reported.
 
-        Hosts omit a record that equals the project's, so the project supplies that one.
+        Hosts omit a record that equals the compiled one, so the compiled output supplies it.
         """
         facts = self.facts_of(host)
         is_final = facts.files.get(service) == "same"
-        return facts.records.get(service) or (self.project.record(host, service) if is_final else None)
+        return facts.records.get(service) or (self.compiled.record(host, service) if is_final else None)
 
     def _is_declared(self, variable: str, host: str) -> bool:
         return not {self.plan.node(host), host, self.plan.address(host)}.isdisjoint(self.options.names(variable))
@@ -182,16 +183,16 @@ class Member:
     facts: Facts
 
     @property
-    def report(self) -> Report:
-        return self.cluster.report(self.host, self.group.service)
+    def probe_result(self) -> ProbeResult:
+        return self.cluster.probe_result(self.host, self.group.service)
 
     @property
-    def data_report(self) -> Report:
-        return self.cluster.data_report(self.host, self.group.service) or self.report
+    def data_probe_result(self) -> ProbeResult:
+        return self.cluster.data_probe_result(self.host, self.group.service) or self.probe_result
 
     @property
     def file_state(self) -> str:
-        """`same` as in the project, `changed` or `new`. The value is `unknown` for a host that wasn't reached or is leaving."""
+        """`same` as in the compiled output, `changed` or `new`. The value is `unknown` for a host that wasn't reached or is leaving."""
         return self.facts.files.get(self.group.service, "unknown")
 
     @property
@@ -218,7 +219,7 @@ class Member:
 
     @property
     def planned_record(self) -> Record | None:
-        return self.cluster.project.record(self.host, self.group.service)
+        return self.cluster.compiled.record(self.host, self.group.service)
 
     @property
     def host_record(self) -> Record | None:
@@ -278,4 +279,4 @@ class Member:
     @property
     def state_file_record(self) -> Record | None:
         """The member's configuration before the first step, according to the plan."""
-        return self.cluster.project.former_record(self.host, self.group.service) or self.planned_record
+        return self.cluster.compiled.former_record(self.host, self.group.service) or self.planned_record

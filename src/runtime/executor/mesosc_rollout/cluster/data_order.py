@@ -10,7 +10,7 @@ from functools import cached_property
 from hashlib import sha256
 from typing import Literal
 
-from ..facts.report import NOT_RUNNING, Report
+from ..facts.probe_result import NOT_RUNNING, ProbeResult
 from ..inputs.plan import Group
 
 DataStatus = Literal["current", "older", "foreign", "unknown"]
@@ -40,11 +40,11 @@ def _restore_epoch(data_id: str) -> int:
 
 @dataclass(frozen=True)
 class DataOrder:
-    """Compares the copies of a group's data. `reports` has one copy for each host."""
+    """Compares the copies of a group's data. `probe_results` has one copy for each host."""
 
     owner: str
     group: Group
-    reports: Mapping[str, Report]
+    probe_results: Mapping[str, ProbeResult]
 
     @cached_property
     def ids(self) -> dict[str, str]:
@@ -52,7 +52,7 @@ class DataOrder:
 
         Imported data has no ID, and neither has the data of an interrupted first start.
         """
-        return {host: each.data_id for host, each in self.reports.items() if each.data_id}
+        return {host: each.data_id for host, each in self.probe_results.items() if each.data_id}
 
     @cached_property
     def current_id(self) -> str:
@@ -65,7 +65,7 @@ class DataOrder:
             sorted(filter(_restore_epoch, counts), key=_restore_epoch)[-1:]
             or [each for each in counts if each.startswith(own)]
             or [each for each, count in counts.items() if 2 * count > len(self.ids)]
-            or [each for host, each in self.ids.items() if self.reports[host].status == "leading"]
+            or [each for host, each in self.ids.items() if self.probe_results[host].status == "leading"]
         )
         return candidates[0] if len(candidates) == 1 else ""
 
@@ -74,32 +74,34 @@ class DataOrder:
         return _restore_epoch(self.current_id)
 
     def status_of(self, host: str) -> DataStatus:
-        report = self.reports[host]
-        if report.data_id and self.current_id:
-            return "current" if report.data_id == self.current_id else "older" if self.restore_epoch else "foreign"
-        if report.data_id:
+        probe = self.probe_results[host]
+        if probe.data_id and self.current_id:
+            return "current" if probe.data_id == self.current_id else "older" if self.restore_epoch else "foreign"
+        if probe.data_id:
             return "unknown"
-        if 0 < (report.epoch or 0) < self.restore_epoch:
+        if 0 < (probe.epoch or 0) < self.restore_epoch:
             return "older"
         if self.is_ahead(host):
             return "foreign"
         # After a host was reinstalled, its package may have started a standalone server.
         has_ensemble = self.ids or any(
-            each.status in ("working", "leading", "starting") for each in self.reports.values()
+            each.status in ("working", "leading", "starting") for each in self.probe_results.values()
         )
-        return "foreign" if report.status == "sole" and report.data != "unknown" and has_ensemble else "unknown"
+        return "foreign" if probe.status == "sole" and probe.data != "unknown" and has_ensemble else "unknown"
 
     def is_ahead(self, host: str) -> bool:
         """Whether a server that is down has a later epoch than the serving ensemble.
 
         If so, that epoch is from a different history.
         """
-        serving = [each for each in self.reports.values() if each.status in ("working", "leading") and each.data_id]
-        epochs, report = [each.epoch for each in serving if each.epoch], self.reports[host]
-        return bool(epochs) and report.status in (*NOT_RUNNING, "restarting") and (report.epoch or 0) > max(epochs)
+        serving = [
+            each for each in self.probe_results.values() if each.status in ("working", "leading") and each.data_id
+        ]
+        epochs, probe = [each.epoch for each in serving if each.epoch], self.probe_results[host]
+        return bool(epochs) and probe.status in (*NOT_RUNNING, "restarting") and (probe.epoch or 0) > max(epochs)
 
     def hosts(self, status: DataStatus) -> list[str]:
-        return [host for host in self.reports if self.status_of(host) == status]
+        return [host for host in self.probe_results if self.status_of(host) == status]
 
     @cached_property
     def caught_up(self) -> list[str]:
@@ -107,7 +109,9 @@ class DataOrder:
 
         They have received the restored data from the leader, although they still have their old data ID.
         """
-        serving = {host: each.epoch for host, each in self.reports.items() if each.status in ("working", "leading")}
+        serving = {
+            host: each.epoch for host, each in self.probe_results.items() if each.status in ("working", "leading")
+        }
         restored = self.hosts("current") if self.restore_epoch else []
         epochs = {epoch for host, epoch in serving.items() if host in restored and epoch}
         return [host for host, epoch in serving.items() if host not in restored and epoch in epochs]

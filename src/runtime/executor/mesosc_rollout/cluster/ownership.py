@@ -7,8 +7,8 @@ one.
 `plan.nodes` and `plan.left` map node names to addresses, for the declared and the removed nodes. A `host` is the name of a
 declared node, and otherwise an address.
 
-Suppose that z3 at 192.0.2.3 is removed from the cluster file, and z1 and z2 stay. The address is `departed` while the state file
-or the host list of z1 or z2 has it. Once a rollout has deleted it from all of them, it is `removed`.
+Suppose that z3 at 192.0.2.3 is removed from the cluster file, and z1 and z2 stay. The address is in `former_hosts` while the state
+file or the host list of z1 or z2 has it. Once a rollout has deleted it from all of them, it is in `removed`.
 """
 
 from __future__ import annotations
@@ -36,7 +36,7 @@ class Ownership:
     """The hosts and services that were rolled out for this cluster."""
     foreign: tuple[tuple[str, str], ...]
     """The hosts and services that belong to another cluster."""
-    departed: tuple[str, ...]
+    former_hosts: tuple[str, ...]
     """The addresses of hosts that are not in the cluster file, and may still have its services.
 
     It omits those that the operator has declared permanently gone, with the variable `gone`.
@@ -83,7 +83,7 @@ def ownership(
         aliases=frozenset(aliases),
         own=tuple((host, service) for host, service, stored in services if is_own(host, stored)),
         foreign=tuple((host, service) for host, service, stored in services if not is_own(host, stored)),
-        departed=tuple(sorted({*contacted, *plan.left.values()} - {*plan.nodes.values(), *removed, *gone})),
+        former_hosts=tuple(sorted({*contacted, *plan.left.values()} - {*plan.nodes.values(), *removed, *gone})),
         removed=frozenset(removed),
         foreign_bundles=frozenset((host, name) for host, name, stored in bundles if not is_own(host, stored)),
     )

@@ -6,8 +6,8 @@ its goal, a digest of the whole configuration. The state file has the goal of th
 Suppose that a colleague has deployed the goal g2, while this state file has seen g1. Unless this cluster file also results in g2,
 or Git shows that it includes the colleague's commit, `verdict.stale` is "This checkout is stale: it lacks the last change …".
 
-The deployments "in force" are those that a checkout has to include: the latest one, and after a restore also the earlier ones
-that the restore hasn't superseded. An owner is a cluster's name and ID, "prod 1a2b", which the history writes as "prod-1a2b".
+A checkout has to include the latest deployment, and after a restore also the earlier ones that the restore hasn't superseded.
+The history writes the owner "prod 1a2b", a cluster's name and ID, as "prod-1a2b".
 """
 
 from __future__ import annotations
@@ -21,7 +21,7 @@ from typing import NamedTuple
 
 from ..facts.facts import Facts
 from ..inputs.checkout import Checkout
-from ..inputs.deployment import MAINTENANCE, Deployment
+from ..inputs.history_entry import MAINTENANCE, HistoryEntry
 from ..inputs.plan import Plan
 from ..inputs.records import Record
 from ..inputs.state_file import State
@@ -38,8 +38,8 @@ _KEYED_DIGEST = re.compile(r"\b([0-9a-f]{8}):[0-9a-f]{32}\b")
 class Verdict(NamedTuple):
     seen: str = ""
     """The goal of the latest deployment that the checkout is known to include."""
-    lacking: tuple[Deployment, ...] = ()
-    """The deployments in force that the checkout isn't known to include."""
+    lacking: tuple[HistoryEntry, ...] = ()
+    """The effective deployments that the checkout isn't known to include."""
     stale: str = ""
     """The message for a stale checkout; empty if the checkout is current."""
     reverts: str = ""
@@ -60,9 +60,9 @@ class Staleness:
     """Whether the operator has declared that the hosts belong to this cluster, whatever they belonged to before."""
 
     @cached_property
-    def own(self) -> Deployment:
+    def own(self) -> HistoryEntry:
         """The fields that identify a deployment from this checkout."""
-        return Deployment(
+        return HistoryEntry(
             mesosc=self.plan.mesosc,
             goal=_goal(self.records),
             checkout=digest(f"{self.operator} {self.checkout.directory}"),
@@ -77,12 +77,14 @@ class Staleness:
         stored = stored_owner(self.plan, self.facts)
         if stored or self.is_adopting:
             return stored
-        return next(filter(self._is_origin, self.namesakes), "")
+        return next(filter(self._is_linked_to, self.namesakes), "")
 
     @cached_property
     def namesakes(self) -> list[str]:
         """The owners with this cluster's name in the hosts' histories, the most recently deployed first."""
-        found = sorted((each for host in self.facts.values() for each in host.deployments), key=lambda each: -each.time)
+        found = sorted(
+            (each for host in self.facts.values() for each in host.history_entries), key=lambda each: -each.time
+        )
         # Restarts and other maintenance have a separate history, "prod-1a2b.maintenance", and deploy nothing.
         names = [each.cluster.rpartition("-") for each in found if not each.cluster.endswith(MAINTENANCE)]
         return list(dict.fromkeys(f"{name} {cluster_id}" for name, _, cluster_id in names if name == self.plan.cluster))
@@ -123,7 +125,7 @@ class Staleness:
         """
         return self.state.seen or ("" if any("files" in each.service for each in self.state) else UNKNOWN)
 
-    def _includes(self, other: Deployment) -> bool:
+    def _includes(self, other: HistoryEntry) -> bool:
         """Whether this checkout is known to include the deployment."""
         own, checkout = self.own, self.checkout
         if is_same_goal(own.goal, other.goal):
@@ -136,12 +138,12 @@ class Staleness:
         # `contains` requires the commit, the changes that were uncommitted then, and the same overrides, such as -D.
         return (has_seen and not checkout.is_behind(other.commit)) or checkout.contains(other)
 
-    def _is_origin(self, owner: str) -> bool:
+    def _is_linked_to(self, owner: str) -> bool:
         """Whether a goal, a record or a commit links this checkout to a former cluster.
 
         The name isn't enough, because clusters can share it.
         """
-        # `deployments` has only each cluster's latest one. A host with a removed service also reports all earlier ones.
+        # `history_entries` has only each cluster's latest one. A host with a removed service also reports all earlier ones.
         name = owner.replace(" ", "-")
         earlier = {each for host in self.facts.values() for each in host.earlier_deployments if each.cluster == name}
         if any(is_same_goal(goal, each.goal) for each in earlier for goal in (self.own.goal, self.base)):
@@ -159,9 +161,9 @@ class Staleness:
         return bool(commits) and (self.checkout.is_shallow() or any(map(self.checkout.descends_from, commits)))
 
 
-def latest_in(facts: Mapping[str, Facts], owner: str) -> Deployment | None:
+def latest_in(facts: Mapping[str, Facts], owner: str) -> HistoryEntry | None:
     cluster = owner.replace(" ", "-")
-    found = [each for host in facts.values() for each in host.deployments if each.cluster == cluster]
+    found = [each for host in facts.values() for each in host.history_entries if each.cluster == cluster]
     return max(found, key=lambda each: (each.number, each.time, each.outcome != "started")) if found else None
 
 
@@ -188,13 +190,13 @@ def _goal(records: Iterable[Record]) -> str:
     return f"{settings}.{secret[1]}.{digest(text)}" if secret else settings
 
 
-def _lacks(deployment: Deployment) -> str:
+def _lacks(deployment: HistoryEntry) -> str:
     return f"This checkout is stale: it lacks the last change ({deployment.describe()})."
 
 
-def _change(deployment: Deployment) -> str:
+def _change(deployment: HistoryEntry) -> str:
     return f"({deployment.describe()}): {deployment.steps}."
 
 
-def _minor_version(deployment: Deployment) -> list[int]:
+def _minor_version(deployment: HistoryEntry) -> list[int]:
     return [int(each) for each in re.findall("[0-9]+", deployment.mesosc)[:2]]

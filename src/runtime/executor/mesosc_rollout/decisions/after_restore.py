@@ -77,4 +77,6 @@ def mark_late_members(cluster: Cluster) -> None:
 def _is_late(member: Member, order: DataOrder) -> bool:
     """Whether the member missed a restore. If it has also lost its data, only its outdated version shows that."""
     versions = {each.service.get("release") for each in (member.host_record, member.state_file_record) if each} - {None}
-    return member.host in order.late or (order.restore_epoch > 0 and member.report.has_lost_data and len(versions) > 1)
+    return member.host in order.late or (
+        order.restore_epoch > 0 and member.probe_result.has_lost_data and len(versions) > 1
+    )

@@ -8,7 +8,7 @@ For an upgrade of z1, z2 and z3, `BackupPlanner.result` gives the plan's backup 
     no server was upgraded    a new backup is taken, because it includes the later writes
     z1 was upgraded           the backup step gets no hosts, because only the first backup is from before the upgrade
 
-To tell these apart, each backup stores its `origin`: digests of the members' configurations when it was ordered. `plan.change`
+To tell these apart, each backup stores digests of the members' configurations at the time it was ordered. `plan.change`
 identifies the change that a backup belongs to. `step.abandons` marks a removal after which no member has the data.
 
 A plan that was compiled without a state file has a backup step just in case, and the risk is derived from the hosts' records
@@ -43,7 +43,7 @@ class BackupOrder:
     """The arguments for the backups of one run."""
 
     id: str = ""
-    origin: str = ""
+    state_digests: str = ""
     reasons: Mapping[tuple[str, str], str] = field(default_factory=dict)
     """The backups to take, as keys of RISKS by host and service. A master takes its backup while a step has stopped it."""
     stale: frozenset[str] = frozenset()
@@ -73,9 +73,9 @@ class BackupPlanner:
         if not reasons:
             return steps, BackupOrder()
         if self._begun:
-            return steps, BackupOrder(self._begun.id, self._begun.origin, reasons, frozenset(stale))
-        origin = ",".join(sorted(self._state))
-        return steps, BackupOrder(f"{plan.change}.{round(self.now)}", origin, reasons, frozenset(stale))
+            return steps, BackupOrder(self._begun.id, self._begun.state_digests, reasons, frozenset(stale))
+        state_digests = ",".join(sorted(self._current_digests))
+        return steps, BackupOrder(f"{plan.change}.{round(self.now)}", state_digests, reasons, frozenset(stale))
 
     def _with_hosts(self, step: Step) -> Step:
         if step.abandons:
@@ -130,7 +130,7 @@ class BackupPlanner:
         if self._begun:
             return any(each.id == self._begun.id for each in backups)
         members = self._installed(ensemble, ensemble.members)
-        may_serve = any(each.data_report.is_serving is not False for each in members)
+        may_serve = any(each.data_probe_result.is_serving is not False for each in members)
         return not may_serve and any(each.change == self.cluster.plan.change for each in backups)
 
     @cached_property
@@ -145,17 +145,17 @@ class BackupPlanner:
         plan, newest = self.cluster.plan, self._backups[-1] if self._backups else None
         if newest is None or newest.change != plan.change:
             return None
-        origin = set(newest.origin.split(","))
+        state_digests = set(newest.state_digests.split(","))
         members = {host for group in plan.groups if not group.is_batched for host in group.members}
         may_be_wiped = any("new" in self.cluster.facts_of(host).files.values() for host in members)
         if may_be_wiped or not members <= self.cluster.facts.keys():
             # A member that was reachable for the backup may have taken the change before it was lost.
-            return None if self._state == origin else newest
-        # A digest that the origin lacks is a change since the backup.
-        return None if self._state <= origin else newest
+            return None if self._current_digests == state_digests else newest
+        # A digest that the backup lacks is a change since then.
+        return None if self._current_digests <= state_digests else newest
 
     @cached_property
-    def _state(self) -> set[str]:
+    def _current_digests(self) -> set[str]:
         """Digests of the cluster's state, for detecting whether a change has begun since a backup.
 
         They cover the voters that still have to leave, and each configuration that a service has or was about to get.
@@ -178,7 +178,7 @@ class BackupPlanner:
         members = [each for each in self._installed(group, step.nodes) if each.host not in resynced]
         serving = self._serving(group)
         eligible = [
-            each for each in members if (each.host in serving if serving else each.data_report.data == "present")
+            each for each in members if (each.host in serving if serving else each.data_probe_result.data == "present")
         ]
         hosts = [each.host for each in eligible if not _is_skipped(self.cluster, each.host)]
         if not hosts:
@@ -198,11 +198,11 @@ class BackupPlanner:
 
         An imported server counts unless it is known to be down, because the health check may not fit it. If it isn't
         healthy after all, its backup fails.
-
-        `report` is the health check of a deployed service. `data_report` also covers a host without mesosc's files.
         """
-        members = [each for each in self._installed(group, group.members) if each.data_report.is_serving is not False]
-        return [each.host for each in members if each.presence == "imported" or each.report.is_serving]
+        members = [
+            each for each in self._installed(group, group.members) if each.data_probe_result.is_serving is not False
+        ]
+        return [each.host for each in members if each.presence == "imported" or each.probe_result.is_serving]
 
 
 def _is_skipped(cluster: Cluster, host: str) -> bool:
@@ -229,14 +229,13 @@ def hosts_with_unused_backups(cluster: Cluster, step: Step) -> list[str]:
     """The hosts that have archives of an ensemble which this step starts without data.
 
     For example, all servers were reinstalled, the step is "start z1, z2 and z3", and z1 still has backups. The result is ["z1"].
-
     """
     # The ensemble has data in any other case: the step adds no new members, its hosts kept their data, it requires healthy
     # members to copy from, or the state file has members.
     if not step.joins or step.returning or step.needs_count or cluster.plan.group(step.group).existing_members:
         return []
-    reports = {host: cluster.facts_of(host).leftover_data.get(step.service) for host in step.hosts}
-    return [host for host, each in reports.items() if each and each.has_archives]
+    probe_results = {host: cluster.facts_of(host).leftover_data.get(step.service) for host in step.hosts}
+    return [host for host, each in probe_results.items() if each and each.has_archives]
 
 
 def is_due_before_removal(cluster: Cluster, host: str, service: str) -> bool:

@@ -52,13 +52,13 @@ class BundleChange:
 
 
 def bundle_changes(cluster: Cluster) -> list[BundleChange]:
-    """Compares the bundles on the hosts with the project, without a state file.
+    """Compares the bundles on the hosts with the compiled ones, without a state file.
 
     Raises RolloutError for a bundle of another cluster.
     """
-    project, facts, ownership, changes = cluster.project, cluster.facts, cluster.ownership, []
+    compiled, facts, ownership, changes = cluster.compiled, cluster.facts, cluster.ownership, []
     for host in [host for host in facts if host in cluster.reached]:
-        planned, found = project.bundles(host), facts[host].bundles
+        planned, found = compiled.bundles(host), facts[host].bundles
         # Removals come first, because a new bundle may need the paths of a removed one.
         for bundle, deployed in found.items():
             if bundle not in planned and (host, bundle) not in ownership.foreign_bundles:
@@ -67,7 +67,7 @@ def bundle_changes(cluster: Cluster) -> list[BundleChange]:
             if bundle not in found:
                 changes.append(BundleChange(host, bundle, "install", _service_of(record)))
             elif (host, bundle) in ownership.foreign_bundles:
-                raise RolloutError(describe_conflict(project.plan, host, bundle[len(BUNDLE) :], found[bundle].owner))
+                raise RolloutError(describe_conflict(compiled.plan, host, bundle[len(BUNDLE) :], found[bundle].owner))
             elif found[bundle].state != "same" or found[bundle].owner != ownership.owner:
                 action: Action = "repair" if found[bundle].state == "drifted" else "update"
                 changes.append(BundleChange(host, bundle, action, _service_of(record)))

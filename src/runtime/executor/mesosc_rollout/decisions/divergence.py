@@ -20,7 +20,7 @@ from typing import cast
 
 from ..base.wording import listed
 from ..cluster.cluster import Cluster
-from ..facts.report import Report
+from ..facts.probe_result import ProbeResult
 from ..inputs.plan import Group, Step
 from ..inputs.quorum import majority
 from ..inputs.records import Record
@@ -85,10 +85,10 @@ class Divergence:
         harmless = [host for host in self.culprits if host in step.resync or (stays_down and host != self.leader)]
         return not set(hosts) <= set(harmless)
 
-    def refusal(self, step: Step, hosts: Sequence[str], reports: Mapping[str, Report]) -> str | None:
+    def refusal(self, step: Step, hosts: Sequence[str], probe_results: Mapping[str, ProbeResult]) -> str | None:
         """The gate's verdict on a disagreement to which the operator hasn't consented."""
         # A resync passes the gate again after its host has stopped. Another culprit doesn't matter then, unless it leads.
-        stopped = [host for host in step.resync if host in reports and reports[host].is_serving is False]
+        stopped = [host for host in step.resync if host in probe_results and probe_results[host].is_serving is False]
         if not self.differing or (self.is_leader_confirmed and set(hosts) <= set(stopped)):
             return None
         return self.describe(step.service, step.resync) if self.is_spread_by(step, hosts) else None
@@ -121,19 +121,19 @@ def find_divergence(servers: Sequence[Server]) -> Divergence | None:
     return Divergence(_names(counting), _names(differing), _names(culprits), leader.name if leader else "")
 
 
-def divergence_of(cluster: Cluster, group: Group, reports: Mapping[str, Report]) -> Divergence | None:
-    """Applies `find_divergence` to the reports of a group's members, by host."""
-    if not any(each.mismatches for each in reports.values()):
+def divergence_of(cluster: Cluster, group: Group, probe_results: Mapping[str, ProbeResult]) -> Divergence | None:
+    """Applies `find_divergence` to the probes of a group's members, by host."""
+    if not any(each.mismatches for each in probe_results.values()):
         return None
     servers = []
     for member in cluster.members(group, compared_hosts(cluster, group)):
-        report = reports.get(member.host) or Report("unknown")
+        probe = probe_results.get(member.host) or ProbeResult("unknown")
         has_digests = all(map(_computes_digests, member.possible_records))
-        mismatches = report.mismatches if has_digests or report.mismatches else None
+        mismatches = probe.mismatches if has_digests or probe.mismatches else None
         if member.has_joined or member.latest_record:
             is_voter = member.host in group.voters or member.host not in group.members
             servers.append(
-                Server(member.host, report.is_leader, is_voter, report.zxid, mismatches, report.mismatch_growth)
+                Server(member.host, probe.is_leader, is_voter, probe.zxid, mismatches, probe.mismatch_growth)
             )
     return find_divergence(servers)
 

@@ -19,7 +19,7 @@ from ..base.errors import RolloutError
 from ..base.wording import listed
 from ..cluster.cluster import Cluster
 from ..cluster.membership import Membership, quorum_in
-from ..facts.report import NOT_RUNNING
+from ..facts.probe_result import NOT_RUNNING
 from ..inputs.plan import Step
 
 
@@ -77,14 +77,14 @@ class Election:
         """Whether no master has begun to take the lower quorum. A full restart of stopped masters restores their logs."""
         cluster, service, step = self.cluster, self.group.service, self.steps[lowering]
         members = cluster.members(self.group, cluster.reached.intersection(self.group.members))
-        lower_quorum = max(quorum_in(cluster.project.record(host, service, step.phase)) for host in self.group.members)
+        lower_quorum = max(quorum_in(cluster.compiled.record(host, service, step.phase)) for host in self.group.members)
         lowered = [each for each in members if lower_quorum in map(quorum_in, each.possible_records)]
         stops = [self.steps[place] for place in (*self.earlier, *self.later) if place < lowering]
         # While removals remain, a record with the lower quorum is left over from an interrupted growth. A master that is
         # running may then have the higher quorum, so only a stopped one counts.
         has_leavers = any(each.kind.shrinks and each.hosts for each in stops)
-        has_begun = any(not has_leavers or each.report.status in NOT_RUNNING for each in lowered)
-        is_down = all(each.report.status in NOT_RUNNING for each in members if each.has_joined)
+        has_begun = any(not has_leavers or each.probe_result.status in NOT_RUNNING for each in lowered)
+        is_down = all(each.probe_result.status in NOT_RUNNING for each in members if each.has_joined)
         is_restore = is_down and service in cluster.options.names("full_restart")
         return bool(step.hosts) and not has_begun and not is_restore
 
@@ -136,9 +136,9 @@ class Election:
         )
 
     def _has_lost_log(self, host: str) -> bool:
-        report = self.cluster.report(host, self.group.service)
+        probe = self.cluster.probe_result(host, self.group.service)
         is_wiped = host in self.group.existing_members and self.cluster.member(self.group, host).presence == "wiped"
-        return self.cluster.is_gone(host) or host in self.resync or is_wiped or report.data == "lost"
+        return self.cluster.is_gone(host) or host in self.resync or is_wiped or probe.data == "lost"
 
     def _text(self, hosts: Sequence[str], count: int) -> str:
         downtime = " (a few seconds of downtime)" if count < self.step.quorum else ""

@@ -48,12 +48,12 @@ def is_firewall(bundle: str) -> bool:
 
 class FirewallPlanner:
     def __init__(self, cluster: Cluster, steps: Sequence[Step]) -> None:
-        project, facts, ownership = cluster.project, cluster.facts, cluster.ownership
+        compiled, facts, ownership = cluster.compiled, cluster.facts, cluster.ownership
         self.cluster, self.plan, self.facts = cluster, cluster.plan, facts
         self.planned = {
             (host, name): parse_rules(record.settings)
             for host in self.plan.nodes
-            for name, record in project.bundles(host).items()
+            for name, record in compiled.bundles(host).items()
             if is_firewall(name)
         }
         self.deployed = {
@@ -74,15 +74,15 @@ class FirewallPlanner:
         on_nodes = union(*(rules for (host, _), rules in self.deployed.items() if host in self.plan.nodes))
         self.everywhere = union({**union(*self.deployed.values()), **on_nodes}, *self.planned.values())
         """Each rule by name, with the sources that it has or will have on any host."""
-        departed = [host for host in leaving if host not in self.plan.nodes]
-        self.shut_out = {host for host in departed if on_nodes and not may_admit(on_nodes, host)}
+        former_hosts = [host for host in leaving if host not in self.plan.nodes]
+        self.shut_out = {host for host in former_hosts if on_nodes and not may_admit(on_nodes, host)}
         """The leaving hosts that the nodes have already blocked. The temporary rules don't admit them again."""
         meeting = [host for host in leaving if host not in self.shut_out]
         # Joining and leaving hosts only connect to each other during the rollout, so no deployed or planned rule may list them all.
         self.joiners_and_leavers = from_addresses(
             map(self.plan.address, [*joining, *meeting] if joining and meeting else [])
         )
-        self.leaving = {*leaving, *ownership.departed} - ownership.aliases
+        self.leaving = {*leaving, *ownership.former_hosts} - ownership.aliases
         # A service that restarts without an owner was either deployed by other means, or its host was reinstalled. The
         # difference only matters for a first firewall: if other hosts have one, their rules list everyone who connects
         # during the steps.

@@ -69,8 +69,8 @@ def _is_blank(member: Member) -> bool:
 
     An imported member never had mesosc's files, so only its missing data shows that.
     """
-    report = member.facts.unrecorded_members.get(member.group.service)
-    return member.presence == "wiped" or (report is not None and report.status == "new" and report.has_lost_data)
+    probe = member.facts.unrecorded_members.get(member.group.service)
+    return member.presence == "wiped" or (probe is not None and probe.status == "new" and probe.has_lost_data)
 
 
 def _peers(cluster: Cluster, group: Group) -> list[Record]:

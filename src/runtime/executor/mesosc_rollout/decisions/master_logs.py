@@ -11,7 +11,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
-from ..facts.report import NOT_RUNNING, Report
+from ..facts.probe_result import NOT_RUNNING, ProbeResult
 from ..inputs.plan import Group, Step
 from ..inputs.quorum import majority
 
@@ -32,11 +32,11 @@ def counting_leavers(steps: Sequence[Step], group: Group) -> list[Step]:
     return result
 
 
-def restarted_together(steps: Sequence[Step], group: Group, reports: Mapping[str, Report]) -> list[Step]:
+def restarted_together(steps: Sequence[Step], group: Group, probe_results: Mapping[str, ProbeResult]) -> list[Step]:
     """Replaces a membership change with a full restart if all masters are stopped. New masters keep their logs in that restart.
 
     Masters have no list of their peers, so only their logs decide who votes. The gate requires a log on each of them.
-    `reports` has an entry for each host that was reached.
+    `probe_results` has an entry for each host that was reached.
 
     The example becomes "restart m1, m4 and m5, stop m2, stop m3". The steps are unchanged in a first rollout, and if a step can
     copy the log from a reachable `source`.
@@ -47,8 +47,10 @@ def restarted_together(steps: Sequence[Step], group: Group, reports: Mapping[str
     stops = [step for step in own if step.kind.shrinks and not step.kind.starts]
     is_first_rollout = not stops and all(step.kind.grows for step in starts)
     is_pending = any(step.changes_membership and step.hosts for step in own)
-    is_down = all(each.status in NOT_RUNNING for each in reports.values()) and set(group.members) <= set(reports)
-    if is_first_rollout or not (starts and is_pending and is_down) or any(step.source in reports for step in own):
+    is_down = all(each.status in NOT_RUNNING for each in probe_results.values()) and set(group.members) <= set(
+        probe_results
+    )
+    if is_first_rollout or not (starts and is_pending and is_down) or any(step.source in probe_results for step in own):
         return list(steps)
     restart = Step(
         "restart",

@@ -34,10 +34,10 @@ def require_old_majority(cluster: Cluster, steps: Sequence[Step], unrecorded: Se
         voters_listed_by = {
             host: _deployed_voters(cluster.member(group, host).record) for host in hosts if host not in joining
         }
-        reports = {
+        probe_results = {
             host: each
             for host in voters_listed_by
-            if voters_listed_by[host] and (each := facts[host].reports.get(group.service))
+            if voters_listed_by[host] and (each := facts[host].probe_results.get(group.service))
         }
         # Unlike a member whose first start was interrupted, a reinstalled host has no record of any rollout.
         blank = [
@@ -51,18 +51,18 @@ def require_old_majority(cluster: Cluster, steps: Sequence[Step], unrecorded: Se
             *(host for step in stops for host in step.unreachable),
             *unrecorded,
             *(host for host in blank if cluster.plan.address(host) in addresses),
-            *lost_majority.without_data(reports),
+            *lost_majority.without_data(probe_results),
         ]
-        survivors = [host for host in reports if host not in lost]
+        survivors = [host for host in probe_results if host not in lost]
         # If the other voters were a quorum, the survivors may have missed an acknowledged write.
         sizes = [len(voters_listed_by[host]) for host in survivors]
         is_minority = len(survivors) < len(lost) and any(size - len(survivors) >= majority(size) for size in sizes)
         # If a survivor is serving clients, the ensemble still has a quorum.
-        if is_minority and not lost_majority.is_served(reports, lost):
+        if is_minority and not lost_majority.is_served(probe_results, lost):
             raise RolloutError(
                 f"{group.service} has lost its majority with {listed(lost)}. A membership change would continue with the "
                 f"data of {listed(survivors)}, which may lack acknowledged writes. Repair the lost hosts, or else "
-                f"{lost_majority.WAY_OUT}"
+                f"{lost_majority.RESTORE_ADVICE}"
             )
 
 

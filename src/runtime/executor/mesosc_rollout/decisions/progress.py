@@ -13,7 +13,7 @@ from dataclasses import dataclass
 
 from ..base.errors import RolloutError
 from ..cluster.cluster import Cluster, Member
-from ..inputs.project import Project
+from ..inputs.compiled_output import CompiledOutput
 from ..inputs.records import Record, differences
 
 
@@ -35,7 +35,7 @@ def progress_of(cluster: Cluster) -> dict[tuple[str, str], Progress]:
 
 
 def _progress(member: Member) -> Progress:
-    project, group, host, facts = member.cluster.project, member.group, member.host, member.facts
+    compiled, group, host, facts = member.cluster.compiled, member.group, member.host, member.facts
     service, phases = group.service, group.phases
     deployed = facts.records.get(service)
     if deployed is None:
@@ -46,21 +46,21 @@ def _progress(member: Member) -> Progress:
         if host in group.existing_members and service in facts.removed_services:
             raise RolloutError(f"Another rollout has removed {service} from {host}. [[Replan]].")
         return Progress(0)
-    planned = [project.record(host, service, files) for files in phases]
+    planned = [compiled.record(host, service, files) for files in phases]
     # After an interrupted change, the service may run with either record, so the lower progress counts. But only the
     # deployed record is checked for drift: a pending one that isn't in the plan just makes the host repeat all phases.
     reached = [_phase_of(each, planned) for each in (deployed, member.pending_record or deployed)]
     if reached[0] > 0:
         return Progress(min(reached))
     changes = (
-        tuple(_drift(project, deployed, member.state_file_record)) if member.state_file_record else ("all settings",)
+        tuple(_drift(compiled, deployed, member.state_file_record)) if member.state_file_record else ("all settings",)
     )
-    if changes and project.plan.has_state_file:
+    if changes and compiled.plan.has_state_file:
         raise RolloutError(f"{service} on {host} has drifted from the plan: {', '.join(changes)}. [[Replan]].")
     return Progress(0, changes)
 
 
-def _drift(project: Project, deployed: Record, expected: Record) -> list[str]:
+def _drift(compiled: CompiledOutput, deployed: Record, expected: Record) -> list[str]:
     """The settings that differ from the expected ones.
 
     An import records servers under their node names. As in `mesosc plan`, a node name is equal to the node's address.
@@ -68,7 +68,7 @@ def _drift(project: Project, deployed: Record, expected: Record) -> list[str]:
     if not differences(deployed, expected):
         return []
     # `left` and `nodes` have the addresses of the removed and the declared nodes, by name.
-    addresses = {**project.plan.left, **project.plan.nodes}
+    addresses = {**compiled.plan.left, **compiled.plan.nodes}
     return differences(deployed.with_hosts(addresses), expected.with_hosts(addresses))
 
 

@@ -21,7 +21,7 @@ from ..base.errors import RolloutError
 from ..base.wording import by_key, listed
 from ..cluster.cluster import Cluster, Member
 from ..cluster.membership import quorum_in
-from ..facts.report import Report
+from ..facts.probe_result import ProbeResult
 from ..inputs.plan import EMPTY_STEP, Group, Step
 from ..inputs.state_file import State
 from . import master_logs
@@ -77,12 +77,12 @@ class RemainingSteps:
         if masters.service not in self.options.names("full_restart"):
             return steps
         hosts = [*masters.members, *(step.source for step in steps if step.group == masters.name)]
-        reports = {
-            host: self.cluster.find_report(host, masters.service) or Report("new")
+        probe_results = {
+            host: self.cluster.find_probe_result(host, masters.service) or ProbeResult("new")
             for host in hosts
             if host in self.facts
         }
-        return master_logs.restarted_together(steps, masters, reports)
+        return master_logs.restarted_together(steps, masters, probe_results)
 
     def _remaining(self, step: Step) -> Step:
         """A step of the plan, with the hosts that haven't taken it."""
@@ -170,7 +170,7 @@ class RemainingSteps:
         requested = self.options.names("resync") if group.voters else ()
         order = self.cluster.data_order(group)
         named = [host for host in group.members if f"{host}:{group.service}" in requested]
-        down = [host for host in group.members if host in requested and not order.reports[host].is_serving]
+        down = [host for host in group.members if host in requested and not order.probe_results[host].is_serving]
         return [host for host in [*named, *(host for host in down if not order.is_newest(host))] if host in self.facts]
 
     def _with_repairs(self, steps: list[Step], group: Group) -> list[Step]:
@@ -294,7 +294,7 @@ class RemainingSteps:
         The other members may still count its vote.
         """
         occupied = {host for host, _ in self.ownership.own}
-        return any(host in self.facts and host not in occupied for host in self.ownership.departed)
+        return any(host in self.facts and host not in occupied for host in self.ownership.former_hosts)
 
     def _is_full_restart(self, step: Step, steps: Sequence[Step]) -> bool:
         """Whether the operator's request for a full restart applies to the step.
@@ -351,7 +351,7 @@ class RemainingSteps:
         only one host: such a step announces no downtime, and is refused later if that host's vote is needed.
         """
         voters = self.cluster.members(group, group.voters if len(step.hosts) > 1 else ())
-        leaders = [each for each in voters if each.report.is_leader]
+        leaders = [each for each in voters if each.probe_result.is_leader]
         return [each.host for each in leaders or voters if each.may_lack_spare_vote]
 
     def _leftovers(self, steps: Sequence[Step]) -> Step:

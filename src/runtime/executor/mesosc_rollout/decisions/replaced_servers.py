@@ -83,11 +83,11 @@ class Overlap:
     def _usable_record(self) -> Record | None:
         """The record of the leaving server, if it is known to serve the ensemble's data."""
         service, facts = self.group.service, self.cluster.facts_of(self._leaver)
-        report = facts.leaving_voter_reports.get(service)
-        if report is None or not report.is_serving or report.status == "sole" or report.port_holder:
+        probe = facts.leaving_voter_probe_results.get(service)
+        if probe is None or not probe.is_serving or probe.status == "sole" or probe.port_holder:
             return None
-        members = [self.cluster.find_report(host, service) for host in self.group.members]
-        has_data = report.data == "present" and any(each and each.data_id == report.data_id for each in members)
+        members = [self.cluster.find_probe_result(host, service) for host in self.group.members]
+        has_data = probe.data == "present" and any(each and each.data_id == probe.data_id for each in members)
         return facts.records.get(service) if has_data and service not in facts.pending_records else None
 
     def _have_shared_quorum(self, leaving: Record) -> bool:

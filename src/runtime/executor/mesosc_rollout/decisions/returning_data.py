@@ -29,7 +29,7 @@ from ..base.wording import listed
 from ..cluster.cluster import Cluster
 from ..cluster.data_order import DataOrder
 from ..facts.facts import Facts
-from ..facts.report import NOT_RUNNING, Report
+from ..facts.probe_result import NOT_RUNNING, ProbeResult
 from ..inputs.plan import Group, Step
 from ..inputs.quorum import majority
 
@@ -117,8 +117,8 @@ class ReturningData:
                 f"To move the other copies aside and keep the data on {deployed}, add {flag('start_empty', role)}"
             )
 
-    def _order(self, reports: Mapping[str, Report]) -> DataOrder:
-        return DataOrder(self.cluster.ownership.owner, self.group, reports)
+    def _order(self, probe_results: Mapping[str, ProbeResult]) -> DataOrder:
+        return DataOrder(self.cluster.ownership.owner, self.group, probe_results)
 
     def _first_start(self, planned: Step) -> Step:
         """Starts the voters with data together, except those to which an interrupted run has already given their final files.
@@ -158,9 +158,11 @@ class ReturningData:
         return {host: self.cluster.facts[host] for host in self.group.voters if host in self.cluster.facts}
 
     @cached_property
-    def _deployed(self) -> dict[str, Report]:
+    def _deployed(self) -> dict[str, ProbeResult]:
         """The voters that are deployed now, because a removal was interrupted before them or a return was interrupted after them."""
-        return {each.host: each.report for each in self.cluster.members(self.group, self._voters) if each.has_joined}
+        return {
+            each.host: each.probe_result for each in self.cluster.members(self.group, self._voters) if each.has_joined
+        }
 
     @cached_property
     def _is_in_service(self) -> bool:
@@ -168,38 +170,40 @@ class ReturningData:
         return self.group.quorum.is_met_by(self._deployed) or any(each.is_serving for each in self._deployed.values())
 
     @cached_property
-    def _former(self) -> dict[str, Report]:
+    def _former(self) -> dict[str, ProbeResult]:
         """The voters that aren't deployed, but may have been members when the group was removed."""
         service = self.group.service
-        unused = {host: report for host, facts in self._voters.items() if (report := facts.leftover_data.get(service))}
+        unused = {host: probe for host, facts in self._voters.items() if (probe := facts.leftover_data.get(service))}
         newest = max((each.epoch or 0 for each in self._deployed.values()), default=-1)
 
-        def is_former(host: str, report: Report) -> bool:
+        def is_former(host: str, probe: ProbeResult) -> bool:
             ended = self.cluster.facts[host].removed_services
             if service not in ended:
                 # The host has no record of a removal, either because the service was renamed or because /var/lib/mesosc was lost.
                 # Its copy may be of any age, so it only counts if no voter is deployed, and a quorum of the copies has the same
                 # ID.
-                same = [other for other, each in unused.items() if each.data_id and each.data_id == report.data_id]
+                same = [other for other, each in unused.items() if each.data_id and each.data_id == probe.data_id]
                 return not self._deployed and self.group.quorum.is_met_by(same)
-            if self._deployed and all(each.data_id != report.data_id for each in self._deployed.values()):
+            if self._deployed and all(each.data_id != probe.data_id for each in self._deployed.values()):
                 return False
             quorum = ended[service]
             if quorum is None:
                 # Without a recorded quorum, the host may have left a group that kept running, so its data only counts
                 # if it is newer.
-                return report.data != "none" and (report.epoch or 0) > newest
+                return probe.data != "none" and (probe.epoch or 0) > newest
             # With a quorum above 0, the host was a member until the end, so the same epoch as the deployed voters' is enough. A
             # copy without an epoch can't be shown to be older: masters have none, and `_problem` reports data that can't be read.
-            return quorum > 0 and (report.epoch or newest) >= newest
+            return quorum > 0 and (probe.epoch or newest) >= newest
 
-        return {host: report for host, report in unused.items() if is_former(host, report)}
+        return {host: probe for host, probe in unused.items() if is_former(host, probe)}
 
     @cached_property
-    def _copies(self) -> dict[str, Report]:
-        reports = {**self._deployed, **self._former}
+    def _copies(self) -> dict[str, ProbeResult]:
+        probe_results = {**self._deployed, **self._former}
         return {
-            host: reports[host] for host in self.group.voters if host in reports and reports[host].data == "present"
+            host: probe_results[host]
+            for host in self.group.voters
+            if host in probe_results and probe_results[host].data == "present"
         }
 
     @cached_property
@@ -236,20 +240,22 @@ class ReturningData:
         """Whether the operator has put one log on all masters and requests a full restart; see `mesosc explain restore-masters`."""
         service = self.group.service
         unused = {host: facts.leftover_data.get(service) for host, facts in self._voters.items()}
-        reports = [self._deployed.get(host) or unused.get(host) for host in self.group.voters]
+        probe_results = [self._deployed.get(host) or unused.get(host) for host in self.group.voters]
         is_requested = self.group.is_masters and service in self.cluster.options.names("full_restart")
-        return is_requested and all(each and each.data == "present" and each.status in NOT_RUNNING for each in reports)
+        return is_requested and all(
+            each and each.data == "present" and each.status in NOT_RUNNING for each in probe_results
+        )
 
     def _problem(self) -> str:
         """Why a start with the copies could lose acknowledged writes; empty if it can't."""
         group, service = self.group, self.group.service
         if unreachable := [host for host in self.group.voters if host not in self.cluster.facts]:
             return f"{listed(unreachable)} can't be reached. Repair the connection, or declare another host"
-        for host, report in self._former.items():
-            if cause := report.why_unread(host):
+        for host, probe in self._former.items():
+            if cause := probe.why_unread(host):
                 return f"its data on {host} can't be checked: {cause}. Correct that, and [[again]]"
             # A pending record shows that an interrupted run of mesosc has started the service.
-            if report.status not in NOT_RUNNING and not self.cluster.member(self.group, host).pending_record:
+            if probe.status not in NOT_RUNNING and not self.cluster.member(self.group, host).pending_record:
                 return f"{service} was started on {host} without mesosc. Stop it, and [[again]]"
         if not self._copies:
             directory = next(iter(self._former.values())).data_detail
@@ -283,7 +289,7 @@ class ReturningData:
 
     def _is_used_elsewhere(self) -> bool:
         """Whether a running service has the same data ID. If so, the copies are outdated ones of an ensemble that still runs."""
-        used = {report.data_id for each in self.cluster.facts.values() for report in each.reports.values()}
+        used = {probe.data_id for each in self.cluster.facts.values() for probe in each.probe_results.values()}
         return bool(self._ids) and self._ids <= used
 
     @property

@@ -19,7 +19,7 @@ from dataclasses import dataclass
 from hashlib import sha256
 
 from ..base.passwords_generated import RELATED_WORD
-from .report import words_after
+from .probe_result import words_after
 
 _JVM_SIZE = re.compile(r"(-Xm[xsn]|-Xss)\d+[kKmMgGtT]?\b")
 _ASSIGNMENT = re.compile(r"(?:export |env )?(\w[\w.-]*) ?= ?([^=].*)")

@@ -11,18 +11,18 @@ from dataclasses import dataclass, field, replace
 from functools import lru_cache
 from ipaddress import ip_address
 
-from ..inputs.deployment import Deployment
+from ..inputs.history_entry import HistoryEntry
 from ..inputs.records import NewerFormatError, Record
 from .drift import FileDrift
 from .lock import Lock
 from .placed_files import record_in_place
-from .report import Report, parse_report, words_after
+from .probe_result import ProbeResult, parse_probe_result, words_after
 
 HOST_LISTS = ("machine ", "intended ")
 """The prefixes of the lines that list the hosts of a cluster."""
 
 BACKUP_LINE = re.compile(r"backup (\S+) (\w+)\.(\d+) (\S+) (\S+) (/.*)")
-"""`backup SERVICE CHANGE.TIME REASON ORIGIN PATH`"""
+"""`backup SERVICE CHANGE.TIME REASON STATE_DIGESTS PATH`"""
 
 UNDO_PHASES = ("reverting", "reverted", "undone")
 """If any host is in one of these phases, the restore is being undone."""
@@ -35,7 +35,7 @@ class DeployedBundle:
     """A bundle of node-level files that is on the host."""
 
     state: str
-    """`same` as in the project, `changed`, or `drifted`, which includes an interrupted change."""
+    """`same` as in the compiled output, `changed`, or `drifted`, which includes an interrupted change."""
     owner: str
     record: Record | None
     temporary_rules: str | None = None
@@ -52,7 +52,7 @@ class Backup:
     time: int
     """The time at which the run that ordered the backup began its steps."""
     reason: str
-    origin: str
+    state_digests: str
     """Digests of the cluster's state before the change; see decisions/backups.py."""
     path: str
 
@@ -131,10 +131,10 @@ class Facts:
     runs_with_stale_locks: frozenset[str] = frozenset()
     """The runs that have ended, but couldn't remove their lock from every host."""
 
-    # The services, compared with the project.
+    # The services, compared with the compiled output.
 
     files: Mapping[str, str] = field(default_factory=dict)
-    """The state of each service's files: `same` as in the project, `changed`, `new` on this host, or `off` if it must not run."""
+    """The state of each service's files: `same` as compiled, `changed`, `new` on this host, or `off` if it must not run."""
     drifted_services: frozenset[str] = frozenset()
     """The services whose files differ from those of their last rollout."""
     services_with_old_scripts: frozenset[str] = frozenset()
@@ -147,7 +147,7 @@ class Facts:
     """The services on this host that the plan removes from at least one host."""
     handover_blockers: tuple[tuple[str, str], ...] = ()
     """The imported services that can't be handed over, each with a message that gives the reason."""
-    reports: Mapping[str, Report] = field(default_factory=dict)
+    probe_results: Mapping[str, ProbeResult] = field(default_factory=dict)
     """The health and the data of each deployed service."""
     volatile_data: tuple[tuple[str, str, str], ...] = ()
     """The data directories that a reboot may erase: the service, `volatile` or `unknown`, and a description. Only read before a reboot."""
@@ -157,7 +157,7 @@ class Facts:
     owners: Mapping[str, str] = field(default_factory=dict)
     """The cluster that owns each deployed service. It is empty if an early version of mesosc deployed the service."""
     records: Mapping[str, Record] = field(default_factory=dict)
-    """The deployed configuration of each service, unless it equals the project's."""
+    """The deployed configuration of each service, unless it equals the compiled one."""
     pending_records: Mapping[str, Record] = field(default_factory=dict)
     """The configuration that an interrupted change was deploying, by service, or that of an earlier one if it is still in place."""
     records_on_disk: Mapping[str, Record] = field(default_factory=dict)
@@ -169,9 +169,9 @@ class Facts:
     If the whole group was removed, the value is its last quorum. It is 0 if other members kept the data, and None if that
     is unknown.
     """
-    deployments: tuple[Deployment, ...] = ()
-    """The latest deployment of each cluster."""
-    earlier_deployments: tuple[Deployment, ...] = ()
+    history_entries: tuple[HistoryEntry, ...] = ()
+    """The latest entry in each cluster's history."""
+    earlier_deployments: tuple[HistoryEntry, ...] = ()
     """The cluster, the goal and the commit of every recorded deployment. Only read if a service was removed from this host."""
 
     # The addresses of each cluster's hosts, by owner.
@@ -181,7 +181,7 @@ class Facts:
     pending_addresses: Mapping[str, frozenset[str]] = field(default_factory=dict)
     """The addresses in a rollout that has begun, but hasn't finished."""
     node_addresses: Mapping[str, frozenset[str]] = field(default_factory=dict)
-    """The addresses in either list that are listed with a node name. A departed host is listed by its address alone."""
+    """The addresses in either list that are listed with a node name. A former host is listed by its address alone."""
 
     # The progress of operations that a later run can resume.
 
@@ -191,7 +191,7 @@ class Facts:
     """The services that a restore has stopped, and that the start guard keeps from starting."""
     backups: tuple[Backup, ...] = ()
     restarts: tuple[RestartProgress, ...] = ()
-    displaced_tasks: tuple[int, str] = (0, "[]")
+    evicted_tasks: tuple[int, str] = (0, "[]")
     """On a master: the record of the tasks that have to return after a drain, as a version and JSON; see steps/relocation.py."""
 
     # The open connections, which are only read before a firewall changes.
@@ -205,11 +205,11 @@ class Facts:
 
     drift: tuple[FileDrift, ...] = ()
     """How the files of the drifted services and bundles differ."""
-    leftover_data: Mapping[str, Report] = field(default_factory=dict)
+    leftover_data: Mapping[str, ProbeResult] = field(default_factory=dict)
     """A probe of each voter that isn't deployed here yet, which shows any data that is left in its directories."""
-    unrecorded_members: Mapping[str, Report] = field(default_factory=dict)
+    unrecorded_members: Mapping[str, ProbeResult] = field(default_factory=dict)
     """A probe of each voter that is in the state file but has no files here, as on a reinstalled host."""
-    leaving_voter_reports: Mapping[str, Report] = field(default_factory=dict)
+    leaving_voter_probe_results: Mapping[str, ProbeResult] = field(default_factory=dict)
     """A probe of each leaving server whose vote the plan needs, unless its health checks are turned off."""
     missed_restore: frozenset[str] = frozenset()
     """The services whose data is from before the latest restore. `mark_late_members` infers that from all members."""
@@ -263,7 +263,9 @@ def parse_facts(host: str, lines: Sequence[str], time: float) -> Facts:
         disabled_services=output.value_set("disabled"),
         services_to_remove=output.value_set("left"),
         handover_blockers=_handover_blockers(output),
-        reports={service: report for service in files if (report := parse_report(service, output.lines, time))},
+        probe_results={
+            service: probe for service in files if (probe := parse_probe_result(service, output.lines, time))
+        },
         volatile_data=tuple((service, state, " ".join(text)) for service, state, *text in output.rows("storage")),
         owners={service: " ".join(owner) for service, *owner in output.rows("record")},
         removed_services=_removed_services(output),
@@ -283,8 +285,8 @@ def parse_backups(host: str, lines: Sequence[str]) -> list[Backup]:
     backups = []
     for line in lines:
         if match := BACKUP_LINE.fullmatch(line):
-            service, change, time, reason, origin, path = match.groups()
-            backups.append(Backup(host, service, change, int(time), reason, origin, path))
+            service, change, time, reason, state_digests, path = match.groups()
+            backups.append(Backup(host, service, change, int(time), reason, state_digests, path))
     return backups
 
 
@@ -297,14 +299,14 @@ def _stored_records(output: _Output) -> Facts:
         if (record := record_in_place(each, records.get(name), output.values(f"placed {name}")))
     }
     return Facts(
-        deployments=tuple(map(Deployment.parse, output.values("history"))),
+        history_entries=tuple(map(HistoryEntry.parse, output.values("history"))),
         records=records,
         pending_records={**pending, **{name: each for name, each in placed.items() if each is not records.get(name)}},
         records_on_disk=placed,
         bundles=_bundles(output),
         restores={service: RestoreProgress.parse(service, fields) for service, *fields in output.rows("restore")},
         restarts=_restarts(output),
-        displaced_tasks=_latest_displaced(output),
+        evicted_tasks=_latest_evictions(output),
     )
 
 
@@ -330,7 +332,7 @@ def _restarts(output: _Output) -> tuple[RestartProgress, ...]:
     )
 
 
-def _latest_displaced(output: _Output) -> tuple[int, str]:
+def _latest_evictions(output: _Output) -> tuple[int, str]:
     records = []
     for value in output.values("displaced"):
         version, apps = value.split(" ", 1)
@@ -361,10 +363,10 @@ def _removed_services(output: _Output) -> dict[str, int | None]:
     return quorums
 
 
-def _earlier_deployments(output: _Output) -> tuple[Deployment, ...]:
+def _earlier_deployments(output: _Output) -> tuple[HistoryEntry, ...]:
     """A deployment from outside a Git repository has no commit."""
     rows = output.rows("earlier")
-    return tuple(Deployment(cluster, goal=goal, commit="".join(commit)) for cluster, goal, *commit in rows)
+    return tuple(HistoryEntry(cluster, goal=goal, commit="".join(commit)) for cluster, goal, *commit in rows)
 
 
 def _connections(output: _Output) -> tuple[tuple[int, str], ...] | None:

@@ -9,7 +9,7 @@ from statistics import median_low
 
 from ..base.errors import RolloutError
 from ..inputs.types_generated import RequirementJson, Software
-from .report import words_after
+from .probe_result import words_after
 
 UNKNOWN = "unknown"
 

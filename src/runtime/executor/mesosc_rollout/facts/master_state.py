@@ -7,7 +7,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Literal
 
-from .report import words_after
+from .probe_result import words_after
 
 Json = Mapping[str, object]
 Absence = Literal["silent", "leaderless", "refused", "unreachable"]

@@ -1,7 +1,7 @@
 """The files on the controller: the plan, the records, the scripts and the state file.
 
-Suppose that a cluster file sets `maxClientCnxns = 200` for the ZooKeeper servers z1, z2 and z3, and is compiled to `out/`. That
-directory is the project, and `Project` in project.py is the way to most of these files:
+Suppose that a cluster file sets `maxClientCnxns = 200` for the ZooKeeper servers z1, z2 and z3, and is compiled to `out/`.
+`CompiledOutput` in compiled_output.py loads most of these files:
 
     plan.py         out/plan.json                   one step: restart z1, z2 and z3, while two others are healthy
     records.py      out/z1/.services/records        z1's new configuration, with the value 200

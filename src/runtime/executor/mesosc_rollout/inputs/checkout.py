@@ -1,6 +1,6 @@
-"""The files that the project was compiled from, and their place in Git. src/operations/output/sources.ts lists them.
+"""The source files of the compiled output, and their place in Git. src/operations/output/sources.ts lists them.
 
-The project is the output directory. Its file `.mesosc.sources` has these fields:
+`.mesosc.sources` in the output directory has these fields:
 
     files       the `path` and the `digest` of each source, beginning with the cluster file
     key         a digest of the random key in `.mesosc.key`, with which secrets are hashed so that they can't be guessed
@@ -23,7 +23,7 @@ from pathlib import Path
 
 from ..base.errors import RolloutError
 from ..base.wording import listed
-from .deployment import Deployment
+from .history_entry import HistoryEntry
 
 SOURCES = ".mesosc.sources"
 GAP = re.compile(rb"(?:\s+|(?:#|//)(?![ \t]*mesosc[ \t]*:)[^\n\r]*|/\*.*?\*/)*", re.DOTALL)
@@ -31,19 +31,19 @@ GAP = re.compile(rb"(?:\s+|(?:#|//)(?![ \t]*mesosc[ \t]*:)[^\n\r]*|/\*.*?\*/)*",
 
 
 class Checkout:
-    """The checkout that a project was compiled from.
+    """The checkout that an output directory was compiled from.
 
-    A project that was copied without its cluster file has no sources and no commit.
+    An output directory that was copied without its cluster file has no sources and no commit.
     """
 
-    def __init__(self, project: Path) -> None:
-        self.project = self.directory = project
+    def __init__(self, output_dir: Path) -> None:
+        self.output_dir = self.directory = output_dir
         self.overrides = self._key_digest = ""
         self._digests: dict[Path, tuple[str, bool]] = {}
         self._tokens: dict[Path, tuple[str, list[int]]] = {}
         try:
-            listing = json.loads(_read(project / SOURCES) or "{}")
-            files = [((project / each["path"]).resolve(), each) for each in listing.get("files", ())]
+            listing = json.loads(_read(output_dir / SOURCES) or "{}")
+            files = [((output_dir / each["path"]).resolve(), each) for each in listing.get("files", ())]
             self.overrides, self._key_digest = " ".join(listing.get("overrides", ())), listing.get("key", "")
             if files and _read(files[0][0]) is not None:
                 self.directory = files[0][0].parent
@@ -52,14 +52,14 @@ class Checkout:
                     if "tokens" in each:
                         self._tokens[path] = (each["tokens"], [int(length) for length in each["lengths"].split()])
         except (ValueError, KeyError, TypeError, AttributeError) as error:
-            raise RolloutError(f"{project / SOURCES} is damaged. [[Recompile]].") from error
+            raise RolloutError(f"{output_dir / SOURCES} is damaged. [[Recompile]].") from error
 
     def require_compiled(self) -> None:
-        """Refuses a project whose sources have changed since the compile.
+        """Refuses an output whose sources have changed since the compile.
 
         Missing files are ignored, because pipelines delete their secrets.
         """
-        key = _read(self.project / ".mesosc.key") or b""
+        key = _read(self.output_dir / ".mesosc.key") or b""
         changed = []
         for path, (expected, is_secret) in self._digests.items():
             content = _read(path)
@@ -98,7 +98,7 @@ class Checkout:
     def is_behind(self, commit: str) -> bool:
         return commit != self.commit and self._is_ancestor(self.commit, commit)
 
-    def contains(self, other: Deployment) -> bool:
+    def contains(self, other: HistoryEntry) -> bool:
         """Whether this checkout includes a deployment.
 
         Changes that were uncommitted in that deployment count if a later commit has them.
@@ -157,15 +157,15 @@ def _run_git(directory: Path, *words: str) -> str | None:
     return result.stdout.decode(errors="surrogateescape").rstrip("\n")
 
 
-def digest_aliases(project: Path) -> dict[str, str]:
+def digest_aliases(output_dir: Path) -> dict[str, str]:
     """Maps the digests of secrets in the hosts' records to the digests of the same secrets with the current `.mesosc.key`.
 
     It is empty unless the previous key was lost, and `mesosc certs --recover` has read the secrets back from the hosts.
     """
     try:
-        return dict(json.loads(_read(project / SOURCES) or "{}").get("aliases", {}))
+        return dict(json.loads(_read(output_dir / SOURCES) or "{}").get("aliases", {}))
     except (ValueError, TypeError, AttributeError) as error:
-        raise RolloutError(f"{project / SOURCES} is damaged. [[Recompile]].") from error
+        raise RolloutError(f"{output_dir / SOURCES} is damaged. [[Recompile]].") from error
 
 
 def _has_tokens(content: bytes, digest: str, lengths: list[int]) -> bool:

@@ -95,7 +95,7 @@ class Record:
         return Record(self.fields, service, self.kind)
 
     def with_hosts(self, hosts: Mapping[str, str]) -> Record:
-        """Renames the hosts in the options, and sorts lists of servers, like `withHosts` in src/compiler/record/compare.ts."""
+        """Renames the hosts in the options, and sorts lists of servers, like `withHosts` in src/readers/records/compare-values.ts."""
 
         def renamed(value: object) -> object:
             if isinstance(value, dict) and "host" in value:

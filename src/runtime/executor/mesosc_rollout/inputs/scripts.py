@@ -1,4 +1,4 @@
-"""Assembles the scripts that are sent to a host from the project's files, which store shared code only once.
+"""Assembles the scripts that are sent to a host from the compiled files, which store shared code only once.
 
 `[[Recompile]]` in a message is a placeholder for the advice to compile and run again (base/advice.py).
 """
@@ -12,7 +12,7 @@ from hashlib import sha256
 from ..base.errors import RolloutError
 
 Read = Callable[[str], bytes]
-"""Reads a file of the project."""
+"""Reads a file of the compiled output."""
 
 ANY_SERVICE = "tasks/host.sh"
 """The shared part of all host scripts, without the variables and files of any service."""

@@ -21,8 +21,8 @@ from ..base.advice import start_command, suggested_flag
 from ..base.errors import RolloutError
 from ..base.wording import listed
 from ..cluster import reachability
-from ..facts.report import NOT_RUNNING
-from ..inputs.deployment import MAINTENANCE
+from ..facts.probe_result import NOT_RUNNING
+from ..inputs.history_entry import MAINTENANCE
 from ..inputs.kinds import Action
 from ..inputs.plan import EMPTY_STEP, Group, Step
 from ..inputs.types_generated import Consent
@@ -111,9 +111,9 @@ class _MaintenancePlanner:
             self._restart()
 
     def _stop(self, group: Group) -> None:
-        reports = {host: self.cluster.report(host, group.service) for host in self._selected(group)}
-        # A report's `stop` is set after `mesosc stop`. A service that is down for another reason needs the step, to stay down.
-        hosts = [host for host, each in reports.items() if not each.stopped_by or each.status not in NOT_RUNNING]
+        probe_results = {host: self.cluster.probe_result(host, group.service) for host in self._selected(group)}
+        # `stopped_by` is set after `mesosc stop`. A service that is down for another reason needs the step, to stay down.
+        hosts = [host for host, each in probe_results.items() if not each.stopped_by or each.status not in NOT_RUNNING]
         if not hosts:
             return
         self._require_deployed(group, hosts)
@@ -146,16 +146,18 @@ class _MaintenancePlanner:
             step, text = replace(step, drains=True), f"{group.service}: drain and stop {listed(hosts)}"
         elif group.is_agents:
             text, reasons = f"{text}, and end all tasks there", reasons or [f"no master can drain {listed(hosts)}"]
-        may_serve = any(reports[host].status not in NOT_RUNNING for host in hosts)
+        may_serve = any(probe_results[host].status not in NOT_RUNNING for host in hosts)
         self._add("stop", text, [step], reasons if may_serve else ())
 
     def _start(self, group: Group) -> None:
-        hosts = [host for host in self._selected(group) if not self.cluster.report(host, group.service).is_serving]
+        hosts = [
+            host for host in self._selected(group) if not self.cluster.probe_result(host, group.service).is_serving
+        ]
         if undeployed := [host for host in hosts if not self._is_complete(host, group)]:
             self.warnings.append(f"{group.service} on {listed(undeployed)} awaits a rollout. [[Rollout]] to start it.")
         hosts = [host for host in hosts if host not in undeployed]
         # A voter that is running without a quorum serves once the others have started.
-        waiting = [host for host in group.voters if self.cluster.report(host, group.service).status == "starting"]
+        waiting = [host for host in group.voters if self.cluster.probe_result(host, group.service).status == "starting"]
         self.serving[group.name].update(hosts, waiting if hosts else ())
         step = replace(self._step("resume", group, hosts), needs_count=0, wait="together")
         if hosts and not self._can_serve(group):
@@ -288,7 +290,7 @@ class _MaintenancePlanner:
     def _interruption(self, step: Step) -> str:
         """The services that the step interrupts, as `mesosc apply` announces them for the same action."""
         group = self.run.plan.group(step.group)
-        leaders = {host for host in group.members if self.cluster.report(host, step.service).is_leader}
+        leaders = {host for host in group.members if self.cluster.probe_result(host, step.service).is_leader}
         verb, services = "interrupts", group.interrupts
         if step.needs_count < group.majority:
             services = group.interrupts_by_downtime
@@ -297,7 +299,7 @@ class _MaintenancePlanner:
         elif not leaders and services != group.interrupts_by_standby:
             verb = "may interrupt"
         is_disruptive = (step.kind.restarts_in_place or step.kind.takes_out_of_service) and not step.drains
-        may_serve = any(self.cluster.report(host, step.service).status not in NOT_RUNNING for host in step.hosts)
+        may_serve = any(self.cluster.probe_result(host, step.service).status not in NOT_RUNNING for host in step.hosts)
         return f"for {step.service}, this {verb} {services}" if services and is_disruptive and may_serve else ""
 
     def _order(self, steps: Sequence[Step]) -> str:
@@ -326,7 +328,7 @@ class _MaintenancePlanner:
             f"{host} also runs {service}, which isn't in this cluster file, so the effect on its cluster is unknown"
             for host in hosts
             for service in self.facts[host].owners
-            if self.run.project.record(host, service) is None
+            if self.run.compiled.record(host, service) is None
         ]
 
     def _outdated(self, step: Step) -> Iterator[str]:
@@ -387,7 +389,9 @@ class _MaintenancePlanner:
         """
         member = self.cluster.member(group, host)
         return (
-            group.service in member.facts.reports and member.pending_record is None and member.report.status != "paused"
+            group.service in member.facts.probe_results
+            and member.pending_record is None
+            and member.probe_result.status != "paused"
         )
 
     def _is_from_older_version(self, host: str, group: Group) -> bool:
@@ -397,7 +401,7 @@ class _MaintenancePlanner:
         """
         facts = self.facts[host]
         # A maintenance writes history under the cluster's name with a suffix. It deploys no scripts, so it doesn't count.
-        has_history = any(not each.cluster.endswith(MAINTENANCE) for each in facts.deployments)
+        has_history = any(not each.cluster.endswith(MAINTENANCE) for each in facts.history_entries)
         return group.service in facts.services_with_old_scripts or (
             facts.files[group.service] != "same" and not has_history
         )

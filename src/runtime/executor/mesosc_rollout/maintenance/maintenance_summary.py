@@ -78,8 +78,8 @@ def _after_failed_stop(run: Run) -> str:
 
 def _has_stopped(run: Run, index: int, host: str) -> bool:
     """A command that has failed or lost its connection may have taken the service out of service all the same."""
-    report = (run.final_health.get(host) or {}).get(run.step(index).service)
-    return run.done(index).get(host) is not None or bool(report and report.stopped_by)
+    probe = (run.final_health.get(host) or {}).get(run.step(index).service)
+    return run.done(index).get(host) is not None or bool(probe and probe.stopped_by)
 
 
 def _ends_restart(run: Run) -> bool:
@@ -108,8 +108,8 @@ def _drained_lines(run: Run) -> list[str]:
     """
     lines = []
     for step in [step for step in run.rollout.steps if step.drains and step.kind.starts]:
-        reports = {host: (run.final_health.get(host) or {}).get(step.service) for host in step.hosts}
-        if hosts := [host for host, each in reports.items() if each and each.status == "stopped"]:
+        probe_results = {host: (run.final_health.get(host) or {}).get(step.service) for host in step.hosts}
+        if hosts := [host for host, each in probe_results.items() if each and each.status == "stopped"]:
             start = start_command(step.service, hosts)
             lines.append(f"{step.service} on {listed(hosts)} stays down until you resume, or run {start}.")
     return lines

@@ -22,17 +22,17 @@ def describe(run: Run, step: Step) -> Iterator[str]:
     # A step that needs no other voter ends the service anyway, or only starts it.
     if not step.needs_count:
         return
-    reports = {host: run.cluster.report(host, step.service) for host in group.voters}
+    probe_results = {host: run.cluster.probe_result(host, step.service) for host in group.voters}
     for host in step.hosts:
-        if host in reports and reports[host].is_log_stalled:
+        if host in probe_results and probe_results[host].is_log_stalled:
             yield (
                 f"{host} has a stalled transaction log: if it is the leader, writes can pause until the others elect "
                 "a new one, for 30 s or more"
             )
     # The step relies on a voter while a different host is down.
-    needed = [host for host in reports if host in step.needs_of and step.hosts != (host,)]
+    needed = [host for host in probe_results if host in step.needs_of and step.hosts != (host,)]
     for cause, reason in UNCHECKED_REASONS.items():
-        if hosts := [host for host in needed if reports[host].log_unchecked_reason == cause]:
+        if hosts := [host for host in needed if probe_results[host].log_unchecked_reason == cause]:
             yield (
                 f"not checked: whether the transaction log of {listed(hosts)} is stalled ({reason}); "
                 "if it is, this step can halt all writes"

@@ -20,7 +20,7 @@ from functools import partial
 from itertools import repeat
 
 from ..base.wording import listed
-from ..facts.report import Report
+from ..facts.probe_result import ProbeResult
 from ..inputs.plan import Step
 from ..run import master_connections, restart_progress, review, schedule
 from ..run.run import Run
@@ -87,15 +87,15 @@ def rank(run: Run, steps: Sequence[Step], host: str) -> tuple[int, int, int, boo
 
     A leader that isn't the last host of its role causes a second election, because a later host takes over from it.
     """
-    reports = [(step, run.cluster.report(host, step.service)) for step in steps if host in step.host_set]
-    health = min({False: 0, None: 1, True: 2}[each.is_serving] for _, each in reports)
+    probe_results = [(step, run.cluster.probe_result(host, step.service)) for step in steps if host in step.host_set]
+    health = min({False: 0, None: 1, True: 2}[each.is_serving] for _, each in probe_results)
     # A master that its peers can't reach has no vote to lose, so it goes before the healthy ones.
-    if any(host in master_connections.cut_off(run, step.service) for step, _ in reports):
+    if any(host in master_connections.cut_off(run, step.service) for step, _ in probe_results):
         health = min(health, 1)
-    led = [step for step, each in reports if each.is_leader and len(step.hosts) > 1]
+    led = [step for step, each in probe_results if each.is_leader and len(step.hosts) > 1]
     # A step has only the hosts that are still to do. If those are this host and one other, the role no longer constrains the
     # order after this turn, so such a leader goes before other leaders.
-    settled_roles = sum(len(step.hosts) == 2 for step, _ in reports) if led else 0
+    settled_roles = sum(len(step.hosts) == 2 for step, _ in probe_results) if led else 0
     # The leader of the Mesos masters goes last, because all agents and frameworks have to register again
     # after an election of the masters.
     return health, len(led), -settled_roles, any(step.group == run.plan.masters.name for step in led)
@@ -117,7 +117,7 @@ class _Turn:
             self._act_on_services("start_service", Batch.gate_calls)
         else:
             self._act_on_services(f"{self.entry.action}_service", Batch.calls)
-        _note_reports(runner.run(), self.steps)
+        _note_probe_results(runner.run(), self.steps)
         for index in [index for index, step in self.steps.items() if step.ends_healthy]:
             check_health(runner, index + 1)
         if runner.run().maintenance["command"] == "restart":
@@ -188,18 +188,18 @@ class _Turn:
         action.on_each(hosts, partial(runner.perform, task, hosts=hosts, batch=hosts, step=step))
 
 
-def _note_reports(run: Run, steps: Mapping[int, Step]) -> None:
+def _note_probe_results(run: Run, steps: Mapping[int, Step]) -> None:
     """Updates the health that later health checks must see again.
 
     They require everything that was healthy before, which must not include a stopped service or the former ID of an agent.
     """
-    health, retired = dict(run.cluster.reports), set()
+    health, retired = dict(run.cluster.probe_results), set()
     for index, step in steps.items():
         for host, done in run.done(index).all().items():
-            before, now = health[host, step.service], done.report or Report("unknown")
+            before, now = health[host, step.service], done.probe_result or ProbeResult("unknown")
             retired.update({before.agent_id} - {now.agent_id})
             health[host, step.service] = now
-    run.cluster.note_reports(health)
+    run.cluster.note_probe_results(health)
     if master_state := run.master_state.get():
         run.master_state.put(
             replace(master_state, agents={key: each for key, each in master_state.agents.items() if key not in retired})

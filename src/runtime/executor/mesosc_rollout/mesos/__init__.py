@@ -12,7 +12,7 @@ a2, and then the masters:
 Some steps drain an agent: they end its tasks, and the frameworks start replacements elsewhere. steps/relocation.py then uses:
 
     jobs.py           groups the agent's tasks into apps: Marathon's `web` has 2 healthy tasks
-    displaced.py      records those apps on the masters' hosts, so that a later run can verify them too
+    evictions.py      records those apps on the masters' hosts, so that a later run can verify them too
     app_health.py     asks Marathon whether `web` is healthy again
     replacements.py   counts the tasks that are still missing
 

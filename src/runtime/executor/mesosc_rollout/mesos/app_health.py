@@ -1,6 +1,6 @@
-"""Asks each Marathon of the cluster file whether the apps that a drain has displaced are healthy again.
+"""Asks each Marathon of the cluster file whether the apps that a drain has evicted are healthy again.
 
-A drain kills the tasks on an agent, and displaced.py records their apps. Only Marathon's own hosts have its credentials, so
+A drain kills the tasks on an agent, and evictions.py records their apps. Only Marathon's own hosts have its credentials, so
 `calls` lists those hosts, and `await_apps` runs on them and stores an answer. The task that then queries the masters
 (steps/relocation.py) reads it with `take_answers`.
 
@@ -19,7 +19,7 @@ from ..facts.master_state import MasterState, matches_name
 from ..inputs.plan import Group
 from ..run.run import Run
 from ..run.task import Call, Task
-from .displaced import App, due_apps, recorded
+from .evictions import App, recorded, required_before_drain
 from .jobs import groups_of
 from .replacements import Wait, shortfall_of
 
@@ -27,12 +27,12 @@ from .replacements import Wait, shortfall_of
 @dataclass(frozen=True)
 class Answer:
     apps: Apps
-    proven: frozenset[str]
+    stable_ids: frozenset[str]
     """The IDs of the healthy tasks that have run long enough to rule out a crash loop."""
 
 
 @dataclass(frozen=True)
-class Answers:
+class MarathonAnswers:
     """What the frameworks have reported just before the masters are asked, by the pattern of their names."""
 
     by_name: Mapping[str, Answer | NoApps]
@@ -41,7 +41,7 @@ class Answers:
         found = (each for pattern, each in self.by_name.items() if matches_name(framework, pattern))
         return next(found, NoApps("mesosc only asks the Marathons of the cluster file"))
 
-    def covering(self, app: App, master_state: MasterState) -> Answer | NoApps:
+    def for_app(self, app: App, master_state: MasterState) -> Answer | NoApps:
         """The answer that applies to this app, or NoApps if only the master state can show its health.
 
         An app that Marathon doesn't list counts as deleted. But if the masters still list tasks of the app, Marathon's list
@@ -52,8 +52,8 @@ class Answers:
             return NoApps("it doesn't list them")
         return answer
 
-    def added_to(self, master_state: MasterState) -> MasterState:
-        """Gives the tasks the health that their framework has reported."""
+    def with_task_health(self, master_state: MasterState) -> MasterState:
+        """The master state, with the health that each task's framework has reported."""
         answers = [each for each in self.by_name.values() if isinstance(each, Answer)]
         health = {task.id: task.health for each in answers for task in each.apps.tasks}
         tasks = (replace(each, health=health.get(each.id, each.health)) for each in master_state.tasks)
@@ -74,7 +74,7 @@ def calls(run: Run, name: str) -> list[Call]:
 
 
 def await_apps(task: Task, wait: Wait, agents: Collection[str]) -> None:
-    """Waits until the displaced apps are healthy, and until the tasks on the next agents have been checked.
+    """Waits until the evicted apps are healthy, and until the tasks on the next agents have been checked.
 
     A new leader of Marathon starts without any results of health checks.
     """
@@ -100,19 +100,20 @@ def _await_group(task: Task, group: Group, wait: Wait, agents: Collection[str]) 
                 continue
             break
         affected = [each for each in apps.tasks if each.agent in agents]
-        # This updates `wait.proven`.
         wait.observe(apps.tasks)
-        # An app whose loss an earlier run has only warned about isn't due, unless the next drain kills more of its tasks.
-        due = due_apps(own, affected)
-        shortfalls = [shortfall_of(app, apps.wanted.get(app.name, 0), apps.tasks, wait.proven) for app in due]
+        # An app whose loss an earlier run has only warned about isn't required, unless the next drain kills more of its tasks.
+        required_apps = required_before_drain(own, affected)
+        shortfalls = [
+            shortfall_of(app, apps.wanted.get(app.name, 0), apps.tasks, wait.stable_ids) for app in required_apps
+        ]
         # `lacks` excuses the tasks of hosts whose drain is still unfinished, because a task may be pinned to its host.
         wait.shortfalls = list(filter(wait.lacks, shortfalls))
         if not wait.shortfalls and all(each.health != "undecided" for each in affected):
             break
-    return apps if isinstance(apps, NoApps) else Answer(apps, frozenset(wait.proven))
+    return apps if isinstance(apps, NoApps) else Answer(apps, frozenset(wait.stable_ids))
 
 
-def take_answers(run: Run) -> Answers:
+def take_answers(run: Run) -> MarathonAnswers:
     """Each answer is used once, because the next drain outdates it."""
     unchecked = NoApps("[[variable unchecked]] lists it")
     found: dict[str, Answer | NoApps] = {
@@ -123,7 +124,7 @@ def take_answers(run: Run) -> Answers:
             "none of its hosts can be reached"
         )
         _answers(run).put(None, group.framework_name)
-    return Answers(found)
+    return MarathonAnswers(found)
 
 
 def _marathons(run: Run) -> list[Group]:

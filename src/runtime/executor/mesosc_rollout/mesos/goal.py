@@ -17,7 +17,7 @@ from typing import Literal
 from ..base.errors import RolloutError
 from ..base.wording import listed
 from ..facts.master_state import MasterState
-from ..facts.report import Report
+from ..facts.probe_result import ProbeResult
 from ..inputs.plan import Group
 from ..run import schedule
 from ..run.run import Run, RunTable
@@ -174,10 +174,10 @@ def _still_dead(run: Run, master_state: MasterState | None) -> set[str]:
     }
 
 
-def require_no_cut_off_agents(run: Run, reports: Mapping[tuple[str, str], Report]) -> None:
-    """Fails if the health check after a step (`reports`) shows that an agent runs, although its host counts as dead."""
+def require_no_cut_off_agents(run: Run, probe_results: Mapping[tuple[str, str], ProbeResult]) -> None:
+    """Fails if the health check after a step (`probe_results`) shows that an agent runs, although its host counts as dead."""
     dead = _still_dead(run, run.master_state.get())
-    if hosts := [host for (host, _), each in reports.items() if each.agent_id in dead and each.is_serving]:
+    if hosts := [host for (host, _), each in probe_results.items() if each.agent_id in dead and each.is_serving]:
         raise RolloutError(
             f"The agents on {listed(hosts)} are running, but the masters couldn't connect to them, so their tasks may be lost. "
             "Check the network and the firewalls between them, and [[again]]."
@@ -253,7 +253,9 @@ class _Requirements:
             finished = [each for each in schedule.finished_groups(run) if each.is_agents and self._can_register(each)]
             # Without a leader, no agent passes that check, so the waiting ones count too.
             facts = map(run.cluster.facts_of, run.plan.masters.members)
-            was_led = any(each.reports.get(run.plan.masters.service, Report("unknown")).is_leader for each in facts)
+            was_led = any(
+                each.probe_results.get(run.plan.masters.service, ProbeResult("unknown")).is_leader for each in facts
+            )
             agents.update(_healthy_agents(run, finished, frozenset(run.rollout.selected), or_waiting=not was_led))
         return agents, count
 
@@ -271,7 +273,9 @@ class _Requirements:
         unsure = services.keys() - set(healthy.values())
         agents = {identity: host for identity, host in healthy.items() if identity in before.recovering}
         # The host of an agent that isn't known to be healthy is found by the ID that it has reported, or else by its address.
-        by_id = {report.agent_id: host for host in unsure if (report := run.cluster.find_report(host, services[host]))}
+        by_id = {
+            probe.agent_id: host for host in unsure if (probe := run.cluster.find_probe_result(host, services[host]))
+        }
         for identity, agent in before.agents.items():
             by_address = (host for host in unsure if agent.runs_on(host, run.plan.address(host)))
             host = healthy.get(identity) or by_id.get(identity) or next(by_address, "")
@@ -284,23 +288,25 @@ class _Requirements:
     def doubtful_hosts(self) -> frozenset[str]:
         run = self.run
         groups = [group for group in run.plan.groups if group.is_agents and self.affects_all]
-        reports = {host: run.cluster.find_report(host, group.service) for group in groups for host in group.members}
-        silent = frozenset(host for host, report in reports.items() if report and report.status == "unknown")
+        probe_results = {
+            host: run.cluster.find_probe_result(host, group.service) for group in groups for host in group.members
+        }
+        silent = frozenset(host for host, probe in probe_results.items() if probe and probe.status == "unknown")
         # An agent isn't doubtful if an earlier step has restarted it, and it was healthy then.
         return silent.difference(_healthy_agents(run, groups, silent).values())
 
     def is_doubtful(self, framework: Group) -> bool:
         hosts = [host for host in framework.members if not self._was_down(host, framework.service)]
-        reports = [self.run.cluster.report(host, framework.service) for host in hosts]
-        return self.affects_all and all(each.status in ("unknown", "unreachable") for each in reports)
+        probe_results = [self.run.cluster.probe_result(host, framework.service) for host in hosts]
+        return self.affects_all and all(each.status in ("unknown", "unreachable") for each in probe_results)
 
     def _was_down(self, host: str, service: str) -> bool:
         """Whether a service is known to have been down before the step, although the leader may not have noticed that yet."""
-        report = self.run.cluster.find_report(host, service)
-        if report is None or not report.is_reached:
+        probe = self.run.cluster.find_probe_result(host, service)
+        if probe is None or not probe.is_reached:
             return self.run.cluster.is_down(host)
-        # After a rollback, the latest report may show the damage that the step did, so only an earlier report counts.
-        return report.is_serving is False and report.time <= self.first_change
+        # After a rollback, the latest probe may show the damage that the step did, so only an earlier probe counts.
+        return probe.is_serving is False and probe.time <= self.first_change
 
     def _requires_framework(self, group: Group) -> bool:
         can_return = not all(self._was_down(host, group.service) for host in group.members)
@@ -328,7 +334,7 @@ class _Requirements:
 def _may_run(run: Run, group: Group) -> bool:
     """Whether any member may be running. If all are down, their own health checks report that sooner than the masters would."""
     hosts = run.cluster.reached.intersection(run.rollout.selected, group.members)
-    return any(run.cluster.report(host, group.service).is_serving is not False for host in hosts)
+    return any(run.cluster.probe_result(host, group.service).is_serving is not False for host in hosts)
 
 
 def _is_active(group: Group, master_state: MasterState, before: MasterState | None) -> bool:
@@ -348,12 +354,14 @@ def _healthy_agents(
     """The hosts of the cluster file's healthy agents, by ID. `or_waiting` adds those that haven't found a master."""
     agents = {}
     for group in groups:
-        reports = {host: run.cluster.find_report(host, group.service) for host in group.members if host in hosts}
+        probe_results = {
+            host: run.cluster.find_probe_result(host, group.service) for host in group.members if host in hosts
+        }
         for index in [index for index, step in enumerate(run.rollout.steps) if step.group == group.name]:
-            reports.update({host: done.report for host, done in run.done(index).all().items()})
-        for host, report in reports.items():
-            if report and report.agent_id and (report.is_serving or (or_waiting and report.status == "starting")):
-                agents[report.agent_id] = host
+            probe_results.update({host: done.probe_result for host, done in run.done(index).all().items()})
+        for host, probe in probe_results.items():
+            if probe and probe.agent_id and (probe.is_serving or (or_waiting and probe.status == "starting")):
+                agents[probe.agent_id] = host
     return agents
 
 

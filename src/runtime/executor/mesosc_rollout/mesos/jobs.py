@@ -18,7 +18,7 @@ from ..facts.master_state import MasterState, MesosTask
 from ..inputs.plan import Group, Step
 from ..run.run import Run, RunTable
 from ..run.task import Call, Task
-from .displaced import App
+from .evictions import App
 
 NO_RERUN = "Chronos doesn't run a killed job again before its next schedule."
 
@@ -86,8 +86,10 @@ def calls(run: Run) -> list[Call]:
     has_agents = any(each.is_agents for each in plan.groups)
     if not (run.scope.is_dry_run and may_drain and has_agents):
         return []
-    reports = {host: facts.reports.get(masters.service) for host, facts in run.cluster.gathered.all().items()}
-    return [Call("list_tasks", host) for host, report in reports.items() if report and report.is_serving][:1]
+    probe_results = {
+        host: facts.probe_results.get(masters.service) for host, facts in run.cluster.gathered_facts.all().items()
+    }
+    return [Call("list_tasks", host) for host, probe in probe_results.items() if probe and probe.is_serving][:1]
 
 
 def list_tasks(task: Task) -> None:
@@ -97,7 +99,7 @@ def list_tasks(task: Task) -> None:
 
 def warnings(run: Run, steps: Sequence[Step]) -> list[str]:
     drains = [step for step in steps if step.drains]
-    drained = {host: run.cluster.report(host, step.service).agent_id for step in drains for host in step.hosts}
+    drained = {host: run.cluster.probe_result(host, step.service).agent_id for step in drains for host in step.hosts}
     master_states = _master_state(run).get()
     if not drained or master_states is None:
         return []

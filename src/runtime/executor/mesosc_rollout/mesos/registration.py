@@ -84,13 +84,19 @@ def _recoveries(run: Run) -> list[str]:
     group = next(filter(run.cluster.lacks_quorum, run.plan.groups), None)
     if group is None:
         return []
-    reports, order = run.cluster.voter_reports(group), run.cluster.data_order(group)
+    probe_results, order = run.cluster.voter_probe_results(group), run.cluster.data_order(group)
     # Only members with the current data should be started, which the ID that mesosc stores with the data shows. If no member
     # has an ID, as after the masters' replicated log was restored by hand, any data counts.
-    current = order.hosts("current") if order.ids else [host for host in reports if reports[host].data == "present"]
+    current = (
+        order.hosts("current")
+        if order.ids
+        else [host for host in probe_results if probe_results[host].data == "present"]
+    )
     # `stop` is set if the operator has stopped the service on purpose, with `mesosc stop`.
     stopped = [
-        host for host, each in reports.items() if each.status == "stopped" and host in current and not each.stopped_by
+        host
+        for host, each in probe_results.items()
+        if each.status == "stopped" and host in current and not each.stopped_by
     ]
     start = [f"{placeholder('Start', group.service, *stopped)}, and [[again]]."] if stopped else []
     return [*start, run.cluster.advice_without_quorum(group)]
@@ -133,12 +139,12 @@ def await_registered(task: Task, index: int | None = None) -> None:
 def _relapsed(task: Task, index: int, done: Mapping[str, Done], first: MasterState) -> list[str]:
     task.run.controller.sleep(CANARY_SECONDS)
     later = list_agents(task, index, "It is unknown whether the agents have stayed registered.")
-    ids = {host: each.report.agent_id for host, each in done.items() if each.report}
+    ids = {host: each.probe_result.agent_id for host, each in done.items() if each.probe_result}
     return [host for host, identity in ids.items() if later.agents.get(identity) != first.agents[identity]]
 
 
 def _is_registered(done: Done, master_state: MasterState, since: int) -> bool:
-    agent = master_state.agents.get(done.report.agent_id) if done.report else None
+    agent = master_state.agents.get(done.probe_result.agent_id) if done.probe_result else None
     return agent is not None and agent.is_present and agent.registered >= since
 
 

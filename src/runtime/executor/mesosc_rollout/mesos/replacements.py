@@ -8,7 +8,7 @@ from dataclasses import dataclass, field
 from ..base.wording import listed
 from ..facts.master_state import MesosTask
 from ..run.run import Run
-from .displaced import App
+from .evictions import App
 
 RELOCATION_SECONDS = 60
 """How long the frameworks get to start the replacements."""
@@ -23,8 +23,7 @@ class Shortfall:
     unhealthy: int
     undecided: int
     """How many running tasks haven't passed a health check yet."""
-    unproven: int
-    """How many healthy tasks haven't run long enough yet."""
+    not_yet_stable: int
     crashes: int = 0
 
     @property
@@ -50,10 +49,10 @@ class Wait:
     run: Run
     seconds: int
     """How long a task has to run before it counts, because a crash loop has running tasks too."""
-    resumed: Collection[str]
-    """The hosts that continue an earlier drain. A task may be pinned to its host, so their tasks aren't required."""
-    proven: set[str] = field(default_factory=set)
-    """The IDs of the tasks that count."""
+    undrained_hosts: Collection[str]
+    """An interrupted run may have killed tasks there. Those aren't required yet, because a task may be pinned to its host."""
+    stable_ids: set[str] = field(default_factory=set)
+    """The healthy tasks that have run for `seconds`."""
     shortfalls: Sequence[Shortfall] = ()
     _first_seen: dict[MesosTask, float] = field(default_factory=dict)
 
@@ -77,26 +76,26 @@ class Wait:
         now = self.run.controller.now()
         self._first_seen = {each: self._first_seen.get(each, now) for each in running if each.health != "unhealthy"}
         lasting = [each for each, time in self._first_seen.items() if now - time >= self.seconds]
-        self.proven = {each.id for each in lasting if each.is_up}
+        self.stable_ids = {each.id for each in lasting if each.is_up}
 
     def lacks(self, shortfall: Shortfall) -> bool:
         return shortfall.missing > self._excused(shortfall.app)
 
     def _is_starting(self, shortfall: Shortfall) -> bool:
-        starting = shortfall.undecided + shortfall.unproven
+        starting = shortfall.undecided + shortfall.not_yet_stable
         return not shortfall.crashes and shortfall.missing - starting <= self._excused(shortfall.app)
 
     def _excused(self, app: App) -> int:
-        return sum(app.killed.get(host, 0) for host in self.resumed)
+        return sum(app.killed.get(host, 0) for host in self.undrained_hosts)
 
 
-def shortfall_of(app: App, wanted: int | None, running: Sequence[MesosTask], proven: Collection[str]) -> Shortfall:
+def shortfall_of(app: App, wanted: int | None, running: Sequence[MesosTask], stable_ids: Collection[str]) -> Shortfall:
     """`wanted` is the framework's intended number of tasks, if that is known.
 
     An app that lacked tasks before the drain, for example for want of agents, only has to return to that state.
     """
     own, required = app.select(running), app.count if wanted is None else min(app.count, wanted)
     healthy = [each for each in own if each.is_up]
-    counted = sum(each.id in proven for each in healthy)
+    counted = sum(each.id in stable_ids for each in healthy)
     unhealthy, undecided = (sum(each.health == health for each in own) for health in ("unhealthy", "undecided"))
     return Shortfall(app, required, required - counted, unhealthy, undecided, len(healthy) - counted)

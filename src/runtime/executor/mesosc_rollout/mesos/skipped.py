@@ -33,12 +33,12 @@ def calls(run: Run) -> list[Call]:
 
     It runs before the plan is compared with the hosts, so it has to consider all planned steps, even those that are already done.
     """
-    facts, masters = run.cluster.gathered.all(), run.plan.masters
+    facts, masters = run.cluster.gathered_facts.all(), run.plan.masters
     if run.scope.is_restore or not _candidates(run):
         return []
     possible = [host for host in masters.existing_members if host not in facts or not facts[host].unreachable]
-    reports = {host: facts[host].reports.get(masters.service) for host in possible if host in facts}
-    healthy = [host for host, report in reports.items() if report and report.is_serving]
+    probe_results = {host: facts[host].probe_results.get(masters.service) for host in possible if host in facts}
+    healthy = [host for host, probe in probe_results.items() if probe and probe.is_serving]
     return [Call("find_registered", host) for host in [*healthy, *possible][:1]]
 
 
@@ -104,7 +104,7 @@ def _threats(run: Run, steps: Sequence[Step]) -> dict[str, Step]:
             host for group in plan.groups if group.is_agents or group.framework_name for host in group.existing_members
         ]
         skipped = [host for host in users if host not in reached and host not in found]
-        found.update({host: joins for host in skipped if any(map(is_firewall, run.project.bundles(host)))})
+        found.update({host: joins for host in skipped if any(map(is_firewall, run.compiled.bundles(host)))})
     return found if plan.masters.existing_members else {}
 
 
@@ -120,8 +120,10 @@ def _hosts_in_use(task: Task, master_state: MasterState) -> frozenset[str] | Non
     """
     run = task.run
     names = {name: host for host in run.plan.nodes for name in (host, run.plan.address(host))}
-    reports = [report for facts in run.cluster.gathered.all().values() for report in facts.reports.values()]
-    known, candidates = {each.agent_id for each in reports}, _candidates(run)
+    probe_results = [
+        probe for facts in run.cluster.gathered_facts.all().values() for probe in facts.probe_results.values()
+    ]
+    known, candidates = {each.agent_id for each in probe_results}, _candidates(run)
     # An agent whose ID a reachable host has reported isn't skipped. Of the others, the leader may still list some whose hosts
     # are dead, so this master tries to connect to each.
     agents = [each for identity, each in master_state.agents.items() if each.is_present and identity not in known]

@@ -14,9 +14,9 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 
 from ..base.store import Table
-from ..cluster.cluster import Reports
+from ..cluster.cluster import ProbeResults
 from ..facts.master_state import MasterState, NoMasterState
-from ..facts.report import Report
+from ..facts.probe_result import ProbeResult
 from ..run import schedule
 from ..run.run import Run
 from ..run.task import Task
@@ -56,9 +56,9 @@ def stalled_masters(run: Run, index: int) -> Table[bool]:
 
 
 class Watch:
-    """The wait at one checkpoint. `changed` has the report of each service that the step has restarted, by host and service."""
+    """The wait at one checkpoint. `changed` has the probe of each service that the step has restarted, by host and service."""
 
-    def __init__(self, run: Run, index: int, goal: Goal, changed: Mapping[tuple[str, str], Report]) -> None:
+    def __init__(self, run: Run, index: int, goal: Goal, changed: Mapping[tuple[str, str], ProbeResult]) -> None:
         self.run, self.goal, self.changed = run, goal, changed
         self.verdicts: Table[Verdict] = Table(run.store, f"verdicts{index}")
         self.start: Table[float] = Table(run.store, f"watch{index}")
@@ -101,10 +101,10 @@ class Watch:
         for (host, service), then in self.changed.items():
             if host != task.host.name or self.stalled.get(host):
                 continue
-            report = task.host.probe(service)
-            if not report.has_exited_since(then):
-                self._track_readiness(host, report)
-            elif self._has_stalled(host, report):
+            probe = task.host.probe(service)
+            if not probe.has_exited_since(then):
+                self._track_readiness(host, probe)
+            elif self._has_stalled(host, probe):
                 self.stalled.put(True, host)
             else:
                 # The log is read now, because the checkpoint's own probe may find the service running again before its
@@ -113,13 +113,13 @@ class Watch:
                 return Verdict([f"{service} on {host} has exited since its restart."], has_exit=True)
         return None
 
-    def _track_readiness(self, host: str, report: Report) -> None:
-        if report.is_serving:
+    def _track_readiness(self, host: str, probe: ProbeResult) -> None:
+        if probe.is_serving:
             self.unready_since.put(None, host)
-        elif report.status == "starting" and self.unready_since.get(host) is None:
-            self.unready_since.put(report.time, host)
+        elif probe.status == "starting" and self.unready_since.get(host) is None:
+            self.unready_since.put(probe.time, host)
 
-    def _has_stalled(self, host: str, report: Report) -> bool:
+    def _has_stalled(self, host: str, probe: ProbeResult) -> bool:
         """Whether a master has exited because of a race in Mesos, so that the next leader can validate the settings.
 
         When the old leader's session expires, the masters reconnect to each other. That can drop the new leader's first read
@@ -130,7 +130,7 @@ class Watch:
         # A leader that still has the old settings would validate nothing.
         are_all_changed = all((each, masters.service) in self.changed for each in masters.members)
         has_successor = are_all_changed and len(self.stalled.names()) + 1 < len(masters.members)
-        return has_successor and since is not None and report.time - since >= STALL_SECONDS
+        return has_successor and since is not None and probe.time - since >= STALL_SECONDS
 
     def _poll(self, task: Task, *, is_overdue: bool) -> Verdict | None:
         first = task.host.master_state("agents", "frameworks")
@@ -168,7 +168,7 @@ def stays(task: Task, goal: Goal, first: MasterState) -> list[str]:
     return problems
 
 
-def with_framework_leaders(run: Run, health: Reports) -> Reports:
+def with_framework_leaders(run: Run, health: ProbeResults) -> ProbeResults:
     """Marks the leading instance of each framework.
 
     All instances answer health checks alike, so only the masters report which one leads.
@@ -179,8 +179,8 @@ def with_framework_leaders(run: Run, health: Reports) -> Reports:
             each for each in (master_state.frameworks if master_state else ()) if each.has_name(group.framework_name)
         ]
         for host in group.members:
-            report = health.get((host, group.service))
-            if report is not None and report.status in ("working", "leading"):
+            probe = health.get((host, group.service))
+            if probe is not None and probe.status in ("working", "leading"):
                 leads = any(each.runs_on(host, run.plan.address(host)) for each in active)
-                marked[host, group.service] = replace(report, status="leading" if leads else "working")
+                marked[host, group.service] = replace(probe, status="leading" if leads else "working")
     return marked

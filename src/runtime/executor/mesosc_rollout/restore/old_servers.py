@@ -26,9 +26,9 @@ class OldServers:
     def __init__(self, cluster: Cluster, plan: RestorePlan) -> None:
         self.cluster, self.plan, self.facts, self.ownership = cluster, plan, cluster.facts, cluster.ownership
         self._nodes = {address: name for name, address in cluster.plan.nodes.items()}
-        self._state = cluster.project.read_state()
+        self._state = cluster.compiled.read_state()
         self._retired = {record.address for record in self._state if "ended" in record.fields and _is_server(record)}
-        self._is_clone = plan.origin != (cluster.plan.cluster, plan.ensemble)
+        self._is_clone = plan.backup_source != (cluster.plan.cluster, plan.ensemble)
         known = self._known_records()
         roles = {plan.ensemble, *self._former_names(known)}
         self.records = [(host, record) for host, record in known if _role(record) in roles]
@@ -77,8 +77,7 @@ class OldServers:
         """
         # `removed_services` has the last quorum of the ensemble if all members were removed, and otherwise 0 or None.
         quorums = [facts.removed_services.get(self.plan.services.get(host, "")) for host, facts in self.facts.items()]
-        # Departed hosts are no longer in the cluster file, but may still have its services.
-        is_complete = all(host in self.facts for host in self.ownership.departed)
+        is_complete = all(host in self.facts for host in self.ownership.former_hosts)
         is_backup_from_node = self.plan.node in self.cluster.plan.nodes
         return any(quorums) and is_complete and is_backup_from_node
 
@@ -117,7 +116,7 @@ class OldServers:
     def _risk_of_return(self, host: str) -> str:
         """What the server could do when it returns with its old data, as the end of a sentence; empty if it is harmless."""
         node, service = next(iter(self.plan.services.items()))
-        planned = self.cluster.project.record(node, service)
+        planned = self.cluster.compiled.record(node, service)
         old = [record for owner, record in self.records if host in (owner, *self._voters(record))]
         has_other_voters = planned and any(record.voter_addresses != planned.voter_addresses for record in old)
         if host not in self.plan.services:
@@ -164,8 +163,8 @@ class OldServers:
 
         Raises RolloutError if a server belongs to another ensemble that still exists.
         """
-        project = self.cluster.project
-        planned = [project.record(host, group.service) for group in self.cluster.plan.groups for host in group.members]
+        compiled = self.cluster.compiled
+        planned = [compiled.record(host, group.service) for group in self.cluster.plan.groups for host in group.members]
         others = {_role(record) for record in planned if record} - {self.plan.ensemble}
         own = [(host, record) for host, record in known if self.plan.services.get(host) == record.name]
         for host, record in own:

@@ -27,7 +27,7 @@ class Archive:
 @dataclass(frozen=True)
 class RestorePlan:
     ensemble: str
-    origin: tuple[str, str]
+    backup_source: tuple[str, str]
     """The cluster and the ensemble that the backup is from."""
     node: str
     """The server that the backup is from."""
@@ -67,7 +67,7 @@ def read_restore_plan(run: Run) -> RestorePlan:
         voters = tuple(server["node"] for server in plan["servers"] if server["isVoter"])
         return RestorePlan(
             ensemble=plan["ensemble"],
-            origin=(plan["backup"]["cluster"], plan["backup"]["ensemble"]),
+            backup_source=(plan["backup"]["cluster"], plan["backup"]["ensemble"]),
             node=plan["backup"]["node"],
             time=plan["backup"]["time"],
             epoch=int(plan["backup"].get("zxid", "0"), 16) >> 32,
@@ -82,7 +82,7 @@ def read_restore_plan(run: Run) -> RestorePlan:
             declared_clients=tuple(f"{each['name']}: {each['action']}" for each in plan.get("declaredClients", ())),
         )
     except (ValueError, KeyError, TypeError) as error:
-        raise RolloutError(f"{run.project.directory}/restore.json is damaged ({error}). {RUN_AGAIN}") from error
+        raise RolloutError(f"{run.compiled.directory}/restore.json is damaged ({error}). {RUN_AGAIN}") from error
 
 
 def _sha256(path: Path) -> str:

@@ -23,7 +23,7 @@ from ..cluster.data_order import restored_data_id
 from ..decisions.bundles import BundleChange, bundle_changes
 from ..decisions.firewall import FirewallPlanner, is_firewall
 from ..facts.facts import UNDO_PHASES, Facts, RestoreProgress
-from ..facts.report import Report
+from ..facts.probe_result import ProbeResult
 from ..inputs.plan import Step
 from ..inputs.quorum import majority
 from ..inputs.records import differences
@@ -32,7 +32,7 @@ from ..run import history, preflight, review, stopped
 from ..run.preflight import Preflight
 from ..run.run import Rollout, Run, RunTable
 from ..run.task import Result, Task
-from ..stages.find_steps import departed_warnings, rollout_of
+from ..stages.find_steps import former_host_warnings, rollout_of
 from ..stages.gather import gather
 from .old_servers import OldServers
 from .restore_plan import Archive, RestorePlan, read_restore_plan
@@ -106,7 +106,7 @@ class Restore:
 
 
 def gather_and_probe(task: Task, *, has_seen_others: bool = False) -> Result:
-    """Gathers a host's facts. It also probes a server, because the facts have no report for a host without records.
+    """Gathers a host's facts. It also probes a server, because the facts have no probe of a host without records.
 
     `has_seen_others` is set in the second pass, which can compare a lock with those on the other hosts (stages/gather.py).
     """
@@ -116,10 +116,12 @@ def gather_and_probe(task: Task, *, has_seen_others: bool = False) -> Result:
     if facts.unreachable:
         return result
     if service is not None and not facts.problem:
-        run.cluster.gathered.put(replace(facts, reports={**facts.reports, service: host.probe(service)}), host.name)
+        run.cluster.gathered_facts.put(
+            replace(facts, probe_results={**facts.probe_results, service: host.probe(service)}), host.name
+        )
     elif service is None and facts.problem:
         # An agent with a full disk must not prevent a restore.
-        run.cluster.gathered.put(replace(facts, unreachable=facts.problem), host.name)
+        run.cluster.gathered_facts.put(replace(facts, unreachable=facts.problem), host.name)
     return result
 
 
@@ -164,7 +166,7 @@ class RestorePlanner:
         self.run, self.plan = run, read_restore_plan(run)
         self.facts, self.old = run.cluster.facts, OldServers(run.cluster, self.plan)
         reached = {host: service for host, service in self.plan.services.items() if host in self.facts}
-        self.reports = {host: self.facts[host].reports[service] for host, service in reached.items()}
+        self.probe_results = {host: self.facts[host].probe_results[service] for host, service in reached.items()}
         found = {host: self.facts[host].restores.get(service) for host, service in reached.items()}
         self.progress = {host: each for host, each in found.items() if each}
 
@@ -180,8 +182,8 @@ class RestorePlanner:
         self.require_known_direction(undoing)
         own = {host: each for host, each in self.progress.items() if each.epoch == epoch}
         has_started = any(each.has_reached("started") for each in own.values())
-        servers = {host: own.get(host) for host in self.reports if not self.is_late(host, epoch, has_started)}
-        joined = [host for host, report in self.reports.items() if report.data_id == restored_data_id(epoch)]
+        servers = {host: own.get(host) for host in self.probe_results if not self.is_late(host, epoch, has_started)}
+        joined = [host for host, probe in self.probe_results.items() if probe.data_id == restored_data_id(epoch)]
         left_out = tuple(host for host in self.plan.services if host not in servers and host not in joined)
         restore = Restore(self.plan, archive, epoch, not resumed, servers, self.old.to_retire(), left_out, phases)
         # Once a server has finished, the restored ensemble has had a quorum, and the remaining servers only have to follow.
@@ -248,20 +250,20 @@ class RestorePlanner:
         It also grows with the clock, to exceed the epochs of the servers that can't be reached.
         """
         restored = [each.epoch for facts in self.facts.values() for each in facts.restores.values()]
-        highest = max([self.plan.epoch, *restored, *(each.epoch or 0 for each in self.reports.values())])
+        highest = max([self.plan.epoch, *restored, *(each.epoch or 0 for each in self.probe_results.values())])
         return max(int(self.run.controller.now()) - YEAR_2020, highest + EPOCH_MARGIN)
 
     def is_late(self, host: str, epoch: int, has_started: bool) -> bool:
         """Whether the server may have acknowledged writes of the restored ensemble, which the backup would erase."""
-        progress, report = self.progress.get(host), self.reports[host]
+        progress, probe = self.progress.get(host), self.probe_results[host]
         # A held server was stopped by a restore, and hasn't been allowed to start since.
         if self.plan.services[host] in self.facts[host].stopped_for_restore:
             return False
         if progress and progress.epoch == epoch and progress.has_reached("stopped"):
             # If it has started and then lost its data, any writes that it acknowledged in between are missing from the backup.
-            return progress.has_reached("started") and report.data in NO_DATA
+            return progress.has_reached("started") and probe.data in NO_DATA
         # This restore never stopped the server, so it may have joined the restored servers by itself.
-        return has_started or (report.epoch or 0) > epoch
+        return has_started or (probe.epoch or 0) > epoch
 
     def require_quorum(self, restore: Restore) -> None:
         voters = [host for host in self.plan.voters if host in restore.servers]
@@ -294,9 +296,9 @@ class RestorePlanner:
 
     def require_healthy(self, restore: Restore) -> None:
         """Requires a healthy server if the restore has already finished in an earlier run."""
-        if any(each.is_serving for each in self.reports.values()):
+        if any(each.is_serving for each in self.probe_results.values()):
             return
-        unknown = [report.describe(host) for host, report in self.reports.items() if report.is_serving is None]
+        unknown = [probe.describe(host) for host, probe in self.probe_results.items() if probe.is_serving is None]
         if unknown:
             raise RolloutError(
                 f"This backup was already restored, but the health of {self.plan.ensemble} is unknown: "
@@ -310,15 +312,15 @@ class RestorePlanner:
 
     def require_usable_hosts(self, restore: Restore) -> None:
         for host in restore.before("finished"):
-            service, report, facts = self.plan.services[host], self.reports[host], self.facts[host]
-            problem = host_problem(host, service, report)
+            service, probe, facts = self.plan.services[host], self.probe_results[host], self.facts[host]
+            problem = host_problem(host, service, probe)
             is_known = service in facts.owners or host in self.run.plan.imported
-            if problem is None and not is_known and report.is_serving is not False and not report.is_empty:
+            if problem is None and not is_known and probe.is_serving is not False and not probe.is_empty:
                 problem = (
                     f"{service} on {host} may be serving data, and mesosc didn't deploy it. Check the node's address. "
                     f"To replace that data, stop {service} on this host first."
                 )
-            if problem is None and report.data in NO_DATA and host not in restore.before("started"):
+            if problem is None and probe.data in NO_DATA and host not in restore.before("started"):
                 problem = f"{host} has lost the restored data. To begin the restore anew, add {restore.again}"
             if problem is not None:
                 raise RolloutError(problem)
@@ -329,7 +331,7 @@ class RestorePlanner:
 
     def _gets_planned_files(self, restore: Restore, host: str) -> bool:
         service = self.plan.services[host]
-        deployed, planned = self.facts[host].records.get(service), self.run.project.record(host, service)
+        deployed, planned = self.facts[host].records.get(service), self.run.compiled.record(host, service)
         return host in restore.before("swapped") or not (deployed and planned and differences(deployed, planned))
 
     def _rollout(self, restore: Restore) -> Rollout:
@@ -358,7 +360,7 @@ class RestorePlanner:
         others = {each.host for each in changes if each not in bundles}
         others.update(host for host in self.facts if _services(self.facts[host]) - restore.services_on(host))
         steps.append(Step("stop", service="others", hosts=tuple(sorted(others))))
-        warnings = departed_warnings(run.cluster, run.cluster.ownership.departed)
+        warnings = former_host_warnings(run.cluster, run.cluster.ownership.former_hosts)
         for service in dict.fromkeys(self.plan.services.values()):
             stops = stopped.describe(run, service, restore.hosts("start"))
             warnings += [f"{each} The restore starts it again." for each in stops]
@@ -394,14 +396,14 @@ class RestorePlanner:
         return replace(rollout, refusal=tuple(refusal))
 
 
-def host_problem(host: str, service: str, report: Report) -> str | None:
+def host_problem(host: str, service: str, probe: ProbeResult) -> str | None:
     """Why a server can't take a step of a restore."""
-    if report.status in ("unreachable", "busy"):
-        return f"{report.describe(host)}."
-    if report.port_holder:
-        return f"On {host}, {report.port_holder}, which is not part of the service {service}. Stop that process."
-    if report.data == "unmounted":
-        return f"{service} on {host} keeps its data on {report.data_detail}, which is not mounted. Mount it."
+    if probe.status in ("unreachable", "busy"):
+        return f"{probe.describe(host)}."
+    if probe.port_holder:
+        return f"On {host}, {probe.port_holder}, which is not part of the service {service}. Stop that process."
+    if probe.data == "unmounted":
+        return f"{service} on {host} keeps its data on {probe.data_detail}, which is not mounted. Mount it."
     return None
 
 

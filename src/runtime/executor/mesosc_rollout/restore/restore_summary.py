@@ -23,7 +23,7 @@ from ..stages.summary import Account, elapsed_seconds, failure_lines, replaced_l
 from ..steps import software_tasks
 from . import start_failures, undo, unloadable
 from .restore_steps import Restore, restores
-from .restore_tasks import SUMMARIZED, final_reports, finished, is_abandoned, moved_aside
+from .restore_tasks import SUMMARIZED, final_probe_results, finished, is_abandoned, moved_aside
 from .start_failures import DATA, HEAP, has_cause
 
 OTHER_COPIES = "list the other copies of the data: mesosc restore"
@@ -84,11 +84,13 @@ def _not_undone(run: Run, restore: Restore) -> Account | None:
 
 
 def _health(run: Run, restore: Restore) -> str:
-    """The health after an undo. The reports are keyed by "HOST SERVICE", and a "new" host had no server before the restore."""
-    reports = {key.partition(" ")[0]: each for key, each in undo.health(run).all().items() if each.status != "new"}
-    healthy = [host for host, each in reports.items() if each.is_serving]
+    """The health after an undo. The probes are keyed by "HOST SERVICE", and a "new" host had no server before the restore."""
+    probe_results = {
+        key.partition(" ")[0]: each for key, each in undo.health(run).all().items() if each.status != "new"
+    }
+    healthy = [host for host, each in probe_results.items() if each.is_serving]
     if healthy:
-        others = [each.describe(host) for host, each in reports.items() if not each.is_serving]
+        others = [each.describe(host) for host, each in probe_results.items() if not each.is_serving]
         return "; ".join([f"Ensemble {restore.plan.ensemble} is healthy again on {listed(healthy)}", *others]) + "."
     if undo.was_down(run, restore):
         return f"Ensemble {restore.plan.ensemble} wasn't healthy before the restore either."
@@ -125,9 +127,9 @@ def _outcome(run: Run, restore: Restore) -> list[str]:
         # restored the data may have been killed before it printed them.
         reminders = _next_steps(restore) if was_already_restored else []
         return [title, *review.lines(run, "Would do"), *run.rollout.refusal, *reminders]
-    reports = {(host, plan.services[host]): each for host, each in final_reports(run).all().items()}
-    before = {key: each for key, each in run.cluster.reports.items() if plan.services.get(key[0]) == key[1]}
-    return [title, *_changes(run), *review.health_lines(run, {**before, **reports}), *_next_steps(restore)]
+    probe_results = {(host, plan.services[host]): each for host, each in final_probe_results(run).all().items()}
+    before = {key: each for key, each in run.cluster.probe_results.items() if plan.services.get(key[0]) == key[1]}
+    return [title, *_changes(run), *review.health_lines(run, {**before, **probe_results}), *_next_steps(restore)]
 
 
 def _changes(run: Run) -> list[str]:

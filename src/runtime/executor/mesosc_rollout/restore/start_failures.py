@@ -5,24 +5,24 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Literal, NamedTuple
 
-from ..facts.report import words_after
+from ..facts.probe_result import words_after
 from ..run.run import Run, RunTable
 
 HEAP, DATA = "heap", "data"
-Origin = Literal["restored", "previous"]
+DataKind = Literal["restored", "previous"]
 
 _failures: RunTable[StartFailure] = RunTable("restore-start-failures")
 
 
 class StartFailure(NamedTuple):
     host: str
-    data: Origin
+    data: DataKind
     cause: str
     """HEAP or DATA; empty if the cause is unknown."""
     logged: Sequence[str]
 
 
-def note(run: Run, host: str, data: Origin, lines: Sequence[str]) -> list[str]:
+def note(run: Run, host: str, data: DataKind, lines: Sequence[str]) -> list[str]:
     """Stores the facts in a command's output, and returns the other lines."""
     failure = StartFailure(host, data, "".join(words_after("cause", lines)), words_after("logged", lines))
     if failure.cause or failure.logged:
@@ -36,7 +36,7 @@ def has_cause(run: Run, cause: str) -> bool:
 
 def describe(run: Run) -> list[str]:
     """The logged errors for the summary. For each cause, only the log of one server is shown."""
-    excerpts: dict[tuple[Origin, str], list[str]] = {}
+    excerpts: dict[tuple[DataKind, str], list[str]] = {}
     for host, data, cause, logged in sorted(each for each in _failures(run).all().values() if each.logged):
         title = f"The first errors on {host} with the {data} data:"
         excerpts.setdefault((data, cause), [title, *(f"  {line}" for line in logged)])

@@ -1,7 +1,7 @@
 """Updates the records on the hosts after a successful run, just before their locks are released.
 
 Each node stores the addresses of the cluster's hosts under the owner, which is the cluster's name and ID. That list includes
-departed hosts, which the cluster file no longer has, for as long as a later run may have to clean them up.
+former hosts, which the cluster file no longer has, for as long as a later run may have to clean them up.
 """
 
 from __future__ import annotations
@@ -15,7 +15,7 @@ from ..steps import backup_tasks
 def close(task: Task) -> list[str]:
     """Ends the run on one host. Returns the owner, and a name and an address for each host, which `release` stores on the host.
 
-    A departed host has no name, so its address appears twice:
+    A former host has no name, so its address appears twice:
 
         ["shop 3f9a1c2e", "z1", "192.0.2.1", …, "192.0.2.9", "192.0.2.9"]
     """
@@ -34,7 +34,7 @@ def close(task: Task) -> list[str]:
     # The backups of a completed change are closed, so that the next change takes its own backup.
     if services := backup_tasks.closable(run, host.name):
         host.checked(host.call("", "close_backups", *services), "Recording the end of the change failed")
-    hosts = {**run.plan.nodes, **{address: address for address in _still_departed(run)}}
+    hosts = {**run.plan.nodes, **{address: address for address in _former_hosts_to_clean_up(run)}}
     return [owner, *(word for entry in hosts.items() for word in entry)]
 
 
@@ -45,7 +45,7 @@ def outdated_hosts(run: Run) -> list[str]:
     deployment had announced.
     """
     owner, selected = run.cluster.ownership.owner, set(run.rollout.selected)
-    addresses = frozenset([*run.plan.nodes.values(), *_still_departed(run)])
+    addresses = frozenset([*run.plan.nodes.values(), *_former_hosts_to_clean_up(run)])
     hosts, is_open = [], history.is_open(run)
     for host, facts in run.cluster.facts.items():
         has_old_list = facts.deployed_addresses.get(owner) != addresses or owner in facts.pending_addresses
@@ -56,17 +56,17 @@ def outdated_hosts(run: Run) -> list[str]:
     return hosts
 
 
-def _still_departed(run: Run) -> list[str]:
-    """The departed hosts that may still have services or bundles. Later runs don't contact any other departed host."""
+def _former_hosts_to_clean_up(run: Run) -> list[str]:
+    """The former hosts that may still have services or bundles. Later runs contact no other former host."""
     rollout, ownership = run.rollout, run.cluster.ownership
-    if not ownership.departed:
+    if not ownership.former_hosts:
         return []
     unfinished = {host for index in range(len(rollout.steps)) for host in run.remaining(index)}
-    # The remaining voters may still count the votes of the departed hosts. A run without a state file can only infer
+    # The remaining voters may still count the votes of the former hosts. A run without a state file can only infer
     # that from this list.
     if any(run.plan.group(name).voters for name in schedule.pending_groups(run)):
-        unfinished.update(ownership.departed)
+        unfinished.update(ownership.former_hosts)
     unfinished.update(change.host for change in run.remaining_bundles())
     # An alias is a former address that leads to one of the nodes, so there is no other host behind it to clean up.
     answered = ownership.reached | ownership.aliases
-    return [each for each in ownership.departed if each in unfinished or each not in answered]
+    return [each for each in ownership.former_hosts if each in unfinished or each not in answered]

@@ -3,8 +3,8 @@
 `determine_steps` stores the remaining steps in `run.remaining_steps`, and returns them as a message. A step's `hosts` are those
 that still have to take it. The decisions themselves are in decisions/, whose __init__.py has an example.
 
-A departed host is no longer in the cluster file. Bundles are node-level files, such as a firewall. `flag`, `suggested_flag` and
-`[[…]]` are placeholders for the flags and commands in a message (base/advice.py).
+Bundles are node-level files, such as a firewall. `flag`, `suggested_flag` and `[[…]]` are placeholders for the flags and
+commands in a message (base/advice.py).
 """
 
 from __future__ import annotations
@@ -30,7 +30,7 @@ from ..run import clients, history, preflight, removals, review, stopped
 from ..run.preflight import Preflight
 from ..run.run import Rollout, Run
 from ..run.task import Result
-from ..stages.find_steps import departed_warnings, rollout_of
+from ..stages.find_steps import former_host_warnings, rollout_of
 from ..steps import boot
 from ..steps.forecast import with_forecast
 
@@ -51,7 +51,7 @@ def determine_steps(run: Run) -> Result:
 
 
 def _rollout(run: Run) -> Rollout:
-    cluster, state = run.cluster, run.project.read_state()
+    cluster, state = run.cluster, run.compiled.read_state()
     steps, stops = stopped.skip(run, RemainingSteps(cluster).steps(state))
     steps = _with_outages(run, steps)
     unrecorded = _unrecorded_leavers(cluster, state)
@@ -109,9 +109,9 @@ def _with_refusal(run: Run, rollout: Rollout, blockers: str) -> Rollout:
 
 
 def _unrecorded_leavers(cluster: Cluster, state: State) -> list[str]:
-    """The departed hosts whose services are unknown, because they can't be reached, and the state file doesn't have them."""
+    """The former hosts whose services are unknown, because they can't be reached, and the state file doesn't have them."""
     recorded = {*cluster.facts, *(record.address for record in state if record.kind == "service")}
-    return [address for address in cluster.ownership.departed if address not in recorded]
+    return [address for address in cluster.ownership.former_hosts if address not in recorded]
 
 
 def _require_leavers_down(run: Run, steps: Sequence[Step], unrecorded: Sequence[str]) -> None:
@@ -156,9 +156,9 @@ def _require_down(run: Run, hosts: Sequence[str], situation: str, advice: str = 
             f"If the original is powered off or disconnected, add {flag('down', *unknown)}"
         )
     lines = [f"{problem} {advice}If it is powered off or disconnected, add {suggested_flag('down', *unknown)}"]
-    if departed := [host for host in unknown if host in run.cluster.ownership.departed]:
+    if former_hosts := [host for host in unknown if host in run.cluster.ownership.former_hosts]:
         lines.append(
-            f"If it will never return, also add {flag('gone', *departed)}, so that no later run tries to reach it."
+            f"If it will never return, also add {flag('gone', *former_hosts)}, so that no later run tries to reach it."
         )
     raise RolloutError("\n".join(lines))
 
@@ -179,9 +179,9 @@ def _advice_for_return(run: Run, step: Step, leavers: Sequence[str]) -> str:
     """
     if step.group == run.plan.masters.name:
         return "Repair the connection, or keep it from ever starting with its log: a former master's vote can lose writes. "
-    state = run.project.read_state()
+    state = run.compiled.read_state()
     ids = {each.service.get("id") for host in leavers for each in state.find(run.plan.address(host), step.service)}
-    planned = {host: run.project.record(host, step.service) for host in run.plan.group(step.group).voters}
+    planned = {host: run.compiled.record(host, step.service) for host in run.plan.group(step.group).voters}
     heirs = [host for host, each in planned.items() if each and each.service.get("id") in ids - {None}]
     advice = f"If it can ever start again, first {placeholder('new_id', step.service, *heirs)}"
     return f"{advice}: two servers with one ID can lose writes. " if heirs else ""
@@ -195,7 +195,7 @@ def _require_zookeeper_data(cluster: Cluster, steps: Sequence[Step]) -> None:
     first = next((step for step in steps if step.hosts and step.kind.starts), None)
     if first is None or first.group != cluster.plan.masters.name:
         return
-    losses = [lost_majority.certain_loss(group, cluster.voter_reports(group)) for group in cluster.plan.ensembles]
+    losses = [lost_majority.certain_loss(group, cluster.voter_probe_results(group)) for group in cluster.plan.ensembles]
     if losses and all(losses):
         raise RolloutError(losses[0])
 
@@ -255,10 +255,13 @@ def _unused_backups(cluster: Cluster, steps: Sequence[Step]) -> Iterator[str]:
 
 def _warnings(run: Run) -> list[str]:
     cluster, warnings = run.cluster, check_names(run.controller.variable_names())
-    departed, nodes = list(cluster.ownership.departed), [host for host in run.plan.nodes if host not in cluster.reached]
-    # If the cluster file has no roles, the rollout removes the whole cluster, so its nodes count as departed too.
+    former_hosts, nodes = (
+        list(cluster.ownership.former_hosts),
+        [host for host in run.plan.nodes if host not in cluster.reached],
+    )
+    # If the cluster file has no roles, the rollout removes the whole cluster, so its nodes count as former hosts too.
     if not run.plan.groups:
-        departed += [host for host in nodes if not cluster.is_gone(host)]
+        former_hosts += [host for host in nodes if not cluster.is_gone(host)]
     elif nodes:
         warnings.append(
             f"{listed(nodes)} can't be reached, and was skipped. [[Again]] after the repair. "
@@ -271,8 +274,8 @@ def _warnings(run: Run) -> list[str]:
         own = [group for group in run.plan.groups if group.voters and host in group.members]
         groups = [group for group in own if f"{host}:{group.service}" not in requested]
         newest = [group for group in groups if cluster.data_order(group).is_newest(host)]
-        if newest or (groups and all(cluster.report(host, each.service).is_serving for each in groups)):
+        if newest or (groups and all(cluster.probe_result(host, each.service).is_serving for each in groups)):
             reason = "has a later restore than other members" if newest else "is healthy"
             flags = " or ".join(flag("resync", f"{host}:{each.service}") for each in newest or groups)
             warnings.append(f"{host} {reason}, so it keeps its data. To resync it anyway, use {flags}")
-    return [*warnings, *departed_warnings(cluster, departed)]
+    return [*warnings, *former_host_warnings(cluster, former_hosts)]

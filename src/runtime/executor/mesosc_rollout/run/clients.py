@@ -59,7 +59,7 @@ def were_awaited(run: Run) -> bool:
 
     Its summary said that running again confirms their update.
     """
-    earlier = run.resumed.get()
+    earlier = run.resumed_deployment.get()
     return earlier is not None and (earlier.awaited_clients or earlier.outcome == "finished")
 
 
@@ -84,7 +84,7 @@ def _is_confirmed(run: Run, change: PlannedClientChange) -> bool:
 
 
 def _recorded(run: Run) -> list[str]:
-    earlier = run.resumed.get()
+    earlier = run.resumed_deployment.get()
     return earlier.confirmed.split() if earlier else []
 
 
@@ -104,7 +104,7 @@ def _missed_stop(run: Run, index: int) -> str:
     has_own_request = any(each["confirm"] and each["blocks"] == index + 1 for each in run.plan.client_changes)
     if not any(client_options) or not step.hosts or has_own_request or were_awaited(run):
         return ""
-    record = run.project.record(group.members[0], step.service) if group.members else None
+    record = run.compiled.record(group.members[0], step.service) if group.members else None
     declared = record.service.get("clients") if record else None
     names = [each["name"] for each in declared] if isinstance(declared, list) and declared else ["all"]
     given = run.options.names("clients_updated")
@@ -224,7 +224,7 @@ def mark_updated(state: State, run: Run) -> None:
     """
     hosts = {address: name for name, address in run.plan.nodes.items()}
     for record in state:
-        planned = run.project.record(hosts[record.address], record.name) if record.address in hosts else None
+        planned = run.compiled.record(hosts[record.address], record.name) if record.address in hosts else None
         if planned is None:
             continue
         # An unreachable host may still have other passwords and certificates.

@@ -21,10 +21,10 @@ They either only read, or do nothing once the run has released its lock.
 
 @dataclass(frozen=True)
 class Command:
-    """A call of one of the project's scripts. host/rollout/commands.sh lists the commands and their variables."""
+    """A call of one of the compiled scripts. host/rollout/commands.sh lists the commands and their variables."""
 
     script: str
-    """The path of the script, relative to the project."""
+    """The path of the script, relative to the output directory."""
     words: tuple[str, ...]
     variables: Mapping[str, str] = field(default_factory=dict)
     seconds: float = 60
@@ -37,7 +37,7 @@ class Command:
     The path of its temporary copy becomes the command's last argument.
     """
     shared_input: str = ""
-    """A script of the project that precedes `input`."""
+    """A compiled script that precedes `input`."""
 
     def with_variables(self, **variables: str) -> Command:
         return replace(self, variables={**self.variables, **variables})
@@ -63,7 +63,7 @@ class Connection(Protocol):
 def shell_input(command: Command, read: Read) -> list[bytes | str]:
     """The input for `bash -s`: a loader, the script, and the script's own input. None of it appears on a command line.
 
-    A part that is a string is the path of a file in the project that is the same for all hosts.
+    A part that is a string is the path of a compiled file that is the same for all hosts.
     """
     facts, archive = split_service_script(read, command.script)
     loader = _loader(command, len(facts) + len(read(ANY_SERVICE)) + len(archive))

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 
 from ..decisions.divergence import Divergence, compared_hosts, divergence_of
-from ..facts.report import Report
+from ..facts.probe_result import ProbeResult
 from ..inputs.plan import Group, Step
 from ..inputs.types_generated import Consent
 from .run import Run, RunTable
@@ -21,8 +21,8 @@ _asked: RunTable[bool] = RunTable("divergence-consents")
 def consents(run: Run, steps: Sequence[Step], step: Step) -> list[Consent]:
     """The consent that one of the `steps` requires, if any."""
     group = run.plan.group(step.group)
-    reports = {host: run.cluster.report(host, group.service) for host in compared_hosts(run.cluster, group)}
-    divergence = divergence_of(run.cluster, group, reports)
+    probe_results = {host: run.cluster.probe_result(host, group.service) for host in compared_hosts(run.cluster, group)}
+    divergence = divergence_of(run.cluster, group, probe_results)
     if divergence is None or not divergence.is_spread_by(step, step.hosts):
         return []
     first = next(each for each in steps if each.group == step.group and each.hosts and each.kind.disrupts)
@@ -33,9 +33,9 @@ def consents(run: Run, steps: Sequence[Step], step: Step) -> list[Consent]:
     return [Consent(kind="data-loss", reason=divergence.describe(group.service, resynced), name=group.role)]
 
 
-def without_consent(run: Run, group: Group, reports: Mapping[str, Report]) -> Divergence | None:
-    """For the gate: the divergence that fresh reports show, unless the operator has consented."""
-    divergence = divergence_of(run.cluster, group, reports)
+def without_consent(run: Run, group: Group, probe_results: Mapping[str, ProbeResult]) -> Divergence | None:
+    """For the gate: the divergence that fresh probes show, unless the operator has consented."""
+    divergence = divergence_of(run.cluster, group, probe_results)
     return None if divergence is None or _asked(run).get(group.name) else divergence
 
 

@@ -25,7 +25,7 @@ from ..base.wording import listed
 from ..cluster.staleness import UNKNOWN, Staleness, digest, is_same_goal, latest_in
 from ..decisions.bundles import describe_planned
 from ..inputs.checkout import Checkout
-from ..inputs.deployment import MAINTENANCE, Deployment
+from ..inputs.history_entry import MAINTENANCE, HistoryEntry
 from ..inputs.plan import Step
 from . import clients, schedule
 from .run import Run, RunTable
@@ -36,12 +36,12 @@ _checkout_states: RunTable[CheckoutState] = RunTable("checkout-state")
 class CheckoutState(NamedTuple):
     """How this checkout relates to the hosts' latest deployment."""
 
-    own: Deployment = Deployment()
+    own: HistoryEntry = HistoryEntry()
     """The deployment of this run."""
-    latest: Deployment | None = None
+    latest: HistoryEntry | None = None
     seen: str = ""
     """The goal of the latest deployment that the checkout is known to include."""
-    lacking: tuple[Deployment, ...] = ()
+    lacking: tuple[HistoryEntry, ...] = ()
     """The deployments that the checkout isn't known to include."""
     reverts: str = ""
     """The refusal of a rollout that would revert a change. A restore or a maintenance continues with a stale checkout."""
@@ -54,31 +54,31 @@ def checkout_state(run: Run) -> CheckoutState:
     return _checkout_states(run).get() or CheckoutState()
 
 
-def latest_of(run: Run, owner: str) -> Deployment | None:
+def latest_of(run: Run, owner: str) -> HistoryEntry | None:
     return latest_in(run.cluster.facts, owner)
 
 
-def former_hosts(run: Run) -> list[str]:
+def vacated_nodes(run: Run) -> list[str]:
     """The nodes from which a service was removed."""
     return [host for host, facts in run.cluster.facts.items() if facts.removed_services and host in run.plan.nodes]
 
 
-def adopts_former_hosts(run: Run) -> bool:
+def adopts_vacated_nodes(run: Run) -> bool:
     """Whether the operator's `adopt` covers all those nodes.
 
     Such a node keeps the history of the cluster that it has left, and the checkout may be an outdated one of that cluster.
     `adopt` declares that the nodes are reused on purpose, so the checkout isn't compared with that history.
     """
     names = set(run.options.names("adopt"))
-    return bool(names) and ("all" in names or names.issuperset(former_hosts(run)))
+    return bool(names) and ("all" in names or names.issuperset(vacated_nodes(run)))
 
 
 def staleness(run: Run) -> Staleness:
-    records = [run.project.record(host, group.service) for group in run.plan.groups for host in group.members]
-    records += [each for host in run.plan.nodes for each in run.project.bundles(host).values()]
-    checkout, state = Checkout(run.project.directory), run.project.read_state()
+    records = [run.compiled.record(host, group.service) for group in run.plan.groups for host in group.members]
+    records += [each for host in run.plan.nodes for each in run.compiled.bundles(host).values()]
+    checkout, state = Checkout(run.compiled.directory), run.compiled.read_state()
     planned = tuple(each for each in records if each)
-    return Staleness(run.plan, run.cluster.facts, checkout, state, run.holder.name, planned, adopts_former_hosts(run))
+    return Staleness(run.plan, run.cluster.facts, checkout, state, run.holder.name, planned, adopts_vacated_nodes(run))
 
 
 def inspect(run: Run) -> None:
@@ -88,7 +88,7 @@ def inspect(run: Run) -> None:
     if not run.scope.has_review:
         found.checkout.require_compiled()
     latest, verdict = latest_of(run, owner), found.verdict
-    unfinished = latest if latest and latest.outcome != "finished" else Deployment()
+    unfinished = latest if latest and latest.outcome != "finished" else HistoryEntry()
     own = found.own._replace(
         cluster=owner.replace(" ", "-"),
         run=run.holder.token,
@@ -99,7 +99,7 @@ def inspect(run: Run) -> None:
         joining=unfinished.joining,
     )
     if latest and is_same_goal(own.goal, latest.goal):
-        run.resumed.put(latest)
+        run.resumed_deployment.put(latest)
     result = CheckoutState(own, latest, verdict.seen, verdict.lacking, warnings=verdict.warnings, stale=verdict.stale)
     # For a stale checkout, the verdict has two wordings: `stale` says that it "lacks the last change", and `reverts` that it
     # "would revert the last change". A rollout only uses the second, a maintenance only the first, and a restore both.
@@ -126,7 +126,7 @@ def require_current(run: Run) -> None:
 
 
 def begin(run: Run, steps: Sequence[str]) -> None:
-    """Prepares the record of this deployment. From here on, each command that changes a host first stores the record there."""
+    """Prepares this run's history entry. From here on, each command that changes a host first stores the entry there."""
     text = _printable("; ".join(steps)) or ("verified the hosts" if is_open(run) else "updated records")
     if not run.scope.is_dry_run:
         own = checkout_state(run).own._replace(steps=text if len(text) <= 300 else f"{text[:300]}…")
@@ -135,7 +135,7 @@ def begin(run: Run, steps: Sequence[str]) -> None:
         services = " ".join(sorted({step.service for step in run.rollout.steps}))
         own = own._replace(joining=_joining(run, run.rollout.steps), services=services)
         own = _as_restore(run, own) if run.scope.is_restore else own
-        run.deployment.put(own._replace(awaited_clients=clients.were_awaited(run), confirmed=clients.confirmed(run)))
+        run.history_entry.put(own._replace(awaited_clients=clients.were_awaited(run), confirmed=clients.confirmed(run)))
 
 
 def final_line(run: Run) -> str:
@@ -144,7 +144,7 @@ def final_line(run: Run) -> str:
     The first host's task computes it for all hosts, because the outcome depends on the results of all of them.
     """
     lines: Table[str] = Table(run.store, "history-line")
-    if lines.get() is None and (own := run.deployment.get()):
+    if lines.get() is None and (own := run.history_entry.get()):
         is_paused = not run.scope.is_restore and run.has_work_left
         outcome = "failed" if run.has_failed else "paused" if is_paused else "finished"
         own = own._replace(awaited_clients=own.awaited_clients or clients.has_reached_stop(run))
@@ -197,7 +197,7 @@ def inherited_advice(run: Run) -> list[str]:
 
 def seen(run: Run) -> str:
     """The goal that the state file records as included in this checkout: this run's goal, if the run has had an effect."""
-    own, before = run.deployment.get(), checkout_state(run).seen
+    own, before = run.history_entry.get(), checkout_state(run).seen
     # Only a restore sets these two fields (see `_as_restore`). It keeps the previous goal if it has deployed no configuration of
     # its own. It also keeps UNKNOWN, the goal of a state file that was rebuilt from the hosts, if the checkout may lack a
     # deployment. Any other restore counts like a rollout.
@@ -206,11 +206,11 @@ def seen(run: Run) -> str:
     return own.goal if _has_effect(run) else before
 
 
-def _as_restore(run: Run, own: Deployment) -> Deployment:
-    """Makes a restore's record retain the deployments that its checkout lacks.
+def _as_restore(run: Run, own: HistoryEntry) -> HistoryEntry:
+    """Makes a restore's history entry retain the deployments that its checkout lacks.
 
     A restore runs without the consent to revert, so it must not supersede those deployments. A later rollout is refused
-    unless its checkout includes all deployments that are `effective_deployments`: the latest one, and those that it `retains`.
+    unless its checkout includes all `effective_deployments`: the latest one, and those that it `retains`.
     Suppose that a colleague has deployed B, and this checkout lacks B:
 
         the restore deploys no edits       it retains B and `adds_nothing`, so later checkouts only need B
@@ -233,7 +233,7 @@ def _changes_files(run: Run) -> bool:
     return bool(run.rollout.bundles)
 
 
-def _lines(deployments: Sequence[Deployment]) -> str:
+def _lines(deployments: Sequence[HistoryEntry]) -> str:
     return "\n".join(each._replace(retains="", changes="").line for each in deployments)
 
 
@@ -247,7 +247,7 @@ def _joining(run: Run, steps: Sequence[Step]) -> str:
 def _has_effect(run: Run) -> bool:
     """Whether the run counts as a deployment. It doesn't if it has only taken backups, or was rolled back completely.
 
-    A successful run without steps counts if it updates the hosts' stored facts, or completes an unfinished deployment.
+    A successful run without steps counts if it updates the hosts' stored variables, or completes an unfinished deployment.
     """
     for index, step in enumerate(run.rollout.steps):
         if step.kind.done_when != "backed_up" and run.in_effect(index):

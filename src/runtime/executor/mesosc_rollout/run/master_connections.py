@@ -13,7 +13,7 @@ from ..base.store import Table
 from ..base.wording import listed
 from ..cluster import reachability
 from ..cluster.reachability import FailedConnection
-from ..facts.report import Report
+from ..facts.probe_result import ProbeResult
 from .run import Run
 from .task import Call, Task
 
@@ -51,21 +51,21 @@ def initial_calls(run: Run) -> list[Call]:
 
 def test_before_steps(task: Task) -> None:
     run, masters = task.run, task.run.plan.masters
-    reports = {host: run.cluster.facts_of(host).reports.get(masters.service) for host in masters.voters}
-    _results(run, None).put(_test(task, {host: each for host, each in reports.items() if each}), task.host.name)
+    probe_results = {host: run.cluster.facts_of(host).probe_results.get(masters.service) for host in masters.voters}
+    _results(run, None).put(_test(task, {host: each for host, each in probe_results.items() if each}), task.host.name)
 
 
-def test_for_gate(task: Task, reports: Mapping[str, Report]) -> None:
-    """`reports` are the fresh probes of the masters that keep running."""
-    results = _test(task, reports)
+def test_for_gate(task: Task, probe_results: Mapping[str, ProbeResult]) -> None:
+    """`probe_results` must be fresh, and cover the masters that keep running."""
+    results = _test(task, probe_results)
     _results(task.run, task.step).put(results, task.host.name)
     if results.unknown and task.host.name not in _untested(task.run):
         task.run.warnings.put(_not_checked([task.host.name]), f"connections {task.host.name}")
 
 
-def _test(task: Task, reports: Mapping[str, Report]) -> Results:
+def _test(task: Task, probe_results: Mapping[str, ProbeResult]) -> Results:
     run, own = task.run, task.host.name
-    healthy = {host: each.advertised for host, each in reports.items() if each.is_serving}
+    healthy = {host: each.advertised for host, each in probe_results.items() if each.is_serving}
     if own not in healthy or run.plan.masters.service in run.options.names("unchecked"):
         return Results([], [])
     peers = {host: address for host, address in healthy.items() if host != own}

@@ -37,7 +37,7 @@ def successors(run: Run, ownership: Ownership) -> list[str]:
         for each in (*host.deployed_addresses.get(owner, ()), *host.pending_addresses.get(owner, ()))
     }
     # The hosts that take part in the run are excluded, because other checks cover them.
-    others = known - {*run.plan.nodes.values(), *ownership.departed, *ownership.removed, *facts}
+    others = known - {*run.plan.nodes.values(), *ownership.former_hosts, *ownership.removed, *facts}
     return sorted(address for address in others if not run.cluster.is_gone(address))
 
 
@@ -53,7 +53,7 @@ def require_no_successor(run: Run) -> None:
     for group, left in _vacated(run, run.cluster.ownership):
         owner, is_stale = history.staleness(run).owner, bool(history.checkout_state(run).stale)
         running = [host for host, each in _successors(run).all().items() if each.owners.get(group.service) == owner]
-        adopt = flag("adopt", *history.former_hosts(run))
+        adopt = flag("adopt", *history.vacated_nodes(run))
         if running:
             place = f"runs on {listed(running)} now"
             way_out = "" if is_stale else f" If this is a separate cluster with the same name, add {adopt}"
@@ -76,7 +76,9 @@ def _may_run_elsewhere(run: Run, group: Group) -> bool:
     if any(each.removed_services.get(service) for each in _successors(run).all().values()):
         return False
     # The state file already has the group on hosts that are unreachable now, and other checks cover those hosts.
-    members = {each.address for each in run.project.read_state() if each.name == service and "ended" not in each.fields}
+    members = {
+        each.address for each in run.compiled.read_state() if each.name == service and "ended" not in each.fields
+    }
     if members and members.isdisjoint(map(run.plan.address, cluster.facts)):
         return False
     # If a host of this run still has a service of the cluster, its host list is current, and would include any members.
@@ -101,11 +103,11 @@ def _vacated(run: Run, ownership: Ownership) -> list[tuple[Group, list[str]]]:
 
     Each comes with the nodes that have left it.
     """
-    if run.scope.maintenance or history.adopts_former_hosts(run):
+    if run.scope.maintenance or history.adopts_vacated_nodes(run):
         return []
     facts, result = run.cluster.facts, []
     for group in [each for each in run.plan.groups if each.voters]:
-        left = [host for host in history.former_hosts(run) if group.service in facts[host].removed_services]
+        left = [host for host in history.vacated_nodes(run) if group.service in facts[host].removed_services]
         # A member records a quorum only if the whole group is removed.
         has_ended = any(each.removed_services.get(group.service) for each in facts.values())
         if left and not has_ended and all(service != group.service for _, service in ownership.own):

@@ -148,8 +148,8 @@ class Preflight:
     def _serving(self, step: Step) -> dict[str, bool | None]:
         """Whether the service is healthy, for each selected host of the step that was probed; None if that is unknown."""
         hosts = [host for host in step.hosts if host in self.rollout.selected]
-        reports = {host: self.run.cluster.find_report(host, step.service) for host in hosts}
-        return {host: report.is_serving for host, report in reports.items() if report}
+        probe_results = {host: self.run.cluster.find_probe_result(host, step.service) for host in hosts}
+        return {host: probe.is_serving for host, probe in probe_results.items() if probe}
 
 
 def record(task: Task, results: Results) -> None:

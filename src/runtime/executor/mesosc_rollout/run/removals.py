@@ -20,7 +20,7 @@ from ..base.errors import RolloutError
 from ..base.store import Table
 from ..base.wording import by_key, listed
 from ..decisions.backups import is_due_before_removal
-from ..facts.report import words_after
+from ..facts.probe_result import words_after
 from ..inputs.plan import Step
 from ..inputs.records import BUNDLE
 from ..inputs.types_generated import Consent

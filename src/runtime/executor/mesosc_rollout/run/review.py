@@ -20,7 +20,7 @@ from typing import Union
 
 from ..base.wording import listed
 from ..decisions.bundles import BundleChange, describe_planned, grouped
-from ..facts.report import Report, standalone_members
+from ..facts.probe_result import ProbeResult, standalone_members
 from ..inputs.plan import Step, started_by
 from ..inputs.records import BUNDLE
 from ..inputs.types_generated import Consent, Drift, ReviewEvent, ReviewStep
@@ -157,40 +157,40 @@ def lines(run: Run, label: str) -> list[str]:
     return result
 
 
-def health_lines(run: Run, latest: Mapping[tuple[str, str], Report] | None = None) -> list[str]:
+def health_lines(run: Run, latest: Mapping[tuple[str, str], ProbeResult] | None = None) -> list[str]:
     """A line for each group, such as `zookeeper: 2 of 3 healthy; z1 is the leader; z3 is stopped`.
 
-    The summary of a restore, a maintenance or a failed rollout passes `latest`: the final health reports, by host and service.
+    The summary of a restore, a maintenance or a failed rollout passes `latest`: the final probes, by host and service.
     They show the outcome of the run, so they are listed even for a stale checkout, and no member is still to be added.
     """
     if not latest and history.checkout_state(run).stale:
         # The cluster file may not have the current members.
         return []
-    result, health = [], latest or run.cluster.reports
+    result, health = [], latest or run.cluster.probe_results
     for group in run.plan.groups:
         members, leaving = list(group.members), run.plan.host(group.retained)
         # A review precedes all steps, so it counts the server that is being replaced, whose vote the plan still needs.
         # A summary may follow that server's removal.
         if run.scope.is_review and (leaving, group.service) in health:
             members.append(leaving)
-        reports = {host: health[host, group.service] for host in members if (host, group.service) in health}
-        halted = [host for host, each in reports.items() if each.is_out_of_service]
+        probe_results = {host: health[host, group.service] for host in members if (host, group.service) in health}
+        halted = [host for host, each in probe_results.items() if each.is_out_of_service]
         notable = [f"{listed(halted)} {'are' if halted[1:] else 'is'} out of service"] if halted else []
-        others = {host: each for host, each in reports.items() if not each.is_out_of_service}
-        standalone = standalone_members(reports) if group.is_ensemble else []
+        others = {host: each for host, each in probe_results.items() if not each.is_out_of_service}
+        standalone = standalone_members(probe_results) if group.is_ensemble else []
         notable += [others[host].describe(host, is_standalone=True) for host in standalone if host in others]
         others = {host: each for host, each in others.items() if host not in standalone}
         notable += [each.describe(host) for host, each in others.items() if each.status != "working"]
         healthy = sum(each.is_serving is True for each in others.values())
         # Members that this rollout adds to an existing group aren't counted as unhealthy.
         added = (
-            set(group.members).difference(group.existing_members, reports)
+            set(group.members).difference(group.existing_members, probe_results)
             if group.existing_members and not latest
             else set()
         )
         new = [host for host in group.members if host in added]
         notes = [*notable[:5], *([f"not deployed yet: {listed(new)}"] if new else [])]
-        if reports:
+        if probe_results:
             summary = f"{run.plan.title(group)}: {healthy} of {len(members) - len(new)} healthy"
             result.append("; ".join([summary, *notes]))
     return result
@@ -221,7 +221,7 @@ def event(run: Run) -> ReviewEvent:
     return ReviewEvent(
         type="review",
         hosts=len(run.cluster.reached),
-        unreachable=[host for host, facts in run.cluster.gathered.all().items() if facts.unreachable],
+        unreachable=[host for host, facts in run.cluster.gathered_facts.all().items() if facts.unreachable],
         # The removed nodes by address: {"192.0.2.3": "z3"}.
         formerNames=run.plan.former_names,
         health=health_lines(run),
@@ -245,7 +245,7 @@ def _approval(run: Run, steps: Sequence[ReviewStep], required: Sequence[Consent]
     """
     changing = {host for step in steps for host in step["hosts"]}
     deployed = []
-    for host, facts in run.cluster.gathered.all().items():
+    for host, facts in run.cluster.gathered_facts.all().items():
         if host in changing:
             records = [
                 *facts.records.values(),
@@ -279,7 +279,7 @@ def _bundle_entries(run: Run, *, is_early: bool) -> Iterator[Entry]:
 
 
 def _selected(run: Run, hosts: Sequence[str]) -> tuple[str, ...]:
-    """The given hosts that the run may change. Without a limit, that includes the departed hosts, which aren't nodes."""
+    """The given hosts that the run may change. Without a limit, that includes the former hosts, which aren't nodes."""
     selected = set(run.rollout.selected)
     is_unlimited = len(selected) == len(run.plan.nodes)
     return tuple(host for host in hosts if is_unlimited or host in selected)

@@ -22,10 +22,10 @@ from ..decisions.bundles import BundleChange
 from ..facts.findings import Results
 from ..facts.lock import Holder
 from ..facts.master_state import MasterState
-from ..facts.report import Report
-from ..inputs.deployment import Deployment
+from ..facts.probe_result import ProbeResult
+from ..inputs.compiled_output import CompiledOutput
+from ..inputs.history_entry import HistoryEntry
 from ..inputs.plan import Plan, Step
-from ..inputs.project import Project
 from ..inputs.types_generated import LoggedErrors, Maintenance, StartMessageOperation
 
 ROLLBACK = -1
@@ -42,7 +42,7 @@ class Controller(Protocol):
     def variable_names(self) -> Collection[str]: ...
 
     def read(self, path: str) -> bytes:
-        """A file of the project, which may be encrypted with ansible-vault."""
+        """A file of the compiled output, which may be encrypted with ansible-vault."""
         ...
 
     def now(self) -> float: ...
@@ -69,7 +69,7 @@ class Scope:
     is_dry_run: bool = False
     shows_diff: bool = False
     is_in_limit: Callable[[str], bool] = lambda _: True
-    """Whether --limit includes a host. The limit also applies to departed hosts, although `hosts` lists all of them."""
+    """Whether --limit includes a host. The limit also applies to former hosts, although `hosts` lists all of them."""
     is_restore: bool = False
     maintenance: Maintenance | None = None
     has_review: bool = False
@@ -111,7 +111,7 @@ class Done:
     time: float
     turn: str
     """The turn in which the host took the step. A turn is named after the first host of its batch."""
-    report: Report | None = None
+    probe_result: ProbeResult | None = None
     """The state of the service afterwards, if the step started it."""
     can_roll_back: bool = False
     began: float = 0
@@ -133,29 +133,32 @@ class Probe:
 
     turn: str
     host: str
-    report: Report
+    probe_result: ProbeResult
 
 
 class Run:
-    def __init__(self, project: Project, store: Store, controller: Controller, holder: Holder, scope: Scope) -> None:
-        self.project, self.store, self.controller, self.holder = project, store, controller, holder
+    def __init__(
+        self, compiled: CompiledOutput, store: Store, controller: Controller, holder: Holder, scope: Scope
+    ) -> None:
+        self.compiled, self.store, self.controller, self.holder = compiled, store, controller, holder
         self.scope = scope
         self.options = Options(controller.variable)
         self.began: Table[float] = Table(store, "began")
-        self.cluster = Cluster(project, self.options, store)
+        self.cluster = Cluster(compiled, self.options, store)
         self.preflight: Table[Results] = Table(store, "preflight")
         self.reviewed_preflight: Table[Results] = Table(store, "reviewed-preflight")
         """The preflight results of a review. A run that follows the review without a prompt reuses them."""
         self.remaining_steps: Table[Rollout] = Table(store, "remaining-steps")
-        self.final_health: Table[Mapping[str, Report]] = Table(store, "final-health")
-        """After a failed step: each host's reports, by service."""
+        self.final_health: Table[Mapping[str, ProbeResult]] = Table(store, "final-health")
+        """After a failed step: each host's probes, by service."""
         self.master_state: Table[MasterState] = Table(store, "master-state")
         """The agents and frameworks that the leading Mesos master listed at the latest health check."""
         self.warnings: Table[str] = Table(store, "warnings")
         self.failures: Table[Failure] = Table(store, "failures")
-        self.answered: Table[bool] = Table(store, "answered")
-        """The hosts that have answered the request for the lock, and so may hold it, even if they have become unreachable since."""
-        self.released: Table[bool] = Table(store, "released")
+        self.may_hold_lock: Table[bool] = Table(store, "answered")
+        """Set once a host has answered the request for the lock, even if it becomes unreachable right afterward."""
+        self.lock_released: Table[bool] = Table(store, "released")
+        """False if the release failed on that host. A host that didn't reply has no entry."""
         self.stopped_for_resync: Table[tuple[int, str]] = Table(store, "stopped-for-resync")
         """The index of the step and the service, for each host that was stopped for a resync."""
         self.rolled_back: Table[int] = Table(store, "rolled-back")
@@ -170,16 +173,16 @@ class Run:
         """Preflight has failed after an installation. The summary lists the findings of all hosts at once."""
         self.may_have_changed: Table[bool] = Table(store, "may-have-changed")
         """Set if `done` may be incomplete: after a lost connection, or in a restore."""
-        self.deployment: Table[Deployment] = Table(store, "deployment")
-        self.resumed: Table[Deployment] = Table(store, "resumed")
+        self.history_entry: Table[HistoryEntry] = Table(store, "deployment")
+        self.resumed_deployment: Table[HistoryEntry] = Table(store, "resumed")
         """The hosts' latest deployment, if it deployed the same configuration as this run."""
 
     def within(self, scope: Scope) -> Run:
-        return Run(self.project, self.store, self.controller, self.holder, scope)
+        return Run(self.compiled, self.store, self.controller, self.holder, scope)
 
     @property
     def plan(self) -> Plan:
-        return self.project.plan
+        return self.compiled.plan
 
     @cached_property
     def rollout(self) -> Rollout:
@@ -223,7 +226,7 @@ class Run:
             return True
         if all(map(self.skips, names)):
             return False
-        bundles = {str(each.service["name"]) for host in plan.nodes for each in self.project.bundles(host).values()}
+        bundles = {str(each.service["name"]) for host in plan.nodes for each in self.compiled.bundles(host).values()}
         selects_other_bundle = bool(tags & {*bundles, *(each.name for each in rollout.bundles)})
         return not selects_other_bundle
 

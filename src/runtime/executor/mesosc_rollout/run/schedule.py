@@ -45,8 +45,8 @@ def in_order(run: Run, index: int) -> list[str]:
     def rank(host: str) -> int:
         if host in together:
             return STOPS_TOGETHER
-        report, is_ready = run.cluster.report(host, step.service), not verdicts.blockers(step, host)
-        if is_ready and report.is_serving is False:
+        probe, is_ready = run.cluster.probe_result(host, step.service), not verdicts.blockers(step, host)
+        if is_ready and probe.is_serving is False:
             return DOWN
         if host in step.resync:
             return RESYNCS
@@ -55,10 +55,10 @@ def in_order(run: Run, index: int) -> list[str]:
         # The step may repair an unreachable master, and the gate may refuse the other masters until then.
         if host in cut_off:
             return UNKNOWN
-        if report.is_serving:
-            return LEADS if report.is_leader else HEALTHY
+        if probe.is_serving:
+            return LEADS if probe.is_leader else HEALTHY
         # A leader may still run after `mesosc stop`.
-        return HEALTHY if report.is_leader else UNKNOWN
+        return HEALTHY if probe.is_leader else UNKNOWN
 
     return sorted(dict.fromkeys(step.hosts), key=rank)
 

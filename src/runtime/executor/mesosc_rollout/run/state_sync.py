@@ -35,7 +35,7 @@ def save(run: Run, *, prune: bool = False) -> None:
     """
     if run.scope.maintenance:
         return
-    state = run.project.read_state()
+    state = run.compiled.read_state()
     imported = [] if prune else _imported_in_restore(state, run)
     _add_facts(state, run)
     _add_steps(state, run)
@@ -53,7 +53,7 @@ def save(run: Run, *, prune: bool = False) -> None:
 
 def save_facts(run: Run) -> None:
     """Records only the gathered facts, before the run can be refused. The next plan then starts from the deployed state."""
-    state = run.project.read_state()
+    state = run.compiled.read_state()
     imported = _imported_in_restore(state, run)
     _add_facts(state, run)
     _keep(state, imported)
@@ -62,7 +62,7 @@ def save_facts(run: Run) -> None:
 
 def _write(run: Run, state: State) -> None:
     """Writes the state file. A read-only checkout only causes a warning, because the hosts keep their own records."""
-    file = run.project.state_path
+    file = run.compiled.state_path
     # The digest of the latest deployment that this checkout includes. Later runs use it to detect a stale checkout.
     state.seen = history.seen(run)
     # The cluster may have been renamed.
@@ -81,7 +81,7 @@ def _imported_in_restore(state: State, run: Run) -> list[Record]:
 
     Until the restore has succeeded, it may be undone, and only these records show which service ran each imported server.
     """
-    found = [each for facts in run.cluster.gathered.all().values() for each in facts.restores.values()]
+    found = [each for facts in run.cluster.gathered_facts.all().values() for each in facts.restores.values()]
     is_open = run.scope.is_restore or any(each.is_unfinished for each in found)
     return [record for record in state if "predecessor" in record.service] if is_open else []
 
@@ -112,7 +112,7 @@ def _add_facts(state: State, run: Run) -> None:
         # The removed host is recorded, because it may have the best copy of the data, and `mesosc restore` only
         # searches the hosts in the state file.
         for service in [
-            each for each in found.removed_services if host in ownership.departed and not state.find(host, each)
+            each for each in found.removed_services if host in ownership.former_hosts and not state.find(host, each)
         ]:
             _put(state, run, host, Record({"node": host, "ended": _today()}, {"name": service}))
         for record in records.values():
@@ -129,7 +129,7 @@ def _add_bundles(state: State, run: Run, host: str, facts: Facts) -> None:
 
     `_prune` removes the records of bundles that are neither on the host nor in the cluster file.
     """
-    planned = run.project.bundles(host)
+    planned = run.compiled.bundles(host)
     for name, bundle in facts.bundles.items():
         record = planned.get(name) if bundle.state == "same" else bundle.record
         if record is not None and (host, name) not in run.cluster.ownership.foreign_bundles:
@@ -141,7 +141,7 @@ def _add_bundles(state: State, run: Run, host: str, facts: Facts) -> None:
 
 def _add_bundle_changes(state: State, run: Run) -> None:
     for change in run.finished_bundles():
-        planned = run.project.record(change.host, change.bundle)
+        planned = run.compiled.record(change.host, change.bundle)
         if change.action == "remove":
             for record in state.find(run.plan.address(change.host), change.bundle):
                 state.remove(record)
@@ -153,7 +153,7 @@ def _add_bundle_changes(state: State, run: Run) -> None:
 
 def _deployed(run: Run, host: str, service: str, facts: Facts) -> Record | None:
     """The host's record, marked if its files have drifted."""
-    planned, record = run.project.record(host, service), run.cluster.host_record(host, service)
+    planned, record = run.compiled.record(host, service), run.cluster.host_record(host, service)
     if planned is None:
         # An interrupted first start may have left the service running, and the plan has to remove it.
         return record or facts.pending_records.get(service)
@@ -178,7 +178,7 @@ def _add_steps(state: State, run: Run) -> None:
                         # Until the rollout succeeds, a restore may need the data on that host.
                         if run.plan.group(step.group).voters:
                             state.put(stopped.with_fields(ended=_today()))
-            record = run.project.record(host, step.service, step.phase) if step.kind.starts else None
+            record = run.compiled.record(host, step.service, step.phase) if step.kind.starts else None
             if record is not None:
                 _put(state, run, host, record)
             # The step has changed a leaving server. The cluster file no longer declares it, so the step has its record.
@@ -211,7 +211,7 @@ def _mark_left_out(state: State, run: Run) -> None:
     The next plan then restarts them, which `mark_late_members` turns into a resync.
     """
     for host, service in run.rollout.left_out:
-        planned, records = run.project.record(host, service), state.find(run.plan.address(host), service)
+        planned, records = run.compiled.record(host, service), state.find(run.plan.address(host), service)
         # The handover of an imported server needs its record.
         if planned and records and not any("predecessor" in each.service for each in records):
             _put(state, run, host, planned.with_drift())
@@ -224,7 +224,7 @@ def _prune(state: State, run: Run) -> None:
     is_complete = not run.has_work_left
     for record in state:
         host = hosts.get(record.address, record.address)
-        planned = run.project.record(host, record.name)
+        planned = run.compiled.record(host, record.name)
         # If the cluster file has no roles left, the plan's nodes may themselves be removed hosts.
         is_gone = (host not in plan.nodes or not plan.groups) and run.cluster.is_gone(host)
         # `instance` distinguishes imported containers that have the same service name.
@@ -237,7 +237,7 @@ def _put(state: State, run: Run, host: str, record: Record) -> None:
     """Stores a host's record with its current address and cluster name, both of which may have changed."""
     record = record.with_fields(address=run.plan.address(host), cluster=run.plan.cluster)
     # A host that was removed while unreachable doesn't become a member again by coming back.
-    has_left = run.project.record(host, record.name) is None
+    has_left = run.compiled.record(host, record.name) is None
     for earlier in state.find(record.address, record.name):
         if has_left and "unreached" in earlier.fields:
             record = record.with_fields(unreached=str(earlier.fields["unreached"]))

@@ -19,12 +19,12 @@ from .run import Run
 
 def members(run: Run, group: Group) -> list[str]:
     """The hosts of the group on which `mesosc stop` has stopped the service."""
-    return [host for host in group.members if run.cluster.report(host, group.service).stopped_by]
+    return [host for host in group.members if run.cluster.probe_result(host, group.service).stopped_by]
 
 
 def describe(run: Run, service: str, hosts: Iterable[str]) -> list[str]:
     """Describes who stopped the service and when. Hosts that were stopped by the same command share a sentence."""
-    stops = by_key((run.cluster.report(host, service).stopped_by, host) for host in hosts)
+    stops = by_key((run.cluster.probe_result(host, service).stopped_by, host) for host in hosts)
     return [f"{service} on {listed(own)} was stopped {stop}." for stop, own in stops.items() if stop]
 
 

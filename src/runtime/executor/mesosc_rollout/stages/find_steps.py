@@ -1,7 +1,6 @@
 """Combines the facts of all hosts, and refuses hosts that no operation may change. Each operation then adds its steps.
 
-A departed host has left the cluster file, but may still have its services. In messages, `[[again]]` and `[[rollout]]` are
-placeholders for commands, such as "run `mesosc apply` again".
+In messages, `[[again]]` and `[[rollout]]` are placeholders for commands, such as "run `mesosc apply` again".
 """
 
 from __future__ import annotations
@@ -44,7 +43,7 @@ def rollout_of(run: Run, steps: Sequence[Step], warnings: Sequence[str], bundles
     """The remaining steps, with the common warnings about unreachable masters, killed tasks and an outdated checkout."""
     return Rollout(
         steps=tuple(steps),
-        # Only nodes count, because Ansible also lists the departed hosts that the play has added, regardless of --limit.
+        # Only nodes count, because Ansible also lists the former hosts that the play has added, regardless of --limit.
         selected=tuple(host for host in run.scope.hosts if host in run.plan.nodes),
         warnings=(
             *warnings,
@@ -57,9 +56,9 @@ def rollout_of(run: Run, steps: Sequence[Step], warnings: Sequence[str], bundles
     )
 
 
-def departed_warnings(cluster: Cluster, departed: Sequence[str]) -> list[str]:
-    """A warning for the departed hosts that didn't answer: "192.0.2.3 left the cluster and can't be reached, so …"."""
-    hosts = [host for host in departed if host not in cluster.facts]
+def former_host_warnings(cluster: Cluster, former_hosts: Sequence[str]) -> list[str]:
+    """A warning for the former hosts that didn't answer: "192.0.2.3 left the cluster and can't be reached, so …"."""
+    hosts = [host for host in former_hosts if host not in cluster.facts]
     warning = (
         f"{listed(hosts)} left the cluster and can't be reached, so the services there may come back. "
         f"If {'it is' if len(hosts) == 1 else 'they are'} permanently gone, add {flag('gone', *hosts)}"
@@ -74,9 +73,9 @@ def inspect_hosts(run: Run, *, saves_state: bool) -> None:
     """
     cluster = run.cluster
     # The operator has skipped the first tasks, as with Ansible's --start-at-task.
-    if not cluster.gathered.names():
+    if not cluster.gathered_facts.names():
         raise RolloutError(START_AT_THE_TOP)
-    state = run.project.read_state()
+    state = run.compiled.read_state()
     _check_variables(run)
     # Stores which hosts and services are this cluster's, and their health.
     cluster.complete(find_ownership(run))
@@ -124,7 +123,7 @@ def _check_variables(run: Run) -> None:
     """
     plan = run.plan
     members = [(host, group.service) for group in plan.groups if group.voters for host in group.members]
-    backed_up = [host for host, facts in run.cluster.gathered.all().items() if facts.bundles]
+    backed_up = [host for host, facts in run.cluster.gathered_facts.all().items() if facts.bundles]
     known = {
         "restart": [group.service for group in plan.groups],
         "full_restart": [group.service for group in plan.groups if not group.is_batched],

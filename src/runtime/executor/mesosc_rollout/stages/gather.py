@@ -1,8 +1,8 @@
 """Takes the lock on each host, and gathers its facts.
 
 The hosts of the play, which are the nodes within --limit, run `gather` first. `gather_calls` then covers the other hosts. If
-the cluster file has dropped the server at 192.0.2.3, it returns `[Call("gather_late", "192.0.2.3")]`. Such a host is "departed":
-it may still have the cluster's services. A "successor" is a host to which a colleague may have moved the cluster.
+the cluster file has dropped the server at 192.0.2.3, it returns `[Call("gather_late", "192.0.2.3")]`.
+That host may still have the cluster's services. The calls also cover any hosts to which a colleague may have moved the cluster.
 """
 
 from __future__ import annotations
@@ -27,7 +27,7 @@ def gather(task: Task, *, has_seen_others: bool = False) -> Result:
         run.began.put(run.controller.now(), host.name)
     if host.name in run.plan.nodes and task.inventory != run.plan.inventory:
         problem = f"{host.name} is also in another cluster's inventory. Use only this one, or rename the node."
-        run.cluster.gathered.put(Facts(problem=problem), host.name)
+        run.cluster.gathered_facts.put(Facts(problem=problem), host.name)
         return {}
     # Preflight, which tests the host's requirements, is slow. A review (the dry run before the operator's approval) runs it
     # later, and only if needed. A run that directly follows a review reuses those results.
@@ -36,25 +36,25 @@ def gather(task: Task, *, has_seen_others: bool = False) -> Result:
     with_preflight = is_checked and reviewed is None
     # The first argument says whose lock to take over: that of "any" run, of none (""), or of one holder.
     facts, results = host.gather("any" if run.options.flag("unlock") else "", with_preflight=with_preflight)
-    if facts.lock and _is_stale(run, facts.lock, run.cluster.gathered.all() if has_seen_others else {}):
+    if facts.lock and _is_stale(run, facts.lock, run.cluster.gathered_facts.all() if has_seen_others else {}):
         facts, results = host.gather(facts.lock.holder, with_preflight=with_preflight)
-    run.cluster.gathered.put(facts, host.name)
+    run.cluster.gathered_facts.put(facts, host.name)
     results = results or reviewed
     if results is not None and not facts.unreachable:
         preflight.record(task, results)
     return {"msg": [f"{host.name} can't be reached: {facts.unreachable}"]} if facts.unreachable else {}
 
 
-def departed_hosts(run: Run) -> list[dict[str, object]]:
-    """The arguments of Ansible's `add_host` for each departed host and each successor.
+def add_host_arguments(run: Run) -> list[dict[str, object]]:
+    """The arguments of Ansible's `add_host` for each former host, and each host to which the cluster may have moved.
 
     A host gets its former groups, which often have its connection settings, or all groups if the state file shows none.
     The group `ssh_…` has the settings from the cluster file's `ssh` section.
     """
-    departed, successors = _other_hosts(run)
-    state = run.project.read_state() if departed else State()
+    former_hosts, successors = _other_hosts(run)
+    state = run.compiled.read_state() if former_hosts else State()
     hosts: list[dict[str, object]] = []
-    for address in [*departed, *successors]:
+    for address in [*former_hosts, *successors]:
         groups = [each for each in run.plan.groups if state.find(address, each.service)] or run.plan.groups
         names = [each.inventory_group for each in groups]
         hosts.append({"name": address, "groups": [*names, f"ssh_{run.plan.inventory}"]})
@@ -63,29 +63,29 @@ def departed_hosts(run: Run) -> list[dict[str, object]]:
 
 def gather_calls(run: Run) -> list[Call]:
     """The calls that follow the play's own gather: for hosts outside the play, and for those whose lock turned out to be stale."""
-    facts = run.cluster.gathered.all()
+    facts = run.cluster.gathered_facts.all()
     if not facts or run.has_failed:
         return []
     left_out = [host for host in run.plan.nodes if host not in facts]
     stale = [host for host, each in facts.items() if each.lock and _is_stale(run, each.lock, facts)]
-    departed, successors = _other_hosts(run)
-    late = [Call("gather_late", host) for host in [*left_out, *stale, *departed]]
+    former_hosts, successors = _other_hosts(run)
+    late = [Call("gather_late", host) for host in [*left_out, *stale, *former_hosts]]
     late += [Call("read_successor", host) for host in successors]
     # The last two may query a master: whether unreachable agents are still registered, and which tasks a drain would kill.
     return [*late, *master_connections.initial_calls(run), *skipped.calls(run), *jobs.calls(run)]
 
 
 def _other_hosts(run: Run) -> tuple[Sequence[str], Sequence[str]]:
-    """The addresses of the departed hosts, and of the hosts to which the cluster may have moved."""
-    if not run.cluster.gathered.names() or run.has_failed:
+    """The addresses of the former hosts, and of the hosts to which the cluster may have moved."""
+    if not run.cluster.gathered_facts.names() or run.has_failed:
         return (), ()
     try:
-        run.project.read_state()
+        run.compiled.read_state()
     except RolloutError:
         # `find_steps` reports the damaged state file.
         return (), ()
     found = find_ownership(run)
-    return found.departed, moved_cluster.successors(run, found)
+    return found.former_hosts, moved_cluster.successors(run, found)
 
 
 def find_ownership(run: Run) -> Ownership:
@@ -93,7 +93,7 @@ def find_ownership(run: Run) -> Ownership:
 
     The owner is the cluster's name and ID. If no host has stored an ID yet, the start of this run's unique token becomes the ID.
     """
-    recorded = {record.address for record in run.project.read_state()}
+    recorded = {record.address for record in run.compiled.read_state()}
     return ownership(run.plan, run.cluster.facts, run.options, run.holder.token[:8], recorded)
 
 

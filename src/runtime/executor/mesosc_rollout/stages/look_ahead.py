@@ -101,7 +101,7 @@ def _assuming(run: Run, decisions: Sequence[Decision]) -> Run:
     # The next `mesosc apply` begins with a review, which is a dry run whose steps the operator approves. The playbook has no
     # review. In the assumed run, `is_review` therefore equals `has_review`.
     scope = replace(run.scope, hosts=hosts, is_dry_run=run.scope.has_review)
-    return Run(run.project, store, controller, run.holder, scope)
+    return Run(run.compiled, store, controller, run.holder, scope)
 
 
 def _refusal(run: Run, determine_steps: Callable[[Run], Result]) -> str:

@@ -21,7 +21,7 @@ from typing import NamedTuple
 from ..cluster.cluster import Member
 from ..cluster.data_order import DataOrder
 from ..cluster.membership import quorum_in
-from ..facts.report import Report, standalone_members
+from ..facts.probe_result import ProbeResult, standalone_members
 from ..inputs.plan import Group, Step
 from ..inputs.records import Record
 from ..run.run import Run
@@ -62,19 +62,19 @@ def describe(run: Run) -> list[str]:
 
 def _table(run: Run, group: Group) -> list[str]:
     """The table of one group; empty if its members are healthy, and agree on their voters and their data."""
-    seen = {host: _last_report(run, host, group.service) for host in _hosts(run, group)}
+    seen = {host: _last_probe_result(run, host, group.service) for host in _hosts(run, group)}
     order = DataOrder(
-        run.cluster.ownership.owner, group, {host: each or Report(UNKNOWN) for host, each in seen.items()}
+        run.cluster.ownership.owner, group, {host: each or ProbeResult(UNKNOWN) for host, each in seen.items()}
     )
     members = run.cluster.members(group, seen)
     # A restore replaces the files without updating the members' records.
     is_outdated = run.scope.is_restore and run.may_have_changed.get()
     voters = {each.host: UNKNOWN if is_outdated else _voters(each) for each in members}
-    rows = [Row(host, own, _data(order, host), _state(order.reports[host])) for host, own in voters.items()]
+    rows = [Row(host, own, _data(order, host), _state(order.probe_results[host])) for host, own in voters.items()]
     # A member that has yet to join, and whose files are still "new" (not deployed), isn't expected to run.
     expected = [seen[each.host] for each in members if each.has_joined or each.file_state != "new"]
     alone = standalone_members({host: each for host, each in seen.items() if each}) if group.is_ensemble else []
-    # A member that leaves may have no report, and is ignored then.
+    # A member that leaves may have no probe, and is ignored then.
     is_healthy = all(each.is_serving for each in expected if each) and not alone
     lists = {each.voters for each in rows} - {UNKNOWN, NOT_DEPLOYED}
     if is_healthy and len(lists) <= 1 and len(set(order.ids.values())) <= 1:
@@ -94,22 +94,22 @@ def _hosts(run: Run, group: Group) -> list[str]:
     return list(dict.fromkeys([*group.members, *(host for host in (*deployed, *silent) if host not in removed)]))
 
 
-def _last_report(run: Run, host: str, service: str) -> Report | None:
+def _last_probe_result(run: Run, host: str, service: str) -> ProbeResult | None:
     facts = run.cluster.facts_of(host)
     # Every host that can be reached answers the release of its lock, which precedes this table. A dry run takes no lock.
-    has_missed_release = not run.scope.is_dry_run and run.released.get(host) is None
+    has_missed_release = not run.scope.is_dry_run and run.lock_released.get(host) is None
     if facts.unreachable or has_missed_release:
-        return Report("unreachable")
+        return ProbeResult("unreachable")
     steps = [index for index, step in enumerate(_steps(run)) if step.service == service]
     found = [
         # The probe of a voter that isn't deployed yet, which shows any data that is left on its host.
         facts.leftover_data.get(service),
-        run.cluster.data_report(host, service),
-        *(each.report for index in steps for each in run.probes(index).get() or () if each.host == host),
+        run.cluster.data_probe_result(host, service),
+        *(each.probe_result for index in steps for each in run.probes(index).get() or () if each.host == host),
         (run.final_health.get(host) or {}).get(service),
     ]
-    reports = [each for each in found if each]
-    return max(reports, key=lambda each: each.time) if reports else None
+    probe_results = [each for each in found if each]
+    return max(probe_results, key=lambda each: each.time) if probe_results else None
 
 
 def _steps(run: Run) -> Sequence[Step]:
@@ -139,17 +139,17 @@ def _voters_in(member: Member, record: Record) -> str:
 
 
 def _data(order: DataOrder, host: str) -> str:
-    report = order.reports[host]
-    if report.is_corrupt:
+    probe = order.probe_results[host]
+    if probe.is_corrupt:
         return "corrupt"
     # "unused" means that the service has no data directory set.
-    if report.data not in ("present", "unused"):
-        return DATA.get(report.data, UNKNOWN)
-    return (report.data_id or "no ID") + DATA_STATUS_NOTES.get(order.status_of(host), "")
+    if probe.data not in ("present", "unused"):
+        return DATA.get(probe.data, UNKNOWN)
+    return (probe.data_id or "no ID") + DATA_STATUS_NOTES.get(order.status_of(host), "")
 
 
-def _state(report: Report) -> str:
-    return "out of service" if report.is_out_of_service else STATES.get(report.status, UNKNOWN)
+def _state(probe: ProbeResult) -> str:
+    return "out of service" if probe.is_out_of_service else STATES.get(probe.status, UNKNOWN)
 
 
 def _aligned(rows: Sequence[Row]) -> list[str]:

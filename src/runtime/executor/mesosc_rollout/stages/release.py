@@ -1,11 +1,6 @@
 """Releases the lock, whether or not the run has failed.
 
 The hosts of the play, which are the nodes within --limit, run `release` first. `release_calls` then covers the other hosts.
-The run has these tables, by host:
-
-    gathered   the facts of every host that the run has tried to lock. They say `unreachable` if the connection failed.
-    answered   whether the host replied to that request. It may hold the lock even if it became unreachable right afterward.
-    released   True if the release succeeded, False if it failed, and no entry without a reply
 """
 
 from __future__ import annotations
@@ -26,7 +21,7 @@ def release(close: Callable[[Task], Sequence[str]], task: Task) -> None:
     they are the cluster's name and ID, and its hosts, for the host to store: `["prod 1f0c9a2e", "z1", "192.0.2.1", …]`.
     """
     run = task.run
-    if run.scope.is_dry_run or not run.answered.get(task.host.name):
+    if run.scope.is_dry_run or not run.may_hold_lock.get(task.host.name):
         return
     words: Sequence[str] = ()
     try:
@@ -48,9 +43,9 @@ def release_calls(run: Run) -> list[Call]:
     """
     if run.scope.is_dry_run:
         return []
-    facts, in_play = run.cluster.gathered.all(), set(run.scope.hosts)
-    calls = [Call("release", host) for host in facts if host not in in_play and run.answered.get(host)]
-    released = run.released.all()
+    facts, in_play = run.cluster.gathered_facts.all(), set(run.scope.hosts)
+    calls = [Call("release", host) for host in facts if host not in in_play and run.may_hold_lock.get(host)]
+    released = run.lock_released.all()
     may_be_locked = any(not released.get(host) for host in facts if host in in_play or facts[host].unreachable)
     # The `calls` haven't run yet, and may fail too. If all succeed, `note_release` does nothing.
     recorders = [host for host in run.plan.nodes if released.get(host)][:3] if may_be_locked or calls else []
@@ -60,7 +55,7 @@ def release_calls(run: Run) -> list[Call]:
 def note_release(task: Task) -> None:
     """Records that this run has ended, so that the next run can take over a lock that this one couldn't remove."""
     run = task.run
-    if not all(run.released.get(host) for host in run.cluster.gathered.names()):
+    if not all(run.lock_released.get(host) for host in run.cluster.gathered_facts.names()):
         with suppress(UnreachableError):
             task.host.call("", "note_release")
 
@@ -70,12 +65,12 @@ def _release_lock(task: Task, words: Sequence[str]) -> None:
     with suppress(UnreachableError):
         # The command belongs to no service, so the name is empty. It also adds the run's outcome to the host's history.
         reply = task.host.call("", "release", *words, variables={"deployment": history.final_line(task.run)})
-        task.run.released.put(reply.status == 0, task.host.name)
+        task.run.lock_released.put(reply.status == 0, task.host.name)
 
 
 def _probe_for_summary(task: Task) -> None:
     """Probes the host's services again, because the last health check predates the failure, the rollback or the stop."""
     run, host = task.run, task.host
     services = [group.service for group in run.plan.groups if host.name in group.members]
-    if run.released.get(host.name) is not None:
+    if run.lock_released.get(host.name) is not None:
         run.final_health.put({service: host.probe(service) for service in services}, host.name)

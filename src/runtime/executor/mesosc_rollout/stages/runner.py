@@ -160,7 +160,7 @@ class Runner:
     def emit(self, event: Event) -> None:
         """Emits an event.
 
-        Its advice placeholders become the flags of the current command, and departed hosts get their former names.
+        Its advice placeholders become the flags of the current command, and former hosts get their former names.
         """
         terms, options = advice.RESTORE if self.scope.is_restore else advice.APPLY, self.run().options
         if self.scope.maintenance:

@@ -14,7 +14,7 @@ from typing import NamedTuple
 
 from ..base.errors import RolloutError
 from ..base.wording import START_AT_THE_TOP, by_key, listed
-from ..facts.report import Report
+from ..facts.probe_result import ProbeResult
 from ..run import review, state_sync
 from ..run.preflight import Preflight
 from ..run.run import ROLLBACK, Run, RunTable
@@ -134,14 +134,16 @@ def replaced_lines(run: Run) -> list[str]:
 
 def _final_health(run: Run) -> list[str]:
     found = run.final_health.all()
-    reports = {
-        (host, group.service): found.get(host, {}).get(group.service, Report("unreachable"))
+    probe_results = {
+        (host, group.service): found.get(host, {}).get(group.service, ProbeResult("unreachable"))
         for group in run.plan.groups
         for host in group.members
     }
-    return review.health_lines(run, reports) if found else []
+    return review.health_lines(run, probe_results) if found else []
 
 
 def _lock_warnings(run: Run) -> list[str]:
-    locked = [] if run.scope.is_dry_run else sorted(host for host in run.cluster.reached if not run.released.get(host))
+    locked = (
+        [] if run.scope.is_dry_run else sorted(host for host in run.cluster.reached if not run.lock_released.get(host))
+    )
     return [f"The lock on {listed(locked)} couldn't be released. The next run takes it over."] if locked else []

@@ -1,4 +1,4 @@
-"""Takes the backups that `backups.py` has ordered, and names them in the summary.
+"""Takes the backups that decisions/backups.py has ordered, and names them in the summary.
 
 A backup is open until the change that it precedes is complete. Its host lists it for that long, so that a rerun can reuse it,
 and the summary can name it. Closing a backup only removes it from that list. For an upgrade, `describe` returns:
@@ -35,7 +35,7 @@ def back_up(task: Task) -> Result:
     """The step `backup` on one host. It stops no service, so it needs no safety check."""
     run, host = task.run, task.host
     service, began = run.step(task.step).service, run.controller.now()
-    # The whole group is about to be removed. The project no longer has a backup script for it, so the deployed one runs.
+    # The whole group is about to be removed. The compiled output no longer has a backup script for it, so the deployed one runs.
     if run.step(task.step).abandons:
         reply = host.run_locked(with_last_backup(run, Command(ANY_SERVICE, ("back_up", service)), [service], "removal"))
     else:
@@ -68,7 +68,7 @@ def with_backup(task: Task, command: Command) -> Command:
     variables = {
         "backup_id": order.id,
         "backup_reason": reason,
-        "backup_origin": order.origin,
+        "backup_origin": order.state_digests,
         "backup_version": str(deployed.service.get("release", "")) if deployed else "",
         "allows_stale": "yes" if host in order.stale else "",
     }
@@ -84,7 +84,7 @@ def with_last_backup(run: Run, command: Command, services: Sequence[str], occasi
     """
     variables = {
         "backup_id": f"{occasion}.{round(min(run.began.all().values()))}",
-        # "manual" archives are never pruned. The origin is "-", because a rerun takes another backup anyway.
+        # "manual" archives are never pruned. The state digests are "-", because a rerun takes another backup anyway.
         "backup_reason": "manual",
         "backup_origin": "-",
         "allows_stale": "yes",
@@ -144,5 +144,5 @@ def _failed_while_taking(run: Run, backup: Backup) -> bool:
 
 def _open(run: Run) -> list[Backup]:
     """The open backups of earlier runs and of this one, oldest first."""
-    earlier = [backup for facts in run.cluster.gathered.all().values() for backup in facts.backups]
+    earlier = [backup for facts in run.cluster.gathered_facts.all().values() for backup in facts.backups]
     return sorted({*earlier, *_taken(run).all().values()}, key=lambda each: (each.time, each.service, each.host))

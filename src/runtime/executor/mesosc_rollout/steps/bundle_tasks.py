@@ -78,19 +78,19 @@ def _require_healthy(task: Task, change: BundleChange) -> None:
     """
     run, host = task.run, task.host
     groups = [each for each in run.plan.groups if each.voters and host.name in each.members]
-    groups = [each for each in groups if run.cluster.report(host.name, each.service).is_serving]
+    groups = [each for each in groups if run.cluster.probe_result(host.name, each.service).is_serving]
     if groups:
         run.controller.sleep(SILENCE_SECONDS)
     for group in groups:
         service = group.service
-        report = host.probe(service, 2 * SILENCE_SECONDS)
+        probe = host.probe(service, 2 * SILENCE_SECONDS)
         # Another process has the service's port, or a member of an ensemble runs standalone. The firewall didn't cause that.
-        if report.port_holder or (report.status == "sole" and len(group.voters) > 1):
+        if probe.port_holder or (probe.status == "sole" and len(group.voters) > 1):
             raise RolloutError(f"{service} on {host.name} has been replaced since the last health check. [[Again]].")
-        if not report.is_serving:
+        if not probe.is_serving:
             _apply(task, replace(change, action="open" if change.rules else "remove"))
             raise RolloutError(
-                f"{service} is not healthy after {change.name} has closed its ports: {report.describe(host.name)}. "
+                f"{service} is not healthy after {change.name} has closed its ports: {probe.describe(host.name)}. "
                 "The ports of this host are open again.\n"
                 "If a node connects from a different address than its own, add that to its `source_addresses`."
             )

@@ -12,7 +12,7 @@ from ..base.advice import suggested_flag
 from ..base.errors import RolloutError
 from ..base.passwords import mask_passwords
 from ..base.wording import listed
-from ..facts.report import words_after
+from ..facts.probe_result import words_after
 from ..inputs.records import BUNDLE, incomparable_secrets
 from ..run import software
 from ..run.host import INSTALL_SECONDS
@@ -69,7 +69,9 @@ def record_intent(task: Task) -> None:
         nodes = [node for node in run.plan.nodes.items() if node[0] in run.cluster.reached or node[1] in earlier]
         # Hosts that have left the cluster file are listed too, because a restore may need their data, and an imported cluster
         # has no other record of them. They are no longer nodes, so their address serves as their name.
-        nodes += [(address, address) for address in run.cluster.ownership.departed if address in run.cluster.reached]
+        nodes += [
+            (address, address) for address in run.cluster.ownership.former_hosts if address in run.cluster.reached
+        ]
         words = [run.cluster.ownership.owner, *(word for node in nodes for word in node)]
         host.checked(host.call("", "intend", *words), "Recording the rollout failed")
 
@@ -89,7 +91,7 @@ def _changing(run: Run, host: str) -> list[str]:
 
 
 def _containers(run: Run, host: str) -> list[str]:
-    records = [run.project.record(host, each) for each in _changing(run, host) if not run.scope.is_dry_run]
+    records = [run.compiled.record(host, each) for each in _changing(run, host) if not run.scope.is_dry_run]
     return [each.name for each in records if each and each.service.get("packaging") == "container"]
 
 
@@ -113,7 +115,7 @@ def _records_intent(run: Run, host: str) -> bool:
 
 
 def _unknown_secrets(run: Run, host: str, service: str) -> list[str]:
-    facts, planned = run.cluster.facts_of(host), run.project.record(host, service)
+    facts, planned = run.cluster.facts_of(host), run.compiled.record(host, service)
     record = facts.bundles[service].record if service in facts.bundles else facts.records.get(service)
     if record is None or planned is None or run.options.flag("replace_secrets"):
         return []

@@ -10,13 +10,6 @@ Suppose that the app `web` has two tasks, one of them on a1, and a step drains a
 
 These run on a master, and read the master state. Just before, `await_apps` or `check_apps` asks Marathon on its own host. The
 `check_*` tasks belong to the health check, whose `task.step` is the next step.
-
-    answers   Marathon's replies. `added_to` gives the master state's tasks the health that Marathon has reported. `covering` returns
-              the `Answer` for an app, or `NoApps` with a reason, as for another framework or a Marathon that doesn't reply.
-    due       the recorded apps that have to be healthy now
-    proven    the tasks that have run long enough to count as replacements
-    resumed   the hosts that are still to be drained. An interrupted run may have killed tasks there, which aren't required
-              yet, because a task may be pinned to its host.
 """
 
 from __future__ import annotations
@@ -29,9 +22,9 @@ from ..base.errors import RolloutError
 from ..base.wording import by_key, listed
 from ..facts.marathon import NoApps
 from ..facts.master_state import MasterState
-from ..mesos import app_health, displaced, jobs
-from ..mesos.app_health import Answer, Answers
-from ..mesos.displaced import App
+from ..mesos import app_health, evictions, jobs
+from ..mesos.app_health import Answer, MarathonAnswers
+from ..mesos.evictions import App
 from ..mesos.registration import list_agents, master_to_query
 from ..mesos.replacements import Shortfall, Wait, shortfall_of
 from ..run.restart_progress import RESUME_SECONDS
@@ -60,7 +53,7 @@ def calls_after_step(run: Run, index: int) -> list[Call]:
 
 
 def await_apps(task: Task) -> None:
-    """Before a batch: waits until Marathon reports the due apps as healthy, and stores its answer for `await_relocation`.
+    """Before a batch: waits until Marathon reports the required apps as healthy, and stores its answer for `await_relocation`.
 
     It also waits until the tasks on the batch's agents have the results of their health checks, which shows how many must return.
     """
@@ -73,35 +66,44 @@ def await_relocation(task: Task) -> None:
     """Before a batch: verifies the earlier drains, and notes the tasks that this one will kill."""
     run, batch, answers = task.run, Batch(task.run, task.step), app_health.take_answers(task.run)
     if not _has_agents(run):
-        displaced.record(task, [])
+        evictions.record(task, [])
         return
     ids, master_state = batch.identities(), _master_state(task, task.step, answers)
     affected = [each for identity in ids.values() for each in master_state.tasks_on(identity) if each.is_up]
-    # An app `is_warning` if a run has ended without its lost tasks. It is only due if this drain affects it too, and it is
+    # An app `is_warning` if a run has ended without its lost tasks. It is only required if this drain affects it too, and it is
     # dropped from the record after RESUME_SECONDS, which is six days.
     apps = [
         each
-        for each in displaced.recorded(run)
+        for each in evictions.recorded(run)
         if not each.is_warning or master_state.clock - each.since < RESUME_SECONDS
     ]
-    due = displaced.due_apps(apps, affected)
-    kept = _verify(task, task.step, answers, apps, due, batch.hosts)
-    displaced.record(
+    required_apps = evictions.required_before_drain(apps, affected)
+    kept = _verify(task, task.step, answers, apps, required_apps, batch.hosts)
+    evictions.record(
         task,
-        _with_affected_apps(task, answers, kept, ids, _master_state(task, task.step, answers) if due else master_state),
+        _with_affected_apps(
+            task,
+            answers,
+            kept,
+            ids,
+            _master_state(task, task.step, answers) if required_apps else master_state,
+        ),
     )
 
 
 def check_apps(task: Task) -> None:
     """Like `await_apps`, but after the step, for `check_relocation`. No batch follows, so there are no agents to pass."""
     index = task.step - 1
-    app_health.await_apps(task, _wait(task.run, index, _pending(task.run, index)), ())
+    app_health.await_apps(task, _wait(task.run, index, _undrained_hosts(task.run, index)), ())
 
 
 def check_relocation(task: Task) -> None:
     run, index = task.run, task.step - 1
-    apps, answers = displaced.recorded(run), app_health.take_answers(run)
-    displaced.record(task, _verify(task, index, answers, apps, displaced.due_apps(apps, ()), _pending(run, index)))
+    apps, answers = evictions.recorded(run), app_health.take_answers(run)
+    evictions.record(
+        task,
+        _verify(task, index, answers, apps, evictions.required_before_drain(apps, ()), _undrained_hosts(run, index)),
+    )
 
 
 def _has_agents(run: Run) -> bool:
@@ -110,7 +112,7 @@ def _has_agents(run: Run) -> bool:
 
 
 def _with_affected_apps(
-    task: Task, answers: Answers, known: Sequence[App], ids: Mapping[str, str], master_state: MasterState
+    task: Task, answers: MarathonAnswers, known: Sequence[App], ids: Mapping[str, str], master_state: MasterState
 ) -> list[App]:
     """Adds the apps that have tasks on the agents `ids` to the `known` ones, and warns of the work that the drain interrupts."""
     run, apps = task.run, {(each.framework, each.name): each for each in known}
@@ -150,27 +152,36 @@ def _with_affected_apps(
 
 
 def _verify(
-    task: Task, index: int, answers: Answers, apps: Sequence[App], due: Sequence[App], resumed: Collection[str]
+    task: Task,
+    index: int,
+    answers: MarathonAnswers,
+    apps: Sequence[App],
+    required_apps: Sequence[App],
+    undrained_hosts: Collection[str],
 ) -> list[App]:
     """Waits until the killed tasks are replaced, and returns the apps to keep in the record."""
     run = task.run
-    missing = _await_replacements(task, index, answers, due, resumed) if due else []
+    missing = _await_replacements(task, index, answers, required_apps, undrained_hosts) if required_apps else []
     lost = [each.app for each in missing]
-    # An app that has passed stays in the record if it lost tasks on a `resumed` host, because those weren't required yet.
-    kept = [app for app in apps if app not in due or (app not in lost and not set(resumed).isdisjoint(app.killed))]
+    # An app that has passed stays in the record if it lost tasks on an undrained host, because those weren't required yet.
+    kept = [
+        app
+        for app in apps
+        if app not in required_apps or (app not in lost and not set(undrained_hosts).isdisjoint(app.killed))
+    ]
     if not missing:
         return kept
-    hosts, pending = sorted({host for app in lost for host in app.killed}), _pending(run, index)
+    hosts, undrained = sorted({host for app in lost for host in app.killed}), _undrained_hosts(run, index)
     is_failing = any(each.is_failing for each in missing)
     problem = (
         f"The drain of {listed(hosts)} killed tasks that have no healthy replacements: {listed(map(str, missing))}. "
         + ("Check the replacements' logs." if is_failing else "Check the frameworks, and that the agents have room.")
     )
     is_accepted = run.options.flag("ignore_lost_tasks")
-    if not is_accepted and (pending or is_failing):
+    if not is_accepted and (undrained or is_failing):
         # The apps that have returned no longer hold up later drains.
-        displaced.record(task, [*kept, *lost])
-        rest = f"Not drained: {listed(pending)}. " if pending else ""
+        evictions.record(task, [*kept, *lost])
+        rest = f"Not drained: {listed(undrained)}. " if undrained else ""
         raise RolloutError(
             f"{problem}\n{rest}When the tasks are back, [[again]]. "
             f"If they are no longer needed, or can't move, add {suggested_flag('ignore_lost_tasks')}"
@@ -180,22 +191,22 @@ def _verify(
 
 
 def _await_replacements(
-    task: Task, index: int, answers: Answers, due: Sequence[App], resumed: Collection[str]
+    task: Task, index: int, answers: MarathonAnswers, required_apps: Sequence[App], undrained_hosts: Collection[str]
 ) -> list[Shortfall]:
-    """Polls the masters, and returns a `Shortfall` for each due app that still lacks tasks at the end.
+    """Polls the masters, and returns a `Shortfall` for each required app that still lacks tasks at the end.
 
-    `wait.observe` updates the proven tasks, and `wait.lacks` is true if more tasks are missing than the `resumed` hosts excuse.
+    Tasks that were killed on the `undrained_hosts` aren't required yet, because a task may be pinned to its host.
     """
-    run, wait = task.run, _wait(task.run, index, resumed)
+    run, wait = task.run, _wait(task.run, index, undrained_hosts)
     missing: list[Shortfall] = []
     for _ in wait.polls():
         master_state = _master_state(task, index, answers)
-        sources = [(app, answers.covering(app, master_state)) for app in due]
+        sources = [(app, answers.for_app(app, master_state)) for app in required_apps]
         wait.observe(master_state.usable_tasks)
         missing = [each for app, answer in sources if wait.lacks(each := _shortfall(wait, app, answer, master_state))]
         # `await_apps` or `check_apps` has already waited for the apps that Marathon's answer covers, so only the others prolong
         # this loop. `wait.polls` reads them, and allows more time if their replacements only await a health check.
-        wait.shortfalls = [each for each in missing if isinstance(answers.covering(each.app, master_state), NoApps)]
+        wait.shortfalls = [each for each in missing if isinstance(answers.for_app(each.app, master_state), NoApps)]
         if not wait.shortfalls:
             break
     _warn_of_unknown_health(run, [(app, answer) for app, answer in sources if isinstance(answer, NoApps)])
@@ -206,9 +217,9 @@ def _await_replacements(
 
 def _shortfall(wait: Wait, app: App, answer: Answer | NoApps, master_state: MasterState) -> Shortfall:
     if isinstance(answer, Answer):
-        found = shortfall_of(app, answer.apps.wanted.get(app.name, 0), master_state.usable_tasks, answer.proven)
+        found = shortfall_of(app, answer.apps.wanted.get(app.name, 0), master_state.usable_tasks, answer.stable_ids)
     else:
-        found = shortfall_of(app, None, master_state.usable_tasks, wait.proven)
+        found = shortfall_of(app, None, master_state.usable_tasks, wait.stable_ids)
     recent = [each for each in app.select(master_state.tasks) if each.updated >= app.since]
     # Marathon's tasks are meant to keep running, so any exit is a crash.
     is_marathon = jobs.is_instance(wait.run, app.framework, "marathon")
@@ -229,18 +240,18 @@ def _warn_of_unknown_health(run: Run, unasked: Sequence[tuple[App, NoApps]]) -> 
         run.warnings.put(warning, f"unknown health {framework}")
 
 
-def _wait(run: Run, index: int, resumed: Collection[str]) -> Wait:
-    return Wait(run, _stable_seconds(run, index), resumed)
+def _wait(run: Run, index: int, undrained_hosts: Collection[str]) -> Wait:
+    return Wait(run, _stable_seconds(run, index), undrained_hosts)
 
 
 def _stable_seconds(run: Run, index: int) -> int:
-    return CANARY_SECONDS if _pending(run, index) and not _has_canary(run).get() else STABLE_SECONDS
+    return CANARY_SECONDS if _undrained_hosts(run, index) and not _has_canary(run).get() else STABLE_SECONDS
 
 
-def _master_state(task: Task, index: int, answers: Answers) -> MasterState:
-    return answers.added_to(list_agents(task, index, "No more agents were drained.", "frameworks", "tasks"))
+def _master_state(task: Task, index: int, answers: MarathonAnswers) -> MasterState:
+    return answers.with_task_health(list_agents(task, index, "No more agents were drained.", "frameworks", "tasks"))
 
 
-def _pending(run: Run, index: int) -> list[str]:
+def _undrained_hosts(run: Run, index: int) -> list[str]:
     steps = run.rollout.steps
     return [host for later in range(index, len(steps)) if steps[later].drains for host in run.remaining(later)]

@@ -20,7 +20,7 @@ from ansible import constants
 from mesosc_rollout.base.errors import RolloutError
 from mesosc_rollout.base.store import FileStore
 from mesosc_rollout.facts.lock import Holder
-from mesosc_rollout.inputs.project import Project
+from mesosc_rollout.inputs.compiled_output import CompiledOutput
 from mesosc_rollout.playbook import scope_of
 from mesosc_rollout.run.run import Run
 
@@ -32,7 +32,7 @@ class AnsibleController:
     loader: DataLoader
 
     @property
-    def project(self) -> str:
+    def output_dir(self) -> str:
         return str(self.variables["playbook_dir"])
 
     def of_host(self, host: str) -> AnsibleController:
@@ -76,9 +76,9 @@ class AnsibleController:
 
     def read(self, path: str) -> bytes:
         try:
-            return Path(self.loader.get_real_file(f"{self.project}/{path}")).read_bytes()
+            return Path(self.loader.get_real_file(f"{self.output_dir}/{path}")).read_bytes()
         except (AnsibleError, OSError) as error:
-            raise RolloutError(f"{self.project}/{path} can't be read: {error}") from error
+            raise RolloutError(f"{self.output_dir}/{path} can't be read: {error}") from error
 
     def now(self) -> float:
         """Uses the wall clock, which is the same in all processes.
@@ -95,13 +95,13 @@ class AnsibleController:
 
 
 def current_run(controller: AnsibleController) -> Run:
-    """Returns the run of the controller's project.
+    """Returns the run for the controller's output directory.
 
     A playbook can import the playbooks of several clusters, and each has its own run.
     """
-    directory = Path(constants.DEFAULT_LOCAL_TMP, f"mesosc-{sha256(controller.project.encode()).hexdigest()[:16]}")
+    directory = Path(constants.DEFAULT_LOCAL_TMP, f"mesosc-{sha256(controller.output_dir.encode()).hexdigest()[:16]}")
     store, parent = FileStore(directory), multiprocessing.parent_process()
     # The name of Ansible's temporary directory has a random part, so it is unique to this run.
     holder = Holder.of_run(store, parent.pid or 0 if parent else os.getpid(), str(directory))
     scope = scope_of(controller.variable, controller.is_in_limit)
-    return Run(Project(controller.project), store, controller, holder, scope)
+    return Run(CompiledOutput(controller.output_dir), store, controller, holder, scope)

@@ -17,7 +17,7 @@ from .scripts import node_file
 DIGEST = re.compile(r'(?<=\{"secret":")[^"]+')
 
 
-class Project:
+class CompiledOutput:
     def __init__(self, directory: str) -> None:
         self.directory = Path(directory)
         self._records: dict[Path, dict[str, Record]] = {}

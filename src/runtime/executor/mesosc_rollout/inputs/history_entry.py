@@ -18,7 +18,7 @@ They deploy nothing, so they don't make a checkout stale.
 """
 
 
-class Deployment(NamedTuple):
+class HistoryEntry(NamedTuple):
     cluster: str = ""
     """The cluster's name and ID, as one word."""
     run: str = ""
@@ -69,9 +69,9 @@ class Deployment(NamedTuple):
     """The steps that a paused or failed rollout has left."""
 
     @property
-    def effective_deployments(self) -> tuple[Deployment, ...]:
+    def effective_deployments(self) -> tuple[HistoryEntry, ...]:
         """The deployments that a checkout has to include while this one is the latest, newest first. Raises ValueError."""
-        retained = tuple(map(Deployment.parse, self.retains.splitlines()))
+        retained = tuple(map(HistoryEntry.parse, self.retains.splitlines()))
         return retained if retained and self.adds_nothing else (self, *retained)
 
     @property
@@ -92,7 +92,7 @@ class Deployment(NamedTuple):
         return ", ".join(parts)
 
     @staticmethod
-    def parse(line: str) -> Deployment:
+    def parse(line: str) -> HistoryEntry:
         """Raises ValueError. Ignores unrecognized fields."""
         version = line.partition(" ")[0]
         if version.isdecimal() and int(version) > FORMAT:
@@ -104,8 +104,8 @@ class Deployment(NamedTuple):
             fields.update(client_advice="", changes="", confirmed="", command="", joining="")
             fields.update(retains="", adds_nothing=False, ended=0, services="", remaining="")
             fields.update({**json.loads(details), "cluster": cluster, "run": run, "outcome": outcome})
-            found = Deployment._make(fields[name] for name in Deployment._fields)
-            is_typed = all(type(value) is type(default) for value, default in zip(found, Deployment()))
+            found = HistoryEntry._make(fields[name] for name in HistoryEntry._fields)
+            is_typed = all(type(value) is type(default) for value, default in zip(found, HistoryEntry()))
             # The commit is validated, because it becomes an argument of git.
             is_valid = is_typed and re.fullmatch("[0-9a-f]*", found.commit)
             if is_valid and all(

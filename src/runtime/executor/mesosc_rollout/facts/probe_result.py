@@ -1,7 +1,7 @@
 """The result of probing one service on one host. host/rollout/probe.sh prints it.
 
 The lines `report zookeeper status leading`, `report zookeeper data present` and `report zookeeper end` become
-`Report("leading", data="present")`. Its `describe("z1")` is "z1 is the leader".
+`ProbeResult("leading", data="present")`. Its `describe("z1")` is "z1 is the leader".
 """
 
 from __future__ import annotations
@@ -33,7 +33,7 @@ DESCRIPTIONS = {
 
 
 @dataclass(frozen=True)
-class Report:
+class ProbeResult:
     status: str
     """A key of DESCRIPTIONS."""
     time: float = 0
@@ -131,7 +131,7 @@ class Report:
     def is_out_of_service(self) -> bool:
         return bool(self.stopped_by) and self.status == "stopped"
 
-    def has_exited_since(self, then: Report) -> bool:
+    def has_exited_since(self, then: ProbeResult) -> bool:
         return self.status in (*NOT_RUNNING, "restarting") or bool(then.pid and self.pid and then.pid != self.pid)
 
     def why_unread(self, host: str) -> str:
@@ -151,13 +151,13 @@ class Report:
         return f"{host} {DESCRIPTIONS[self.status]}" + (f" ({self.error})" if self.error else "")
 
 
-def standalone_members(reports: Mapping[str, Report]) -> list[str]:
+def standalone_members(probe_results: Mapping[str, ProbeResult]) -> list[str]:
     """The servers of an ensemble that serve on their own, although other members run or have the data. They have no vote.
 
     The only server of an ensemble that is about to grow isn't one of them.
     """
-    deployed = [host for host, each in reports.items() if each.status != "new"]
-    return [host for host in deployed if reports[host].status == "sole"] if deployed[1:] else []
+    deployed = [host for host, each in probe_results.items() if each.status != "new"]
+    return [host for host in deployed if probe_results[host].status == "sole"] if deployed[1:] else []
 
 
 def words_after(keyword: str, lines: Sequence[str]) -> list[str]:
@@ -173,8 +173,8 @@ def _describe_stop(marker: str) -> str:
     return f"by {user} on {time[:16].replace('T', ' ')} UTC" + (f" ({reason})" if reason else "")
 
 
-def parse_report(service: str, lines: Sequence[str], time: float) -> Report | None:
-    """None if the lines have no complete report on the service."""
+def parse_probe_result(service: str, lines: Sequence[str], time: float) -> ProbeResult | None:
+    """None if the lines have no complete probe of the service."""
     own = words_after(f"report {service}", lines)
 
     def value(name: str) -> str:
@@ -184,7 +184,7 @@ def parse_report(service: str, lines: Sequence[str], time: float) -> Report | No
         return None
     boot, _, uptime = value("clock").partition(" ")
     data, _, detail = value("data").partition(" ")
-    return Report(
+    return ProbeResult(
         status=value("status"),
         time=time,
         has_lock=value("lock") == "held",

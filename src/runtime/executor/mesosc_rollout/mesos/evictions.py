@@ -49,7 +49,7 @@ class App:
         return f"{self.framework} {self.name}".strip() or "hidden tasks"
 
 
-def due_apps(apps: Iterable[App], affected: Sequence[MesosTask]) -> list[App]:
+def required_before_drain(apps: Iterable[App], affected: Sequence[MesosTask]) -> list[App]:
     """The apps that have to be healthy before a drain kills the `affected` tasks."""
     return [each for each in apps if not each.is_warning or each.select(affected)]
 
@@ -87,5 +87,5 @@ def _write_record(task: Task) -> None:
 
 def _latest_record(run: Run) -> tuple[int, str]:
     """The version of the latest record, and its apps as JSON."""
-    found = [run.cluster.facts_of(host).displaced_tasks for host in run.plan.masters.members]
-    return _new_record(run).get() or max([Facts().displaced_tasks, *found])
+    found = [run.cluster.facts_of(host).evicted_tasks for host in run.plan.masters.members]
+    return _new_record(run).get() or max([Facts().evicted_tasks, *found])
