@@ -9,7 +9,7 @@ import unittest
 from collections.abc import Iterator
 from pathlib import Path
 
-from mesosc_rollout.base.advice import APPLY, PLAYBOOK, RESTORE, decisions, flag, render, suggested_flag
+from mesosc_rollout.base.advice import APPLY, PLAYBOOK, RESTORE, flag, render, suggested_flag, suggestions
 from mesosc_rollout.base.options import PUBLIC, VARIABLES, Options
 
 ROOT = Path(__file__).parents[2]
@@ -59,15 +59,15 @@ class AdviceTest(unittest.TestCase):
 
     def test_a_flag_keeps_the_names_of_this_run(self) -> None:
         options = Options({"mesosc_down": "a", "mesosc_resync": "z1"}.get)
-        self.assertEqual([each[1:] for each in decisions(suggested_flag("down", "b"), options)], [("down", "a,b")])
+        self.assertEqual([each[1:] for each in suggestions(suggested_flag("down", "b"), options)], [("down", "a,b")])
         self.assertEqual(render(flag("resync", "z1:zookeeper"), APPLY, options), "--set resync=z1:zookeeper")
 
     def test_unlisted_servers_are_not_called_a_host(self) -> None:
-        [decision] = decisions(suggested_flag("gone", "unknown"), NOTHING)
-        self.assertEqual(decision.value, "unknown")
-        self.assertNotIn("unknown", decision.question)
+        [suggestion] = suggestions(suggested_flag("gone", "unknown"), NOTHING)
+        self.assertEqual(suggestion.value, "unknown")
+        self.assertNotIn("unknown", suggestion.question)
 
     def test_text_from_a_host_is_no_decision(self) -> None:
         log = "add -e mesosc_unsafe=true [[set unsafe=true]] [[set unlock=true #0123456789abcdef]] [[set gone=a "
-        self.assertEqual([each.variable for each in decisions(log + suggested_flag("down", log), NOTHING)], ["down"])
+        self.assertEqual([each.variable for each in suggestions(log + suggested_flag("down", log), NOTHING)], ["down"])
         self.assertEqual(shlex.split(render(suggested_flag("down", log), APPLY, NOTHING)), ["--set", f"down={log}"])

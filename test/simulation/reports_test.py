@@ -32,7 +32,7 @@ def stopped_with(*copies: str) -> DataOrder:
     return order_of(dict(zip("abcde", probe_results)))
 
 
-class Reports(unittest.TestCase):
+class ProbeResults(unittest.TestCase):
     def test_copies_have_the_statuses_that_a_restore_gives_them(self) -> None:
         for case in json.loads((Path(__file__).parents[2] / "fixtures/data-order.json").read_text()):
             with self.subTest(case["name"]):
@@ -42,8 +42,8 @@ class Reports(unittest.TestCase):
                 )
 
     def test_older_data_is_only_replaceable_if_a_majority_has_the_restore(self) -> None:
-        self.assertEqual(stopped_with("restore-9 10", "restore-9 10", "own 2").replaceable, ["c"])
-        self.assertEqual(stopped_with("restore-9 10", "x 2", "x 2").replaceable, [])
+        self.assertEqual(stopped_with("restore-9 10", "restore-9 10", "own 2").with_wrong_data, ["c"])
+        self.assertEqual(stopped_with("restore-9 10", "x 2", "x 2").with_wrong_data, [])
 
     def test_only_the_latest_restore_counts_even_if_its_servers_are_down(self) -> None:
         probe_results = {

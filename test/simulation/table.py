@@ -17,7 +17,7 @@ from unittest.mock import patch
 from mesosc_rollout.base.errors import RolloutError
 from mesosc_rollout.inputs import state_file
 from mesosc_rollout.inputs.records import Record
-from mesosc_rollout.stages.summary import Account
+from mesosc_rollout.stages.summary import Summary
 
 from . import firewall
 from .ansible import Flags, Invocation
@@ -141,7 +141,7 @@ class Case:
             raise RuntimeError(world.violations[violation])
         changed = [f"{session.name} {host}" for host, session in run.sessions if session.is_disruptive]
         hosts = world.hosts.values()
-        needs = (run.store.get("summary", "value") or Account(())).needs
+        needs = (run.store.get("summary", "value") or Summary(())).needs
         return {
             "status": run.status,
             "output": run.output,
@@ -164,7 +164,7 @@ class Case:
             "admitted": {host.name: firewall.admitted(host, 2888) for host in hosts if firewall.is_restricted(host)},
             "review": next((each for each in getattr(run, "events", ()) if each["type"] == "review"), None),
             "needs": [
-                *(f"{each.variable}={each.value}" for each in needs.decisions),
+                *(f"{each.variable}={each.value}" for each in needs.suggestions),
                 *(each["kind"] for each in needs.consents),
             ],
             "next": "".join(each.get("next", "") for each in getattr(run, "events", ())),

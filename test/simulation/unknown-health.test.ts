@@ -31,7 +31,7 @@ const restorePlanner = `
     planner = object.__new__(RestorePlanner)
     planner.plan, planner.run = Fake(ensemble="main", services={"z1": "zookeeper"}), Fake(plan=Fake(imported=()))
     planner.probe_results, planner.facts = {"z1": probe}, {"z1": Fake(owners={})}
-    restore = Fake(before=lambda phase: ["z1"], servers={}, former=(), again="AGAIN")`;
+    restore = Fake(servers_before=lambda phase: ["z1"], servers={}, to_retire=(), again_flag="AGAIN")`;
 
 describe.skipIf(lacks("python3"))("unknown health", () => {
   test("a restore replaces data that mesosc didn't deploy only if its server is known not to serve", async () => {

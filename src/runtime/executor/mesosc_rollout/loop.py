@@ -66,14 +66,14 @@ def _find_steps(runner: Runner) -> None:
 
 
 def _may_look_ahead(run: Run) -> bool:
-    """Whether the refusal suggests a flag, which `advice.decisions` finds in its message.
+    """Whether the refusal suggests a flag, which `advice.suggestions` finds in its message.
 
     The summary then determines the steps again as if the flag were set, which requires the preflight results.
     """
     # The summary doesn't do that for a restore, or if `find_steps` has failed before it could use the hosts' facts.
     if run.scope.is_restore or not run.cluster.is_complete or any(each.lock for each in run.cluster.facts.values()):
         return False
-    return bool(advice.decisions("\n".join(summary.failure_lines(run)), run.options))
+    return bool(advice.suggestions("\n".join(summary.failure_lines(run)), run.options))
 
 
 def _is_approved(runner: Runner) -> bool:

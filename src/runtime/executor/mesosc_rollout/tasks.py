@@ -16,7 +16,7 @@ from .run import master_connections, moved_cluster, preflight
 from .run.run import Run
 from .run.task import Result, Task
 from .stages import find_steps, gather, release, summary
-from .stages.summary import Account
+from .stages.summary import Summary
 from .steps import (
     batch,
     boot,
@@ -92,7 +92,7 @@ RESTORE_STEPS: dict[str, Function] = {"restore": restore_tasks.act, "undo": undo
 
 
 def _operation(
-    determine_steps: Callable[[Run], Result], close: Callable[[Task], Sequence[str]], describe: Callable[[Run], Account]
+    determine_steps: Callable[[Run], Result], close: Callable[[Task], Sequence[str]], describe: Callable[[Run], Summary]
 ) -> dict[str, Function]:
     return {
         "find_steps": partial(find_steps.find_steps, determine_steps),

@@ -69,7 +69,7 @@ class Advice(NamedTuple):
     value: str
 
 
-class Decision(NamedTuple):
+class Suggestion(NamedTuple):
     """A question for the operator. If the answer is yes, the next run sets the variable to this value."""
 
     question: str
@@ -121,16 +121,16 @@ def terms_in(message: str) -> set[str]:
     return {match[1].lower() for match in _PLACEHOLDER.finditer(message)}
 
 
-def decisions(message: str, options: Options, *, is_maintenance: bool = False) -> list[Decision]:
+def suggestions(message: str, options: Options, *, is_maintenance: bool = False) -> list[Suggestion]:
     """The questions for the suggested flags in a message. Only those that this process has written count."""
-    suggestions = dict.fromkeys(_parse(match, options) for match in _PLACEHOLDER.finditer(message) if match[4] == _KEY)
-    return [decision(name, value) for _, name, value in suggestions if not (is_maintenance and name in DEPLOYING)]
+    found = dict.fromkeys(_parse(match, options) for match in _PLACEHOLDER.finditer(message) if match[4] == _KEY)
+    return [suggestion(name, value) for _, name, value in found if not (is_maintenance and name in DEPLOYING)]
 
 
-def decision(name: str, value: str) -> Decision:
+def suggestion(name: str, value: str) -> Suggestion:
     if name == "gone" and UNKNOWN in value.split(","):
-        return Decision("Are all old servers at other addresses permanently gone, with their data?", name, value)
-    return Decision(VARIABLES[name].question.format(value), name, value)
+        return Suggestion("Are all old servers at other addresses permanently gone, with their data?", name, value)
+    return Suggestion(VARIABLES[name].question.format(value), name, value)
 
 
 def _parse(match: re.Match[str], options: Options) -> Advice:

@@ -117,7 +117,7 @@ class DataOrder:
         return [host for host, epoch in serving.items() if host not in restored and epoch in epochs]
 
     @cached_property
-    def late(self) -> list[str]:
+    def missed_restore(self) -> list[str]:
         """The hosts that missed a restore which a majority of the voters has.
 
         Even if such a host serves again, its old logs remain.
@@ -126,16 +126,16 @@ class DataOrder:
         return self.hosts("older") if self.group.quorum.is_met_by(voters) else []
 
     @property
-    def replaceable(self) -> list[str]:
+    def with_wrong_data(self) -> list[str]:
         """The hosts whose data is known to be wrong.
 
         If the data IDs differ and this list is empty, it is unknown whose data is right.
         """
-        return self.hosts("foreign") or self.late
+        return self.hosts("foreign") or self.missed_restore
 
     def is_newest(self, host: str) -> bool:
         """Whether the host has restored data that no majority is known to have. A resync could then destroy the only copy."""
-        return self.status_of(host) == "current" and bool(self.hosts("older")) and not self.late
+        return self.status_of(host) == "current" and bool(self.hosts("older")) and not self.missed_restore
 
     def describe(self) -> str:
         return ", ".join(f"{host} has {self.ids[host]}" for host in sorted(self.ids))

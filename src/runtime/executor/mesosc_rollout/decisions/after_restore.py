@@ -57,7 +57,7 @@ def mark_late_members(cluster: Cluster) -> None:
         service, order = group.service, cluster.data_order(group)
         for member in [each for each in cluster.members(group, group.members) if _is_late(each, order)]:
             # Data that appears lost may only be on a missing disk, so such a member is only resynced at the operator's request.
-            missed = {service} if member.host in order.late else set()
+            missed = {service} if member.host in order.missed_restore else set()
             facts, record = (
                 replace(member.facts, missed_restore=member.facts.missed_restore | missed),
                 member.state_file_record,
@@ -77,6 +77,6 @@ def mark_late_members(cluster: Cluster) -> None:
 def _is_late(member: Member, order: DataOrder) -> bool:
     """Whether the member missed a restore. If it has also lost its data, only its outdated version shows that."""
     versions = {each.service.get("release") for each in (member.host_record, member.state_file_record) if each} - {None}
-    return member.host in order.late or (
+    return member.host in order.missed_restore or (
         order.restore_epoch > 0 and member.probe_result.has_lost_data and len(versions) > 1
     )

@@ -40,7 +40,7 @@ class RemainingSteps:
         self.facts = {host: each for host, each in cluster.facts.items() if host in cluster.reached}
         self.progress = progress_of(cluster)
         members = {(host, group.service) for group in self.plan.groups for host in group.members}
-        self.unwanted = [each for each in self.ownership.own if each not in members]
+        self.undeclared_services = [each for each in self.ownership.own if each not in members]
         """The hosts and services that this cluster has deployed, but no longer declares."""
 
     def steps(self, state: State) -> list[Step]:
@@ -216,7 +216,7 @@ class RemainingSteps:
         """Steps for what the plan doesn't cover: drift, requested restarts, and everything if there was no state file."""
         service = group.service
         todo = [host for host in self._to_restart(group) if host not in busy]
-        leaving = [host for host, name in self.unwanted if name == service and host not in busy]
+        leaving = [host for host, name in self.undeclared_services if name == service and host not in busy]
         if not todo and not leaving:
             return []
         if leaving and self.plan.has_state_file:
@@ -357,7 +357,7 @@ class RemainingSteps:
     def _leftovers(self, steps: Sequence[Step]) -> Step:
         """Removes the services that neither the cluster file nor the plan has."""
         covered = {step.service for step in steps} | {group.service for group in self.plan.groups}
-        services = [each for each in self.unwanted if each[1] not in covered]
+        services = [each for each in self.undeclared_services if each[1] not in covered]
         leftovers = {host: tuple(names) for host, names in by_key(services).items()}
         text = f"stop {', '.join(sorted({name for _, name in services}))}"
         return Step("stop", text=text, hosts=tuple(leftovers), leftovers=leftovers)

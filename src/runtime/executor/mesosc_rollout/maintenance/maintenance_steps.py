@@ -36,17 +36,14 @@ from . import stalled_logs
 
 DEPLOY_FIRST = "[[rollout]], or use the cluster file that is deployed."
 USE_REBOOT = "remove the reboot from the command, and add --reboot, which waits until each host has returned."
-END = EMPTY_STEP
-"""An empty last step.
-
-Without it, the last hosts would get a rollout's final health check, which requires every service to be healthy.
-"""
+EMPTY_LAST_STEP = EMPTY_STEP
+"""Without it, the last hosts would get a rollout's final health check, which requires every service to be healthy."""
 
 
 def determine_steps(run: Run) -> Result:
     found = _MaintenancePlanner(run)
     found.plan()
-    rollout = rollout_of(run, [*found.steps, END], found.warnings, ())
+    rollout = rollout_of(run, [*found.steps, EMPTY_LAST_STEP], found.warnings, ())
     run.remaining_steps.put(rollout)
     review.record(run, found.entries)
     drop_unrelated_findings(run, rollout.selected)

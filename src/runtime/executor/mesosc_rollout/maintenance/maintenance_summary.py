@@ -14,7 +14,7 @@ from ..base.wording import listed
 from ..run import restart_progress, review
 from ..run.run import Run, RunTable
 from ..run.task import Task
-from ..stages.summary import Account, elapsed_seconds, failure_lines
+from ..stages.summary import Summary, elapsed_seconds, failure_lines
 
 _closed: RunTable[bool] = RunTable("closed")
 """Whether at least one host has recorded the end of the restart."""
@@ -35,7 +35,7 @@ def close(task: Task) -> list[str]:
     return []
 
 
-def describe(run: Run) -> Account:
+def describe(run: Run) -> Summary:
     """The summary. For a restart that was interrupted after z1, its lines are:
 
         The restart was interrupted after 42 s.
@@ -47,7 +47,7 @@ def describe(run: Run) -> Account:
     """
     command = run.maintenance["command"]
     if run.scope.is_dry_run:
-        return Account(review.lines(run, "Would do") or [f"Nothing to {command}."])
+        return Summary(review.lines(run, "Would do") or [f"Nothing to {command}."])
     # One host's record is enough, so this is only checked after all hosts have tried `close`.
     if _ends_restart(run) and not _closed(run).get():
         problem = "No host could record the end of the restart, so the next one would skip them. [[Again]]."
@@ -62,7 +62,7 @@ def describe(run: Run) -> Account:
     title = f"The {command} {outcome} {elapsed_seconds(run)} s."
     done, todo = _progress_lines(run)
     lines = [title, *failure_lines(run), *done, *todo, *_drained_lines(run), *advice]
-    return Account(lines, _after_failed_stop(run) if command == "stop" and run.has_failed else "", repeated=done)
+    return Summary(lines, _after_failed_stop(run) if command == "stop" and run.has_failed else "", repeated=done)
 
 
 def _after_failed_stop(run: Run) -> str:

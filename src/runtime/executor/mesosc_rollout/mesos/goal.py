@@ -43,9 +43,9 @@ _dead: RunTable[float] = RunTable("dead-agents")
 class Goal:
     before: MasterState | None
     """The leader's latest master state from before the step."""
-    patience: float = FAILOVER_SECONDS
+    timeout: float = FAILOVER_SECONDS
     """How many seconds the cluster gets to reach the goal."""
-    stable: int = 0
+    stable_seconds: int = 0
     """How long the same master and the same schedulers have to lead."""
     requires_leader: bool = False
     agents: Mapping[str, str] = field(default_factory=dict)
@@ -91,7 +91,7 @@ class Goal:
         return [master_state.leader, {each for each in master_state.frameworks if any(map(each.has_name, names))}]
 
 
-def goal_after(run: Run, index: int | None, patience: float, *, is_last: bool) -> Goal:
+def goal_after(run: Run, index: int | None, timeout: float, *, is_last: bool) -> Goal:
     """The goal after the step with this index, if any. Everything that was healthy before the step has to recover.
 
     `is_last` marks the health check at the end of a run. It also requires the leader, the frameworks and the healthy agents of
@@ -119,8 +119,8 @@ def goal_after(run: Run, index: int | None, patience: float, *, is_last: bool) -
     deadlines = [group.deadline for group in frameworks if group.deadline and changed is not masters]
     return Goal(
         required.before,
-        patience=min([patience, *deadlines]),
-        stable=max(group.stable_seconds for group in (masters, *frameworks)) if is_settling else 0,
+        timeout=min([timeout, *deadlines]),
+        stable_seconds=max(group.stable_seconds for group in (masters, *frameworks)) if is_settling else 0,
         requires_leader=True,
         agents=agents,
         agent_count=count,

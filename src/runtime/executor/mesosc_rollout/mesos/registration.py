@@ -92,7 +92,7 @@ def _recoveries(run: Run) -> list[str]:
         if order.ids
         else [host for host in probe_results if probe_results[host].data == "present"]
     )
-    # `stop` is set if the operator has stopped the service on purpose, with `mesosc stop`.
+    # `stopped_by` is set if the operator has stopped the service on purpose, with `mesosc stop`.
     stopped = [
         host
         for host, each in probe_results.items()

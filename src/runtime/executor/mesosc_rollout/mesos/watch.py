@@ -85,9 +85,9 @@ class Watch:
         now = self.run.controller.now
         if self.start.get() is None:
             self.start.put(now())
-        deadline = (self.start.get() or 0) + self.goal.patience
+        deadline = (self.start.get() or 0) + self.goal.timeout
         # The other hosts keep watching during a master's last poll, which follows the deadline and can include the stable period.
-        for _ in self.run.polls(deadline - now() + self.goal.stable + FAILOVER_SECONDS):
+        for _ in self.run.polls(deadline - now() + self.goal.stable_seconds + FAILOVER_SECONDS):
             if self.verdict.is_known or (not is_polling and set(polling) <= set(self.verdicts.names())):
                 return
             verdict = self._find_exit(task)
@@ -154,8 +154,8 @@ class Watch:
 
 def stays(task: Task, goal: Goal, first: MasterState) -> list[str]:
     """Waits for the stable period, and returns the problems that the leader reports afterward."""
-    task.run.controller.sleep(goal.stable)
-    master_state = task.host.master_state("agents", "frameworks") if goal.stable else first
+    task.run.controller.sleep(goal.stable_seconds)
+    master_state = task.host.master_state("agents", "frameworks") if goal.stable_seconds else first
     if isinstance(master_state, NoMasterState):
         return [master_state.message]
     problems = goal.problems(master_state)

@@ -56,8 +56,8 @@ class Restore:
     is_new: bool
     servers: Mapping[str, RestoreProgress | None]
     """The servers that take part, with their progress in this restore before this run."""
-    former: Mapping[str, tuple[str, ...]]
-    """The services to retire, by host."""
+    to_retire: Mapping[str, tuple[str, ...]]
+    """The services on former servers, by host."""
     left_out: tuple[str, ...]
     """The servers that don't have the restored data after this run."""
     phases: Mapping[tuple[str, str], str]
@@ -73,25 +73,25 @@ class Restore:
         return by_key(member for member, phase in self.phases.items() if phase in phases)
 
     @property
-    def again(self) -> str:
+    def again_flag(self) -> str:
         """The flag that starts the restore anew.
 
         It names the restore to supersede, so a repeated command doesn't discard data twice.
         """
         return suggested_flag("restore_again", self.epoch)
 
-    def words(self, command: str, *more: str) -> tuple[str, ...]:
+    def command_args(self, command: str, *more: str) -> tuple[str, ...]:
         """The arguments of a host command. Each command names the restore that it belongs to."""
         return (command, self.archive.digest, str(self.epoch), *more)
 
     def services_on(self, host: str) -> set[str]:
-        return {*self.former.get(host, ()), *filter(None, [self.plan.services.get(host)])}
+        return {*self.to_retire.get(host, ()), *filter(None, [self.plan.services.get(host)])}
 
-    def before(self, phase: str) -> list[str]:
+    def servers_before(self, phase: str) -> list[str]:
         """The servers that hadn't reached the phase when this run began.
 
-        If z1 is `started`, and z2 and z3 are `swapped`, `before("started")` is `["z2", "z3"]`, and `before("finished")` has
-        all three.
+        If z1 is `started`, and z2 and z3 are `swapped`, `servers_before("started")` is `["z2", "z3"]`, and
+        `servers_before("finished")` has all three.
         """
         return [host for host, each in self.servers.items() if each is None or not each.has_reached(phase)]
 
@@ -101,8 +101,8 @@ class Restore:
         Until a server has started, a rerun repeats all its steps, which replaces a copy that was lost.
         """
         if action == "retire":
-            return list(self.former)
-        return self.before("finished" if action in ("start", "finish") else "started")
+            return list(self.to_retire)
+        return self.servers_before("finished" if action in ("start", "finish") else "started")
 
 
 def gather_and_probe(task: Task, *, has_seen_others: bool = False) -> Result:
@@ -150,7 +150,7 @@ def _entries(run: Run, restore: Restore) -> Iterator[review.Entry]:
         text = step["text"] + ("" if hosts == list(plan.services) else f" (on {listed(hosts)})")
         details = []
         for service in dict.fromkeys(plan.services.values()) if action == "swap" else ():
-            own = [host for host in restore.before("swapped") if plan.services[host] == service]
+            own = [host for host in restore.servers_before("swapped") if plan.services[host] == service]
             for each in [each for each in run.rollout.steps if each.service == service]:
                 details += review.install_lines(run, each, [host for host in own if host in each.host_set])
         if hosts:
@@ -187,7 +187,7 @@ class RestorePlanner:
         left_out = tuple(host for host in self.plan.services if host not in servers and host not in joined)
         restore = Restore(self.plan, archive, epoch, not resumed, servers, self.old.to_retire(), left_out, phases)
         # Once a server has finished, the restored ensemble has had a quorum, and the remaining servers only have to follow.
-        has_finished_server = len(restore.before("finished")) != len(servers)
+        has_finished_server = len(restore.servers_before("finished")) != len(servers)
         if not has_finished_server:
             self.require_quorum(restore)
             self.require_same_files(restore)
@@ -200,7 +200,7 @@ class RestorePlanner:
             self.old.require_harmless_returns()
             self.old.require_declared_down()
         self.require_usable_hosts(restore)
-        if not restore.before("finished"):
+        if not restore.servers_before("finished"):
             self.require_healthy(restore)
         return restore, self._checked(self._rollout(restore))
 
@@ -241,7 +241,7 @@ class RestorePlanner:
         if absent and restore.in_phases("withdrawn") and not restore.in_phases("started", "finished"):
             raise RolloutError(
                 f"No server started with this backup, and {listed(absent)} may already have the previous data again, but "
-                f"can't be reached. Repair the connection. To begin the restore anew, add {restore.again}"
+                f"can't be reached. Repair the connection. To begin the restore anew, add {restore.again_flag}"
             )
 
     def new_epoch(self) -> int:
@@ -256,7 +256,7 @@ class RestorePlanner:
     def is_late(self, host: str, epoch: int, has_started: bool) -> bool:
         """Whether the server may have acknowledged writes of the restored ensemble, which the backup would erase."""
         progress, probe = self.progress.get(host), self.probe_results[host]
-        # A held server was stopped by a restore, and hasn't been allowed to start since.
+        # The start guard has kept this server from starting since a restore stopped it.
         if self.plan.services[host] in self.facts[host].stopped_for_restore:
             return False
         if progress and progress.epoch == epoch and progress.has_reached("stopped"):
@@ -281,7 +281,7 @@ class RestorePlanner:
         if late:
             lines.append(
                 f"{listed(late)} doesn't have the restored data, and the other servers may have accepted writes. "
-                f"To begin the restore anew, and lose those writes, add {restore.again}"
+                f"To begin the restore anew, and lose those writes, add {restore.again_flag}"
             )
         raise RolloutError(" ".join(lines))
 
@@ -291,7 +291,7 @@ class RestorePlanner:
         if hosts:
             raise RolloutError(
                 f"The cluster file has changed since this restore deployed it to {listed(hosts)}. Undo that change. "
-                f"To begin the restore anew with this file, and lose any writes since, add {restore.again}"
+                f"To begin the restore anew with this file, and lose any writes since, add {restore.again_flag}"
             )
 
     def require_healthy(self, restore: Restore) -> None:
@@ -307,11 +307,11 @@ class RestorePlanner:
             )
         raise RolloutError(
             f"This backup was already restored, but no server of {self.plan.ensemble} is healthy now. If the servers "
-            f"are starting, wait. To restore it once more, and lose the writes since, add {restore.again}"
+            f"are starting, wait. To restore it once more, and lose the writes since, add {restore.again_flag}"
         )
 
     def require_usable_hosts(self, restore: Restore) -> None:
-        for host in restore.before("finished"):
+        for host in restore.servers_before("finished"):
             service, probe, facts = self.plan.services[host], self.probe_results[host], self.facts[host]
             problem = host_problem(host, service, probe)
             is_known = service in facts.owners or host in self.run.plan.imported
@@ -320,11 +320,11 @@ class RestorePlanner:
                     f"{service} on {host} may be serving data, and mesosc didn't deploy it. Check the node's address. "
                     f"To replace that data, stop {service} on this host first."
                 )
-            if problem is None and probe.data in NO_DATA and host not in restore.before("started"):
-                problem = f"{host} has lost the restored data. To begin the restore anew, add {restore.again}"
+            if problem is None and probe.data in NO_DATA and host not in restore.servers_before("started"):
+                problem = f"{host} has lost the restored data. To begin the restore anew, add {restore.again_flag}"
             if problem is not None:
                 raise RolloutError(problem)
-        for host in [*restore.servers, *restore.former]:
+        for host in [*restore.servers, *restore.to_retire]:
             for service, blocker in self.facts[host].handover_blockers:
                 if service in restore.services_on(host):
                     raise RolloutError(f"{host}: {blocker}")
@@ -332,7 +332,9 @@ class RestorePlanner:
     def _gets_planned_files(self, restore: Restore, host: str) -> bool:
         service = self.plan.services[host]
         deployed, planned = self.facts[host].records.get(service), self.run.compiled.record(host, service)
-        return host in restore.before("swapped") or not (deployed and planned and differences(deployed, planned))
+        return host in restore.servers_before("swapped") or not (
+            deployed and planned and differences(deployed, planned)
+        )
 
     def _rollout(self, restore: Restore) -> Rollout:
         """The restore's effect on the deployed files, as the steps of a rollout, which are never executed.
@@ -343,7 +345,7 @@ class RestorePlanner:
         changing = [host for host in restore.hosts("swap") if self._gets_planned_files(restore, host)]
         # Step 0 removes the former servers, and only counts as done at the end of the restore. It has the dummy service "former",
         # because an empty name would hold back the changes to all bundles on its hosts until then.
-        steps = [Step("stop", service="former", hosts=tuple(restore.former), leftovers=restore.former)]
+        steps = [Step("stop", service="former", hosts=tuple(restore.to_retire), leftovers=restore.to_retire)]
         for group in run.plan.groups:
             members = [host for host in changing if host in group.members]
             hosts = tuple(host for host in members if self.plan.services[host] == group.service)

@@ -4,10 +4,10 @@
 
 The changes, the health of the ensemble and the clients to restart follow. After a failure, it says whether the previous data was
 put back (undo.py). `restore.is_undoing` means that an earlier run has begun that undo, and `undo.is_decided` that this run or an
-earlier one has. `restore.before("finished")` lists the servers that hadn't finished the restore when this run began.
+earlier one has.
 
 `[[again]]` and `[[rollout]]` are placeholders for this command and for a rollout (base/advice.py). Running the command again
-resumes the restore, whereas `restore.again` is the flag that begins it anew.
+resumes the restore, whereas `restore.again_flag` begins it anew.
 """
 
 from __future__ import annotations
@@ -19,7 +19,7 @@ from ..base.wording import by_key, listed
 from ..decisions.bundles import describe_done
 from ..run import review
 from ..run.run import Run
-from ..stages.summary import Account, elapsed_seconds, failure_lines, replaced_lines
+from ..stages.summary import Summary, elapsed_seconds, failure_lines, replaced_lines
 from ..steps import software_tasks
 from . import start_failures, undo, unloadable
 from .restore_steps import Restore, restores
@@ -29,8 +29,8 @@ from .start_failures import DATA, HEAP, has_cause
 OTHER_COPIES = "list the other copies of the data: mesosc restore"
 
 
-def describe(run: Run) -> Account:
-    """An `Account` has the lines of the summary, and then the advice that is printed as "Next: …".
+def describe(run: Run) -> Summary:
+    """A `Summary` has the lines of the summary, and then the advice that is printed as "Next: …".
 
     `repeated` marks the lines about bundles (node-level files, such as a firewall), which the progress output has already shown.
     `would_change` says whether a dry run has found anything to do.
@@ -42,20 +42,20 @@ def describe(run: Run) -> Account:
         title = f"The restore has failed after {elapsed_seconds(run)} s."
         return account._replace(lines=[title, *failure_lines(run), *account.lines], repeated=repeated)
     would_change = run.scope.is_dry_run and bool(review.entries(run))
-    return Account(_outcome(run, restore), would_change=would_change, repeated=repeated)
+    return Summary(_outcome(run, restore), would_change=would_change, repeated=repeated)
 
 
-def _failure(run: Run, restore: Restore) -> Account:
+def _failure(run: Run, restore: Restore) -> Summary:
     if undo.is_decided(run, restore):
         return _undone(run, restore)
     # If a server couldn't load this archive, the advice names the next best one.
     alternative = unloadable.advice(run, restore.plan.time)
-    retry = Account([], alternative) if alternative else Account([_advice(run, restore)])
+    retry = Summary([], alternative) if alternative else Summary([_advice(run, restore)])
     advice = _not_undone(run, restore) or retry
     return advice._replace(lines=[*start_failures.describe(run), *_changes(run), *advice.lines])
 
 
-def _undone(run: Run, restore: Restore) -> Account:
+def _undone(run: Run, restore: Restore) -> Summary:
     hosts = list(undo.reverted(run, restore))
     # If the servers failed to start in this run, its failures already show why. A later run has only what the hosts recorded.
     lines = [f"{host}: {line}" for host, own in undo.causes(run).all().items() for line in own if restore.is_undoing]
@@ -64,11 +64,11 @@ def _undone(run: Run, restore: Restore) -> Account:
         lines.append(f"No restored server accepted a write. The previous data and files are back on {listed(hosts)}.")
         lines.append(_health(run, restore))
     if remaining := undo.remaining(run, restore):
-        return Account(lines, f"correct the problem on {listed(remaining)}. To finish the undo there, [[again]].")
+        return Summary(lines, f"correct the problem on {listed(remaining)}. To finish the undo there, [[again]].")
     return _with_advice(run, restore, lines, "before you restore this archive again.")
 
 
-def _not_undone(run: Run, restore: Restore) -> Account | None:
+def _not_undone(run: Run, restore: Restore) -> Summary | None:
     """Explains why the restore wasn't undone.
 
     None unless the undo's first step has examined the servers for accepted writes, and its result has prevented the undo.
@@ -97,14 +97,14 @@ def _health(run: Run, restore: Restore) -> str:
     return f"No server of {restore.plan.ensemble} is known to be healthy. Check them with `mesosc status`."
 
 
-def _with_advice(run: Run, restore: Restore, lines: list[str], then: str) -> Account:
+def _with_advice(run: Run, restore: Restore, lines: list[str], then: str) -> Summary:
     if has_cause(run, HEAP):
-        return Account([*lines, "This backup needs more memory."], f"raise `jvm {{ heap }}` in the cluster file {then}")
+        return Summary([*lines, "This backup needs more memory."], f"raise `jvm {{ heap }}` in the cluster file {then}")
     if has_cause(run, DATA):
         alternative = unloadable.advice(run, restore.plan.time) or OTHER_COPIES
-        return Account([*lines, "ZooKeeper can't load this archive, so don't restore it again."], alternative)
+        return Summary([*lines, "ZooKeeper can't load this archive, so don't restore it again."], alternative)
     doubt = f"If the errors concern the data, {OTHER_COPIES}"
-    return Account([*lines, doubt], f"correct the setting or the host in the errors {then}")
+    return Summary([*lines, doubt], f"correct the setting or the host in the errors {then}")
 
 
 def _outcome(run: Run, restore: Restore) -> list[str]:
@@ -112,11 +112,11 @@ def _outcome(run: Run, restore: Restore) -> list[str]:
     # Only a dry run gets here during an undo, because restore_tasks.py fails a real run that finishes one.
     if restore.is_undoing:
         return review.lines(run, "Would do")
-    was_already_restored = not restore.before("finished")
+    was_already_restored = not restore.servers_before("finished")
     if was_already_restored:
         title = (
             f"The backup from {plan.time} was already restored, so the data of {plan.ensemble} is left as it is. "
-            f"To restore it once more, and lose the writes since, add {restore.again}"
+            f"To restore it once more, and lose the writes since, add {restore.again_flag}"
         )
     elif run.scope.is_dry_run:
         title = f"Would restore ensemble {plan.ensemble} to {plan.time}."
@@ -154,7 +154,7 @@ def _advice(run: Run, restore: Restore) -> str:
         "Correct the problem, and run the same command again to resume. Until then, the ensemble may be unavailable."
     )
     if finished(run, "swap").names():
-        advice += f" If you change the cluster file or the installed version, begin anew with {restore.again}"
+        advice += f" If you change the cluster file or the installed version, begin anew with {restore.again_flag}"
     return advice
 
 
@@ -165,7 +165,7 @@ def _next_steps(restore: Restore) -> list[str]:
             f"Not restored: {listed(restore.left_out)}. When such a host is back, [[rollout]], "
             "which resyncs it from the others."
         )
-    if not restore.before("finished"):
+    if not restore.servers_before("finished"):
         return [*lines, "If you haven't restarted the clients since that restore, restart them now."]
     if plan.clients:
         services = ",".join(dict.fromkeys(client["service"] for client in plan.clients))

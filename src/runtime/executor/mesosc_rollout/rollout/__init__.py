@@ -3,7 +3,7 @@
 This folder has what a rollout does differently from a restore or a maintenance: its beginning and its end. loop.py takes
 the steps in between. Suppose that the cluster file changes a setting of the ZooKeeper servers z1, z2 and z3:
 
-    rollout_steps.py    determines the steps, or refuses      "zookeeper: rolling restart of z[1..3], leader last"
+    rollout_steps.py     determines the steps, or refuses      "zookeeper: rolling restart of z[1..3], leader last"
     host_records.py      runs as each host's lock is released  the host stores the addresses of z1, z2 and z3
     rollout_summary.py   reports the outcome                   "Restarted zookeeper on z1, z3 and z2."
 """

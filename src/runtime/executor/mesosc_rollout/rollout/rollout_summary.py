@@ -11,11 +11,11 @@ from ..decisions.backups import hosts_with_unused_backups
 from ..decisions.bundles import around, describe_done, describe_planned
 from ..run import clients, history, removals, review, schedule, stopped
 from ..run.run import ROLLBACK, Run
-from ..stages.summary import Account, elapsed_seconds, failure_lines, replaced_lines
+from ..stages.summary import Summary, elapsed_seconds, failure_lines, replaced_lines
 from ..steps import backup_tasks, boot, software_tasks
 
 
-def describe(run: Run) -> Account:
+def describe(run: Run) -> Summary:
     """The summary of a dry run, or of a rollout that has failed, paused or finished.
 
     After a rolling restart, its lines are:
@@ -27,12 +27,12 @@ def describe(run: Run) -> Account:
     if run.scope.is_dry_run and not run.has_failed:
         todo = review.lines(run, "Would do")
         refusal = [*run.rollout.refusal, *backup_tasks.describe(run, is_refused=True)] if run.rollout.refusal else []
-        return Account(
+        return Summary(
             [*(todo or [stopped.deferred(run) or "No changes."]), *clients.planned_lines(run), *refusal],
             would_change=review.has_steps(run),
         )
     lines = _failed(run) if run.has_failed else _paused(run) if run.has_work_left else _finished(run)
-    return Account([*lines, *backup_tasks.describe(run), *_empty_starts(run)], repeated=_repeated(run))
+    return Summary([*lines, *backup_tasks.describe(run), *_empty_starts(run)], repeated=_repeated(run))
 
 
 def _repeated(run: Run) -> list[str]:

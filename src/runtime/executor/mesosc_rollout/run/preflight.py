@@ -111,9 +111,9 @@ class Preflight:
 
     def _awaits_software(self, host: str, finding: Finding) -> bool:
         """Whether software that the run installs before it starts the finding's service may correct the finding."""
-        planned = software.additions(self.run, self.rollout, host)
+        planned = software.to_install_first(self.run, self.rollout, host)
         for step in [step for step in self._steps.values() if host in step.host_set]:
-            planned += software.replacements(self.run, step, host)
+            planned += software.to_install_in_step(self.run, step, host)
             if step.service == finding.service:
                 break
         if finding in planned:

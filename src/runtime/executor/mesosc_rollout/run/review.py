@@ -262,7 +262,7 @@ def _approval(run: Run, steps: Sequence[ReviewStep], required: Sequence[Consent]
 def _software_entries(run: Run) -> Iterator[Entry]:
     hosts: dict[tuple[str, ...], list[str]] = {}
     for host in run.rollout.selected:
-        if findings := software.additions(run, run.rollout, host):
+        if findings := software.to_install_first(run, run.rollout, host):
             tarballs = [each["tarball"] for each in software.of(findings) if "tarball" in each]
             sources = [f"from {each['url'] or each['path']}" for each in tarballs]
             hosts.setdefault((software.describe(findings), *sources), []).append(host)
@@ -313,7 +313,7 @@ def install_lines(run: Run, step: Step, hosts: Sequence[str]) -> list[str]:
     """Describes what a step installs. The install command itself is omitted, because it can contain a secret."""
     found: dict[str, list[str]] = {}
     for host in hosts:
-        if findings := software.replacements(run, step, host):
+        if findings := software.to_install_in_step(run, step, host):
             found.setdefault(f"installs {software.describe(findings)}", []).append(host)
         if step.installs_on(host) and (results := run.preflight.get(host)) and step.service in results.installable:
             found.setdefault(f"runs the install command for {step.service}", []).append(host)

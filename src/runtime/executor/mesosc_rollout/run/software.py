@@ -2,8 +2,8 @@
 
 Suppose that z1 already runs a service, and preflight's findings say that it lacks Java and the ZooKeeper package:
 
-    additions      default-jre-headless   can't disturb a service, so it is installed before the first step
-    replacements   zookeeper              can disturb one, so it is installed in the step that starts ZooKeeper on z1
+    to_install_first     default-jre-headless   it can't disturb a service
+    to_install_in_step   zookeeper              it can disturb one, so it waits for the step that starts ZooKeeper on z1
 
 In a step, the host first needs a permit from the gate, which checks that the cluster can do without the host.
 """
@@ -29,7 +29,7 @@ def is_enabled(run: Run) -> bool:
     return run.plan.install and not run.scope.maintenance
 
 
-def additions(run: Run, rollout: Rollout, host: str) -> list[Finding]:
+def to_install_first(run: Run, rollout: Rollout, host: str) -> list[Finding]:
     """The software that can't affect a running service. All hosts install it at once, before the first step."""
     missing = _missing(run, host)
     if not missing:
@@ -42,7 +42,7 @@ def additions(run: Run, rollout: Rollout, host: str) -> list[Finding]:
     return [each for each in missing if each.service in ("", *services) and not _needs_permit(run, host, each)]
 
 
-def replacements(run: Run, step: Step, host: str) -> list[Finding]:
+def to_install_in_step(run: Run, step: Step, host: str) -> list[Finding]:
     """The software that a host installs at its turn in a step. Only a planned upgrade changes the version of a daemon."""
     if not step.kind.starts or step.kind.is_rollback:
         return []

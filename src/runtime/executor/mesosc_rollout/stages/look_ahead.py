@@ -3,8 +3,7 @@
 The steps are determined again in memory as if the operator had set the suggested flag, until no refusal is left. The result is
 only advice: the next run determines its own steps, and passes the gate like any other.
 
-Accepting a suggested flag is a `Decision`, whereas a `Consent` is the agreement to downtime, data loss or a revert that the
-resulting steps require. `[[again]]` is a placeholder for the advice to repeat the command.
+`[[again]]` is a placeholder for the advice to repeat the command.
 """
 
 from __future__ import annotations
@@ -14,7 +13,7 @@ from dataclasses import dataclass, replace
 from typing import NamedTuple
 
 from ..base import advice
-from ..base.advice import Decision
+from ..base.advice import Suggestion
 from ..base.errors import RolloutError
 from ..base.options import PREFIX, VARIABLES
 from ..base.store import OverlayStore
@@ -27,7 +26,7 @@ from . import find_steps
 
 
 class Needs(NamedTuple):
-    decisions: Sequence[Decision] = ()
+    suggestions: Sequence[Suggestion] = ()
     """The suggested flags that let the run begin, in order. Empty if a refusal suggests none."""
     consents: Sequence[Consent] = ()
     """The consents that the plan then requires."""
@@ -38,35 +37,35 @@ class Needs(NamedTuple):
     def condition(self) -> str:
         """Begins the sentence that names the next command."""
         # A variable such as `ignore_preflight` overrides a check, so the advice prefers removing the cause.
-        if any(VARIABLES[each.variable].overrides for each in self.decisions):
+        if any(VARIABLES[each.variable].overrides for each in self.suggestions):
             return "resolve the problem above, and [[again]]. To continue anyway"
         return "if you agree to all of the above"
 
     @property
     def next_step(self) -> str:
-        return f"{self.condition}, [[again]] with {_flags(self.decisions)}" if self.decisions else ""
+        return f"{self.condition}, [[again]] with {_flags(self.suggestions)}" if self.suggestions else ""
 
 
 def needs(run: Run, determine_steps: Callable[[Run], Result], refusal: str) -> Needs:
     """The flags and consents that would get a run past `refusal`.
 
-    If two of three servers are stopped, the refusal of a rolling restart suggests a full restart. The result then has the decision
+    If two of three servers are stopped, the refusal of a rolling restart suggests a full restart. The result then has the suggestion
     `full_restart=zookeeper`, and its `next_step` is
     "if you agree to all of the above, [[again]] with [[set full_restart=zookeeper]]".
     """
     if run.scope.is_restore or not _has_current_facts(run):
         return Needs()
-    accepted: list[Decision] = []
+    accepted: list[Suggestion] = []
     lines: list[str] = []
     shown, assumed = set(refusal.splitlines()), run
-    while (decision := _first_suggestion(assumed, refusal)) and decision not in accepted:
-        accepted.append(decision)
+    while (suggestion := _first_suggestion(assumed, refusal)) and suggestion not in accepted:
+        accepted.append(suggestion)
         assumed = _assuming(run, accepted)
         refusal = _refusal(assumed, determine_steps)
         if not refusal:
             return Needs(accepted, review.consents(assumed), lines)
         # `[[replan]]` means that the plan doesn't match the hosts. Unlike the playbook, commands with a review plan again
-        # by themselves, so the decisions so far are enough. The consents of the new plan are unknown.
+        # by themselves, so the suggestions so far are enough. The consents of the new plan are unknown.
         if run.scope.has_review and "replan" in advice.terms_in(refusal):
             return Needs(accepted, (), lines)
         if further := [line for line in refusal.splitlines() if line not in shown]:
@@ -83,18 +82,18 @@ def _has_current_facts(run: Run) -> bool:
     return find_steps.inspected_hosts(run).get() is not None and not is_changed
 
 
-def _first_suggestion(run: Run, refusal: str) -> Decision | None:
+def _first_suggestion(run: Run, refusal: str) -> Suggestion | None:
     """The first suggested flag, for all hosts that have it. Others may be alternatives; if not, the next refusal repeats them."""
-    suggestions = advice.decisions(refusal, run.options, is_maintenance=bool(run.scope.maintenance))
+    suggestions = advice.suggestions(refusal, run.options, is_maintenance=bool(run.scope.maintenance))
     values = (
         value for each in suggestions if each.variable == suggestions[0].variable for value in each.value.split(",")
     )
-    return advice.decision(suggestions[0].variable, ",".join(dict.fromkeys(values))) if suggestions else None
+    return advice.suggestion(suggestions[0].variable, ",".join(dict.fromkeys(values))) if suggestions else None
 
 
-def _assuming(run: Run, decisions: Sequence[Decision]) -> Run:
+def _assuming(run: Run, suggestions: Sequence[Suggestion]) -> Run:
     """A run that has gathered the same facts, and whose changes are discarded."""
-    controller = _WithVariables(run.controller, {PREFIX + each.variable: each.value for each in decisions})
+    controller = _WithVariables(run.controller, {PREFIX + each.variable: each.value for each in suggestions})
     # The next run starts without this run's progress, and without the results of its health checks.
     store = OverlayStore(run.store, hidden=("failures", "done", "probes", "reports"))
     hosts = find_steps.inspected_hosts(run).require()
@@ -114,8 +113,8 @@ def _refusal(run: Run, determine_steps: Callable[[Run], Result]) -> str:
         return str(error)
 
 
-def _flags(decisions: Sequence[Decision]) -> str:
-    values = {each.variable: each.value for each in decisions}
+def _flags(suggestions: Sequence[Suggestion]) -> str:
+    values = {each.variable: each.value for each in suggestions}
     return " ".join(advice.flag(variable, value) for variable, value in values.items())
 
 

@@ -120,7 +120,7 @@ def _steps(run: Run) -> Sequence[Step]:
 def _voters(member: Member) -> str:
     """The member's voters, according to its host or this run.
 
-    After an interrupted change, both the deployed configuration and the one that was being deployed (`pending`)
+    After an interrupted change, both the deployed configuration and the one that was being deployed
     are possible: "z1,z2,z3 or z1,z2,z4".
     """
     records = [each for each in (member.latest_record, member.pending_record) if each]

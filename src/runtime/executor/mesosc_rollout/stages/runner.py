@@ -37,7 +37,7 @@ from ..run import history, review
 from ..run.run import ROLLBACK, Run, Scope
 from ..run.task import Call, Result
 from ..steps import backup_tasks
-from .summary import Account, failure_lines, summaries, warning_lines
+from .summary import Summary, failure_lines, summaries, warning_lines
 
 Event = Union[ReviewEvent, ActionEvent, EndEvent]
 INTERNAL_ERROR = "The executor has crashed. This is a bug in mesosc:"
@@ -180,15 +180,15 @@ class Runner:
     def end(self) -> None:
         """Updates the state file, and reports the outcome."""
         result, run = self.perform("report", "", ()), self.run()
-        summary = summaries(run).get() or Account(result.get("msg") or failure_lines(run))
+        summary = summaries(run).get() or Summary(result.get("msg") or failure_lines(run))
         if self.is_outdated:
-            summary = Account(failure_lines(run), warnings=warning_lines(run))
+            summary = Summary(failure_lines(run), warnings=warning_lines(run))
         outcome = self._outcome(run, has_failed=result.get("failed", True))
         # The warnings are left out, because their suggested flags are unrelated to what has stopped the run.
         text = "\n".join([*summary.lines, summary.next_step])
         is_maintenance = bool(self.scope.maintenance)
         suggestions = (
-            [] if outcome == "finished" else advice.decisions(text, run.options, is_maintenance=is_maintenance)
+            [] if outcome == "finished" else advice.suggestions(text, run.options, is_maintenance=is_maintenance)
         )
         end = EndEvent(
             type="end",
@@ -205,8 +205,8 @@ class Runner:
         # `suggestions` are individual flags. After a refusal, `needs` has all flags that together would let the run begin, and the
         # consents that it would then require, such as to downtime. `condition` introduces them: "if you agree to all of the
         # above".
-        if (needs := summary.needs).decisions:
-            decisions = _decision_events(needs.decisions)
+        if (needs := summary.needs).suggestions:
+            decisions = _decision_events(needs.suggestions)
             end["needs"] = Needs(condition=needs.condition, decisions=decisions, consents=list(needs.consents))
         if logged := run.logged_errors.get():
             end["logged"] = logged
@@ -228,7 +228,7 @@ class Runner:
         return "paused" if run.has_work_left else "finished"
 
 
-def _decision_events(suggestions: Sequence[advice.Decision]) -> list[Decision]:
+def _decision_events(suggestions: Sequence[advice.Suggestion]) -> list[Decision]:
     return [Decision(question=each.question, variable=each.variable, value=each.value) for each in suggestions]
 
 

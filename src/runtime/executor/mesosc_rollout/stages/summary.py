@@ -24,10 +24,10 @@ from ..steps.step_tasks import forget_copied_data
 from . import look_ahead, member_table
 from .look_ahead import Needs
 
-summaries: RunTable[Account] = RunTable("summary")
+summaries: RunTable[Summary] = RunTable("summary")
 
 
-class Account(NamedTuple):
+class Summary(NamedTuple):
     """What an operation has done, or would do. `report` adds the health and the warnings."""
 
     lines: Sequence[str]
@@ -49,11 +49,11 @@ class Account(NamedTuple):
         return [*self.lines, *self.needs.lines, *health, *self.warnings, *self.table]
 
 
-def report(determine_steps: Callable[[Run], Result], describe: Callable[[Run], Account], task: Task) -> Result:
+def report(determine_steps: Callable[[Run], Result], describe: Callable[[Run], Summary], task: Task) -> Result:
     """Updates the state file, and reports the result.
 
     This is the only task that fails. Earlier tasks only record their failures, so that the lock is always released.
-    The operation supplies its own account (`describe`), and `determine_steps`, which is repeated after a refusal
+    The operation supplies its own summary (`describe`), and `determine_steps`, which is repeated after a refusal
     to find out whether the advised flags would be enough.
     """
     run = task.run
@@ -72,7 +72,7 @@ def report(determine_steps: Callable[[Run], Result], describe: Callable[[Run], A
     # Nothing has begun in these cases, so there is no progress to describe.
     if run.remaining_steps.get() is None or (run.has_failed and run.scope.is_review):
         backups = backup_tasks.describe(run) if run.scope.operation == "rollout" else ()
-        summary = Account([*failure_lines(run), *backups])
+        summary = Summary([*failure_lines(run), *backups])
     else:
         summary = describe(run)._replace(health=_final_health(run), warnings=warning_lines(run))
     if refusal := refusal_lines(run):

@@ -50,7 +50,7 @@ def prepare(task: Task) -> Result:
         host.call(service, "pull_image", wait=INSTALL_SECONDS)
     removed = _removed_bundles(run, host.name)
     # The comparison needs tar. If the run is going to install that package, the host doesn't have it yet.
-    lacks_tar = {"package": "tar"} in software.of(software.additions(run, run.rollout, host.name))
+    lacks_tar = {"package": "tar"} in software.of(software.to_install_first(run, run.rollout, host.name))
     if not (services or removed) or not run.scope.shows_diff or lacks_tar:
         return {}
     replies = {service: host.call(service, "lines") for service in services}
