@@ -33,7 +33,7 @@ const exceptions: Readonly<Record<string, Readonly<Record<string, readonly strin
     "docs/migration.md": ["delete them yourself"],
   },
   "the owner of an application chooses which of its znodes or apps to give up": {
-    "counters/codes.ts": ["delete the znodes that are no longer needed"],
+    "counter-codes.ts": ["delete the znodes that are no longer needed"],
     "counter-problems.ts": ["delete some of its children"],
     "zookeeper/messages.yaml": ["Delete unused data", "deleteall PATH"],
     "marathon/options/mesos.yaml": ["delete these apps"],
@@ -43,7 +43,7 @@ const exceptions: Readonly<Record<string, Readonly<Record<string, readonly strin
   "it frees space, and spares the data": {
     "preflight/backups.ts": ["delete other files"],
     "preflight/paths.ts": ["delete files other than"],
-    "counters/codes.ts": ["delete other files"],
+    "counter-codes.ts": ["delete other files"],
     "counter-problems.ts": ["delete other files"],
     "load-rules.ts": ["delete other files"],
   },
@@ -75,7 +75,7 @@ const exceptions: Readonly<Record<string, Readonly<Record<string, readonly strin
     "docs/migration.md": ["Discard playbooks"],
     "manual-deployment.md": ["delete the [state file]"],
     "reference/performance.md": ["delete at any time"],
-    "reference/secrets.md": ["delete an output directory"],
+    "reference/secrets.md": ["delete the output directory"],
     "reference/state.md": ["delete it"],
     "reference/trust.md": ["remove that directory"],
     "output-codes.ts": ["delete the file"],

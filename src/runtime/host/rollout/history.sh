@@ -1,4 +1,4 @@
-# The last 100 deployments of each cluster, as lines of `FORMAT CLUSTER RUN OUTCOME JSON`. mesosc_rollout/inputs/deployment.py
+# The last 100 deployments of each cluster, as lines of `FORMAT CLUSTER RUN OUTCOME JSON`. mesosc_rollout/inputs/history_entry.py
 # reads them.
 #
 # They are in /var/lib/mesosc/history-CLUSTER. In the JSON, `goal` is a digest of the deployed configuration. The outcome is

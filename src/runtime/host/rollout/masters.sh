@@ -107,7 +107,7 @@ request_drains() {
   done
 }
 
-# Stores standard input for the master $1: the tasks that have to return after a drain (mesosc_rollout/mesos/displaced.py).
+# Stores standard input for the master $1: the tasks that have to return after a drain (mesosc_rollout/mesos/evictions.py).
 note_displaced() {
   local line
   holds_lock || { echo "This run has lost its lock: another run has taken over."; exit 2; }

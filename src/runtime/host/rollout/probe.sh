@@ -1,4 +1,4 @@
-# Reports on a service for the gate and for the health checks between steps. mesosc_rollout/facts/report.py reads the lines.
+# Reports on a service for the gate and for the health checks between steps. mesosc_rollout/facts/probe_result.py reads the lines.
 #
 # The gate is the executor's check that the cluster can tolerate an action. For a healthy leader, `probe zookeeper` prints lines
 # such as `report zookeeper status leading` and `report zookeeper data present`. health.sh defines the states. The options are:
