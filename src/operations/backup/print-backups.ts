@@ -11,7 +11,7 @@ import type { BackupsJson, ServiceBackupsJson } from "./backups-json.ts";
 import { paragraphs } from "../../support/wrap.ts";
 
 export function printBackups({ services }: BackupsJson, palette: Palette): string {
-  const tables = [...groupBy(services, ({ role }) => role).values()].map((alike) => table(alike, palette));
+  const tables = [...groupBy(services, ({ role }) => role).values()].map((ofRole) => table(ofRole, palette));
   const rows = services.flatMap((each) => summaryRows(each, palette));
   const isEmpty = services.some(({ schedule }) => schedule) && services.every(({ backups }) => backups?.length === 0);
   const advice = isEmpty ? ["To take a backup now, run `mesosc backups --take`."] : [];

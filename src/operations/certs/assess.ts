@@ -28,8 +28,8 @@ export function shortName(name: string | undefined = ""): string {
 }
 
 export function namesIn({ subjectAltName = "" }: X509Certificate): readonly string[] {
-  const found = subjectAltName.matchAll(/(?:^|, )(?:DNS|IP Address):([^,]+)/g);
-  return Array.from(found, ([, name = ""]) => canonicalName(name));
+  const matches = subjectAltName.matchAll(/(?:^|, )(?:DNS|IP Address):([^,]+)/g);
+  return Array.from(matches, ([, name = ""]) => canonicalName(name));
 }
 
 function canonicalName(name: string): string {

@@ -115,8 +115,8 @@ export function install(inventory: Inventory, entry: Entry, key: KeyObject, chai
 
 /** The files of all nodes and clients, including those that the cluster no longer has, and mesosc's own. */
 export function issuedFiles(directory: CertificateDirectory): readonly string[] {
-  const own = [certificateFiles.mesosc, relatedFilesOf(certificateFiles.mesosc).chain];
-  const files = [...directory.list("nodes"), ...directory.list("clients"), ...own];
+  const mesoscFiles = [certificateFiles.mesosc, relatedFilesOf(certificateFiles.mesosc).chain];
+  const files = [...directory.list("nodes"), ...directory.list("clients"), ...mesoscFiles];
   return files.filter((file) => /\.(?:pem|crt)$/.test(file) && directory.has(file));
 }
 

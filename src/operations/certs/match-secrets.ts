@@ -40,8 +40,8 @@ export async function matchSecrets(
       seen.add(key);
       const reproduces = async (candidate: SecretValues): Promise<boolean> => {
         const cluster = await analyze(candidate);
-        const own = cluster?.nodes.find(({ name }) => name === node.name);
-        const file = cluster && own && generateNode(cluster, own).files.find(({ path }) => path === generated.path);
+        const sameNode = cluster?.nodes.find(({ name }) => name === node.name);
+        const file = cluster && sameNode && generateNode(cluster, sameNode).files.find(({ path }) => path === generated.path);
         return file !== undefined && revealOutline(file.content).split("\n").includes(line);
       };
       for (const [name, value] of (await unquoted(values, reproduces)) ?? []) add(name, value);

@@ -77,19 +77,19 @@ export function ansibleOutput(
     async format(tree, digest) {
       const folder = `${tree.node}/.services`;
       const digestOf = secretDigests(digest);
-      const own = scripts(tree.node, digestOf, fileDigests(tree));
+      const nodeScripts = scripts(tree.node, digestOf, fileDigests(tree));
       const inPhases = await Promise.all(
         phases(tree.node).map((phase, index) => phaseOutputs(`${folder}/round${index + 1}`, phase, digestOf)),
       );
-      const records = [...own.values()].map(({ record }) => record);
+      const records = [...nodeScripts.values()].map(({ record }) => record);
       const changed = previous(tree.node, digestOf).filter((line) => !records.includes(line));
       const units = unitsOf(tree);
-      const packed = await Promise.all(units.map((unit) => scriptFor(unit, tree, folder, own)));
+      const packed = await Promise.all(units.map((unit) => scriptFor(unit, tree, folder, nodeScripts)));
       const digests = await acceptedDigests(packed, inlined(tree));
       // `gather` takes five arguments for each unit: its name, its digests, and three `words`. `off` replaces the digests for a
       // service of the same package that must not run on this host.
       const compared = units.flatMap(({ name, disabled }, index) => [
-        `${name} ${digests[index] ?? ""} ${own.get(name)?.words ?? ""} `,
+        `${name} ${digests[index] ?? ""} ${nodeScripts.get(name)?.words ?? ""} `,
         ...disabled.map((other) => `${other} off '' '' '' `),
       ]);
       const requirements = contentOf({ content: preflight(tree.node) });
@@ -151,9 +151,9 @@ async function phaseOutputs(
 ): Promise<readonly Output[]> {
   const restarting = unitsOf(tree).filter(({ name }) => services.includes(name));
   if (restarting.length === 0) return [];
-  const own = scripts(tree.node, digestOf, fileDigests(tree));
-  const packed = await Promise.all(restarting.map((unit) => scriptFor(unit, tree, folder, own)));
-  const records = restarting.flatMap(({ name }) => own.get(name)?.record ?? []);
+  const nodeScripts = scripts(tree.node, digestOf, fileDigests(tree));
+  const packed = await Promise.all(restarting.map((unit) => scriptFor(unit, tree, folder, nodeScripts)));
+  const records = restarting.flatMap(({ name }) => nodeScripts.get(name)?.record ?? []);
   return [...packed.map(({ output }) => output), linesFile(`${folder}/records`, records)];
 }
 
@@ -197,15 +197,15 @@ async function scriptFor(
   scripts: ReadonlyMap<string, ServiceScript>,
 ): Promise<PackedUnit> {
   const { name, files } = unit;
-  const own = await packUnit(tree, { ...unit, files: files.filter((file) => !isSourced(file)) });
+  const unitArchive = await packUnit(tree, { ...unit, files: files.filter((file) => !isSourced(file)) });
   const libraries = await packNode({ ...tree, files: files.filter(isSourced) }, fixedTime);
   // Libraries come first, so that they are in place before the scripts that source them.
-  const archive = Buffer.concat([libraries.subarray(0, -endOfArchive), own]);
+  const archive = Buffer.concat([libraries.subarray(0, -endOfArchive), unitArchive]);
   const script = contentOf({ content: scripts.get(name)?.text ?? "" });
   const secret = script.secret || files.some(({ content }) => content instanceof Secret);
   const content = Buffer.concat([Buffer.from(`${script.content}exit\n# The archive\n`), archive]);
   const path = `${folder}/${name}.sh`;
-  return { output: { kind: "file", path, mode: secret ? 0o600 : 0o644, content, secret }, archive, own };
+  return { output: { kind: "file", path, mode: secret ? 0o600 : 0o644, content, secret }, archive, own: unitArchive };
 }
 
 /**

@@ -72,11 +72,11 @@ export function executorProject(
   const hostList = nodes.map(({ name, address }) => `${name} ${address}\n`).join("");
   const plan = executorPlan(groups, previous?.plan);
   // Several inventories can be passed at once, and their cluster and group names can collide.
-  const own = `${groupName(cluster.name)}_${sha256(hostList).slice(0, 8)}`;
+  const uniqueName = `${groupName(cluster.name)}_${sha256(hostList).slice(0, 8)}`;
   const jumpHost = cluster.ssh?.jump?.replaceAll(/^[^,]*@|:\d+$|[[\]]/g, "");
   const values = {
     cluster: cluster.name,
-    own,
+    own: uniqueName,
     restores: false,
     install: cluster.install === true,
     // OpenSSH refuses to connect to a host through itself.
@@ -88,7 +88,7 @@ export function executorProject(
   const facts: PlanFile = {
     mesosc: version,
     cluster: cluster.name,
-    inventory: own,
+    inventory: uniqueName,
     nodes: Object.fromEntries(nodes.map(({ name, address }) => [name, address])),
     ...(cluster.install === true && { install: true }),
     left: removedHosts(known, nodes),

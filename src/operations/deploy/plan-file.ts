@@ -203,15 +203,15 @@ function fallbackText(step: Step, replaced: readonly string[], groups: readonly 
 }
 
 function clientChanges({ clients, steps }: Plan): readonly PlannedClientChange[] {
-  const own = steps.filter((step) => !kindOf(step).isNodeLevel);
+  const serviceSteps = steps.filter((step) => !kindOf(step).isNodeLevel);
   const stops = new Map(
-    own.flatMap((step, index) => (step.clientChanges ?? []).map((each) => [each, index + 1] as const)),
+    serviceSteps.flatMap((step, index) => (step.clientChanges ?? []).map((each) => [each, index + 1] as const)),
   );
   return clients.map((change) => {
     // The client's new settings work after step `after`, and its old ones end with step `before`. Steps count from 1.
     const { client, action, urgency, after, before = 0 } = change;
     const stop = stops.get(change) ?? 0;
-    const blocks = own.findIndex((step) => step === steps[before - 1]) + 1;
+    const blocks = serviceSteps.findIndex((step) => step === steps[before - 1]) + 1;
     // The operator can confirm at the start if the new settings already work, and no pause is planned for this change.
     const when = after === 0 && blocks > 0 && stop === 0 ? "start" : "later";
     // A confirmation is only required if the client would be cut off, and can change in time.

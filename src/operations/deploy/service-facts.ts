@@ -30,23 +30,23 @@ interface ServiceFacts extends Facts {
 }
 
 /** `all` are the services of its node. */
-export function factsOf(own: InstalledService, all: readonly InstalledService[]): ServiceFacts {
-  const { member, service } = own;
-  const endpoint = endpointOf(own);
+export function factsOf(installed: InstalledService, all: readonly InstalledService[]): ServiceFacts {
+  const { member, service } = installed;
+  const endpoint = endpointOf(installed);
   const names = all.map((each) => each.service.name);
-  const winning = overridesOf(own).map(({ path, line }) => (line === undefined ? path : `${path}\t${line}`));
+  const winning = overridesOf(installed).map(({ path, line }) => (line === undefined ? path : `${path}\t${line}`));
   return {
     service: service.name,
     program: member.role.target.name,
     services: names.join(" "),
     // The other services of the same package, which must not run on this host.
     switched_off: service.switchedOff.filter((name) => !names.includes(name)).join(" "),
-    rewritten: rewrittenFiles(own).join(" "),
+    rewritten: rewrittenFiles(installed).join(" "),
     winning: winning.join("\n"),
-    user: serviceUser(member, own.layout),
+    user: serviceUser(member, installed.layout),
     ...dataFacts(member),
     // How to run ZooKeeper's own code to verify a backup, such as `load_java=/usr/bin/java`.
-    ...loadVariables(own),
+    ...loadVariables(installed),
     identity_file: identityFile(member),
     ...connectionFacts(endpoint),
     ...healthFacts(member, endpoint !== undefined),

@@ -40,9 +40,9 @@ export function serviceGroups(cluster: CheckedCluster): readonly ServiceGroup[] 
   const downtime = downtimeLimits(cluster);
   const groups: ServiceGroup[] = [];
   for (const [role, ofRole] of groupBy(running, ({ member }) => member.role)) {
-    for (const [service, own] of groupBy(ofRole, (each) => each.service.name)) {
+    for (const [service, ofService] of groupBy(ofRole, (each) => each.service.name)) {
       const isShared = running.some((each) => each.service.name === service && each.member.role !== role);
-      const members = own.map(({ member }) => member);
+      const members = ofService.map(({ member }) => member);
       const backedUp = members.filter((member) => takesBackups(member, cluster));
       groups.push({
         id: groupOf({ role: role.name, name: service }),

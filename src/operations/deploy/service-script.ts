@@ -45,8 +45,8 @@ export function serviceScripts(cluster: CheckedCluster): AnsibleParts["scripts"]
     const record = withFileDigests(nodeRecord(cluster, node), files);
     const context = { cluster, record, running, digestOf };
     return new Map([
-      ...running.map((own) => [own.service.name, scriptOf(own, context)] as const),
-      ...bundlesOn(running).map((own) => [bundleId(own.name), bundleScript(own, files, context)] as const),
+      ...running.map((installed) => [installed.service.name, scriptOf(installed, context)] as const),
+      ...bundlesOn(running).map((bundle) => [bundleId(bundle.name), bundleScript(bundle, files, context)] as const),
     ]);
   };
 }
@@ -60,13 +60,13 @@ interface NodeContext {
   readonly digestOf: DigestOf;
 }
 
-function scriptOf(own: InstalledService, context: NodeContext): ServiceScript {
+function scriptOf(installed: InstalledService, context: NodeContext): ServiceScript {
   const { cluster, record: node, running } = context;
-  const service = node.services.find(({ name }) => name === own.service.name);
+  const service = node.services.find(({ name }) => name === installed.service.name);
   const recordWith = (digest: DigestOf): string =>
     service === undefined ? "" : serviceLine(cluster.name, node, service, digest);
-  const facts = factsOf(own, running);
-  return assemble({ name: own.service.name, facts, recordWith, settings: settingsIn(service) }, context);
+  const facts = factsOf(installed, running);
+  return assemble({ name: installed.service.name, facts, recordWith, settings: settingsIn(service) }, context);
 }
 
 function bundleScript(bundle: Bundle, files: FileDigests, context: NodeContext): ServiceScript {
@@ -133,12 +133,12 @@ export function settingsIn(service: ServiceRecord | undefined): Settings {
 }
 
 function withSecrets(settings: Settings): Secrets {
-  return settings.map(([name, value]) => [name, secretsIn(value)] as const).filter(([, own]) => own.length > 0);
+  return settings.map(([name, value]) => [name, secretsIn(value)] as const).filter(([, secrets]) => secrets.length > 0);
 }
 
 /** A line for each setting with secrets. These digests need no key, so the host can compare those of different checkouts. */
 function secretDigests(secrets: Secrets): Text {
-  const lines = secrets.map(([name, own]) => mapText(joinTexts(own, "\0"), (text) => `${name} ${sha256(text)}`));
+  const lines = secrets.map(([name, values]) => mapText(joinTexts(values, "\0"), (text) => `${name} ${sha256(text)}`));
   return joinTexts(lines, "\n");
 }
 

@@ -50,17 +50,17 @@ export function stepsInAdvance(group: ServiceGroup): readonly AdvanceSteps[] {
   const voters = group.members.filter(({ observer }) => !observer).length;
   // Observers don't vote, so two of them represent any number too.
   const observers = Math.min(2, group.members.length - voters);
-  const found: AdvanceSteps[] = [];
+  const entries: AdvanceSteps[] = [];
   for (let joining = 0; joining <= voters; joining++) {
     const staying = voters - joining;
     // The voters that stay have to be a majority of the old ones.
     const mostLeaving = Math.max(0, staying - 1);
     for (let leaving = 0; leaving <= mostLeaving; leaving++) {
       const steps = stepsWith(group, placeholders(staying, joining, leaving, observers));
-      if (steps !== undefined) found.push({ counts: `${String(joining)} ${String(leaving)}`, steps });
+      if (steps !== undefined) entries.push({ counts: `${String(joining)} ${String(leaving)}`, steps });
     }
   }
-  return found;
+  return entries;
 }
 
 /** Generates names for the given numbers of nodes. */
@@ -136,10 +136,10 @@ function withParts(step: Step, all: Placeholders): AdvanceStep {
 function partsOf(names: readonly string[], all: Placeholders): readonly Part[] {
   const parts: Part[] = [];
   for (const part of ["staying", "joining", "leaving", "observers"] as const) {
-    const own = names.filter((name) => all[part].includes(name));
-    if (own.length === 0) continue;
-    if (own.length === all[part].length) parts.push(part);
-    else parts.push(own.some((name) => name === all.joining[0]) ? "first" : "rest");
+    const namesInPart = names.filter((name) => all[part].includes(name));
+    if (namesInPart.length === 0) continue;
+    if (namesInPart.length === all[part].length) parts.push(part);
+    else parts.push(namesInPart.some((name) => name === all.joining[0]) ? "first" : "rest");
   }
   return parts;
 }

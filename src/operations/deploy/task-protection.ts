@@ -38,7 +38,7 @@ export function taskProtection(
 ): TaskProtection {
   const { role, dependents } = group;
   // If the tasks are lost anyway, a deadline could only fail a healthy service.
-  const own = downtimeBlocker(role, limits) === undefined ? (limits.get(role.name) ?? []) : [];
+  const roleLimits = downtimeBlocker(role, limits) === undefined ? (limits.get(role.name) ?? []) : [];
   const half = (seconds = 0): number => Math.floor(seconds / 2);
   const restartProblems = all.flatMap((other) => {
     const blocker = takesDown(role, other.role, dependents) ? downtimeBlocker(other.role, limits) : undefined;
@@ -46,8 +46,8 @@ export function taskProtection(
     return blocker === undefined ? [] : [`${other.service}: ${blocker.problem}. To avoid that, ${blocker.first}.`];
   });
   return {
-    deadline: half(own.find(({ whileSilent }) => !whileSilent)?.seconds),
-    silentDeadline: half(own[0]?.seconds),
+    deadline: half(roleLimits.find(({ whileSilent }) => !whileSilent)?.seconds),
+    silentDeadline: half(roleLimits[0]?.seconds),
     restartProblems,
     backoff: backoffOf(group),
     registersAs: namePattern(group),
@@ -62,8 +62,8 @@ function namePattern({ target, members: [member] }: ServiceGroup): string {
 
 function backoffOf({ target, members }: ServiceGroup): number {
   const options = target.rollout.downtime?.backoff ?? [];
-  const own = members.map((member) => options.reduce((sum, option) => sum + (durationOf(member, option) ?? 0), 0));
-  return Math.ceil(own.reduce((longest, each) => Math.max(longest, each), 0) / 1000);
+  const backoffs = members.map((member) => options.reduce((sum, option) => sum + (durationOf(member, option) ?? 0), 0));
+  return Math.ceil(backoffs.reduce((longest, each) => Math.max(longest, each), 0) / 1000);
 }
 
 /**

@@ -39,9 +39,9 @@ export function firstKnownMessage(
   daemon: DaemonTarget,
   circumstances: Circumstances = {},
 ): KnownMessage | undefined {
-  const found = knownMessages(lines, daemon, circumstances);
-  const specific = found.filter(({ facts }) => facts.general === undefined);
-  return specific.find(({ facts }) => facts.help !== undefined) ?? specific[0] ?? found[0];
+  const matches = knownMessages(lines, daemon, circumstances);
+  const specific = matches.filter(({ facts }) => facts.general === undefined);
+  return specific.find(({ facts }) => facts.help !== undefined) ?? specific[0] ?? matches[0];
 }
 
 /** The messages that a line contains, longest first. `context` is searched for clues. `status` and `explain` both start here. */
@@ -84,7 +84,7 @@ function knownMessages(
   const possible = all([daemon]).filter(
     ({ facts }) => fitsStatus(facts) && (facts.clues === undefined || hasClue(facts, text)),
   );
-  const found = lines.flatMap((line) => {
+  const matches = lines.flatMap((line) => {
     const likely = matchLine(line, possible, text).flatMap(({ facts }) => (facts.inconclusive ? [] : facts));
     return [...groupBy(likely, (facts) => facts.text).values()].map((causes) => {
       // The installed version can differ from the declared one, so the version only chooses between causes.
@@ -93,7 +93,7 @@ function knownMessages(
       return { line, facts: anyOf(candidates.map((facts) => reconcile(facts, observed))) };
     });
   });
-  return ofStatus === undefined ? found : [...found, { line: null, facts: ofStatus }];
+  return ofStatus === undefined ? matches : [...matches, { line: null, facts: ofStatus }];
 }
 
 /** The causes that agree with the observations: the message's own, the alternative in its `requires`, or both. */
@@ -159,9 +159,9 @@ export function contains(line: string, message: string): boolean {
   if (parts.join("").length < 10) return false;
   let at = 0;
   const hasAllParts = parts.every((part) => {
-    const found = line.indexOf(part, at);
-    at = found + part.length;
-    return found >= 0;
+    const position = line.indexOf(part, at);
+    at = position + part.length;
+    return position >= 0;
   });
   return hasAllParts && agreesOnCodes(line, message);
 }

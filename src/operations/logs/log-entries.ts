@@ -66,11 +66,11 @@ function headOf(line: string): Head | undefined {
   const [start, letter] = glogStart.exec(line) ?? [];
   if (start !== undefined)
     return { isNotable: letter !== "I", isError: letter !== "W", isGlog: true, message: line.slice(start.length) };
-  const found = javaLevel.exec(line);
-  if (found === null)
+  const match = javaLevel.exec(line);
+  if (match === null)
     return uncaught.test(line) ? { isNotable: true, isError: true, isGlog: false, message: line } : undefined;
-  const [text, level = ""] = found;
-  const rest = line.slice(found.index + text.length).replace(threadAfterLevel, "");
+  const [text, level = ""] = match;
+  const rest = line.slice(match.index + text.length).replace(threadAfterLevel, "");
   const isNotable = !["TRACE", "DEBUG", "INFO"].includes(level);
   return { isNotable, isError: !level.startsWith("WARN"), isGlog: false, message: `${level} ${rest.trim()}` };
 }

@@ -24,9 +24,9 @@ import { fileDigestsOf } from "./node-trees.ts";
 /** For commands that change the hosts before they write the directory. */
 export function requireOwnOutput({ compiled, state }: OutputDirectory, { name: cluster }: CheckedCluster): void {
   requireCluster(state, compiled.shown, cluster);
-  const found = compiled.manifest?.cluster ?? cluster;
-  if (found === cluster) return;
-  const problem = outputProblem(otherCluster, { directory: compiled.shown, found, cluster });
+  const owningCluster = compiled.manifest?.cluster ?? cluster;
+  if (owningCluster === cluster) return;
+  const problem = outputProblem(otherCluster, { directory: compiled.shown, found: owningCluster, cluster });
   const help = "give each cluster its own output directory with -o; after a rename, run `mesosc apply --set adopt=all`";
   throw new OutputError({ ...problem, help });
 }

@@ -42,14 +42,14 @@ export function manualActions(
 ): readonly TimedAction[] {
   const members = membersOf(cluster.roles);
   const groups = new Set(members.map(groupOfMember));
-  const found: TimedAction[] = [
+  const actions: TimedAction[] = [
     ...requiredJava(changes, (change) => memberOf(change, cluster)),
     ...requiredDependencies(changes, (change) => memberOf(change, cluster), members),
   ];
   for (const change of changes) {
     const member = memberOf(change, cluster);
     for (const facts of ofDaemon(change, member, eventsOf(change, member, groups)))
-      found.push(withTiming(facts, change.service, steps));
+      actions.push(withTiming(facts, change.service, steps));
     const texts = [
       // If `tls = true` replaces a keystore or a truststore, certificates/rotation.ts has the actions instead.
       ...change.changes.flatMap((each) => (replacesStore(change, each) ? [] : ofOption(each, change.target, member))),
@@ -58,9 +58,9 @@ export function manualActions(
       ...changedDefaults(change),
       ...missingProduct(change),
     ];
-    for (const text of texts) found.push({ service: change.service.name, text });
+    for (const text of texts) actions.push({ service: change.service.name, text });
   }
-  return firstOfEach(found, ({ service, text }) => `${service} ${text}`);
+  return firstOfEach(actions, ({ service, text }) => `${service} ${text}`);
 }
 
 function withTiming(

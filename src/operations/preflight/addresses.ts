@@ -34,9 +34,9 @@ export function addressRequirements(
     ({ member }) => listensOnAllAddresses(member) || listenAddress(member) !== undefined,
   );
   const isCovered = isConfigured || bound.some((each) => each.host === host);
-  const own = isCovered ? [] : [{ host, span: spanOfAddress(node), service: undefined }];
+  const nodeAddress = isCovered ? [] : [{ host, span: spanOfAddress(node), service: undefined }];
   return [
-    ...[...bound, ...own].map((address) => (isName(address.host) ? ownName(address, peer) : ownAddress(address))),
+    ...[...bound, ...nodeAddress].map((address) => (isName(address.host) ? ownName(address, peer) : ownAddress(address))),
     ...(peer === undefined ? [] : services.flatMap(hostNameRequirement)),
   ];
 }

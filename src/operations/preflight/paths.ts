@@ -44,7 +44,7 @@ export function userRequirements(context: ServiceContext): ServiceRequirement[] 
   const exists = (name: string) => ({ test: "user", arguments: [name], claim: `the user ${name} exists` });
   const remedy = `install the package that creates it, or run \`useradd --system ${user}\``;
   const missing = softwareFailure(userMissing, "error", `the user ${user} doesn't exist`, remedy);
-  const own = {
+  const userRequirement = {
     ...exists(user),
     failures: { missing: { ...missing, installs: { user } } },
     span: writtenSpan(member.userOrigin, member),
@@ -67,7 +67,7 @@ export function userRequirements(context: ServiceContext): ServiceRequirement[] 
       span: settingSpan(settingOf(framework, option), framework.role),
     };
   });
-  return [...(user === "root" ? [] : [own]), ...ofTasks, ...imageUserRequirements(context)];
+  return [...(user === "root" ? [] : [userRequirement]), ...ofTasks, ...imageUserRequirements(context)];
 }
 
 /** The files of a container belong to the user ID of its image, whoever has that ID on the host. */
@@ -136,8 +136,8 @@ function isEssential({ option }: Setting, member: Member): boolean {
   if (option.facts.logins !== undefined) return true;
   return settingsOf(member).some((store) => {
     const { keys, passwords = [], authorities } = store.option.facts.certificates ?? {};
-    const own = [store.option.name, authorities, ...passwords];
-    return keys !== undefined && own.includes(option.name) && !isIneffective(store, member);
+    const storeOptions = [store.option.name, authorities, ...passwords];
+    return keys !== undefined && storeOptions.includes(option.name) && !isIneffective(store, member);
   });
 }
 

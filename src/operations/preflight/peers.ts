@@ -34,9 +34,9 @@ const sessionPurpose = "ZooKeeper";
 
 export function peerRequirements(context: ServiceContext): readonly ServiceRequirement[] {
   const { cluster, member } = context;
-  const own = member.node.address?.text ?? member.node.name;
+  const ownHost = member.node.address?.text ?? member.node.name;
   const remote = [...zooKeeperServers(cluster, member), ...peersOf(cluster, member)].filter(
-    ({ host }) => host !== own && !isLoopback(host),
+    ({ host }) => host !== ownHost && !isLoopback(host),
   );
   const groups = [...groupBy(remote, ({ to, purpose }) => `${to?.name} ${purpose}`).values()];
   const connections = groups.flatMap((group) => sample(group, member));
@@ -104,8 +104,8 @@ function sample(connections: readonly Peer[], from: Member): readonly Peer[] {
 
 /** The hosts as the member's own URLs spell them. */
 function zooKeeperServers(cluster: Cluster, from: Member): readonly Peer[] {
-  const own = zkUses(from.role).filter(({ key, setting }) => settingOf(from, key)?.text === setting.text);
-  return own
+  const memberUses = zkUses(from.role).filter(({ key, setting }) => settingOf(from, key)?.text === setting.text);
+  return memberUses
     .flatMap((use) => use.servers ?? [])
     .map((server) => {
       const to = destinationsAt(cluster, server)[0]?.role;

@@ -22,14 +22,14 @@ export function printResults(results: readonly HostResult[], palette: Palette): 
   const all = results.flatMap(({ node, findings }) => findings.map((each) => ({ ...each, node: node.name })));
   const open = all.filter(({ allowed }) => allowed === undefined);
   const byReason = [...groupBy(open, ({ unknown }) => unknown).values()];
-  const summarized = byReason.filter((alike) => alike[0].unknown === withoutRoot || countOf(alike) > listedPerReason);
+  const summarized = byReason.filter((sameReason) => sameReason[0].unknown === withoutRoot || countOf(sameReason) > listedPerReason);
   const reasons = new Set(summarized.map(([{ unknown }]) => unknown));
   const listed = open
     .filter(({ unknown }) => !reasons.has(unknown))
     .toSorted((left, right) => rank(left) - rank(right));
   const groups = groupBy(listed, ({ severity, message, span }) => `${severity} ${message} ${locationOf(span)}`);
-  const entries = [...groups.values()].map((alike) => entry(alike[0], alike, locationOf(alike[0].span), palette));
-  entries.push(...summarized.map((alike) => entry(summaryOf(alike[0], countOf(alike)), alike, undefined, palette)));
+  const entries = [...groups.values()].map((sameMessage) => entry(sameMessage[0], sameMessage, locationOf(sameMessage[0].span), palette));
+  entries.push(...summarized.map((sameReason) => entry(summaryOf(sameReason[0], countOf(sameReason)), sameReason, undefined, palette)));
   const warnings = [...groups.values()].filter(([{ severity, unknown }]) => severity === "warning" && !unknown).length;
   const counts = [
     ...(warnings > 0 ? [pluralize(warnings, "warning")] : []),

@@ -81,9 +81,9 @@ export function requirementsOf(
   if (services.length === 0) return [];
   const all = [
     ...services.flatMap((context) => {
-      const own = ofService.flatMap((derive) => derive(context));
+      const serviceRequirements = ofService.flatMap((derive) => derive(context));
       // Two options can name the same directory or server.
-      return firstOfEach(own, ({ claim }) => claim).map((each) => ({ ...each, service: context.service.name }));
+      return firstOfEach(serviceRequirements, ({ claim }) => claim).map((each) => ({ ...each, service: context.service.name }));
     }),
     ...addressRequirements(cluster, node, services),
     ...firewallRequirements(cluster, node, deployedNode === undefined),

@@ -16,8 +16,8 @@ export function requirementsFunction(requirements: readonly Requirement[]): Text
     id,
     call: joinTexts([test, ...words.map((word) => mapText(word, quoteShell))], " "),
   }));
-  const lines = [...groupBy(calls, ({ call }) => call).values()].map((alike) =>
-    joinTexts([`  require ${alike.map(({ id }) => id).join(",")}`, alike[0].call], " "),
+  const lines = [...groupBy(calls, ({ call }) => call).values()].map((sameCall) =>
+    joinTexts([`  require ${sameCall.map(({ id }) => id).join(",")}`, sameCall[0].call], " "),
   );
   return joinTexts(["requirements() {", ...(lines.length === 0 ? ["  :"] : lines), "}"], "\n");
 }

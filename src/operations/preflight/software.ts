@@ -157,10 +157,10 @@ function versionRequirements(context: ServiceContext): readonly ServiceRequireme
     return [{ ...common, test: "executable_version", arguments: words, failures: { ...missing, broken, different } }];
   }
   if (jar === undefined) {
-    const own = jarsOnClassPath(member);
-    return own.length === 0
+    const classPathJars = jarsOnClassPath(member);
+    return classPathJars.length === 0
       ? []
-      : [{ ...common, test: "jar_version", arguments: [version, ...own], failures: { different } }];
+      : [{ ...common, test: "jar_version", arguments: [version, ...classPathJars], failures: { different } }];
   }
   const globs = jar.map((glob) => fillPath(glob, context));
   // Start scripts also search other places, and the JAR may have been renamed.

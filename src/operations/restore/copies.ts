@@ -100,8 +100,8 @@ export async function laterWritesSince(
  * Loading takes as long as a server's start, so it is limited to that copy and the servers' own data, on which the recommendation
  * depends. For an unfinished restore, the choice is already made.
  */
-export async function withCheckedAdvice(found: CopyInventory, connection: Connection): Promise<CopyInventory> {
-  let copyInventory = found;
+export async function withCheckedAdvice(inventory: CopyInventory, connection: Connection): Promise<CopyInventory> {
+  let copyInventory = inventory;
   for (;;) {
     const { recommended, copies, unfinished } = copyInventory;
     if (recommended === undefined) return copyInventory;

@@ -44,15 +44,15 @@ export async function withLocalArchive<Result>(
 }
 
 function requireFile(operand: string, path: string): void {
-  const found = statSync(path, { throwIfNoEntry: false });
+  const stats = statSync(path, { throwIfNoEntry: false });
   const shown = visible(operand);
-  if (found === undefined) {
+  if (stats === undefined) {
     const help = "for an archive on a host, use NODE:PATH; `mesosc backups` lists them";
     throw new UsageError(`${shown}: no such file`, help);
   }
-  if (found.isDirectory() && existsSync(join(path, metadataMember))) return;
-  if (found.isDirectory()) throw new UsageError(`${shown} is a directory, not an archive`, "name one of its archives");
-  if (!found.isFile()) throw new UsageError(`${shown} is not a regular file`, "save the archive to a file first");
+  if (stats.isDirectory() && existsSync(join(path, metadataMember))) return;
+  if (stats.isDirectory()) throw new UsageError(`${shown} is a directory, not an archive`, "name one of its archives");
+  if (!stats.isFile()) throw new UsageError(`${shown} is not a regular file`, "save the archive to a file first");
 }
 
 async function download(name: string, from: string, to: string, { cluster, ssh, shell }: Context): Promise<void> {

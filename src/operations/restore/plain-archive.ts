@@ -63,9 +63,9 @@ export async function plainArchive(archive: string, path: string, scratch: strin
 
 /** Whether `plainArchive` returns the file itself, so that it needs no directory. Throws like that function. */
 export async function isPlainArchive(archive: string, path: string): Promise<boolean> {
-  const found = statSync(path);
-  if (!found.isFile() || (await compressionOf(path)) !== undefined) return false;
-  return isPlain(await tarMembers(archive, path), found.size);
+  const stats = statSync(path);
+  if (!stats.isFile() || (await compressionOf(path)) !== undefined) return false;
+  return isPlain(await tarMembers(archive, path), stats.size);
 }
 
 /** The metadata comes first, and nothing precedes or follows a member but its header and padding. */
@@ -170,12 +170,12 @@ async function* entriesIn(archive: string, path: string, read: ReadAt): AsyncGen
 }
 
 function* filesIn(root: string, directory = "."): Generator<Stored> {
-  for (const own of readdirSync(join(root, directory)).sort()) {
-    const name = join(directory, own);
+  for (const entryName of readdirSync(join(root, directory)).sort()) {
+    const name = join(directory, entryName);
     const path = join(root, name);
-    const found = lstatSync(path);
-    if (found.isDirectory()) yield* filesIn(root, name);
-    else yield { name, type: found.isFile() ? "file" : "other", path, position: 0, size: found.size };
+    const stats = lstatSync(path);
+    if (stats.isDirectory()) yield* filesIn(root, name);
+    else yield { name, type: stats.isFile() ? "file" : "other", path, position: 0, size: stats.size };
   }
 }
 

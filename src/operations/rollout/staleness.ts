@@ -51,9 +51,9 @@ export async function judgeCheckout(request: Request, shell: Shell): Promise<Ver
   if (records === undefined && !hasProblems) return current;
   const state = tryTo(() => readState(output));
   const isOwnState = state !== undefined && lineOfOtherCluster(state, cluster.name) === undefined;
-  const verdict = await withTemporaryDirectory(shell, (project) => {
+  const verdict = await withTemporaryDirectory(shell, (directory) => {
     // This lists the cluster file and its other inputs, so that the executor can look them up in Git.
-    recordSources(project, analysis, {});
+    recordSources(directory, analysis, {});
     const input = {
       mesosc: version,
       cluster: cluster.name,
@@ -61,7 +61,7 @@ export async function judgeCheckout(request: Request, shell: Shell): Promise<Ver
       records: records ?? [],
       facts: Object.fromEntries(facts),
       state: isOwnState ? output.root + STATE_SUFFIX : "",
-      project,
+      project: directory,
     };
     return Promise.resolve(ask(JSON.stringify(input), shell));
   });

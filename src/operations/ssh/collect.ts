@@ -149,8 +149,8 @@ function destinationsIn(operand: string): readonly string[] {
 
 function notCollected(failures: readonly RemoteFailure[], total: number): UsageError {
   const lines: string[] = [];
-  for (const alike of groupBy(failures, ({ reason }) => reason).values())
-    lines.push(`${joinNames(alike.map(({ name }) => name))}: ${alike[0].reason}`);
+  for (const sameReason of groupBy(failures, ({ reason }) => reason).values())
+    lines.push(`${joinNames(sameReason.map(({ name }) => name))}: ${sameReason[0].reason}`);
   const helps = new Set(failures.flatMap(({ help }) => help ?? []));
   return new UsageError(
     `cannot collect from ${failures.length} of ${pluralize(total, "host")}, so nothing was imported`,

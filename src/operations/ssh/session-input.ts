@@ -41,8 +41,8 @@ export class InputEncoder {
       const { compressed, plain } = definitionOf(part);
       definitions.push(this.#hasGzip ? compressed : plain);
     }
-    const own = Buffer.from(`print_input() {\n:\n${parts.map(printCommand).join("\n")}\n}\n${endOfInput}`);
-    return Buffer.concat([...definitions, this.#hasGzip ? gzipSync(own) : own]);
+    const inputFunction = Buffer.from(`print_input() {\n:\n${parts.map(printCommand).join("\n")}\n}\n${endOfInput}`);
+    return Buffer.concat([...definitions, this.#hasGzip ? gzipSync(inputFunction) : inputFunction]);
   }
 }
 

@@ -8,6 +8,6 @@ import { locationOf } from "../../compiler/output/output-location.ts";
 /** The state file may belong to another cluster file in the same directory, and is then ignored. */
 export function deployedState(shell: Shell, output: string, cluster: string): ClusterRecord {
   const lines = readState(locationOf(shell, output));
-  const own = lineOfOtherCluster(lines, cluster) === undefined ? deployedRecord(lines) : undefined;
-  return own ?? { cluster: undefined, nodes: [] };
+  const record = lineOfOtherCluster(lines, cluster) === undefined ? deployedRecord(lines) : undefined;
+  return record ?? { cluster: undefined, nodes: [] };
 }

@@ -48,11 +48,11 @@ export async function probeCluster(
     return { service, probe, record, changes, notKnown, certificates, tlsDifference: tls };
   };
   const slots = new Slots(maxConcurrency);
-  const found = await Promise.all(services.map((service) => slots.run(() => inspect(service)).catch(noteMissing)));
+  const inspected = await Promise.all(services.map((service) => slots.run(() => inspect(service)).catch(noteMissing)));
   if (missing.size > 0) throw new TextUnknown([...missing]);
-  const all = withRegisteredLeaders(withSilentLeaders(found.filter((each) => each !== undefined)));
-  const own = all.flatMap((status) => ownProblems(status).map((diagnostic) => ({ status, diagnostic })));
+  const all = withRegisteredLeaders(withSilentLeaders(inspected.filter((each) => each !== undefined)));
+  const serviceProblems = all.flatMap((status) => ownProblems(status).map((diagnostic) => ({ status, diagnostic })));
   const { problems, agents } = roleProblems(cluster, all);
   const diverged = await divergedServers(all, milliseconds);
-  return { cluster, from: "programs", services: all, problems: [...own, ...problems, ...diverged], agents };
+  return { cluster, from: "programs", services: all, problems: [...serviceProblems, ...problems, ...diverged], agents };
 }

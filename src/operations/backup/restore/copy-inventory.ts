@@ -36,14 +36,14 @@ export function buildCopyInventory(hosts: readonly HostCopies[]): CopyInventory 
   const unfinished = unfinishedRestore(hosts, copies, health);
   // An unfinished restore continues with the copy that it began with.
   const next = unfinished === undefined ? undefined : sourceOf(unfinished, copies);
-  const found = { hosts, health, copies };
+  const inventory = { hosts, health, copies };
   // A restore can't finish with a damaged copy, so another one replaces it.
-  if (unfinished !== undefined && next?.damage === undefined) return { ...found, unfinished, recommended: next };
+  if (unfinished !== undefined && next?.damage === undefined) return { ...inventory, unfinished, recommended: next };
   // The data that the failed restore has put in place comes from that damaged copy, so it is no candidate.
   const previous = copies.filter(({ dataId }) => restoreEpochOf(dataId) !== unfinished?.epoch);
   const best = unfinished === undefined ? recommended : recommend(previous).recommended;
   const canHelp = health === "down" && limitIn(copies) === undefined;
-  return { ...found, unfinished: undefined, recommended: canHelp ? best : undefined };
+  return { ...inventory, unfinished: undefined, recommended: canHelp ? best : undefined };
 }
 
 /**
@@ -68,10 +68,10 @@ function healthOf(hosts: readonly HostCopies[], copies: readonly ListedCopy[]): 
   // Only servers with the ensemble's data count. A host that couldn't be read may have it, whereas an empty server doesn't. An
   // unmanaged server, such as one that its package has started, counts only if its data is known to be the ensemble's.
   const members = hosts.filter((host) => {
-    const own = serverCopy(host, copies);
-    return own === undefined
+    const liveData = serverCopy(host, copies);
+    return liveData === undefined
       ? host.problems.length > 0
-      : own.origin !== "foreign" && (!own.isUnmanaged || own.origin === "own");
+      : liveData.origin !== "foreign" && (!liveData.isUnmanaged || liveData.origin === "own");
   });
   if (members.some(({ state }) => state === "serving")) return "healthy";
   if (hosts.every(({ state }) => state === "unreachable")) return "unknown";
@@ -176,8 +176,8 @@ export function adviceFor(copyInventory: CopyInventory, service: string): readon
     ];
   const voters = votersIn(hosts);
   const intact = voters.filter((host) => {
-    const own = serverCopy(host, copies);
-    return own !== undefined && isUsable(own);
+    const liveData = serverCopy(host, copies);
+    return liveData !== undefined && isUsable(liveData);
   });
   const damaged = voters.filter((host) => !intact.includes(host));
   const others = damaged.map(({ serverHost }) => serverHost.host);

@@ -34,9 +34,9 @@ export function printCopies(json: CopiesJson, palette: Palette): string {
   const [heading = "", ...lines] = alignColumns([["#", "LAST ZXID", "TIME", "KIND", "COPY"], ...rows]);
   const list = copies.flatMap((copy, index) => {
     const line = lines[index] ?? "";
-    const own = copy.copy === recommended ? palette.strong(`* ${line}`) : `  ${line}`;
+    const row = copy.copy === recommended ? palette.strong(`* ${line}`) : `  ${line}`;
     const indent = " ".repeat(String(copies.length).length + 4);
-    return copy.damage === null ? [own] : [own, indent + palette.warning(visible(`^ ${copy.damage}`))];
+    return copy.damage === null ? [row] : [row, indent + palette.warning(visible(`^ ${copy.damage}`))];
   });
   const isPartial = health === "down" && hosts.some(({ state }) => state === "unreachable");
   const verdict = isPartial ? "is down on the hosts that can be read" : healths[health];

@@ -46,9 +46,9 @@ export interface Recommendation<Found extends Copy = Copy> {
  * Transaction IDs order the copies of one history, also across restores, because each restore begins a later epoch.
  * The executor ranks the members' data by the same rules (fixtures/data-order.json).
  */
-export function recommend<Found extends Copy>(found: readonly Found[]): Recommendation<Found> {
-  const originOf = originsIn(found);
-  const copies = found.map((copy) => ({ ...copy, origin: originOf(copy) })).toSorted(newestFirst);
+export function recommend<Found extends Copy>(candidates: readonly Found[]): Recommendation<Found> {
+  const originOf = originsIn(candidates);
+  const copies = candidates.map((copy) => ({ ...copy, origin: originOf(copy) })).toSorted(newestFirst);
   return { copies, recommended: copies.find(isUsable) };
 }
 
@@ -144,10 +144,10 @@ function mayContinue({ host, zxid }: Copy, backup: Copy): boolean {
 function likeliestIds(copies: readonly Copy[]): readonly string[] {
   const ids = copies.flatMap(({ dataId }) => dataId ?? []);
   const distinct = [...new Set(ids)];
-  const own = new Set(copies.filter(({ hasOwnId }) => hasOwnId).map(({ dataId }) => dataId));
+  const ownIds = new Set(copies.filter(({ hasOwnId }) => hasOwnId).map(({ dataId }) => dataId));
   // A restore's epoch is at least the number of seconds since 2020, so it outweighs any count.
   const weigh = (id: string): number =>
-    restoreEpochOf(id) || ids.filter((each) => each === id).length + (own.has(id) ? ids.length : 0);
+    restoreEpochOf(id) || ids.filter((each) => each === id).length + (ownIds.has(id) ? ids.length : 0);
   const highest = Math.max(...distinct.map(weigh));
   return distinct.filter((id) => weigh(id) === highest);
 }

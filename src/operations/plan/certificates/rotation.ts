@@ -69,10 +69,10 @@ export function planCertificates(changes: readonly PlannedChange[], context: Rot
   const expired = new Set(stores.filter((each) => each.changesCertificate && hasExpired(each, context.pem)));
   const trusted = deployedTrust(context);
   const domains = groupBy(stores, ({ change, facts }) => trustDomain(change.service, change.target, facts));
-  const rotating = [...domains].flatMap(([domain, own]): readonly RotatingStore[] => {
-    const hasFinalTrust = own.every(({ change }) => trusted.has(`${domain} ${change.service.ca}`));
-    const plan = planDomain(own, hasFinalTrust, expired, context.pem);
-    return plan === undefined ? [] : own.map((each) => ({ ...each, ...plan }));
+  const rotating = [...domains].flatMap(([domain, domainStores]): readonly RotatingStore[] => {
+    const hasFinalTrust = domainStores.every(({ change }) => trusted.has(`${domain} ${change.service.ca}`));
+    const plan = planDomain(domainStores, hasFinalTrust, expired, context.pem);
+    return plan === undefined ? [] : domainStores.map((each) => ({ ...each, ...plan }));
   });
   const groups = [...groupBy(rotating, ({ change }) => groupOf(change.service))];
   const outside = (steps: readonly Step[]): readonly ManualAction[] => [
@@ -80,7 +80,7 @@ export function planCertificates(changes: readonly PlannedChange[], context: Rot
     ...rotating.flatMap((each) => actions(each, context, steps)),
   ];
   return {
-    rotations: new Map(groups.map(([group, own]) => [group, rotationOf(own, context.cluster)])),
+    rotations: new Map(groups.map(([group, groupStores]) => [group, rotationOf(groupStores, context.cluster)])),
     expired: [...expired].map(({ change }) => change),
     outside: (steps) => firstOfEach(outside(steps), ({ service, text }) => `${service} ${text}`),
   };
@@ -144,7 +144,7 @@ function rotationOf(stores: readonly RotatingStore[], cluster: Cluster): Rotatio
   const byNode = [...groupBy(stores, ({ change }) => change.node)];
   const phase = (name: RotationPhase["name"], of: (store: RotatingStore) => readonly InterimSetting[]) => ({
     name,
-    settings: new Map(byNode.map(([node, own]) => [node, own.flatMap(of)])),
+    settings: new Map(byNode.map(([node, nodeStores]) => [node, nodeStores.flatMap(of)])),
   });
   const switching = phase("switch-certificates", bothCas);
   if (!stores.some(({ addsTrust }) => addsTrust)) return { phases: [switching], blockers: [] };

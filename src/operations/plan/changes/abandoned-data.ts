@@ -38,11 +38,11 @@ export function abandonedData(
   voters: ReadonlyMap<string, readonly string[]>,
   hostName: HostName,
 ): readonly AbandonedData[] {
-  const own = changes.filter(({ target }) => hasVoters(target.role) && target.rollout.data !== undefined);
-  const removed = own.filter(({ kind }) => kind === "removed");
+  const voterChanges = changes.filter(({ target }) => hasVoters(target.role) && target.rollout.data !== undefined);
+  const removed = voterChanges.filter(({ kind }) => kind === "removed");
   if (removed.length === 0) return [];
-  const staying = stayingVoters(own, deployed);
-  const added = own.filter(({ kind }) => kind === "added");
+  const staying = stayingVoters(voterChanges, deployed);
+  const added = voterChanges.filter(({ kind }) => kind === "added");
   const startsEmpty = [...groupBy(added, ({ service }) => groupOf(service))].flatMap(([group, members]) =>
     voters.get(group)?.every((node) => nodesOf(members).includes(node)) === true ? members : [],
   );

@@ -61,8 +61,8 @@ export function changesVersion({ changes }: PlannedChange): boolean {
 }
 
 export function changeFinder(changes: readonly PlannedChange[]): (member: Member) => PlannedChange | undefined {
-  const found = new Map(changes.map((change) => [`${change.node} ${change.service.name}`, change]));
-  return (member) => found.get(`${member.node.name} ${serviceName(member)}`);
+  const byNodeAndService = new Map(changes.map((change) => [`${change.node} ${change.service.name}`, change]));
+  return (member) => byNodeAndService.get(`${member.node.name} ${serviceName(member)}`);
 }
 
 /** The member that a change applies to. Undefined for a removed service. */

@@ -45,8 +45,8 @@ export function requiredDependencies(
     for (const need of newNeeds(change, member))
       if (!isInstalled(need, member, all)) missing.push({ need, service: change.service.name, member });
   }
-  const alike = groupBy(missing, ({ need, service }) => `${service} ${need.program} ${need.release}`);
-  return [...alike.values()].map((some) => {
+  const byRequirement = groupBy(missing, ({ need, service }) => `${service} ${need.program} ${need.release}`);
+  return [...byRequirement.values()].map((some) => {
     const [{ need, service }] = some;
     const members = some.map(({ member }) => member);
     const nodes = joinNames(members.map(({ node }) => node.name));

@@ -27,11 +27,11 @@ interface Grant {
 
 function grantOf({ service, target }: Server, file: AccessFile, user?: string): Grant {
   const parts = Object.entries(accessParts(service, target, file) ?? {});
-  const own = parts
+  const userParts = parts
     .filter(([name]) => user === undefined || name === user || name === kerberosPart)
     .map(([, part]) => part);
   const ca = file === "credentials" ? undefined : service.ca;
-  return { value: accessValue(service, target, file) ?? "", parts: own.length === 0 ? undefined : own, ca };
+  return { value: accessValue(service, target, file) ?? "", parts: userParts.length === 0 ? undefined : userParts, ca };
 }
 
 /** Whether a client that was configured for `grant` works with the server's current file. */

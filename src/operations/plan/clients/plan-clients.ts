@@ -123,14 +123,14 @@ const useChanges = memoizeByText((timeline: Timeline, access): readonly Required
   // If there is also a plaintext port, the client may not use TLS at all.
   const ifUsed = (change: RequiredChange): RequiredChange =>
     hasEndpoint(first, false) ? { ...change, urgency: "verify" } : change;
-  const found = addressChange(old, next, timeline, purpose, list).map((each) => (hadTls ? ifUsed(each) : each));
-  if (old.length === 0 || next.length === 0) return found;
+  const addressChanges = addressChange(old, next, timeline, purpose, list).map((each) => (hadTls ? ifUsed(each) : each));
+  if (old.length === 0 || next.length === 0) return addressChanges;
   // ZooKeeper authenticates only sessions.
-  if (sample.target.role !== "ensemble") found.push(...proofChange(timeline, "credentials", title));
-  if (!hasEndpoint(first, true) || !hasEndpoint(last, true)) return found;
+  if (sample.target.role !== "ensemble") addressChanges.push(...proofChange(timeline, "credentials", title));
+  if (!hasEndpoint(first, true) || !hasEndpoint(last, true)) return addressChanges;
   // The client has to trust the servers' CA, and may have to present a certificate that their truststore accepts.
   const certificates = [...caChange(timeline, title), ...proofChange(timeline, "truststore", title)];
-  return [...found, ...certificates.map(ifUsed)];
+  return [...addressChanges, ...certificates.map(ifUsed)];
 });
 
 /** The alert rules contain the size of each role, some of its limits, and the interval of its backups. */
@@ -213,7 +213,7 @@ function blockedSourceActions(
 
 /** Omits the nodes' own addresses, because the steps stop their services first. */
 function lostSources(changes: readonly BundleChange[], nodes: readonly NodeRecord[]): string[] {
-  const own = nodes.flatMap(({ address }) => address ?? []).filter((address) => addressKind(address) !== "name");
+  const nodeAddresses = nodes.flatMap(({ address }) => address ?? []).filter((address) => addressKind(address) !== "name");
   const byRule = groupBy(
     changes.flatMap(({ differences }) => differences),
     ({ name }) => name,
@@ -224,7 +224,7 @@ function lostSources(changes: readonly BundleChange[], nodes: readonly NodeRecor
     const admitted = parseRule(kept[0]?.after)?.sources;
     if (admitted === undefined) return [];
     const old = firstOfEach(kept, ({ before }) => before).flatMap(({ before }) => parseRule(before)?.sources ?? []);
-    const lost = tryTo(() => subtractAddresses(old, [...admitted, ...own])) ?? [];
+    const lost = tryTo(() => subtractAddresses(old, [...admitted, ...nodeAddresses])) ?? [];
     if (lost.length === 0) return [];
     return `first check that no client is left at ${formatList(lost)}: closing the ports cuts it off (\`${name}\`)`;
   });

@@ -98,15 +98,15 @@ function serverChanges(
     return [{ subject: "addresses", urgency: overlaps ? "should" : "verify", after: 0, action: connectText(next) }];
   }
   const isAlias = wanted.length > 0 && !wanted.some((each) => next.servers.includes(addressOf(each)));
-  const own = isAlias
+  const reworded = isAlias
     ? { ...change, action: `${connectText(next)}, and make those addresses lead to ${listText(wanted)}` }
     : change;
   const stale = staleList(timeline);
   // A client may still have the server list from before some servers joined. If that list certainly loses its last server, and
   // does so before this change is due, the client gets its own warning. Otherwise, the plan has one reminder for all clients.
-  if (stale?.isCertain !== true || (change.before ?? Infinity) <= stale.step) return [own];
+  if (stale?.isCertain !== true || (change.before ?? Infinity) <= stale.step) return [reworded];
   const action = staleListText(stale, "its");
-  return [{ subject: "addresses", urgency: "must", after: 0, before: stale.step, action }, own];
+  return [{ subject: "addresses", urgency: "must", after: 0, before: stale.step, action }, reworded];
 }
 
 /** The servers in the client's list that an interrupted rollout has removed. */

@@ -58,6 +58,6 @@ function clusterAfter(steps: readonly Step[], cluster: CheckedCluster, states: r
   };
   return mixedCluster(
     cluster,
-    states.flatMap((own) => own.find(isCurrent)?.members ?? []),
+    states.flatMap((groupStates) => groupStates.find(isCurrent)?.members ?? []),
   );
 }

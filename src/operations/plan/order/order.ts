@@ -93,9 +93,9 @@ function advance(progress: Progress, group: GroupChange): Progress {
 }
 
 function statesAlong(order: Order, [first, second]: Pair): readonly (readonly [GroupState, GroupState])[] {
-  const own = order.filter((group) => group === first[0].group || group === second[0].group);
+  const pairOrder = order.filter((group) => group === first[0].group || group === second[0].group);
   let progress: Progress = new Map();
-  return own.map((group) => {
+  return pairOrder.map((group) => {
     progress = advance(progress, group);
     return [stateAt(first, progress), stateAt(second, progress)];
   });

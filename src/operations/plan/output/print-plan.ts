@@ -97,8 +97,8 @@ function adviseClients(
   formatName: (name: string) => string = String,
   formatText: (text: string) => string = String,
 ): Lines {
-  return Array.from(groupBy(clients, clientSentences), ([text, alike]) => {
-    const names = alike.map(({ client }) => formatName(client));
+  return Array.from(groupBy(clients, clientSentences), ([text, withSameText]) => {
+    const names = withSameText.map(({ client }) => formatName(client));
     const last = names.pop();
     const subject = names.length === 0 ? `Client ${last}` : `Each of the clients ${names.join(", ")} and ${last}`;
     return `${subject} ${formatText(text)}.`;

@@ -103,9 +103,9 @@ function purposeOf(group: GroupChange): BackupPurpose | undefined {
 
 /** One for each group of the servers. */
 export function backupStepsOn(members: readonly Member[], purpose?: BackupPurpose): readonly Step[] {
-  return Array.from(groupBy(members, groupOfMember), ([group, own]): Step => {
-    const [member] = own;
-    const nodes = own.map(({ node }) => node.name);
+  return Array.from(groupBy(members, groupOfMember), ([group, groupMembers]): Step => {
+    const [member] = groupMembers;
+    const nodes = groupMembers.map(({ node }) => node.name);
     return {
       ...backupStep({ service: serviceName(member), group, rollout: member.role.target.rollout }, nodes),
       purpose,

@@ -31,7 +31,7 @@ export function handoverText(handovers: readonly Handover[], nodeNames: (names: 
     const verb = predecessor.kind === "process" ? "stop" : "stop and disable";
     return `${verb} ${describePredecessor(predecessor, codeSpan)}`;
   });
-  return [...actions].map(([action, own]) => `${action} on ${nodeNames(own.map(({ node }) => node))}`).join(", and ");
+  return [...actions].map(([action, withAction]) => `${action} on ${nodeNames(withAction.map(({ node }) => node))}`).join(", and ");
 }
 
 export function bootEntryActions(changes: readonly PlannedChange[]): readonly ManualAction[] {
@@ -39,9 +39,9 @@ export function bootEntryActions(changes: readonly PlannedChange[]): readonly Ma
     const files = previous?.predecessor === undefined ? [] : manualBootFiles(previous.predecessor);
     return files.map((file) => ({ node, service: service.name, file }));
   });
-  return [...groupBy(entries, ({ service, file }) => `${service} ${file}`).values()].map((own) => {
-    const [{ service, file }] = own;
-    const where = `${codeSpan(file)} on ${joinNames(own.map(({ node }) => node))}`;
+  return [...groupBy(entries, ({ service, file }) => `${service} ${file}`).values()].map((sameFile) => {
+    const [{ service, file }] = sameFile;
+    const where = `${codeSpan(file)} on ${joinNames(sameFile.map(({ node }) => node))}`;
     return {
       service,
       text: `before the rollout, remove the daemon from ${where}; otherwise, it can start a second time`,

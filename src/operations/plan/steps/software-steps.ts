@@ -59,18 +59,18 @@ function installationOf(change: PlannedChange, member: Member, isInUse: boolean)
 function earlySteps(installations: readonly Installation[], rollout: Step["rollout"]): readonly Step[] {
   const byNode = Array.from(
     groupBy(installations, ({ node }) => node),
-    ([node, own]) => ({
+    ([node, onNode]) => ({
       node,
-      software: [...new Set(own.flatMap(({ early }) => early))],
+      software: [...new Set(onNode.flatMap(({ early }) => early))],
     }),
   ).filter(({ software }) => software.length > 0);
-  return Array.from(groupBy(byNode, ({ software }) => software.join()).values(), (alike) => ({
+  return Array.from(groupBy(byNode, ({ software }) => software.join()).values(), (sameSoftware) => ({
     ...nodeLevelStep(
       "install",
       "software",
-      alike.map(({ node }) => node),
+      sameSoftware.map(({ node }) => node),
     ),
-    software: alike[0].software,
+    software: sameSoftware[0].software,
     rollout: { ...rollout, until: "preflight passes" },
   }));
 }
@@ -82,8 +82,8 @@ function withSoftware(step: Step, installations: readonly Installation[]): Step 
   const startsNewServices = adds && !removes;
   if (step.installs.length === 0 && !startsNewServices) return step;
   const nodes = new Set(step.nodes);
-  const own = installations.filter(
+  const inStep = installations.filter(
     ({ group, node, atTurn }) => group === step.group && nodes.has(node) && atTurn !== undefined,
   );
-  return own.length === 0 ? step : { ...step, software: [...new Set(own.flatMap(({ atTurn = [] }) => atTurn))] };
+  return inStep.length === 0 ? step : { ...step, software: [...new Set(inStep.flatMap(({ atTurn = [] }) => atTurn))] };
 }

@@ -34,8 +34,8 @@ export function interimCluster(
     if (phase === undefined) return member;
     // A phase sets fixed values, and can keep deployed ones from a service's `changes`, of which an unchanged service has none.
     const change = changeOf(member) ?? { node: member.node.name, changes: [], target: role.target };
-    const own = membershipOf(member) === "observer" ? asObserver(member) : member;
-    return withSettings({ ...own, role }, settingsIn(phase, change));
+    const interimMember = membershipOf(member) === "observer" ? asObserver(member) : member;
+    return withSettings({ ...interimMember, role }, settingsIn(phase, change));
   };
   const roles = cluster.roles.map((final): Role => {
     const role = final.kind === "ensemble" ? withInterimServers(final, phases, changes, membershipOf) : final;

@@ -78,9 +78,9 @@ function isReadyForClients(phase: Phase, change: PlannedChange): boolean {
   if (phase.voters !== undefined || phase.rotation !== undefined) return false;
   if (!phase.facts.every(({ until }) => until === "clients")) return false;
   const { target } = change;
-  const own = settingsIn(phase, change);
+  const phaseSettings = settingsIn(phase, change);
   const isLeftover = (each: Change): boolean =>
-    !own.some((setting) => isSameSetting(setting, each)) &&
+    !phaseSettings.some((setting) => isSameSetting(setting, each)) &&
     lastPhasesOf(target).some((last) => endsPhase(last, each, target));
   return hasReached(phase, { ...change, changes: change.changes.filter((each) => !isLeftover(each)) });
 }

@@ -49,8 +49,8 @@ export function transitionRulesFor(change: PlannedChange, all: readonly PlannedC
 function isTriggered(rule: TransitionRule, option: OptionFacts, changes: readonly Change[]): boolean {
   if (rule.changes === "release") return changes.length > 0;
   if (rule.changes === "packaging") return changes.some(({ before }) => before === rule.from);
-  const own = changes.filter(({ kind }) => kind === "option" || kind === "variable");
-  return own.some((each) => (rule.login === true ? losesCredentials(each) : hasValues(rule, each, option)));
+  const settingChanges = changes.filter(({ kind }) => kind === "option" || kind === "variable");
+  return settingChanges.some((each) => (rule.login === true ? losesCredentials(each) : hasValues(rule, each, option)));
 }
 
 /**

@@ -74,13 +74,13 @@ function explainErrors(
   const mayBeCausedByProbe = (line: string): boolean =>
     messagesIn([line], target).some(({ alsoAfter }) => alsoAfter === "probe");
   const relevant = errors.filter((line) => !mayBeCausedByProbe(line));
-  const found = firstKnownMessage(relevant, target, { version: service.member.version, status: exitStatus, observed });
+  const knownMessage = firstKnownMessage(relevant, target, { version: service.member.version, status: exitStatus, observed });
   // A message has a `recovery` if its repair may require deleting or replacing data.
-  const isAboutDamage = found?.facts.recovery !== undefined;
+  const isAboutDamage = knownMessage?.facts.recovery !== undefined;
   // While a service is down, its host searches the log for corruption since the data directory last changed. If that had found
   // any, diagnosis.ts would have reported it without calling this file. So the data was replaced after this message.
   const isRepaired = probe.state === "down" && isAboutDamage && showsCorruption(errors, service.member);
-  return isRepaired ? undefined : explainMessage(found);
+  return isRepaired ? undefined : explainMessage(knownMessage);
 }
 
 function showsCorruption(errors: readonly string[], member: Member): boolean {
@@ -88,8 +88,8 @@ function showsCorruption(errors: readonly string[], member: Member): boolean {
   return pattern !== undefined && errors.some((line) => new RegExp(pattern).test(line));
 }
 
-function explainMessage(found: KnownMessage | undefined): Explanation | undefined {
-  return found && { error: found.line, cause: found.facts.cause, remedy: remedyIn(found.facts) ?? null };
+function explainMessage(knownMessage: KnownMessage | undefined): Explanation | undefined {
+  return knownMessage && { error: knownMessage.line, cause: knownMessage.facts.cause, remedy: remedyIn(knownMessage.facts) ?? null };
 }
 
 function explainUnknownCause(

@@ -44,8 +44,8 @@ export function printThresholdViolations(
 ): readonly string[] {
   return groupViolations(unsuppressedProblems(status), time).map(({ code, clause, violations }) => {
     const [{ cause, remedy }] = violations;
-    const numbers = [...groupBy(violations, ({ problem }) => problem)].map(([problem, alike]) => [
-      joinNames(alike.map(({ node }) => node)),
+    const numbers = [...groupBy(violations, ({ problem }) => problem)].map(([problem, sameProblem]) => [
+      joinNames(sameProblem.map(({ node }) => node)),
       problem,
     ]);
     // Advice that follows from an outdated cluster file can revert a colleague's change.
@@ -70,13 +70,13 @@ export function printUnknownCounters({ services, from }: ClusterStatus, width: n
       remedy === undefined ? [] : { subject, remedy, node: status.service.node.name },
     );
   });
-  const subjects = [...groupBy(gaps, ({ subject, remedy }) => subject + remedy).values()].map((alike) => {
-    const nodes = [...new Set(alike.map(({ node }) => node))];
+  const subjects = [...groupBy(gaps, ({ subject, remedy }) => subject + remedy).values()].map((sameGap) => {
+    const nodes = [...new Set(sameGap.map(({ node }) => node))];
     const where = sampled.every(({ service }) => nodes.includes(service.node.name)) ? "" : ` on ${joinNames(nodes)}`;
-    return { subject: alike[0].subject, suffix: `${where} (${alike[0].remedy})` };
+    return { subject: sameGap[0].subject, suffix: `${where} (${sameGap[0].remedy})` };
   });
   const parts = [...groupBy(subjects, ({ suffix }) => suffix)].map(
-    ([suffix, alike]) => formatList(alike.map(({ subject }) => subject)) + suffix,
+    ([suffix, sameSuffix]) => formatList(sameSuffix.map(({ subject }) => subject)) + suffix,
   );
   return parts.length === 0 ? "" : wrapRow("", visible(`Not checked: ${parts.join("; ")}.`), width).join("\n");
 }

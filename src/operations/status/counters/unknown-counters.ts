@@ -17,11 +17,11 @@ export interface UnknownCounter {
 }
 
 /** Empty for a server that has failed its health check, because that failure is reported instead. */
-export function findUnknownCounters(status: ServiceStatus, from: ClusterStatus["from"]): readonly UnknownCounter[] {
+export function findUnknownCounters(status: ServiceStatus, source: ClusterStatus["from"]): readonly UnknownCounter[] {
   const { counters, service } = status;
   const facts = service.member.role.target.status.counters;
   if (counters === undefined || facts?.thresholds === undefined || !isResponding(status)) return [];
-  return [...findServerGaps(status, counters, facts), ...findHostGaps(counters, from, facts.thresholds.heapPercent)];
+  return [...findServerGaps(status, counters, facts), ...findHostGaps(counters, source, facts.thresholds.heapPercent)];
 }
 
 /** How to enable the comparison of a server's digests. Undefined if they are compared, or if the server has no peer. */
@@ -83,10 +83,10 @@ export function explainUncheckedLog(status: ServiceStatus): string | undefined {
 }
 
 /** The heap and the disks, which are read over SSH. `from` is "both" if `status` has read the hosts and probed the services. */
-function* findHostGaps(samples: Samples, from: ClusterStatus["from"], heapPercent: number): Iterable<UnknownCounter> {
+function* findHostGaps(samples: Samples, source: ClusterStatus["from"], heapPercent: number): Iterable<UnknownCounter> {
   const hosts = samples.flatMap(({ host }) => host ?? []);
   let access: string | undefined;
-  if (hosts.length < samples.length) access = from === "both" ? "SSH failed" : "use `--ssh`";
+  if (hosts.length < samples.length) access = source === "both" ? "SSH failed" : "use `--ssh`";
   // The PID is 0 if the server's process wasn't found. Finding another user's process requires root.
   else if (hosts.some(({ pid }) => pid === 0)) access = "use `--sudo`";
 

@@ -80,8 +80,8 @@ export function findRecentError(
   const groups = [...groupBy(entries, kindOfEntry).values()]
     .toSorted((left, right) => right.length - left.length)
     .slice(0, maxGroups)
-    .map((own): Group => {
-      const last = own.at(-1) ?? own[0];
+    .map((sameKind): Group => {
+      const last = sameKind.at(-1) ?? sameKind[0];
       const known = firstKnownMessage(last.lines, member.role.target, {
         version: member.version,
         observed: logContext.observed,
@@ -95,8 +95,8 @@ export function findRecentError(
       let minEntries = 1;
       if (isOccasional) minEntries = frequentRepetitions;
       else if (followsElections) minEntries = repetitions;
-      const isPast = !isStillLogged(own, report.now, logContext);
-      return { entries: own, last, known, isRoutine, isOccasional, minEntries, isPast };
+      const isPast = !isStillLogged(sameKind, report.now, logContext);
+      return { entries: sameKind, last, known, isRoutine, isOccasional, minEntries, isPast };
     })
     .filter((group) => group.entries.length >= group.minEntries)
     .filter((group) => group.known !== undefined || !group.isRoutine)

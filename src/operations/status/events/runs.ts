@@ -80,13 +80,13 @@ export function unfinishedIn(reports: Reports, history: readonly HistoryEntry[],
     const [, holder = "", age] = line.split(" ");
     return { node, holder: holder.replace(/\/.*/, ""), age: Number(age) };
   });
-  const held = [...groupBy(locks, ({ holder }) => holder)].map(([holder, own]): Unfinished => {
-    const age = Math.min(...own.map((each) => each.age));
+  const held = [...groupBy(locks, ({ holder }) => holder)].map(([holder, heldLocks]): Unfinished => {
+    const age = Math.min(...heldLocks.map((each) => each.age));
     const advice =
       age > leaseSeconds
         ? "The next run takes it over."
         : "If that run was killed, add `--set unlock=true` to the next one.";
-    const nodes = joinNames(own.map(({ node }) => node));
+    const nodes = joinNames(heldLocks.map(({ node }) => node));
     return {
       kind: "lock",
       message: `${holder} holds the lock on ${nodes}, and was last active ${formatAgo(age)}. ${advice}`,

@@ -53,8 +53,8 @@ export function inspectHosts(
   const problems: Problem[] = [];
   for (const status of services) {
     const host = hosts.get(status.service.node.name);
-    const found = host === undefined ? [uncollected(status)] : problemsOf(status, host);
-    for (const diagnostic of found) problems.push({ status, diagnostic });
+    const diagnostics = host === undefined ? [uncollected(status)] : problemsOf(status, host);
+    for (const diagnostic of diagnostics) problems.push({ status, diagnostic });
   }
   problems.push(...bundleProblems(cluster, hosts, services, appliesTo));
   const writtenByNode = groupBy(desired, ({ node }) => node.name);
@@ -80,8 +80,8 @@ function* bundleProblems(
   const byNode = groupBy(services, ({ service }) => service.node.name);
   for (const [node, { bundles }] of hosts) {
     for (const { name, service, problem, isUnknown } of appliesTo({ name: node }) ? bundles.problems : []) {
-      const own = byNode.get(node);
-      const status = own?.find((each) => each.service.desired.name === service) ?? own?.[0];
+      const nodeServices = byNode.get(node);
+      const status = nodeServices?.find((each) => each.service.desired.name === service) ?? nodeServices?.[0];
       const span = (status?.service.member ?? cluster).span;
       const diagnostic = isUnknown
         ? diagnose(statusUnknown, span, { service: name, node, why: problem })

@@ -62,8 +62,8 @@ export async function probeHosts(
     if (status.collectionFailure !== undefined) problems.push({ status, diagnostic: uncollected(status) });
     else if (status.service.connectOnHost !== undefined) {
       // `changes` now has at most the version. Without `next`, the differences in the files aren't reported a second time.
-      const found = [...healthProblems(status), ...differencesIn({ ...status, next: undefined })];
-      problems.push(...found.map((diagnostic) => ({ status, diagnostic })));
+      const diagnostics = [...healthProblems(status), ...differencesIn({ ...status, next: undefined })];
+      problems.push(...diagnostics.map((diagnostic) => ({ status, diagnostic })));
     }
   }
   const { cluster, problems: inFiles } = withServices(inspected, services);

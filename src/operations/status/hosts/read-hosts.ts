@@ -139,8 +139,8 @@ export async function readHosts(
 /** The address of the host's node in the cluster file, unless the host is known to have a different one. */
 function addressOf(host: ImportedNode, files: NodeFiles, node: Node | undefined): string | undefined {
   if (node?.address === undefined) return host.address;
-  const own = addressesIn(files);
-  const hasMoved = node.address.kind === "ipv4" && own.length > 0 && !own.includes(node.address.text);
+  const hostAddresses = addressesIn(files);
+  const hasMoved = node.address.kind === "ipv4" && hostAddresses.length > 0 && !hostAddresses.includes(node.address.text);
   return hasMoved ? host.address : node.address.text;
 }
 
@@ -195,8 +195,8 @@ function withoutProcesses(store: FileStore): FileStore {
 function stoppedDaemons({ daemons, colocated }: ImportedNode, files: NodeFiles, targets: Targets): ReadonlySet<string> {
   const all = [...daemons, ...colocated];
   const stopped = [...targets.daemons.values()].filter((target) => {
-    const own = all.filter((daemon) => daemon.target === target);
-    return own.every(({ state }) => state === "stopped") && hasAllProcesses(target, all, files);
+    const instances = all.filter((daemon) => daemon.target === target);
+    return instances.every(({ state }) => state === "stopped") && hasAllProcesses(target, all, files);
   });
   return new Set(stopped.map(({ name }) => name));
 }
@@ -218,8 +218,8 @@ function matchingNodes(host: ImportedNode, files: NodeFiles, cluster: CheckedClu
 const nodesByHost = memoize(({ nodes }: CheckedCluster): ReadonlyMap<string, readonly Node[]> => {
   const byHost = new Map<string, Node[]>();
   for (const node of nodes) {
-    const own = [node.name, node.address?.text ?? node.name];
-    for (const host of new Set([...own, ...own.map(shortName)])) byHost.set(host, [...(byHost.get(host) ?? []), node]);
+    const nodeNames = [node.name, node.address?.text ?? node.name];
+    for (const host of new Set([...nodeNames, ...nodeNames.map(shortName)])) byHost.set(host, [...(byHost.get(host) ?? []), node]);
   }
   return byHost;
 });

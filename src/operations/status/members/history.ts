@@ -57,8 +57,8 @@ export function divergence(samples: readonly Sample[]): string | undefined {
 
 /** Whether every count of one server is below every count of the other. */
 function countsDiffer(samples: readonly Sample[]): boolean {
-  const own = samples.flatMap(({ server }) => server.znodes ?? []);
+  const serverCounts = samples.flatMap(({ server }) => server.znodes ?? []);
   const leaders = samples.flatMap(({ leader }) => leader.znodes ?? []);
-  if (own.length < samples.length || leaders.length < samples.length) return false;
-  return Math.max(...own) < Math.min(...leaders) || Math.min(...own) > Math.max(...leaders);
+  if (serverCounts.length < samples.length || leaders.length < samples.length) return false;
+  return Math.max(...serverCounts) < Math.min(...leaders) || Math.min(...serverCounts) > Math.max(...leaders);
 }

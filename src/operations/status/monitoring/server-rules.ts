@@ -132,7 +132,7 @@ function connectionLimit(member: Member): number {
 
 /** In milliseconds: the operator's own threshold, or else 1% of the time after which the leader drops a follower. */
 function fsyncLimit(member: Member): number {
-  const own = numericValue(member.settings.get("fsync.warningthresholdms")?.value) ?? 0;
+  const configured = numericValue(member.settings.get("fsync.warningthresholdms")?.value) ?? 0;
   const { tickTime = 2000, syncLimit = 5 } = serverTiming(member) ?? {};
-  return own > 0 ? own : (tickTime * syncLimit) / 100;
+  return configured > 0 ? configured : (tickTime * syncLimit) / 100;
 }

@@ -62,10 +62,10 @@ function* clusterSamples(status: ClusterStatus, now: number): Iterable<Sample> {
     const hasLeader = members.some(({ probe }) => probe.leads);
     for (const member of members) {
       const { node, desired } = member.service;
-      const own = { role: label, node: node.name, service: desired.name };
-      yield ["mesosc_service_problems", problemsOf.get(member)?.length ?? 0, own];
+      const serviceLabels = { role: label, node: node.name, service: desired.name };
+      yield ["mesosc_service_problems", problemsOf.get(member)?.length ?? 0, serviceLabels];
       for (const [name, value, labels] of [...healthSamples(member, hasLeader), ...detailSamples(member, status)])
-        yield [name, value, { ...own, ...labels }];
+        yield [name, value, { ...serviceLabels, ...labels }];
     }
   }
 }

@@ -66,10 +66,10 @@ function transactionOf({ service, probe }: ServiceStatus, services: readonly Ser
   if (typeof text !== "string") return undefined;
   const leader = services.find((each) => each.probe.leads && each.service.member.role === service.member.role);
   if (leader === undefined) return text;
-  const own = zxidOf(probe);
+  const serverZxid = zxidOf(probe);
   const last = zxidOf(leader.probe);
-  if (own === undefined || last === undefined || own >= last) return text;
-  const isSameTerm = epochOf(own) === epochOf(last);
+  if (serverZxid === undefined || last === undefined || serverZxid >= last) return text;
+  const isSameTerm = epochOf(serverZxid) === epochOf(last);
   const behind = `behind ${leader.service.node.name}`;
-  return isSameTerm ? `${text}, ${String(last - own)} ${behind}` : `${text}, ${behind}`;
+  return isSameTerm ? `${text}, ${String(last - serverZxid)} ${behind}` : `${text}, ${behind}`;
 }

@@ -63,9 +63,9 @@ export function diagnosisParagraphs(
   width: number,
 ): readonly string[] {
   const isPast = ({ kind }: Paragraph): boolean => kind === "recovered" || kind === "quiet";
-  const found = services.flatMap(paragraphsOf).filter((each) => isPast(each) === (time === "past"));
-  const alike = groupBy(found, ({ status, kind, key }) => [status.service.desired.name, kind, key].join("\n"));
-  const inOrder = [...alike.values()].toSorted(
+  const paragraphs = services.flatMap(paragraphsOf).filter((each) => isPast(each) === (time === "past"));
+  const byKind = groupBy(paragraphs, ({ status, kind, key }) => [status.service.desired.name, kind, key].join("\n"));
+  const inOrder = [...byKind.values()].toSorted(
     ([left], [right]) => kinds.indexOf(left.kind) - kinds.indexOf(right.kind),
   );
   return inOrder.map((same) => {
@@ -83,20 +83,20 @@ function paragraphsOf(status: ServiceStatus): readonly Paragraph[] {
   if (diagnosis === undefined) return [];
   const { cause, remedy, ended, error, logged } = diagnosis;
   const log = `on ${service.node.name}: ${diagnosis.log}`;
-  const found: Paragraph[] = [];
+  const paragraphs: Paragraph[] = [];
   const isFailing = !diagnosis.isPast && isHealthy(status) !== true;
   if (cause !== null) {
     const key = [cause, remedy, ended?.how, cause === "unknown" ? withoutNumbers(error) : ""].join("\n");
-    found.push({ status, kind: kindOf(diagnosis, isFailing), key, rows: failureRows(diagnosis, isFailing, log) });
+    paragraphs.push({ status, kind: kindOf(diagnosis, isFailing), key, rows: failureRows(diagnosis, isFailing, log) });
   }
   // What a service logs while it is failing gets no second paragraph: it is the failure's evidence, or only a symptom.
   const belongsToFailure = cause !== null && isFailing && logged?.isPast === false;
   if (logged !== undefined && !belongsToFailure) {
     const key = logged.cause === "unknown" ? withoutNumbers(logged.line) : logged.cause;
     const rows = { ...loggedRows(logged), cause: logged.cause, remedy: logged.remedy && `${logged.remedy}.`, log };
-    found.push({ status, kind: logged.isPast ? "quiet" : "logging", key, rows });
+    paragraphs.push({ status, kind: logged.isPast ? "quiet" : "logging", key, rows });
   }
-  return found;
+  return paragraphs;
 }
 
 function kindOf({ isPast, ended, cause, remedy }: Diagnosis, isFailing: boolean): Kind {

@@ -34,10 +34,10 @@ interface Line {
 /** A host is named once. Hosts with the same problems share a row. */
 export function printProblems(problems: readonly Problem[], width: number): string {
   const lines = problems.toSorted((left, right) => rankOf(left) - rankOf(right)).map(lineOf);
-  const hosts = [...groupBy(lines, ({ node }) => node)].map(([node, own]) => ({ node, cells: cellsOf(own) }));
-  const rows = [...groupBy(hosts, ({ cells }) => JSON.stringify(cells)).values()].flatMap((alike) => {
-    const names = joinNames(alike.map(({ node }) => node));
-    return alike[0].cells.map((cells, index) => [index === 0 ? names : "", ...cells]);
+  const hosts = [...groupBy(lines, ({ node }) => node)].map(([node, nodeLines]) => ({ node, cells: cellsOf(nodeLines) }));
+  const rows = [...groupBy(hosts, ({ cells }) => JSON.stringify(cells)).values()].flatMap((sameCells) => {
+    const names = joinNames(sameCells.map(({ node }) => node));
+    return sameCells[0].cells.map((cells, index) => [index === 0 ? names : "", ...cells]);
   });
   const general = lines.filter(({ node }) => node === undefined).map(({ text, place }) => [`${text}  ${place}`]);
   return [...wrapTable(rows, width), ...wrapTable(general, width)].join("\n");
@@ -45,8 +45,8 @@ export function printProblems(problems: readonly Problem[], width: number): stri
 
 /** The services of a host share a line if they have the same problem, as they do if the host is down. */
 function cellsOf(lines: readonly Line[]): readonly (readonly string[])[] {
-  return [...groupBy(lines, ({ text, place }) => `${text}  ${place}`)].map(([text, alike]) => [
-    [...new Set(alike.map(({ service }) => service))].join(", "),
+  return [...groupBy(lines, ({ text, place }) => `${text}  ${place}`)].map(([text, sameText]) => [
+    [...new Set(sameText.map(({ service }) => service))].join(", "),
     text,
   ]);
 }

@@ -27,14 +27,14 @@ function loggingNote(services: readonly ServiceStatus[]): readonly string[] {
 }
 
 function countInRole(members: readonly ServiceStatus[], { problems, from }: ClusterStatus): string {
-  const own = new Set(members);
-  const found = problems.filter((each) => each.status !== undefined && own.has(each.status) && !isNonFailing(each));
-  const unsuppressed = found.filter(({ diagnostic }) => diagnostic.allowed === undefined);
+  const roleMembers = new Set(members);
+  const roleProblems = problems.filter((each) => each.status !== undefined && roleMembers.has(each.status) && !isNonFailing(each));
+  const unsuppressed = roleProblems.filter(({ diagnostic }) => diagnostic.allowed === undefined);
   if (unsuppressed.length > 0) return countServices(unsuppressed);
-  const unknown = found.filter(isUnknown);
+  const unknown = roleProblems.filter(isUnknown);
   if (unknown.length > 0) return `${countServices(unknown)}, allowed`;
   const known = describeInSync(members, from);
-  return found.length > 0 ? `${known}, with ${pluralize(found.length, "allowed difference")}` : known;
+  return roleProblems.length > 0 ? `${known}, with ${pluralize(roleProblems.length, "allowed difference")}` : known;
 }
 
 function isUnknown(problem: Problem): boolean {
@@ -46,10 +46,10 @@ function reportsSettings({ service, probe }: ServiceStatus): boolean {
   return !probe.withholdsSettings && (probe.options.length > 0 || Object.keys(service.desired.options).length === 0);
 }
 
-function describeInSync(services: readonly ServiceStatus[], from: ClusterStatus["from"]): string {
+function describeInSync(services: readonly ServiceStatus[], source: ClusterStatus["from"]): string {
   const gaps: string[] = [];
   // `programs` means that the services were only probed, so the settings that they don't report weren't read from files either.
-  if (from === "programs" && !services.every(reportsSettings)) gaps.push("not all settings reported");
+  if (source === "programs" && !services.every(reportsSettings)) gaps.push("not all settings reported");
   const { length } = services.filter((status) => isHealthy(status) === undefined);
   if (length > 0) gaps.push(length === services.length ? "health not checked" : `health of ${length} not checked`);
   return gaps.length === 0 ? "in sync" : `in sync (${gaps.join(", ")})`;

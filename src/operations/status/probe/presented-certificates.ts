@@ -72,11 +72,11 @@ export async function probeCertificates(
 ): Promise<readonly PresentedCertificate[]> {
   const ports = tlsPortsOf(service.member);
   if (probe.isUnreachable === true) return ports.map((at) => ({ at, unknown: probe.why }));
-  const found: PresentedCertificate[] = [];
-  for (const at of ports) found.push(await probeEitherPort(at, service, milliseconds));
+  const presented: PresentedCertificate[] = [];
+  for (const at of ports) presented.push(await probeEitherPort(at, service, milliseconds));
   const hasOwnProblem = probe.state !== "working" || probe.hasOtherTls;
-  const read = found.filter(isKnownCertificate).flatMap(({ at }) => at.store.path ?? []);
-  return found.map((each) => {
+  const read = presented.filter(isKnownCertificate).flatMap(({ at }) => at.store.path ?? []);
+  return presented.map((each) => {
     if (isKnownCertificate(each)) return each;
     // Blocking a port is no problem if another port presents the same file.
     const isRedundant = each.remedy === useSsh && read.includes(each.at.store.path ?? "");
@@ -89,8 +89,8 @@ const notDeployed = "TLS isn't deployed at this port";
 /** The port as it is deployed, which is `at` unless that is known to differ. Undefined if it has no TLS yet. */
 function deployedPort(at: TlsPort, { deployed }: LiveService): TlsPort | undefined {
   if (deployed === undefined) return at;
-  const found = tlsPortsOf(deployed).find(({ key }) => key === at.key);
-  return found && (addressOf(found) === addressOf(at) ? at : { ...found, store: at.store });
+  const tlsPort = tlsPortsOf(deployed).find(({ key }) => key === at.key);
+  return tlsPort && (addressOf(tlsPort) === addressOf(at) ? at : { ...tlsPort, store: at.store });
 }
 
 /** Tries the deployed port first. The state file can be outdated, so the one in the cluster file follows. */
@@ -106,8 +106,8 @@ async function probeEitherPort(at: TlsPort, service: LiveService, milliseconds: 
 async function probePort(at: TlsPort, service: LiveService, milliseconds: number): Promise<PresentedCertificate> {
   if (at.reach === "host") return { at, unknown: "it listens on a loopback address", remedy: useSsh };
   // A client certificate only avoids an error in the service's log. Peers would look up its name, and then reject it.
-  const own = at.reach === "clients" ? service.clientCertificates[0] : undefined;
-  const result = await requestChain(at, own, milliseconds);
+  const clientCertificate = at.reach === "clients" ? service.clientCertificates[0] : undefined;
+  const result = await requestChain(at, clientCertificate, milliseconds);
   if (!("why" in result))
     return fromChain(at, result, service) ?? { at, unknown: "it presents none", remedy: checkService };
   return { at, unknown: result.why, remedy: result.isUnreachable === true ? useSsh : (result.remedy ?? checkService) };

@@ -143,9 +143,9 @@ function clientCertificatesOf(
   identity: TlsIdentity,
 ): TlsIdentity["clientCertificates"] {
   const certificate = certificateOf(member);
-  const own = certificate === undefined ? [] : [certificate];
-  if (endpoint?.tls !== undefined && featureOf(member, "tls") === undefined) return own;
-  const known = [...identity.clientCertificates, ...own.filter(isKnown)];
+  const memberCertificates = certificate === undefined ? [] : [certificate];
+  if (endpoint?.tls !== undefined && featureOf(member, "tls") === undefined) return memberCertificates;
+  const known = [...identity.clientCertificates, ...memberCertificates.filter(isKnown)];
   // Only ZooKeeper requires a certificate by default. Mesos before 1.9 rejects one that doesn't name the client's host.
   return member.role.kind === "ensemble" || known.length === 0 ? known : [undefined, ...known];
 }

@@ -51,14 +51,14 @@ export const tlsPortsOf = memoize((member: Member): readonly TlsPort[] => {
     ...(tls.if === undefined ? {} : { if: tls.if }),
   }));
   const enabled = [...(status.tlsPorts ?? []), ...ofHealthCheck].filter((candidate) => isEnabled(candidate, member));
-  return ports.flatMap((own): readonly TlsPort[] => {
-    const tlsPort = enabled.find(({ port }) => port === own.key);
+  return ports.flatMap((memberPort): readonly TlsPort[] => {
+    const tlsPort = enabled.find(({ port }) => port === memberPort.key);
     if (tlsPort === undefined) return [];
-    const host = withoutBrackets(hostOf(own));
+    const host = withoutBrackets(hostOf(memberPort));
     const isLocal = isLoopback(host) && !isLoopback(nodeHost(member));
-    const reach = ["peers", "mesos"].includes(own.facts.serves ?? "") ? "cluster" : "clients";
+    const reach = ["peers", "mesos"].includes(memberPort.facts.serves ?? "") ? "cluster" : "clients";
     const store = storeOf(member, tlsPort.certificate);
-    return [{ key: own.key, host, port: own.port, reach: isLocal ? "host" : reach, store }];
+    return [{ key: memberPort.key, host, port: memberPort.port, reach: isLocal ? "host" : reach, store }];
   });
 });
 

@@ -68,10 +68,10 @@ function* certificateProblems(
     const found = (certificates ?? []).flatMap((each) =>
       Array.from(findFaults(each, status.service, { now, due, mayLackCa }), (fault) => ({ ...fault, at: each.at })),
     );
-    for (const alike of groupBy(found, (each) => [each.subject, each.predicate, each.remedy].join()).values()) {
-      const [{ code, subject = "certificate", predicate, remedy, at }] = alike;
-      const ports = formatList(alike.map((each) => String(each.at.port)));
-      const problem = `${subject} at ${alike.length === 1 ? "port" : "ports"} ${ports} ${predicate}`;
+    for (const sameProblem of groupBy(found, (each) => [each.subject, each.predicate, each.remedy].join()).values()) {
+      const [{ code, subject = "certificate", predicate, remedy, at }] = sameProblem;
+      const ports = formatList(sameProblem.map((each) => String(each.at.port)));
+      const problem = `${subject} at ${sameProblem.length === 1 ? "port" : "ports"} ${ports} ${predicate}`;
       yield { status, diagnostic: diagnose(code, at.store.span, { ...names, problem, remedy }) };
     }
   }

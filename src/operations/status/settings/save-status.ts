@@ -23,8 +23,8 @@ export function withStatus(
     const { node, desired, member } = status.service;
     const host = { name: node.name, address: node.address?.text, os: member.node.platform.name };
     const candidates = [host.name, host.address ?? host.name].flatMap((key) => byHost.get(key) ?? []);
-    const own = candidates.filter((line) => remaining.has(line) && isAbout(line, desired));
-    const previous = own.find((line) => line.node.name === host.name) ?? own[0];
+    const serviceLines = candidates.filter((line) => remaining.has(line) && isAbout(line, desired));
+    const previous = serviceLines.find((line) => line.node.name === host.name) ?? serviceLines[0];
     if (previous !== undefined) remaining.delete(previous);
     const { state: health, options, hasOtherTls } = status.probe;
     // If the TLS mode or the endpoint differs, the settings that cause the difference may be unknown.

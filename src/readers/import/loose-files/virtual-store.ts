@@ -120,11 +120,11 @@ export function withEmbeddedFiles(
 /** `convert` keeps the number of each line. */
 function convertLines(written: Traced, convert = withoutTemplateTags): Traced {
   const lines = convert(written.text).split("\n");
-  const own = Array.from(
+  const decodedLines = Array.from(
     matchAll(written, /(?<=^|\n)([^\n]*)(\n?)/dg),
     ([line, start = line, ending = line], index) => [decoded(start, lines[index] ?? ""), ending],
   );
-  return join(own.flat());
+  return join(decodedLines.flat());
 }
 
 /**

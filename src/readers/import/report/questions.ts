@@ -42,9 +42,9 @@ export function* questionsAbout(cluster: ImportedCluster, members: readonly Impo
 
 function* askAboutOtherClusters({ nodes, otherClusters }: ImportedCluster): Iterable<Question> {
   if (otherClusters.length === 0) return;
-  const own = joinNames(nodes.map(({ name }) => name));
+  const nodeNames = joinNames(nodes.map(({ name }) => name));
   yield {
-    text: `Which Mesos cluster should this file describe? The hosts run ${otherClusters.length + 1} independent clusters, whose masters share no ZooKeeper path. Assumed the one on ${own}.`,
+    text: `Which Mesos cluster should this file describe? The hosts run ${otherClusters.length + 1} independent clusters, whose masters share no ZooKeeper path. Assumed the one on ${nodeNames}.`,
     help: `Import each of the others into its own file, from only its hosts: ${otherClusters.map((names) => joinNames(names)).join("; ")}.`,
   };
 }

@@ -102,13 +102,13 @@ export function* checkPodReadiness(servers: ServerWorkload): Iterable<Diagnostic
   const { workload } = container;
 
   const voters = listedHosts.filter(({ isObserver }) => !isObserver);
-  const own = workload.pods.flatMap((pod) => {
+  const voterPods = workload.pods.flatMap((pod) => {
     const entry = voters.find(({ host }) => pod.ownNames.includes(shortName(host)));
     return entry === undefined ? [] : [{ pod, host: entry.host }];
   });
-  const [first] = own;
+  const [first] = voterPods;
   // The first pod and the servers elsewhere may be enough.
-  if (first === undefined || voters.length - own.length + 1 >= majority(voters.length)) return;
+  if (first === undefined || voters.length - voterPods.length + 1 >= majority(voters.length)) return;
 
   const { kind, value } = workload.resource;
   const isOrdered = kind === "StatefulSet" && /^(?:OrderedReady)?$/.test(textAt(value, "spec.podManagementPolicy"));
