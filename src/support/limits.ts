@@ -30,7 +30,7 @@ export const maxReferences = 200;
 /** The entries of all directories that are searched for the configuration of daemons. */
 export const maxSearchedFiles = 200_000;
 /** In bytes: the largest file that is recognized as the configuration of a daemon. */
-export const maxPlainFileSize = 1e6;
+export const maxDaemonFileSize = 1e6;
 /** In characters: the largest Kubernetes manifest that is checked if the user names it. */
 export const maxManifestSize = 10e6;
 /** The characters that variables add to one value, or YAML aliases to one file. Linux limits a variable to 131,072 bytes. */

@@ -3,15 +3,15 @@ import { mkdtempSync } from "node:fs";
 import { join } from "node:path";
 import { plain } from "../../src/compiler/diagnostics/palette.ts";
 import { main } from "../../src/surfaces/cli/main.ts";
-import type { ExitCode, Shell, Stream } from "../../src/compiler/shell.ts";
+import type { ExitCode, CliContext, Stream } from "../../src/compiler/cli-context.ts";
 import { currentRun } from "./test-run.ts";
 
 export interface RunOptions {
   /** The working directory; by default, a new empty one. */
   readonly folder?: string;
-  readonly environment?: Shell["environment"];
+  readonly environment?: CliContext["environment"];
   readonly input?: string;
-  readonly ask?: Shell["ask"];
+  readonly ask?: CliContext["ask"];
   readonly terminal?: Stream["terminal"];
 }
 
@@ -26,7 +26,14 @@ export async function mesosc(
   { folder = emptyFolder(), environment = {}, input = "", ask, terminal = "no terminal" }: RunOptions = {},
 ): Promise<Outcome> {
   const [results, messages] = [capturedStream(terminal), capturedStream(terminal)];
-  const exitCode = await main(words, { results, messages, folder, environment, readStandardInput: () => input, ask });
+  const exitCode = await main(words, {
+    stdout: results,
+    stderr: messages,
+    folder,
+    environment,
+    readStandardInput: () => input,
+    ask,
+  });
   return { exitCode, results: results.text(), messages: messages.text() };
 }
 

@@ -2,7 +2,7 @@
 import type { Analysis } from "../../src/compiler/analysis.ts";
 import { generate } from "../../src/compiler/generate/generate.ts";
 import { reveal } from "../../src/support/secret.ts";
-import type { Files } from "./plain-files.ts";
+import type { Files } from "./daemon-files.ts";
 
 export interface CompiledFiles {
   /** One directory for each host. */

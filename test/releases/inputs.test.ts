@@ -6,7 +6,7 @@ import { expect, test } from "vitest";
 import { describe as inWords } from "../../src/compiler/diagnostics/describe.ts";
 import { commands } from "../../src/surfaces/cli/commands.generated.ts";
 import { buildParser } from "../../src/surfaces/cli/parser.ts";
-import type { Shell } from "../../src/compiler/shell.ts";
+import type { CliContext } from "../../src/compiler/cli-context.ts";
 import { analysisOf, type Given } from "../helpers/analyze.ts";
 import { mesosc } from "../helpers/cli.ts";
 import { contentsOf, temporaryFolder } from "../helpers/folder.ts";
@@ -66,7 +66,7 @@ test.each(releasesWith("commands.json"))(
 
 test.each(releasesWith("flags.json"))("the commands and flags of %s are accepted", async (_, release) => {
   const loaded = await Promise.all([...commands.values()].map((load) => load()));
-  const today = usageByCommand(buildParser(loaded, {} as Shell, () => undefined));
+  const today = usageByCommand(buildParser(loaded, {} as CliContext, () => undefined));
   const recorded = release.json("flags.json") as readonly (readonly [string, Usage])[];
   expect(recorded.map(([command]) => command)).toContain("compile");
   const findings = recorded.flatMap(([command, old]) => {

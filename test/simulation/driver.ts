@@ -5,7 +5,7 @@ import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { createInterface } from "node:readline";
 import { load } from "js-yaml";
-import { recommend, type Copy } from "../../src/operations/backup/restore/recommend.ts";
+import { recommend, type DataCopy } from "../../src/operations/backup/restore/recommend.ts";
 import { memoizeText } from "../../src/support/memoize.ts";
 import { mesosc, type Outcome } from "../helpers/cli.ts";
 import { backupArchive } from "../helpers/backup-archive.ts";
@@ -20,7 +20,7 @@ interface Task {
 type Message =
   | { readonly ready: true }
   | { readonly compile: string; readonly playbook: string }
-  | { readonly recommend: readonly (Omit<Copy, "zxid"> & { readonly zxid: string })[] }
+  | { readonly recommend: readonly (Omit<DataCopy, "zxid"> & { readonly zxid: string })[] }
   | { readonly boot: string }
   | { readonly result: unknown };
 

@@ -1,4 +1,4 @@
-// The executor's decisions about masters with TLS. test/scenarios/mesos-tls-faults.scenario.ts runs them with real masters.
+// The executor's decisions about masters with TLS. test/scenarios/mesos-tls.scenario.ts runs them with real masters.
 import { describe, expect, test } from "vitest";
 import { executorResult } from "./executor.ts";
 import { lacks } from "../helpers/needs.ts";

@@ -1,6 +1,6 @@
 // Renders a source line for a terminal: handles tabs, wide characters and control characters, and crops long lines.
 import type { Range } from "../text/source.ts";
-import { visible } from "./visible.ts";
+import { escapeControls } from "./escape-controls.ts";
 
 export interface DrawnLine {
   readonly text: string;
@@ -52,7 +52,7 @@ function cellsOf(text: string, offset: number): Cell[] {
 
 function cellFor(grapheme: string): { text: string; width: number } {
   if (grapheme === "\t") return { text: tab, width: tab.length };
-  const text = visible(grapheme);
+  const text = escapeControls(grapheme);
   if (text !== grapheme) return { text, width: Array.from(text).length };
   // A combining mark without a letter is shown on a dotted circle.
   if (/^\p{M}/u.test(grapheme)) return { text: `◌${grapheme}`, width: 1 };

@@ -4,7 +4,7 @@ import { memoize, memoizeLast } from "../../support/memoize.ts";
 import { lineAt, lineStart, position } from "../text/line-column.ts";
 import type { Source, Span, Range } from "../text/source.ts";
 import { drawLine, type DrawnLine } from "./drawn-line.ts";
-import { visible } from "./visible.ts";
+import { escapeControls } from "./escape-controls.ts";
 import { maskPasswords } from "../../support/plain-passwords.ts";
 
 export interface Pointer extends Pick<Mark, "kind" | "label"> {
@@ -112,7 +112,7 @@ function markRows(line: DrawnLine, marks: readonly Mark[], paints: MarkColors): 
   const last = labeled.at(-1);
   const inline = last !== undefined && last.start === drawn.at(-1)?.start ? last : undefined;
   const below = labeled.filter((mark) => mark !== inline);
-  const label = inline === undefined ? "" : ` ${paints[inline.kind](visible(inline.label ?? ""))}`;
+  const label = inline === undefined ? "" : ` ${paints[inline.kind](escapeControls(inline.label ?? ""))}`;
   return [underline(drawn, width, paints) + label, ...labelRows(below, paints)];
 }
 
@@ -140,7 +140,7 @@ function labelRows(marks: readonly Mark[], paints: MarkColors): string[] {
     const others = marks.slice(0, index).filter((other) => other.start < mark.start);
     const before = stems(others, paints);
     const indent = " ".repeat(mark.start - (others.at(-1)?.start ?? -1) - 1);
-    rows.push(before + indent + paints[mark.kind](visible(mark.label ?? "")));
+    rows.push(before + indent + paints[mark.kind](escapeControls(mark.label ?? "")));
   }
   return rows;
 }

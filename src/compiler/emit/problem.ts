@@ -1,7 +1,7 @@
 // Declares and prints errors about the output directory. Unlike diagnostics, they have no location in a cluster file.
 import { helpText } from "../diagnostics/advice.ts";
 import type { Palette } from "../diagnostics/palette.ts";
-import { visible } from "../diagnostics/visible.ts";
+import { escapeControls } from "../diagnostics/escape-controls.ts";
 import type { Code } from "../diagnostics/code.ts";
 
 export type OutputCode<Data> = Pick<Code<Data>, "code" | "title" | "why" | "message" | "help">;
@@ -31,11 +31,11 @@ export class OutputError extends Error {
 export function printProblems(problems: readonly OutputProblem[], palette: Palette): string {
   return problems
     .map(({ code, message, help }) => {
-      const head = `${palette.error(`error[${code}]`)}${palette.strong(`: ${visible(message)}`)}\n`;
+      const head = `${palette.error(`error[${code}]`)}${palette.strong(`: ${escapeControls(message)}`)}\n`;
       const lines =
         help === undefined
           ? []
-          : help.split("\n").map((line, index) => `${index === 0 ? " = help:" : "        "} ${visible(line)}\n`);
+          : help.split("\n").map((line, index) => `${index === 0 ? " = help:" : "        "} ${escapeControls(line)}\n`);
       return head + lines.join("");
     })
     .join("\n");

@@ -11,7 +11,7 @@
 // `Kept` is a node that both snapshots have, as it is `before` and `after`. A `Placement` lists the nodes that a service has
 // `left` and `joined`. Snapshots escape `{{` and invisible characters, so that no content looks like a variable.
 import { groupBy } from "../../support/group-by.ts";
-import { visible } from "../diagnostics/visible.ts";
+import { escapeControls } from "../diagnostics/escape-controls.ts";
 import { joinNames } from "../link/names/collapse-ranges.ts";
 import { escapeText, generalize, unescapeText } from "./snapshot-lines.ts";
 import { findPlacements, pairNodes, type Kept, type Placement, type SnapshotNode } from "./snapshot-nodes.ts";
@@ -144,5 +144,5 @@ function createGeneralizer(hunks: readonly Hunk[]): (line: string, node: Kept) =
 
 /** A change of a control character or a trailing blank would otherwise look like no change. */
 function showInvisible(line: string): string {
-  return line.replaceAll(/[^\t]+|\t$/g, visible).replace(/ $/, "␠");
+  return line.replaceAll(/[^\t]+|\t$/g, escapeControls).replace(/ $/, "␠");
 }

@@ -13,7 +13,7 @@
 //
 // `|` begins a line of a file, and `->` the target of a link. `{{1}}` is a numbered variable, whose values follow its line.
 // Reading this gives an entry for each node and each of its files, such as one for z2 whose content is "2\n".
-import { visible } from "../diagnostics/visible.ts";
+import { escapeControls } from "../diagnostics/escape-controls.ts";
 import { expandPattern } from "../link/names/patterns.ts";
 import { printChanges } from "./snapshot-changes.ts";
 import { unescapeText, type Host } from "./snapshot-lines.ts";
@@ -28,7 +28,7 @@ export function snapshotDifference(path: string, before: string, after: string):
   const old = before === "" ? [] : readIntactEntries(before);
   const cluster = clusterOfSnapshot(after) ?? "";
   const oldCluster = clusterOfSnapshot(before) ?? cluster;
-  const renamed = oldCluster === cluster ? "" : `renamed cluster\n- ${visible(oldCluster)}\n+ ${cluster}\n`;
+  const renamed = oldCluster === cluster ? "" : `renamed cluster\n- ${escapeControls(oldCluster)}\n+ ${cluster}\n`;
   const changes = old === undefined ? "" : renamed + printChanges(old, readEntries(after));
   if (changes !== "" || isSameSnapshot(before, after)) return changes;
   const problem = `${path} was edited or has a merge conflict, so its lines are compared instead of its nodes`;

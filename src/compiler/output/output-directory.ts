@@ -19,7 +19,7 @@ import { deployedRecord, type StateLine } from "../record/state-file.ts";
 import { comparesStates, isError } from "../reporting.ts";
 import { defaultOutputDirectory, defaultOutputOf, linkedBuiltinTargets } from "../workspace/workspace.ts";
 import { openOutput, readBaseline, toHistory, type OpenedOutput, type RecoverNode } from "./read-output.ts";
-import { UsageError, type Shell } from "../shell.ts";
+import { UsageError, type CliContext } from "../cli-context.ts";
 import { locationOf } from "./output-location.ts";
 
 export interface OutputDirectory {
@@ -42,15 +42,15 @@ interface OpenOptions {
 
 /** Opens the given directory, or the default next to `file`. Without `file`, that is in the current directory. */
 export async function openOutputDirectory(
-  shell: Shell,
+  cli: CliContext,
   given: string | undefined,
   file: string | undefined,
   options: OpenOptions,
 ): Promise<OutputDirectory> {
   const folder = given ?? defaultOutputOf(file);
   if (folder === "") throw new UsageError("-o: missing directory", "use -o out/");
-  const directory = isAbsolute(folder) ? folder : relative(process.cwd(), resolve(shell.folder, folder)) || ".";
-  const compiled = openOutput(directory, directory, locationOf(shell, folder, file).keyFile, options.access);
+  const directory = isAbsolute(folder) ? folder : relative(process.cwd(), resolve(cli.folder, folder)) || ".";
+  const compiled = openOutput(directory, directory, locationOf(cli, folder, file).keyFile, options.access);
   const state = readState(compiled, compiled.digestOf);
   return { folder, directory, compiled, state, baseline: await deployedOrCompiled(compiled, state, options) };
 }

@@ -4,8 +4,8 @@ import type { Diagnostic } from "../diagnostics/code.ts";
 import { describe } from "../diagnostics/describe.ts";
 import { printInOrder } from "../diagnostics/formats/text.ts";
 import { rankByHarm } from "../diagnostics/notices.ts";
-import { visible } from "../diagnostics/visible.ts";
-import type { Shell } from "../shell.ts";
+import { escapeControls } from "../diagnostics/escape-controls.ts";
+import type { CliContext } from "../cli-context.ts";
 
 /**
  * Prints the analysis' diagnostics and those in `more`, the most harmful first, and then a summary. Suggestions and notices about
@@ -14,16 +14,16 @@ import type { Shell } from "../shell.ts";
  *     note: the cluster runs ZooKeeper 3.4.6 (end of life, critical security advisories); run `mesosc check` for details
  */
 export function printDiagnostics(
-  { messages }: Shell,
+  { stderr }: CliContext,
   { diagnostics, allowed }: Analysis,
   more: readonly Diagnostic[] = [],
   { withVersions = false }: { readonly withVersions?: boolean } = {},
 ): void {
-  const { palette } = messages;
+  const { palette } = stderr;
   // The diagnostics that `allow` comments suppress are printed only if they are changes. The summary counts the errors.
   const { inFull, versions } = rankByHarm([...diagnostics, ...more, ...allowed]);
-  messages.write(printInOrder(inFull, palette));
+  stderr.write(printInOrder(inFull, palette));
   if (!withVersions || versions === undefined) return;
   const { message, help = "" } = describe(versions);
-  messages.write(`${palette.information("note")}: ${visible(message)}; ${help}\n`);
+  stderr.write(`${palette.information("note")}: ${escapeControls(message)}; ${help}\n`);
 }

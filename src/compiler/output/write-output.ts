@@ -1,5 +1,5 @@
 // Writes the generated trees to the output directory, or compares them with it, and prints the result.
-import { visible } from "../diagnostics/visible.ts";
+import { escapeControls } from "../diagnostics/escape-controls.ts";
 import { pluralize } from "../diagnostics/wording.ts";
 import { compareOutput as compare } from "../emit/compare.ts";
 import type { ClusterOutput } from "../emit/output.ts";
@@ -9,7 +9,7 @@ import { treeOutput } from "../emit/tree.ts";
 import { writeOutput as write } from "../emit/write.ts";
 import type { ClusterTrees } from "../generate/tree.ts";
 import { version } from "../../support/version.ts";
-import type { ExitCode, Shell, Stream } from "../shell.ts";
+import type { ExitCode, CliContext, Stream } from "../cli-context.ts";
 import { printWriteSummary } from "./write-summary.ts";
 
 export interface OutputRequest {
@@ -26,9 +26,13 @@ export function plainOutput(format: string | undefined, trees: ClusterTrees): Cl
 }
 
 /** Prints a summary with a line for each node; `force` overwrites files that mesosc did not create. */
-export async function writeOutput(shell: Shell, output: OutputRequest, mode: "careful" | "force"): Promise<ExitCode> {
+export async function writeOutput(
+  cli: CliContext,
+  output: OutputRequest,
+  mode: "careful" | "force",
+): Promise<ExitCode> {
   const { cluster, directory, keyFile, nodes } = output;
-  const progress = progressLine(shell.messages, nodes?.size ?? cluster.trees.nodeNames.length);
+  const progress = progressLine(cli.stderr, nodes?.size ?? cluster.trees.nodeNames.length);
   const options = {
     version,
     keyFile,
@@ -39,15 +43,15 @@ export async function writeOutput(shell: Shell, output: OutputRequest, mode: "ca
   };
   const { result, problems } = await write(cluster, directory, options);
   progress.end();
-  shell.messages.write(printProblems(problems, shell.messages.palette));
+  cli.stderr.write(printProblems(problems, cli.stderr.palette));
   if (result === undefined) return 2;
-  shell.results.write(printWriteSummary(result, directory));
+  cli.stdout.write(printWriteSummary(result, directory));
   return 0;
 }
 
 /** Prints what would change in the directory as one unified diff. */
 export async function compareOutput(
-  shell: Shell,
+  cli: CliContext,
   { cluster, directory, ...options }: OutputRequest,
 ): Promise<ExitCode> {
   let differences = 0;
@@ -59,25 +63,25 @@ export async function compareOutput(
   for await (const each of compare(cluster, directory, { version, onSkip, onOtherCode, ...options })) {
     if ("change" in each) {
       differences++;
-      shell.results.write(each.text);
+      cli.stdout.write(each.text);
     } else {
       problems++;
-      shell.messages.write(printProblems([each], shell.messages.palette));
+      cli.stderr.write(printProblems([each], cli.stderr.palette));
     }
   }
   if (problems > 0) return 2;
   if (skipped > 0)
-    shell.messages.write(
+    cli.stderr.write(
       `Not compared, because the digest key is missing: ${pluralize(skipped, "file")} with secrets or their digests.\n`,
     );
   if (writtenBy !== undefined)
-    shell.messages.write(
-      `Not compared: mesosc's own scripts, which are from version ${visible(writtenBy)}. The next compile replaces them.\n`,
+    cli.stderr.write(
+      `Not compared: mesosc's own scripts, which are from version ${escapeControls(writtenBy)}. The next compile replaces them.\n`,
     );
   const unchanged =
     skipped === 0 && writtenBy === undefined ? "is up to date" : "has no differences in the other files";
   const verdict = differences === 0 ? unchanged : `is out of date: ${pluralize(differences, "file")} would change`;
-  shell.messages.write(`${visible(directory)} ${verdict}\n`);
+  cli.stderr.write(`${escapeControls(directory)} ${verdict}\n`);
   return differences === 0 ? 0 : 1;
 }
 

@@ -1,6 +1,6 @@
 // Prints a summary of the files that `compile` wrote.
 import { pluralize } from "../diagnostics/wording.ts";
-import { visible } from "../diagnostics/visible.ts";
+import { escapeControls } from "../diagnostics/escape-controls.ts";
 import type { Counts, WriteResult } from "../emit/write-outcome.ts";
 import { collapseRanges } from "../link/names/collapse-ranges.ts";
 
@@ -23,7 +23,7 @@ export function printWriteSummary(result: WriteResult, directory: string): strin
     const unit = `${count === 1 ? "file" : "files"}${isPattern(name) ? " each" : ""}`.padEnd(unitWidth);
     return `${name.padEnd(nameWidth)}  ${String(count).padStart(countWidth)} ${unit}  ${changes(files)}`;
   };
-  return `${rows.map((row) => `${line(row)}\n`).join("")}${line(total)} in ${visible(directory)}\n`;
+  return `${rows.map((row) => `${line(row)}\n`).join("")}${line(total)} in ${escapeControls(directory)}\n`;
 }
 
 function foldNodes(nodes: WriteResult["nodes"]): readonly Row[] {

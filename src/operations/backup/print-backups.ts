@@ -1,6 +1,6 @@
 // Prints the backups of a cluster as text: a table for each role, and then a line for each service.
 import type { Palette } from "../../compiler/diagnostics/palette.ts";
-import { visible } from "../../compiler/diagnostics/visible.ts";
+import { escapeControls } from "../../compiler/diagnostics/escape-controls.ts";
 import { pluralize } from "../../compiler/diagnostics/wording.ts";
 import { quoteShell } from "../../compiler/generate/quote/shell.ts";
 import { alignColumns } from "../../compiler/text/columns.ts";
@@ -25,7 +25,7 @@ function table(services: readonly ServiceBackupsJson[], palette: Palette): reado
   if (first === undefined) return [];
   const rows = backups.toSorted((left, right) => Date.parse(left.time) - Date.parse(right.time)).map(backupRow);
   const lines = alignColumns([["TAKEN", "REASON", "VERSION", "SIZE", "VERIFIED", "ARCHIVE"], ...rows]);
-  const title = first.zxid === null ? "Replicated logs of the masters:" : `Ensemble ${visible(first.ensemble)}:`;
+  const title = first.zxid === null ? "Replicated logs of the masters:" : `Ensemble ${escapeControls(first.ensemble)}:`;
   return [palette.strong(title), ...lines];
 }
 
@@ -33,21 +33,21 @@ function backupRow(backup: BackupJson): readonly string[] {
   const { ageSeconds, reason, stale, stopped, version, bytes, loadable, archive } = backup;
   const kind = [reason, stale && "stale", stopped && "stopped"].filter(Boolean).join(", ");
   const cells = [formatAgo(ageSeconds), kind, version, formatSize(bytes), loadable];
-  return [...cells, quoteShell(archive)].map(visible);
+  return [...cells, quoteShell(archive)].map(escapeControls);
 }
 
 function summaryRows(listed: ServiceBackupsJson, palette: Palette): readonly (readonly string[])[] {
   const { node, service, unknown, directory, schedule, backups, damaged } = listed;
-  const error = (text: string): string => palette.error(visible(text));
+  const error = (text: string): string => palette.error(escapeControls(text));
   if (backups === null) return [[node, service, error(`unknown: ${unknown}`)]];
   const age = schedule?.lastBackupAgeSeconds ?? undefined;
-  const count = `${pluralize(backups.length, "backup")} in ${visible(directory ?? "")}`;
+  const count = `${pluralize(backups.length, "backup")} in ${escapeControls(directory ?? "")}`;
   const last = age === undefined ? "" : `, the last ${formatAgo(age)}`;
   const lines = [
     count + last + (schedule?.overdue === true ? ` ${error("(overdue)")}` : ""),
     ...(schedule?.lastRun === "failed" ? [error(`the last run failed: ${schedule.lastError}`)] : []),
     ...(schedule?.corruption ? [error(`the server's data is corrupt: ${schedule.corruption}`)] : []),
-    ...unverifiedLines(backups).map(visible),
+    ...unverifiedLines(backups).map(escapeControls),
     ...(damaged ?? []).map((archive) => error(`damaged: ${archive}`)),
   ];
   return lines.map((line) => [node, service, line]);

@@ -1,11 +1,7 @@
 // Reads the certificate directory, and changes it in transactions.
 //
-// By default, the private files are in a second directory, `keyRoot`. Otherwise, `keyRoot` equals `root`, which has all files.
-//
-//     root      certs/prod           ca.pem, nodes/zk1.crt, and a link for nodes/zk1.pem
-//     keyRoot   secrets/certs/prod   ca.key, and nodes/zk1.pem, which has the key and the certificate
-//
-// A stray key is a real private file in `root` although `keyRoot` differs. mesosc 0.5 wrote such files.
+// By default, certs/prod has ca.pem and nodes/zk1.crt, and secrets/certs/prod has the private files ca.key and nodes/zk1.pem.
+// If the cluster file names a directory, that one has all files.
 import { existsSync, readdirSync, readlinkSync, statSync } from "node:fs";
 import { basename, dirname, join, relative } from "node:path";
 import { takeLock } from "../../compiler/emit/lock.ts";
@@ -38,23 +34,23 @@ const LOCK = ".mesosc-lock";
 export class CertificateDirectory {
   readonly root: string;
   private readonly shownRoot: string;
-  /** Where private files are created. */
+  /** Where private files are created. It can equal `root`. */
   readonly keyRoot: string;
   /** False if the cluster file names the directory. */
   private readonly isDefault: boolean;
   private readonly changes = new Map<string, Buffer | undefined>();
 
   /**
-   * `inSecrets` is for the private files. If it doesn't exist, and `root` already has private files, they stay in `root`, because
+   * If `defaultKeyRoot` doesn't exist, and `root` already has private files, they stay in `root`, because
    * the user's backups expect them there.
    */
-  constructor(root: string, shownRoot: string, inSecrets = root) {
+  constructor(root: string, shownRoot: string, defaultKeyRoot = root) {
     this.root = root;
     this.shownRoot = shownRoot;
-    this.keyRoot = inSecrets;
-    this.isDefault = inSecrets !== root;
-    const hasOwnKeys = (): boolean => listOwn(root).some((file) => isPrivate(file) && !this.isLink(file));
-    if (inSecrets !== root && !pathExists(inSecrets) && hasOwnKeys()) this.keyRoot = root;
+    this.keyRoot = defaultKeyRoot;
+    this.isDefault = defaultKeyRoot !== root;
+    const hasKeysInRoot = (): boolean => listOwn(root).some((file) => isPrivate(file) && !this.isLink(file));
+    if (defaultKeyRoot !== root && !pathExists(defaultKeyRoot) && hasKeysInRoot()) this.keyRoot = root;
   }
 
   /** The path for messages. */
@@ -72,9 +68,9 @@ export class CertificateDirectory {
 
   private rootOf(file: string): string {
     const { root, keyRoot } = this;
-    // A stray key takes precedence until `update` has moved it, because it supersedes the one in `keyRoot`.
-    const isOwn = keyRoot === root || !isPrivate(file) || (pathExists(join(root, file)) && !this.isLink(file));
-    return isOwn ? root : keyRoot;
+    // mesosc 0.5 wrote private files to `root`. Such a file supersedes the one in `keyRoot`, until `update` has moved it there.
+    const isInRoot = keyRoot === root || !isPrivate(file) || (pathExists(join(root, file)) && !this.isLink(file));
+    return isInRoot ? root : keyRoot;
   }
 
   private linkTarget(file: string): string {

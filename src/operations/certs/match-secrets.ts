@@ -41,7 +41,8 @@ export async function matchSecrets(
       const reproduces = async (candidate: SecretValues): Promise<boolean> => {
         const cluster = await analyze(candidate);
         const sameNode = cluster?.nodes.find(({ name }) => name === node.name);
-        const file = cluster && sameNode && generateNode(cluster, sameNode).files.find(({ path }) => path === generated.path);
+        const file =
+          cluster && sameNode && generateNode(cluster, sameNode).files.find(({ path }) => path === generated.path);
         return file !== undefined && revealOutline(file.content).split("\n").includes(line);
       };
       for (const [name, value] of (await unquoted(values, reproduces)) ?? []) add(name, value);

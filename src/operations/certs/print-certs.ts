@@ -1,7 +1,7 @@
 // Prints the list of certificates, and the next steps.
 import { dirname } from "node:path";
 import type { Palette } from "../../compiler/diagnostics/palette.ts";
-import { visible } from "../../compiler/diagnostics/visible.ts";
+import { escapeControls } from "../../compiler/diagnostics/escape-controls.ts";
 import { formatList, pluralize } from "../../compiler/diagnostics/wording.ts";
 import { alignColumns } from "../../compiler/text/columns.ts";
 import type { CertificateJson, CertsJson } from "./certs-json.ts";
@@ -23,7 +23,7 @@ export function printCertificates({ certificates }: CertsReport, now: number, pa
   const rows = certificates.map((each) => {
     const { file, expires } = each;
     const left = expires === null ? "-" : timeLeft(Date.parse(expires) - now);
-    return [visible(file), expires?.slice(0, 10) ?? "-", left, visible(statusOf(each))];
+    return [escapeControls(file), expires?.slice(0, 10) ?? "-", left, escapeControls(statusOf(each))];
   });
   const [head = "", ...lines] = alignColumns([["CERTIFICATE", "EXPIRES", "LEFT", "STATUS"], ...rows]);
   const painted = certificates.map((each, index) =>
@@ -75,7 +75,7 @@ export function printNextSteps(report: CertsJson, mode: "check" | "update" | "re
   if (lines.length + problems.length === 0) lines.push(`The certificates in ${directory} are up to date.`);
   if (certificates.some(({ state }) => state === "unused"))
     lines.push("After the next rollout, you can delete the files that are no longer needed.");
-  return lines.map((line) => `${visible(line)}\n`).join("");
+  return lines.map((line) => `${escapeControls(line)}\n`).join("");
 }
 
 function caNotes({ directory, keyDirectory, certificates, archive }: CertsJson): readonly string[] {

@@ -33,14 +33,14 @@ export function planEvent(
   plan: Plan | undefined,
   connectionErrors: readonly string[],
 ): PlanEvent {
-  const { approval: _, citations, ...facts } = review;
-  // A manual action reads "zookeeper: before step 2, …". The review numbers its steps differently from the plan, so `citations`
+  const { approval: _, citations, ...rest } = review;
+  // A manual action reads "zookeeper: before step 2, …". The dry run numbers its steps differently from the plan, so `citations`
   // has the wording for each of the plan's steps.
   const cite = (number: number): string => citations[number - 1] ?? "the rollout";
   // A run without steps changes nothing, so none of the plan's changes and manual actions apply.
   const pending = review.steps.length === 0 ? undefined : plan;
   return {
-    ...facts,
+    ...rest,
     type: "plan",
     cluster,
     changes: [...(pending === undefined ? [] : rowsOf(withoutDrift(pending, review))), ...driftRows(review)],
@@ -51,7 +51,7 @@ export function planEvent(
   };
 }
 
-/** The planner only records that files have drifted. The review has the details. */
+/** The planner only records that files have drifted. The dry run has the details. */
 function withoutDrift(plan: Plan, { drift }: ReviewEvent): Plan {
   const known = new Set(drift.flatMap(({ hosts, subject }) => hosts.map((host) => `${host} ${subject}`)));
   return {

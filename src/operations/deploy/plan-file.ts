@@ -136,7 +136,7 @@ interface PlannedGroup extends TaskProtection, BackupFacts {
   readonly interruptsByStandby: string;
   /** Whether a canary restarts first, and then batches of 10 %. */
   readonly isBatched: boolean;
-  /** Whether the registrar has to list the members after their restart. */
+  /** Whether the leading master has to list the members after their restart. */
   readonly registers: boolean;
   /** The health check in words: `it answers /ping`. */
   readonly until: string;

@@ -1,7 +1,7 @@
-// The groups of a cluster with their members, for the executor and the inventory.
+// Groups the services of a cluster by their role and their name, for the executor and the inventory.
 //
-// A group is the services of one role that have the same name. `masters on m[1..3]` gives one group, with the `id` "masters
-// mesos-master", the `name` "mesos_master", the `service` "mesos-master", and three members.
+// `masters on m[1..3]` gives one group, with the `id` "masters mesos-master", the `name` "mesos_master", the `service`
+// "mesos-master", and three members.
 import { servicesOn } from "../../compiler/generate/node-drafts.ts";
 import type { CheckedCluster, Member, Role } from "../../compiler/model/cluster.ts";
 import type { DaemonTarget } from "../../compiler/targets/target.ts";

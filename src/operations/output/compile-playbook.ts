@@ -6,7 +6,7 @@ import type { ClusterOutput } from "../../compiler/emit/output.ts";
 import type { ClusterTrees } from "../../compiler/generate/tree.ts";
 import type { CheckedCluster } from "../../compiler/model/cluster.ts";
 import type { OutputDirectory } from "../../compiler/output/output-directory.ts";
-import type { Shell } from "../../compiler/shell.ts";
+import type { CliContext } from "../../compiler/cli-context.ts";
 import { ensureStateFile, outputIn, previousState } from "./deployable-output.ts";
 import { printUnknownVersions } from "./installed-versions.ts";
 import { recordSources } from "./sources.ts";
@@ -23,7 +23,7 @@ export interface Playbook {
 
 /** Plans the change from the deployed state, and warns about unsafe changes, and about services whose installed version is unknown. */
 export function compilePlaybook(
-  { messages }: Shell,
+  { stderr }: CliContext,
   directory: OutputDirectory,
   analysis: Analysis,
   cluster: CheckedCluster,
@@ -32,8 +32,8 @@ export function compilePlaybook(
   const { folder, compiled } = directory;
   const previous = previousState(directory, cluster, analysis);
   if (previous !== undefined) {
-    messages.write(printText(previous.plan.unsafe, messages.palette));
-    messages.write(printUnknownVersions(previous.record, analysis.targets, `mesosc plan --from ${folder}`));
+    stderr.write(printText(previous.plan.unsafe, stderr.palette));
+    stderr.write(printUnknownVersions(previous.record, analysis.targets, `mesosc plan --from ${folder}`));
   }
   return {
     output: outputIn("ansible", trees, cluster, previous, analysis),

@@ -10,7 +10,7 @@ import type { CheckedCluster } from "../../compiler/model/cluster.ts";
 import type { OutputDirectory } from "../../compiler/output/output-directory.ts";
 import { plainOutput } from "../../compiler/output/write-output.ts";
 import type { ClusterRecord } from "../../compiler/record/record.ts";
-import { UsageError } from "../../compiler/shell.ts";
+import { UsageError } from "../../compiler/cli-context.ts";
 import { SecretDigest } from "../../support/secret.ts";
 import { ansibleOutput, type AnsibleParts } from "../deploy/ansible.ts";
 import { executorProject, type PreviousState } from "../deploy/executor-project.ts";
@@ -73,9 +73,9 @@ function usesDigests({ notCompared, changes }: Plan): boolean {
 /** The files that depend on the plan's steps. Which phases a node has depends on them too. */
 const plannedPaths = /^(?:plan\.json$|rollout\.yml$|[^/]+\/\.services\/round\d+\/)/;
 
-export function playbookOutput(trees: ClusterTrees, project: AnsibleParts): ClusterOutput {
-  const names = new Set(project.playbook.map(({ path }) => topOf(path)));
+export function playbookOutput(trees: ClusterTrees, parts: AnsibleParts): ClusterOutput {
+  const names = new Set(parts.playbook.map(({ path }) => topOf(path)));
   const conflict = trees.nodeNames.find((name) => names.has(name));
-  if (conflict === undefined) return ansibleOutput(trees, project);
+  if (conflict === undefined) return ansibleOutput(trees, parts);
   throw new UsageError(`--format ansible: a node can't be named ${conflict}`, "the playbook has a file with that name");
 }

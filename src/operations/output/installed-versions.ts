@@ -1,13 +1,13 @@
 // `plan --installed`: supplies the versions that could not be determined from the hosts' files.
 import type { Version } from "../../compiler/catalog/version.ts";
-import { visible } from "../../compiler/diagnostics/visible.ts";
+import { escapeControls } from "../../compiler/diagnostics/escape-controls.ts";
 import { formatList } from "../../compiler/diagnostics/wording.ts";
 import type { OutputLocation } from "../../compiler/emit/state-file.ts";
 import type { ClusterRecord, ServiceRecord } from "../../compiler/record/record.ts";
 import type { StateLine } from "../../compiler/record/state-file.ts";
 import type { DigestOf } from "../../compiler/record/stored.ts";
 import type { Targets } from "../../compiler/targets/target.ts";
-import { UsageError } from "../../compiler/shell.ts";
+import { UsageError } from "../../compiler/cli-context.ts";
 import { knownVersion } from "../../compiler/catalog/newer-version.ts";
 import { serviceLine } from "../state/lines.ts";
 import { updateState } from "../state/update-state.ts";
@@ -26,11 +26,11 @@ export function readInstalled(words: readonly string[], { daemons }: Targets): I
     if (first === undefined) {
       const names = new Set(targets.map((target) => target.program));
       const help = `supported daemons: ${formatList([...names])}`;
-      throw new UsageError(`--installed ${visible(word)}: expected DAEMON=VERSION`, help);
+      throw new UsageError(`--installed ${escapeControls(word)}: expected DAEMON=VERSION`, help);
     }
     if (knownVersion(first, version) === undefined) {
       const help = `use the same format as in \`versions\`, such as ${first.program}=${first.defaultRelease}`;
-      throw new UsageError(`--installed ${visible(word)}: unknown version`, help);
+      throw new UsageError(`--installed ${escapeControls(word)}: unknown version`, help);
     }
     for (const { name } of named) installed.set(name, version);
   }
@@ -60,10 +60,10 @@ export function printUnknownVersions(record: ClusterRecord, { daemons }: Targets
   const all = record.nodes.flatMap((node) => node.services);
   const services = all.filter(({ release, program }) => release === undefined && daemons.has(program));
   if (services.length === 0) return "";
-  const names = new Set(services.map(({ name }) => visible(name)));
+  const names = new Set(services.map(({ name }) => escapeControls(name)));
   const flags = new Set(services.map(({ program }) => `--installed ${daemons.get(program)?.program ?? ""}=VERSION`));
   return (
     `warning: the installed versions of ${formatList([...names])} are unknown, so the plan doesn't upgrade them\n` +
-    `  to record the versions, run: ${visible(plan)} ${[...flags].join(" ")}\n`
+    `  to record the versions, run: ${escapeControls(plan)} ${[...flags].join(" ")}\n`
   );
 }

@@ -1,4 +1,4 @@
-// A group is a set of services that are rolled out together: the services of one role that have the same name.
+// Groups services by their role and their name. The services of a group are rolled out together.
 import type { RoleKind } from "../../compiler/catalog/data-types.ts";
 import type { Member } from "../../compiler/model/cluster.ts";
 import { layoutOf } from "../../compiler/model/layout-of.ts";

@@ -1,6 +1,6 @@
 // Hosts that were unreachable when they were removed from the cluster. If one boots again, its services start with the old files.
 import type { Palette } from "../../compiler/diagnostics/palette.ts";
-import { visible } from "../../compiler/diagnostics/visible.ts";
+import { escapeControls } from "../../compiler/diagnostics/escape-controls.ts";
 import type { ClusterRecord } from "../../compiler/record/record.ts";
 
 export interface UnreachableHost {
@@ -22,7 +22,7 @@ export function printUnreached(hosts: readonly UnreachableHost[], palette: Palet
   return hosts
     .map(({ name, address, since }) => {
       const text = `${name} at ${address} was unreachable when it was removed on ${since}, so its services may come back. Every rollout tries to reach it until you run \`mesosc apply --set gone=${address}\``;
-      return `${palette.warning("warning")}: ${visible(text)}\n`;
+      return `${palette.warning("warning")}: ${escapeControls(text)}\n`;
     })
     .join("");
 }

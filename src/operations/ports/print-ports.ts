@@ -1,6 +1,6 @@
 // Prints the connection table as text or CSV.
 import type { Palette } from "../../compiler/diagnostics/palette.ts";
-import { visible } from "../../compiler/diagnostics/visible.ts";
+import { escapeControls } from "../../compiler/diagnostics/escape-controls.ts";
 import { joinNames } from "../../compiler/link/names/collapse-ranges.ts";
 import { formatPorts } from "../../compiler/model/network/destinations.ts";
 import { alignColumns } from "../../compiler/text/columns.ts";
@@ -11,8 +11,8 @@ import { wrapText } from "../../support/wrap.ts";
 export function printPorts({ ports, sources }: PortsJson, palette: Palette): string {
   if (ports.length === 0) return "No service listens on a port.\n";
   const section = (heading: string, rows: readonly (readonly string[])[]): string => {
-    const lines = alignColumns(rows.map((row) => row.map((cell) => visible(cell))));
-    return `${palette.strong(visible(heading))}\n${lines.map((line) => `  ${line}\n`).join("")}`;
+    const lines = alignColumns(rows.map((row) => row.map((cell) => escapeControls(cell))));
+    return `${palette.strong(escapeControls(heading))}\n${lines.map((line) => `  ${line}\n`).join("")}`;
   };
   const sections = Array.from(groupBy(ports, headingOf), ([heading, group]) => section(heading, portRows(group)));
   const addresses = sources.map((source) => [
@@ -52,7 +52,7 @@ export function printPortAdvice({ ports }: PortsJson, hasClients: boolean): stri
         : `The port of ${destination} for ${purpose} changes at every start. For a fixed port, set \`${setting}\` in the role's \`environment\`.`,
     );
   if (!hasClients) notes.push("The cluster file declares no clients; see `mesosc explain client`.");
-  return [...new Set(notes)].map((note) => `\n${wrapText(visible(note))}\n`).join("");
+  return [...new Set(notes)].map((note) => `\n${wrapText(escapeControls(note))}\n`).join("");
 }
 
 const csvHeader = [
@@ -95,6 +95,6 @@ function addressCell(addresses: readonly string[]): string {
 
 /** An apostrophe keeps a spreadsheet from evaluating the field as a formula. */
 function csvField(value: string): string {
-  const text = visible(value).replace(/^(?=\s*[=+\-@])/, "'");
+  const text = escapeControls(value).replace(/^(?=\s*[=+\-@])/, "'");
   return /[",;\t\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
 }

@@ -36,7 +36,9 @@ export function addressRequirements(
   const isCovered = isConfigured || bound.some((each) => each.host === host);
   const nodeAddress = isCovered ? [] : [{ host, span: spanOfAddress(node), service: undefined }];
   return [
-    ...[...bound, ...nodeAddress].map((address) => (isName(address.host) ? ownName(address, peer) : ownAddress(address))),
+    ...[...bound, ...nodeAddress].map((address) =>
+      isName(address.host) ? ownName(address, peer) : ownAddress(address),
+    ),
     ...(peer === undefined ? [] : services.flatMap(hostNameRequirement)),
   ];
 }

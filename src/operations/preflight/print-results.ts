@@ -1,6 +1,6 @@
 // Prints the results of preflight as text. Hosts with the same finding share an entry.
 import type { Palette } from "../../compiler/diagnostics/palette.ts";
-import { visible } from "../../compiler/diagnostics/visible.ts";
+import { escapeControls } from "../../compiler/diagnostics/escape-controls.ts";
 import { pluralize } from "../../compiler/diagnostics/wording.ts";
 import { joinNames } from "../../compiler/link/names/collapse-ranges.ts";
 import { position } from "../../compiler/text/line-column.ts";
@@ -22,14 +22,22 @@ export function printResults(results: readonly HostResult[], palette: Palette): 
   const all = results.flatMap(({ node, findings }) => findings.map((each) => ({ ...each, node: node.name })));
   const open = all.filter(({ allowed }) => allowed === undefined);
   const byReason = [...groupBy(open, ({ unknown }) => unknown).values()];
-  const summarized = byReason.filter((sameReason) => sameReason[0].unknown === withoutRoot || countOf(sameReason) > listedPerReason);
+  const summarized = byReason.filter(
+    (sameReason) => sameReason[0].unknown === withoutRoot || countOf(sameReason) > listedPerReason,
+  );
   const reasons = new Set(summarized.map(([{ unknown }]) => unknown));
   const listed = open
     .filter(({ unknown }) => !reasons.has(unknown))
     .toSorted((left, right) => rank(left) - rank(right));
   const groups = groupBy(listed, ({ severity, message, span }) => `${severity} ${message} ${locationOf(span)}`);
-  const entries = [...groups.values()].map((sameMessage) => entry(sameMessage[0], sameMessage, locationOf(sameMessage[0].span), palette));
-  entries.push(...summarized.map((sameReason) => entry(summaryOf(sameReason[0], countOf(sameReason)), sameReason, undefined, palette)));
+  const entries = [...groups.values()].map((sameMessage) =>
+    entry(sameMessage[0], sameMessage, locationOf(sameMessage[0].span), palette),
+  );
+  entries.push(
+    ...summarized.map((sameReason) =>
+      entry(summaryOf(sameReason[0], countOf(sameReason)), sameReason, undefined, palette),
+    ),
+  );
   const warnings = [...groups.values()].filter(([{ severity, unknown }]) => severity === "warning" && !unknown).length;
   const counts = [
     ...(warnings > 0 ? [pluralize(warnings, "warning")] : []),
@@ -74,9 +82,11 @@ function entry(
   const nodes = joinNames([...new Set(alike.map(({ node }) => node))]);
   const services = [...new Set(alike.flatMap(({ service }) => service ?? []))].join(", ");
   const place =
-    location === undefined ? "" : `  ${palette.frame("-->")} ${visible(location)}${services && ` (${services})`}\n`;
-  const title = `${palette[severity](`${severity}[${code}]`)}${palette.strong(`: ${nodes}: ${visible(message)}`)}`;
-  return `${title}\n${place}  ${palette.strong("help")}: ${visible(remedy)}\n`;
+    location === undefined
+      ? ""
+      : `  ${palette.frame("-->")} ${escapeControls(location)}${services && ` (${services})`}\n`;
+  const title = `${palette[severity](`${severity}[${code}]`)}${palette.strong(`: ${nodes}: ${escapeControls(message)}`)}`;
+  return `${title}\n${place}  ${palette.strong("help")}: ${escapeControls(remedy)}\n`;
 }
 
 /** `2 of 3 hosts are not ready, 1 is unknown` */

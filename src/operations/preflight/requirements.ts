@@ -83,7 +83,10 @@ export function requirementsOf(
     ...services.flatMap((context) => {
       const serviceRequirements = ofService.flatMap((derive) => derive(context));
       // Two options can name the same directory or server.
-      return firstOfEach(serviceRequirements, ({ claim }) => claim).map((each) => ({ ...each, service: context.service.name }));
+      return firstOfEach(serviceRequirements, ({ claim }) => claim).map((each) => ({
+        ...each,
+        service: context.service.name,
+      }));
     }),
     ...addressRequirements(cluster, node, services),
     ...firewallRequirements(cluster, node, deployedNode === undefined),

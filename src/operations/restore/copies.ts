@@ -1,10 +1,10 @@
 // Reads the copies of an ensemble's data over SSH, lets the operator choose one, and fetches it as an archive.
 //
-// The copies are the backups and data directories of present and former servers. If an interrupted restore can resume, the copy
-// that it began with is recommended.
+// It reads the backups and data directories of present and former servers. If an interrupted restore can resume, the copy that
+// it began with is recommended.
 import { existsSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { visible } from "../../compiler/diagnostics/visible.ts";
+import { escapeControls } from "../../compiler/diagnostics/escape-controls.ts";
 import { errnoOf } from "../../compiler/emit/system.ts";
 import {
   buildCheckScript,
@@ -30,11 +30,11 @@ import { withTemporaryDirectory } from "../rollout/temporary-directory.ts";
 import type { SshSettings } from "../ssh/settings.ts";
 import { rootHelp, rootRequired, runOverSsh, type RemoteResult, type RemoteScript } from "../ssh/run-scripts.ts";
 import { lastLine } from "../ssh/failure.ts";
-import { UsageError, type Shell } from "../../compiler/shell.ts";
+import { UsageError, type CliContext } from "../../compiler/cli-context.ts";
 
 export interface Connection {
   readonly ssh: SshSettings;
-  readonly shell: Shell;
+  readonly cli: CliContext;
 }
 
 function remote({ host, destination }: ServerHost, script: Text): RemoteScript {
@@ -49,12 +49,9 @@ function failureOf(result: RemoteResult | undefined, { sudo }: SshSettings): str
   return result.exitCode === rootRequired && !sudo ? `${reason} (${rootHelp})` : reason;
 }
 
-export async function readCopies(
-  serverHosts: readonly ServerHost[],
-  { ssh, shell }: Connection,
-): Promise<CopyInventory> {
+export async function readCopies(serverHosts: readonly ServerHost[], { ssh, cli }: Connection): Promise<CopyInventory> {
   const scripts = serverHosts.map((serverHost) => remote(serverHost, buildListScript(serverHost)));
-  const results = await runOverSsh(scripts, ssh, shell, "Looking for copies");
+  const results = await runOverSsh(scripts, ssh, cli, "Looking for copies");
   const hosts = serverHosts.map((serverHost, index) => {
     const result = results[index];
     const failure = failureOf(result, ssh);
@@ -68,9 +65,9 @@ export async function readCopies(
  * Whether the operand has to be looked up with `readCopies`. That applies to a directory, such as `z1:/var/lib/zookeeper`, and to
  * any path on a former server. An archive on a node, such as `z1:/backup/a.tar`, can be fetched directly.
  */
-export function mayNameCopy(operand: string, serverHosts: readonly ServerHost[], { shell }: Connection): boolean {
+export function mayNameCopy(operand: string, serverHosts: readonly ServerHost[], { cli }: Connection): boolean {
   const serverHost = serverHosts.find(({ host }) => operand.startsWith(`${host}:/`));
-  if (serverHost === undefined || existsSync(resolve(shell.folder, operand))) return false;
+  if (serverHost === undefined || existsSync(resolve(cli.folder, operand))) return false;
   // A former server has no node name.
   const isNamedByAddress = serverHost.host === serverHost.destination;
   return isNamedByAddress || !/\.(tar|t?gz)$/.test(operand);
@@ -90,7 +87,7 @@ export async function laterWritesSince(
     .map(({ serverHost }) => serverHost);
   const later = laterWrites(before, await readCopies(survivors, connection), zxid);
   if (later === undefined) return undefined;
-  const where = `${visible(operandOf(later))} has them, up to ${formatZxid(later.zxid ?? 0n)}`;
+  const where = `${escapeControls(operandOf(later))} has them, up to ${formatZxid(later.zxid ?? 0n)}`;
   return `the old servers have accepted writes since they were read, which the chosen copy lacks. ${where}`;
 }
 
@@ -116,7 +113,7 @@ export async function withCheckedAdvice(inventory: CopyInventory, connection: Co
 async function withChecks(
   copyInventory: CopyInventory,
   copies: readonly FoundCopy[],
-  { ssh, shell }: Connection,
+  { ssh, cli }: Connection,
 ): Promise<CopyInventory> {
   const outputs = copies.map((): Buffer[] => []);
   const scripts = copies.map((copy, index) => {
@@ -126,7 +123,7 @@ async function withChecks(
       receive: (bytes: Buffer) => void outputs[index]?.push(bytes),
     };
   });
-  const results = await runOverSsh(scripts, ssh, shell, "Loading the data");
+  const results = await runOverSsh(scripts, ssh, cli, "Loading the data");
   const checked = (copy: FoundCopy): FoundCopy => {
     const index = copies.findIndex((each) => operandOf(each) === operandOf(copy));
     if (index === -1) return copy;
@@ -161,7 +158,7 @@ export function findCopy({ hosts, unfinished, recommended }: CopyInventory, oper
 /** Undefined if the operator chooses none. */
 export async function askForCopy(
   copyInventory: CopyInventory,
-  ask: NonNullable<Shell["ask"]>,
+  ask: NonNullable<CliContext["ask"]>,
 ): Promise<FoundCopy | undefined> {
   const { copies, recommended } = copyInventory;
   if (copies.length === 0) return undefined;
@@ -174,7 +171,7 @@ export async function askForCopy(
     if (/^(q|quit|n|no)$/i.test(answer)) break;
     const copy = /^\d+$/.test(answer) ? copies[Number(answer) - 1] : findCopy(copyInventory, answer);
     if (copy !== undefined && copy.damage === undefined) return copy;
-    question = copy === undefined ? `There is no copy "${visible(answer)}".` : "That copy is damaged.";
+    question = copy === undefined ? `There is no copy "${escapeControls(answer)}".` : "That copy is damaged.";
   }
   return undefined;
 }
@@ -186,7 +183,7 @@ export async function withFetchedCopy<Result>(
   connection: Connection,
   use: (path: string) => Promise<Result>,
 ): Promise<Result> {
-  const { ssh, shell } = connection;
+  const { ssh, cli } = connection;
   const operand = operandOf(chosen);
   // The check also chooses the snapshot. The restore itself checks an archive.
   const isReady = chosen.check !== undefined || chosen.damage !== undefined || chosen.kind === "backup";
@@ -194,7 +191,7 @@ export async function withFetchedCopy<Result>(
   const copy = checked.hosts.flatMap(({ copies }) => copies).find((each) => operandOf(each) === operand) ?? chosen;
   if (copy.damage !== undefined)
     throw new UsageError(
-      `${visible(operand)} is damaged: ${visible(copy.damage)}`,
+      `${escapeControls(operand)} is damaged: ${escapeControls(copy.damage)}`,
       "`mesosc restore` lists the other copies",
     );
   const { unfinished, recommended } = copyInventory;
@@ -202,18 +199,19 @@ export async function withFetchedCopy<Result>(
   const isRecommended = recommended !== undefined && operandOf(recommended) === operand;
   const serverHost = serverHostOf(copyInventory, copy);
   const script = buildFetchScript(serverHost, copy, isRecommended ? unfinished : undefined);
-  return withTemporaryDirectory(shell, async (directory) => {
+  return withTemporaryDirectory(cli, async (directory) => {
     const path = join(directory, "copy.tar");
     const receive = (bytes: Buffer): void => writeFileSync(path, bytes, { flag: "a" });
     try {
       receive(Buffer.alloc(0));
-      const [result] = await runOverSsh([{ ...remote(serverHost, script), receive }], ssh, shell, "Fetching the copy");
+      const [result] = await runOverSsh([{ ...remote(serverHost, script), receive }], ssh, cli, "Fetching the copy");
       const failure = failureOf(result, ssh);
-      if (failure !== undefined) throw new UsageError(`cannot fetch ${visible(operand)}: ${visible(failure)}`);
+      if (failure !== undefined)
+        throw new UsageError(`cannot fetch ${escapeControls(operand)}: ${escapeControls(failure)}`);
     } catch (error) {
       if (errnoOf(error) !== "ENOSPC") throw error;
       throw new UsageError(
-        `${visible(directory)} has no space for the copy`,
+        `${escapeControls(directory)} has no space for the copy`,
         "set TMPDIR to a directory with more space",
       );
     }

@@ -7,12 +7,10 @@
 //     this file              verifies the archive, prints the plan, and asks for the ensemble's name
 //     ../rollout             runs the restore over SSH, unless the connection requires Ansible (run-playbook.ts)
 //     reverted-settings.ts   finds a colleague's settings that the restore would replace
-//
-// If the executor's dry run follows (`precedesReview`), it lists the exact steps, so the plan that is printed here omits its own.
 import { existsSync } from "node:fs";
 import { join, resolve } from "node:path";
 import type { Analysis } from "../../compiler/analysis.ts";
-import { visible } from "../../compiler/diagnostics/visible.ts";
+import { escapeControls } from "../../compiler/diagnostics/escape-controls.ts";
 import { formatList } from "../../compiler/diagnostics/wording.ts";
 import { readAliases } from "../../compiler/emit/digest.ts";
 import { generate } from "../../compiler/generate/generate.ts";
@@ -56,7 +54,7 @@ import { recoverNode } from "../../readers/compat/hosts/stores/recover-node.ts";
 import { ensureStateFile, playbookOutput, previousState, requireOwnOutput } from "../output/deployable-output.ts";
 import { findRevertedSettings } from "./reverted-settings.ts";
 import { ansibleCommand, ansibleSetting, runPlaybook, withSudoPassword } from "./run-playbook.ts";
-import { unknownName, UsageError, type ExitCode, type Shell } from "../../compiler/shell.ts";
+import { unknownName, UsageError, type ExitCode, type CliContext } from "../../compiler/cli-context.ts";
 import type { SshSettings } from "../ssh/settings.ts";
 import { writeOutput } from "../../compiler/output/write-output.ts";
 
@@ -78,7 +76,7 @@ export interface RestoreRequest {
   readonly ansibleArguments: readonly string[];
   readonly variables: Variables;
   readonly ssh: SshSettings;
-  readonly shell: Shell;
+  readonly cli: CliContext;
 }
 
 interface Context extends RestoreRequest {
@@ -129,21 +127,21 @@ function onlyEnsemble([ensemble, ...others]: readonly Ensemble[]): Ensemble {
 }
 
 async function restoreChosenCopy(ensemble: Ensemble, context: Context): Promise<ExitCode> {
-  const { cluster, options, state, shell } = context;
+  const { cluster, options, state, cli } = context;
   const copyInventory = await withCheckedAdvice(
     await readCopies(listServerHosts(cluster, ensemble, state), context),
     context,
   );
   const listing = copiesJson(cluster.name, ensemble.name, copyInventory);
   const { isJson } = options;
-  const ask = options.confirm === undefined ? shell.ask : undefined;
-  const stream = isJson ? shell.messages : shell.results;
+  const ask = options.confirm === undefined ? cli.ask : undefined;
+  const stream = isJson ? cli.stderr : cli.stdout;
   if (!isJson || ask !== undefined) stream.write(`${printCopies(listing, stream.palette)}\n`);
   const copy = ask === undefined ? copyInventory.recommended : await askForCopy(copyInventory, ask);
   if (copy !== undefined) return restoreCopy(copy, { candidates: [ensemble], copyInventory, listing }, context);
-  if (isJson) shell.results.write(`${JSON.stringify(listing, undefined, 2)}\n`);
+  if (isJson) cli.stdout.write(`${JSON.stringify(listing, undefined, 2)}\n`);
   const hint = ask === undefined && listing.copies.length > 0 ? " To choose a copy, run `mesosc restore COPY`." : "";
-  shell.messages.write(`Nothing was changed.${hint}\n`);
+  cli.stderr.write(`Nothing was changed.${hint}\n`);
   return options.isDryRun ? 0 : 1;
 }
 
@@ -161,7 +159,7 @@ function restoreCopy(
 
 async function restoreArchive(source: Source, context: Context): Promise<ExitCode> {
   const { operand, path, candidates, listing } = source;
-  const { cluster, file, options, ansibleArguments, state, shell } = context;
+  const { cluster, file, options, ansibleArguments, state, cli } = context;
   const contents = await readBackup(path, textMembers);
   const { sha256, bytes } = contents;
   const daemons = candidates.map(({ target }) => target.name);
@@ -172,14 +170,14 @@ async function restoreArchive(source: Source, context: Context): Promise<ExitCod
   const plan = planRestore(cluster, ensemble, metadata, deployedRecord(state)?.nodes);
   const zxid = BigInt(metadata.zxid ?? 0);
 
-  const print = (copyInventory: CopyInventory | undefined, layout: { readonly precedesReview: boolean }): void => {
-    const { results, messages } = shell;
+  const print = (copyInventory: CopyInventory | undefined, layout: { readonly omitsSteps: boolean }): void => {
+    const { stdout, stderr } = cli;
     const warnings = copyInventory && lossWarnings(copyInventory, zxid);
     const json = restoreJson(cluster.name, plan, backupJson(operand, bytes, metadata, Date.now()), warnings);
-    if (!options.isJson) results.write(printRestore(json, results.palette, layout));
+    if (!options.isJson) stdout.write(printRestore(json, stdout.palette, layout));
     else
-      results.write(`${JSON.stringify(listing === undefined ? json : { ...listing, restore: json }, undefined, 2)}\n`);
-    messages.write("\n");
+      stdout.write(`${JSON.stringify(listing === undefined ? json : { ...listing, restore: json }, undefined, 2)}\n`);
+    stderr.write("\n");
   };
   // The transaction IDs of a clone aren't comparable.
   const isOwn = metadata.cluster === cluster.name && metadata.ensemble === ensemble.name;
@@ -188,42 +186,43 @@ async function restoreArchive(source: Source, context: Context): Promise<ExitCod
   const readCopyInventory = async (mayConnect: boolean): Promise<CopyInventory | undefined> =>
     source.copyInventory ??
     (mayConnect && isOwn ? readCopies(listServerHosts(cluster, ensemble, state), context) : undefined);
-  const isRemote = !existsSync(resolve(shell.folder, operand));
+  const isRemote = !existsSync(resolve(cli.folder, operand));
   if (options.isDryRun) {
-    print(await readCopyInventory(isRemote), { precedesReview: false });
-    shell.messages.write("This was a dry run: nothing was changed.\n");
+    print(await readCopyInventory(isRemote), { omitsSteps: false });
+    cli.stderr.write("This was a dry run: nothing was changed.\n");
     return 0;
   }
 
-  const output = await openOutputDirectory(shell, options.output, file, { access: "write", force: false, recoverNode });
+  const output = await openOutputDirectory(cli, options.output, file, { access: "write", force: false, recoverNode });
   requireOwnOutput(output, cluster);
   const usesAnsible = ansibleArguments.length > 0 || dependsOnAnsible(context, output);
-  const canConfirm = options.confirm !== undefined || shell.ask !== undefined;
+  const canConfirm = options.confirm !== undefined || cli.ask !== undefined;
   const copyInventory = await readCopyInventory(isRemote || (canConfirm && !usesAnsible));
-  print(copyInventory, { precedesReview: !usesAnsible && canConfirm });
+  // If the executor's dry run follows, it lists the exact steps.
+  print(copyInventory, { omitsSteps: !usesAnsible && canConfirm });
   const findLaterWrites = (): Promise<string | undefined> => laterWritesSince(copyInventory, zxid, context);
   const archive = { path, sha256, bytes };
   const request = { ...context, ensemble, plan, archive, output, findLaterWrites };
   const exitCode = await (usesAnsible ? restoreWithAnsible(request) : restoreOverSsh(request));
   const later = exitCode === 0 ? await findLaterWrites() : undefined;
-  if (later !== undefined) shell.messages.write(`warning: ${later}\n`);
+  if (later !== undefined) cli.stderr.write(`warning: ${later}\n`);
   return exitCode;
 }
 
 async function restoreOverSsh(restore: Restore): Promise<ExitCode> {
-  const { analysis, cluster, plan, archive, output, ssh, options, variables, shell, findLaterWrites } = restore;
-  const ask = options.confirm === undefined ? shell.ask : undefined;
-  // A prompt has to wait for the review, which can add steps. Without one, a missing or wrong --confirm is rejected right away.
-  // `confirm` below repeats that after the review, and only then looks for later writes.
+  const { analysis, cluster, plan, archive, output, ssh, options, variables, cli, findLaterWrites } = restore;
+  const ask = options.confirm === undefined ? cli.ask : undefined;
+  // A prompt has to wait for the executor's dry run, which can add steps. Without a prompt, a missing or wrong --confirm is
+  // rejected right away. `confirm` below repeats that after the dry run, and only then looks for later writes.
   if (ask === undefined && !(await isConfirmed(restore))) return 1;
-  const stream = options.isJson ? shell.messages : shell.results;
+  const stream = options.isJson ? cli.stderr : cli.stdout;
   const request: DeployRequest = {
     command: "restore",
     start: { operation: "restore", variables },
     cluster,
     output,
     ssh,
-    display: new TextDisplay(stream, shell.environment["TERM"]),
+    display: new TextDisplay(stream, cli.environment["TERM"]),
     isDryRun: false,
     ask,
     analyze: () => Promise.resolve(analysis),
@@ -231,11 +230,11 @@ async function restoreOverSsh(restore: Restore): Promise<ExitCode> {
     findReverted: (change, review) => findRevertedSettings(plan.ensemble, change, review),
     confirm: async ({ consents }) => (await askForRevert(consents, ask)) ?? askForName(restore, findLaterWrites),
   };
-  return deploy(request, shell);
+  return deploy(request, cli);
 }
 
 /** `--confirm` includes this consent, because an automated recovery must not depend on a colleague's checkout. */
-async function askForRevert(consents: readonly Consent[], ask: Shell["ask"]): Promise<Refusal | undefined> {
+async function askForRevert(consents: readonly Consent[], ask: CliContext["ask"]): Promise<Refusal | undefined> {
   if (ask === undefined || !consents.some(({ kind }) => kind === "revert")) return undefined;
   if (await answersYes(ask, "This checkout is stale. Revert the settings that are listed above?")) return undefined;
   return { reason: "to keep those settings, update the checkout, and run the restore again", exitCode: 1 };
@@ -245,26 +244,26 @@ async function askForRevert(consents: readonly Consent[], ask: Shell["ask"]): Pr
  * Whether to use an installed Ansible: it has connection settings that mesosc wouldn't apply, such as `remote_user` in
  * ansible.cfg, or mesosc's own connection lacks `ssh` or Python. An `ssh` section or `--set` selects mesosc's connection.
  */
-function dependsOnAnsible({ cluster, variables, shell }: RestoreRequest, output: OutputDirectory): boolean {
+function dependsOnAnsible({ cluster, variables, cli }: RestoreRequest, output: OutputDirectory): boolean {
   const hasVariables = Object.keys(variables).length > 0;
-  if (cluster.ssh !== undefined || hasVariables || findProgram("ansible-playbook", shell) === undefined) return false;
-  const setting = ansibleSetting(output.compiled, shell);
-  if (setting !== undefined) shell.messages.write(`using ansible-playbook because of ${visible(setting)}\n`);
-  return setting !== undefined || findPrerequisites(shell) instanceof UsageError;
+  if (cluster.ssh !== undefined || hasVariables || findProgram("ansible-playbook", cli) === undefined) return false;
+  const setting = ansibleSetting(output.compiled, cli);
+  if (setting !== undefined) cli.stderr.write(`using ansible-playbook because of ${escapeControls(setting)}\n`);
+  return setting !== undefined || findPrerequisites(cli) instanceof UsageError;
 }
 
 async function restoreWithAnsible(request: Restore): Promise<ExitCode> {
-  const { cluster, ensemble, archive, output, ssh, options, ansibleArguments, shell } = request;
-  const ansible = ansibleCommand(ssh, cluster.ssh, shell);
+  const { cluster, ensemble, archive, output, ssh, options, ansibleArguments, cli } = request;
+  const ansible = ansibleCommand(ssh, cluster.ssh, cli);
   if (!(await isConfirmed(request, request.findLaterWrites))) return 1;
   const servers = ensemble.members.map(({ node }) => node);
-  const ansibleShell = await withSudoPassword(servers, ssh, shell);
+  const ansibleShell = await withSudoPassword(servers, ssh, cli);
   if ((await writePlaybook(request)) !== 0) return 2;
   const playbook = ["-i", join(output.folder, "inventory.yml"), join(output.folder, restorePlaybook)];
   const command = [...ansible, ...playbook, "-e", confirmation(archive), ...ansibleArguments];
   const outcome = await runPlaybook(command, ansibleShell, options.isJson ? "messages" : "results");
   if (outcome === "succeeded") return 0;
-  shell.messages.write(`\n${advice[outcome]}\n`);
+  cli.stderr.write(`\n${advice[outcome]}\n`);
   return 1;
 }
 
@@ -281,7 +280,7 @@ function candidateEnsembles(
   const names = ensembles.map((each) => each.name);
   if (name !== undefined && !names.includes(name)) {
     const otherwise = `the cluster has ${formatList(names) || "none"}`;
-    throw unknownName(`--ensemble ${visible(name)}: no such ensemble`, name, names, otherwise);
+    throw unknownName(`--ensemble ${escapeControls(name)}: no such ensemble`, name, names, otherwise);
   }
   const managed = ensembles.filter((each) => !each.external && (name === undefined || each.name === name));
   if (managed.length > 0) return managed;
@@ -293,12 +292,12 @@ function candidateEnsembles(
 
 async function isConfirmed(restore: Restore, recheck?: Restore["findLaterWrites"]): Promise<boolean> {
   const refusal = await askForName(restore, recheck);
-  if (refusal !== undefined) restore.shell.messages.write(`Nothing was changed: ${refusal.reason}.\n`);
+  if (refusal !== undefined) restore.cli.stderr.write(`Nothing was changed: ${refusal.reason}.\n`);
   return refusal === undefined;
 }
 
 async function askForName(
-  { plan: { ensemble }, options, shell: { ask } }: Restore,
+  { plan: { ensemble }, options, cli: { ask } }: Restore,
   recheck?: Restore["findLaterWrites"],
 ): Promise<Refusal | undefined> {
   const answer =
@@ -308,35 +307,35 @@ async function askForName(
     throw new UsageError("a restore requires confirmation, so nothing was changed", help);
   }
   if (answer !== ensemble)
-    return { reason: `the ensemble's name is ${ensemble}, not "${visible(answer)}"`, exitCode: 1 };
+    return { reason: `the ensemble's name is ${ensemble}, not "${escapeControls(answer)}"`, exitCode: 1 };
   const later = await recheck?.();
   return later === undefined ? undefined : { reason: later, exitCode: 1 };
 }
 
 /** Compiles as `mesosc compile --format ansible` does, and adds the playbook of the restore. */
-async function writePlaybook({ analysis, cluster, plan, archive, output, shell }: Restore): Promise<ExitCode> {
+async function writePlaybook({ analysis, cluster, plan, archive, output, cli }: Restore): Promise<ExitCode> {
   const previous = previousState(output, cluster, analysis);
-  const project = withRestore(executorProject(cluster, ansibleFiles(), previous, analysis), plan, archive);
+  const parts = withRestore(executorProject(cluster, ansibleFiles(), previous, analysis), plan, archive);
   const request = {
-    cluster: playbookOutput(generate(cluster), project),
+    cluster: playbookOutput(generate(cluster), parts),
     directory: output.directory,
     keyFile: output.compiled.keyFile,
     nodes: undefined,
   };
   // The list of files would only distract from the plan.
-  const quiet = { ...shell, results: { ...shell.results, write: () => undefined } };
+  const quiet = { ...cli, stdout: { ...cli.stdout, write: () => undefined } };
   // "careful" refuses to overwrite files that mesosc didn't create.
   const exitCode = await writeOutput(quiet, request, "careful");
   if (exitCode === 0) recordSources(output.compiled.root, analysis, readAliases(output.compiled));
   if (exitCode === 0) ensureStateFile(output, previous);
-  else shell.messages.write("The playbook couldn't be written, so no host was changed.\n");
+  else cli.stderr.write("The playbook couldn't be written, so no host was changed.\n");
   return exitCode;
 }
 
 /** Empty if the deployed state is unknown. A dry run also works with a damaged state file. */
-async function stateLines({ shell, options, file }: RestoreRequest): Promise<readonly StateLine[]> {
+async function stateLines({ cli, options, file }: RestoreRequest): Promise<readonly StateLine[]> {
   try {
-    return (await openOutputDirectory(shell, options.output, file, { access: "read", force: true, recoverNode })).state;
+    return (await openOutputDirectory(cli, options.output, file, { access: "read", force: true, recoverNode })).state;
   } catch (error) {
     if (error instanceof OutputError) return [];
     throw error;

@@ -9,14 +9,14 @@ import { quoteShell } from "../../compiler/generate/quote/shell.ts";
 import type { Node, SshSection } from "../../compiler/model/cluster.ts";
 import { findProgram } from "../rollout/executor.ts";
 import { inventoryVariables } from "../rollout/variables.ts";
-import { UsageError, type Shell } from "../../compiler/shell.ts";
+import { UsageError, type CliContext } from "../../compiler/cli-context.ts";
 import type { SshSettings } from "../ssh/settings.ts";
 import { acceptedPassword, canAnswerSudo } from "../ssh/sudo.ts";
 import { runOverSsh, scriptOn } from "../ssh/run-scripts.ts";
 
 /** Returns the command that runs a playbook, and connects as mesosc does. Throws `UsageError` without Ansible. */
-export function ansibleCommand(ssh: SshSettings, declared: SshSection | undefined, shell: Shell): readonly string[] {
-  const program = findProgram("ansible-playbook", shell);
+export function ansibleCommand(ssh: SshSettings, declared: SshSection | undefined, cli: CliContext): readonly string[] {
+  const program = findProgram("ansible-playbook", cli);
   if (program === undefined) {
     throw new UsageError(
       "cannot find `ansible-playbook`, so nothing was changed",
@@ -40,21 +40,19 @@ export function ansibleCommand(ssh: SshSettings, declared: SshSection | undefine
 }
 
 /** Adds the sudo password to Ansible's environment. Verifies it first, because Ansible would try it on every host. */
-export async function withSudoPassword(nodes: readonly Node[], ssh: SshSettings, shell: Shell): Promise<Shell> {
-  if (!canAnswerSudo(ssh, shell)) return shell;
+export async function withSudoPassword(nodes: readonly Node[], ssh: SshSettings, cli: CliContext): Promise<CliContext> {
+  if (!canAnswerSudo(ssh, cli)) return cli;
   const scripts = nodes.map((node) => scriptOn(node, "sh", "true"));
-  await runOverSsh(scripts, ssh, shell, "Checking sudo");
+  await runOverSsh(scripts, ssh, cli, "Checking sudo");
   const password = await acceptedPassword(ssh);
-  return password === undefined
-    ? shell
-    : { ...shell, environment: { ...shell.environment, ANSIBLE_BECOME_PASS: password } };
+  return password === undefined ? cli : { ...cli, environment: { ...cli.environment, ANSIBLE_BECOME_PASS: password } };
 }
 
 /** Matches the names of the settings that determine how Ansible logs in, or where it writes on a host. */
 const connectionSetting = /^(remote_|private_key|become|ask_|ssh_|host_key|transport|connection_|vault_)/im;
 
 /** Names a setting that only the playbook applies, and without which the restore may not reach the hosts. */
-export function ansibleSetting(output: OutputLocation, { environment, folder }: Shell): string | undefined {
+export function ansibleSetting(output: OutputLocation, { environment, folder }: CliContext): string | undefined {
   const { ANSIBLE_CONFIG: given, HOME: home = "" } = environment;
   const defaults = ["ansible.cfg", `${home}/.ansible.cfg`, "/etc/ansible/ansible.cfg"];
   const configuresConnection = (file: string): boolean => {
@@ -76,17 +74,17 @@ const interruptedCode = 99;
 /** Waits for the playbook to end, also after a signal. `output` is the stream for the playbook's standard output. */
 export async function runPlaybook(
   [program = "", ...words]: readonly string[],
-  shell: Shell,
+  cli: CliContext,
   output: "results" | "messages",
 ): Promise<PlaybookOutcome> {
   const child = spawn(program, words, {
-    cwd: shell.folder,
-    env: shell.environment,
+    cwd: cli.folder,
+    env: cli.environment,
     stdio: [0, output === "results" ? 1 : 2, 2],
   });
   const forward = (signal: NodeJS.Signals): void => {
     // A terminal sends Ctrl-C to the playbook too.
-    if (signal !== "SIGINT" || shell.ask === undefined) child.kill(signal);
+    if (signal !== "SIGINT" || cli.ask === undefined) child.kill(signal);
   };
   for (const signal of stopSignals) process.on(signal, forward);
   try {

@@ -1,18 +1,14 @@
-// What `apply`, `restore` and the maintenance commands have in common: review the hosts, show the plan, ask, run, and update the checkout.
+// What `apply`, `restore` and the maintenance commands have in common: read the hosts, show the plan, ask, run, and save the state.
 //
 // For `mesosc apply` after a change of one setting:
 //
-//     project.ts    writes the plan, the hosts' scripts and a copy of the state file to a temporary directory
-//     executor.ts   runs the Python executor for a review: a dry run that reads the hosts, and lists the remaining steps
-//     display.ts    shows those steps, and `confirm` asks the operator
-//     executor.ts   runs the executor again, with the review's `approval`, so that it takes only the reviewed steps
-//     project.ts    copies the state file back to the checkout, and updates the output directory
-//
-// The checkout is the operator's cluster file and state file. It is stale if it lacks a colleague's deployment. A decision
-// answers a refusal by setting a variable, such as `down` for an unreachable host. A consent accepts downtime, data loss or a
-// revert.
+//     executor-directory.ts   writes the plan, the hosts' scripts and a copy of the state file to a temporary directory
+//     executor.ts             runs the Python executor as a dry run, which reads the hosts and lists the remaining steps
+//     display.ts              shows those steps, and `confirm` asks the operator
+//     executor.ts             runs the executor again, with the dry run's `approval`, so that it takes only those steps
+//     executor-directory.ts   copies the state file back to the checkout, and updates the output directory
 import type { Analysis } from "../../compiler/analysis.ts";
-import { visible } from "../../compiler/diagnostics/visible.ts";
+import { escapeControls } from "../../compiler/diagnostics/escape-controls.ts";
 import { formatList, pluralize } from "../../compiler/diagnostics/wording.ts";
 import type { AnsibleParts } from "../deploy/ansible.ts";
 import { stopSignals } from "../../compiler/emit/system.ts";
@@ -22,7 +18,7 @@ import type { ClusterRecord } from "../../compiler/record/record.ts";
 import { ansibleFiles } from "../runtime-files.ts";
 import { executorProject } from "../deploy/executor-project.ts";
 import { planEvent, type PlanEvent } from "../deploy/apply-json.ts";
-import { consentLine } from "../deploy/print-review.ts";
+import { consentLine } from "../deploy/print-plan-event.ts";
 import type {
   ActionEvent,
   Consent,
@@ -42,10 +38,10 @@ import type { SshSettings } from "../ssh/settings.ts";
 import { openSessions } from "../ssh/sessions.ts";
 import { printUnknownVersions } from "../output/installed-versions.ts";
 import type { OutputDirectory } from "../../compiler/output/output-directory.ts";
-import { UsageError, type ExitCode, type Shell } from "../../compiler/shell.ts";
+import { UsageError, type ExitCode, type CliContext } from "../../compiler/cli-context.ts";
 import type { Display } from "./display.ts";
 import { endEvent, Executor, findPrerequisites, type RunResult } from "./executor.ts";
-import { keptTree, Project, type Planned } from "./project.ts";
+import { cachedTree, ExecutorDirectory, type PlannedCluster } from "./executor-directory.ts";
 import { withTemporaryDirectory } from "./temporary-directory.ts";
 import { inventoryVariables, type Variables } from "./variables.ts";
 import { fileDigestsOf } from "../output/node-trees.ts";
@@ -60,7 +56,7 @@ export interface DeployRequest {
   readonly display: Display;
   readonly isDryRun: boolean;
   /** Undefined if the command must not ask for decisions. */
-  readonly ask: Shell["ask"];
+  readonly ask: CliContext["ask"];
   /** Runs the checks that compare with the deployed state. */
   analyze(deployed: ClusterRecord | undefined): Promise<Analysis>;
   /** Adds the operation's own files to the executor's. */
@@ -89,18 +85,18 @@ export interface Refusal {
   readonly lacksFlags?: boolean;
 }
 
-export async function deploy(request: DeployRequest, shell: Shell): Promise<ExitCode> {
-  const python = findPrerequisites(shell);
+export async function deploy(request: DeployRequest, cli: CliContext): Promise<ExitCode> {
+  const python = findPrerequisites(cli);
   if (python instanceof UsageError) throw python;
   const { variables, notes, ignored } = inventoryVariables(request.output.compiled);
-  for (const note of notes) shell.messages.write(`${visible(note)}\n`);
+  for (const note of notes) cli.stderr.write(`${escapeControls(note)}\n`);
   for (const [help, same] of groupBy(ignored, (each) => each.help))
-    shell.messages.write(`warning: ignoring ${visible(formatList(same.map(({ what }) => what)))}\n  ${help}\n`);
-  return withTemporaryDirectory(shell, async (directory) => {
-    const project = new Project(directory, request.output);
-    const executor = new Executor(python, openSessions(request.ssh, shell), shell);
+    cli.stderr.write(`warning: ignoring ${escapeControls(formatList(same.map(({ what }) => what)))}\n  ${help}\n`);
+  return withTemporaryDirectory(cli, async (directory) => {
+    const executorDirectory = new ExecutorDirectory(directory, request.output);
+    const executor = new Executor(python, openSessions(request.ssh, cli), cli);
     try {
-      return await new Deployment(request, { shell, project, executor, defaults: variables }).run();
+      return await new Deployment(request, { cli, executorDirectory, executor, defaults: variables }).run();
     } finally {
       request.display.status("");
       await executor.close();
@@ -116,13 +112,13 @@ const withoutHosts = endEvent(
   "If services of this cluster still run, declare their nodes without a role, and run `mesosc apply` again.",
 );
 
-export async function answersYes(ask: NonNullable<Shell["ask"]>, question: string): Promise<boolean> {
-  return /^y(es)?$/i.test((await ask(`${visible(question)} [y/N] `)).trim());
+export async function answersYes(ask: NonNullable<CliContext["ask"]>, question: string): Promise<boolean> {
+  return /^y(es)?$/i.test((await ask(`${escapeControls(question)} [y/N] `)).trim());
 }
 
 interface Context {
-  readonly shell: Shell;
-  readonly project: Project;
+  readonly cli: CliContext;
+  readonly executorDirectory: ExecutorDirectory;
   readonly executor: Executor;
   /** The variables in group_vars/. */
   readonly defaults: Variables;
@@ -134,8 +130,8 @@ interface Attempt {
   readonly exitCode?: ExitCode;
 }
 
-/** Each review can discover hosts that only the next one reads. test/simulation/apply.py has a model of this loop. */
-const maxReviews = 5;
+/** Each dry run can discover hosts that only the next one reads. test/simulation/apply.py has a model of this loop. */
+const maxDryRuns = 5;
 /** A wrapper such as npx forwards the Ctrl-C that the terminal has already sent. */
 const repeatedSignalMilliseconds = 1000;
 
@@ -143,11 +139,11 @@ class Deployment {
   readonly #request: DeployRequest;
   readonly #context: Context;
   readonly #variables: Record<string, string>;
-  #planned: (Planned & { readonly state: string }) | undefined;
+  #planned: (PlannedCluster & { readonly state: string }) | undefined;
   #printed: Analysis | undefined;
   #interruptedAt: number | undefined;
   /**
-   * The lines that name the backups from before this change, from the latest review that has found any. A later run may be unable
+   * The lines that name the backups from before this change, from the latest dry run that has found any. A later run may be unable
    * to read their hosts.
    */
   #backups: readonly string[] = [];
@@ -166,37 +162,35 @@ class Deployment {
       const decisions = await this.#decide(end);
       if (decisions.length === 0) return exitCode;
       for (const { variable, value } of decisions) this.#variables[variable] = value;
-      this.#context.shell.messages.write("\n");
+      this.#context.cli.stderr.write("\n");
     }
   }
 
   async #attempt(): Promise<Attempt> {
     const { cluster, display, isDryRun, output, start } = this.#request;
-    const { shell, project } = this.#context;
-    if (cluster.nodes.length === 0 && !project.deployed()?.nodes.length) return { end: withoutHosts };
-    const result = await this.#review();
+    const { cli, executorDirectory } = this.#context;
+    if (cluster.nodes.length === 0 && !executorDirectory.deployed()?.nodes.length) return { end: withoutHosts };
+    const result = await this.#planOnHosts();
     // A stale checkout is the likely cause of any diagnostic, step or refusal that follows.
-    if (result.end.stale) shell.messages.write(`${visible(result.end.stale)}\n\n`);
+    if (result.end.stale) cli.stderr.write(`${escapeControls(result.end.stale)}\n\n`);
     const { analysis, previous } = await this.#plan();
     // The other operations have their own steps, and a restore may downgrade or replace all servers.
     const change = start.operation === "rollout" ? previous : undefined;
-    if (start.operation === "rollout" && analysis !== this.#printed) printDiagnostics(shell, analysis);
+    if (start.operation === "rollout" && analysis !== this.#printed) printDiagnostics(cli, analysis);
     this.#printed = analysis;
     if (analysis.checked === undefined) return { end: withLines(invalidCluster, connectionLines(result)) };
     if (change !== undefined)
-      shell.messages.write(
-        printUnknownVersions(change.record, analysis.targets, `mesosc plan --from ${output.folder}`),
-      );
+      cli.stderr.write(printUnknownVersions(change.record, analysis.targets, `mesosc plan --from ${output.folder}`));
 
     const { review, end } = result;
-    if (review === undefined) return { end: this.#explained(result, []) };
+    if (review === undefined) return { end: this.#withExplanation(result, []) };
     const { stale = "" } = end;
     const reverted = stale !== "" && previous ? this.#request.findReverted?.(previous.plan, review) : undefined;
     const consents: readonly Consent[] =
       reverted === undefined ? review.consents : [{ kind: "revert", reason: stale }, ...review.consents];
     const plan = planEvent(cluster.name, { ...review, consents }, change?.plan ?? reverted, connectionLines(result));
     display.show(plan);
-    if (end.outcome !== "finished") return { end: this.#explained(result, review.health) };
+    if (end.outcome !== "finished") return { end: this.#withExplanation(result, review.health) };
     if (plan.steps.length === 0) return { end: withLines(end, isDryRun ? [] : await this.#save()) };
     if (isDryRun) return { end: endEvent("finished", "This was a dry run: nothing was changed.") };
     const refusal = await this.#request.confirm(plan, this.#variables);
@@ -210,20 +204,20 @@ class Deployment {
     };
   }
 
-  /** A review refreshes the copy of the state file from the hosts. If that changes it, the plan was based on an outdated state. */
-  async #review(): Promise<RunResult> {
+  /** A dry run refreshes the copy of the state file from the hosts. If that changes it, the plan was based on an outdated state. */
+  async #planOnHosts(): Promise<RunResult> {
     const { display } = this.#request;
-    const { project } = this.#context;
+    const { executorDirectory } = this.#context;
     try {
       display.status(`Reading ${pluralize(this.#request.cluster.nodes.length, "host")}…`);
-      for (let count = 0; count < maxReviews; count++) {
+      for (let count = 0; count < maxDryRuns; count++) {
         const { cluster, analysis, previous, state } = await this.#plan();
         const parts = executorProject(cluster, ansibleFiles(), previous, analysis);
-        await project.write({ cluster, analysis }, this.#request.extend?.(parts) ?? parts);
+        await executorDirectory.write({ cluster, analysis }, this.#request.extend?.(parts) ?? parts);
         const result = await this.#start();
         this.#backups = result.end.backups ?? this.#backups;
         const isInSync = result.end.outcome === "finished" && result.review?.steps.length === 0;
-        if (isInSync || project.stateText() === state) return result;
+        if (isInSync || executorDirectory.stateText() === state) return result;
       }
       const end = endEvent(
         "refused",
@@ -235,19 +229,19 @@ class Deployment {
     }
   }
 
-  /** Errors don't prevent a review, because they may result from an outdated state file. */
-  async #plan(): Promise<Planned & { readonly state: string }> {
-    const { project } = this.#context;
+  /** Errors don't prevent a dry run, because they may result from an outdated state file. */
+  async #plan(): Promise<PlannedCluster & { readonly state: string }> {
+    const { executorDirectory } = this.#context;
     const { cluster } = this.#request;
-    const state = project.stateText();
+    const state = executorDirectory.stateText();
     if (this.#planned?.state === state) return this.#planned;
-    const record = project.deployed();
+    const record = executorDirectory.deployed();
     const analysis = await this.#request.analyze(record);
-    // `keptTree` generates a node's files once, for this plan and for the executor's project.
+    // `cachedTree` generates a node's files once, for this plan and for the executor.
     const previous = record && {
       record,
       plan: planChange(record, analysis.checked ?? cluster, analysis, (each, node, convert) =>
-        fileDigestsOf(each, node, convert, keptTree),
+        fileDigestsOf(each, node, convert, cachedTree),
       ),
     };
     this.#planned = { cluster: analysis.checked ?? cluster, analysis, previous, state };
@@ -255,19 +249,19 @@ class Deployment {
   }
 
   #start(approval?: string, onAction: (event: ActionEvent) => void = () => undefined): Promise<RunResult> {
-    const { executor, project, defaults } = this.#context;
+    const { executor, executorDirectory, defaults } = this.#context;
     const start = {
       ...this.#request.start,
-      project: project.directory,
+      project: executorDirectory.path,
       parallel: this.#request.ssh.parallel,
       variables: { ...defaults, ...this.#variables },
     };
-    // Without a prompt, no time passes after the review, so the executor can reuse its preflight results.
+    // Without a prompt, no time passes after the dry run, so the executor can reuse its preflight results.
     const approved = approval !== undefined && { approval, followsReview: this.#request.ask === undefined };
     const { display, ssh } = this.#request;
     const onSilence = (hosts: readonly string[]): void =>
       display.status(
-        `Waiting for ${visible(joinNames(hosts))}. The limit for a login is ${ssh.deadline} s (--deadline)…`,
+        `Waiting for ${escapeControls(joinNames(hosts))}. The limit for a login is ${ssh.deadline} s (--deadline)…`,
       );
     return executor.run({ type: "start", ...start, ...approved }, { onAction, onSilence });
   }
@@ -281,7 +275,7 @@ class Deployment {
       display.status("Taking the lock…");
       const result = await this.#start(approval, (event) => {
         progress.hasBegun ||= event.phase === "step";
-        if (progress.hasBegun && this.#deploysFiles) this.#context.project.saveProgress();
+        if (progress.hasBegun && this.#deploysFiles) this.#context.executorDirectory.saveProgress();
         display.show(event);
       });
       display.status("");
@@ -289,13 +283,13 @@ class Deployment {
       // Any other outcome needs an explanation only if the executor has advice on what to do `next`.
       if (end.outcome !== "failed" && end.outcome !== "refused" && end.next === "") return end;
       const health = end.outcome === "refused" ? result.review?.health : await this.#healthAfter(end);
-      return this.#explained({ ...result, end }, health ?? []);
+      return this.#withExplanation({ ...result, end }, health ?? []);
     } finally {
       for (const signal of stopSignals) process.off(signal, onSignal);
     }
   }
 
-  /** The health to add to a failure's summary. If the executor hasn't reported it already, another review reads it. */
+  /** The health to add to a failure's summary. If the executor hasn't reported it already, another dry run reads it. */
   async #healthAfter({ health, outcome }: EndEvent): Promise<readonly string[]> {
     if (health.length > 0 || outcome !== "failed") return [];
     this.#request.display.status("Reading the state of the cluster…");
@@ -303,12 +297,12 @@ class Deployment {
   }
 
   #interrupt(signal: NodeJS.Signals): void {
-    const { executor, shell } = this.#context;
+    const { executor, cli } = this.#context;
     if (this.#interruptedAt === undefined) {
       this.#interruptedAt = Date.now();
       executor.interrupt();
       this.#request.display.status("");
-      shell.messages.write("Finishing the current action, and releasing the lock. To abort, press Ctrl-C again.\n");
+      cli.stderr.write("Finishing the current action, and releasing the lock. To abort, press Ctrl-C again.\n");
     } else if (signal === "SIGINT" && Date.now() - this.#interruptedAt > repeatedSignalMilliseconds) {
       void executor.close();
     }
@@ -321,14 +315,14 @@ class Deployment {
   /** Returns warnings. */
   async #save(): Promise<readonly string[]> {
     if (!this.#deploysFiles) return [];
-    const { project, shell } = this.#context;
-    return [...project.saveState(), ...(await project.saveOutput(await this.#plan(), shell))];
+    const { executorDirectory, cli } = this.#context;
+    return [...executorDirectory.saveState(), ...(await executorDirectory.saveOutput(await this.#plan(), cli))];
   }
 
   /** Completes the cause of a failure with the state of the cluster and the next command. */
-  #explained(result: RunResult, health: readonly string[]): EndEvent {
+  #withExplanation(result: RunResult, health: readonly string[]): EndEvent {
     const { end } = result;
-    const { cause, remedy } = this.#diagnosis(end.logged);
+    const { cause, remedy } = this.#diagnose(end.logged);
     const state = [...connectionLines(result), ...health.map((line) => `Current state of ${line}`)];
     // If the executor has found the backups in this run, its summary already names them.
     const lines = [...(end.backups === undefined ? this.#backups : []), ...state, ...cause];
@@ -343,7 +337,7 @@ class Deployment {
   }
 
   /** The same as in `mesosc status --ssh`. */
-  #diagnosis(logged: LoggedErrors | undefined): { readonly cause: readonly string[]; readonly remedy: string } {
+  #diagnose(logged: LoggedErrors | undefined): { readonly cause: readonly string[]; readonly remedy: string } {
     const again = `and run the same \`mesosc ${this.#request.command}\` command again.`;
     const groups = serviceGroups(this.#request.cluster);
     const target = groups.find(({ service }) => service === logged?.service)?.target;

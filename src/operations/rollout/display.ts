@@ -1,10 +1,10 @@
 // Shows the events of a deployment: live on a terminal, as one line each elsewhere, or as JSON.
-import { visible } from "../../compiler/diagnostics/visible.ts";
+import { escapeControls } from "../../compiler/diagnostics/escape-controls.ts";
 import { joinNames } from "../../compiler/link/names/collapse-ranges.ts";
 import type { ApplyJson, PlanEvent } from "../deploy/apply-json.ts";
-import { printReview, reviewNotes } from "../deploy/print-review.ts";
+import { printPlanEvent, warningLines } from "../deploy/print-plan-event.ts";
 import type { ActionEvent, EndEvent } from "../deploy/protocol.ts";
-import { terminalWidth, type Stream } from "../../compiler/shell.ts";
+import { terminalWidth, type Stream } from "../../compiler/cli-context.ts";
 
 export interface Display {
   show(event: ApplyJson): void;
@@ -60,10 +60,10 @@ export class TextDisplay implements Display {
     this.#names = new Map(Object.entries(plan.formerNames));
     const hosts = steps.flatMap((step) => step.hosts).map((host) => this.#names.get(host) ?? host);
     this.#widths = [String(steps.length).length, widest([...subjects, ...this.#services, "cluster"]), widest(hosts)];
-    this.#warnings = steps.length === 0 ? [] : reviewNotes(plan);
+    this.#warnings = steps.length === 0 ? [] : warningLines(plan);
     this.#advice = [...(steps.length === 0 ? [] : plan.clients), ...plan.connectionErrors];
     this.status("");
-    this.#stream.write(printReview(plan, this.#stream.palette, terminalWidth(this.#stream)));
+    this.#stream.write(printPlanEvent(plan, this.#stream.palette, terminalWidth(this.#stream)));
   }
 
   #showAction(given: ActionEvent): void {
@@ -71,7 +71,7 @@ export class TextDisplay implements Display {
     const event = given.state === "failed" ? { ...given, text: "see the summary", details: [] } : given;
     const { state, phase, step, subject, host } = event;
     const { palette } = this.#stream;
-    const details = event.details.map((line) => visible(line.trim()));
+    const details = event.details.map((line) => escapeControls(line.trim()));
     this.#needsGap = true;
     this.#advice = [];
     const key = [phase, step, subject, host].join(" ");
@@ -109,7 +109,7 @@ export class TextDisplay implements Display {
     const shown = new Set([...this.#warnings, ...this.#advice, ...repeated]);
     const lines = summary.filter((line) => !shown.has(line));
     // Stack traces in the hosts' logs are indented with tabs.
-    this.#print([...(this.#needsGap ? [""] : []), ...lines.map((line) => visible(line.replaceAll("\t", "  ")))]);
+    this.#print([...(this.#needsGap ? [""] : []), ...lines.map((line) => escapeControls(line.replaceAll("\t", "  ")))]);
     this.#needsGap = false;
   }
 
@@ -118,7 +118,7 @@ export class TextDisplay implements Display {
     const prefix = [`${host} `, `${host}: `].find((each) => text.startsWith(each)) ?? "";
     const predicate = text.slice(prefix.length);
     const label = { step: "", verify: "health check: ", rollback: "rollback: " }[phase];
-    return visible(
+    return escapeControls(
       [...cells.map((cell, index) => cell.padEnd(this.#widths[index] ?? 0)), label + predicate].join("  ").trimEnd(),
     );
   }

@@ -3,7 +3,7 @@ import { spawn, spawnSync, type ChildProcessWithoutNullStreams } from "node:chil
 import { accessSync, constants, readFileSync } from "node:fs";
 import { delimiter, resolve } from "node:path";
 import { createInterface } from "node:readline";
-import { visible } from "../../compiler/diagnostics/visible.ts";
+import { escapeControls } from "../../compiler/diagnostics/escape-controls.ts";
 import { sshAdapter } from "../runtime-files.ts";
 import { tryTo } from "../../support/try-to.ts";
 import type {
@@ -19,9 +19,9 @@ import type {
 import { memoizeText } from "../../support/memoize.ts";
 import type { InputPart, SharedCode } from "../ssh/session-input.ts";
 import type { Sessions } from "../ssh/sessions.ts";
-import { UsageError, type Shell } from "../../compiler/shell.ts";
+import { UsageError, type CliContext } from "../../compiler/cli-context.ts";
 
-export function findProgram(name: string, { environment, folder }: Shell): string | undefined {
+export function findProgram(name: string, { environment, folder }: CliContext): string | undefined {
   const paths = (environment["PATH"] ?? "").split(delimiter).map((each) => resolve(folder, each, name));
   return paths.find((path) => tryTo(() => accessSync(path, constants.X_OK) ?? true));
 }
@@ -31,15 +31,15 @@ const oldestMinor = 9;
 const pythonNames = ["python3", ...[14, 13, 12, 11, 10, 9].map((minor) => `python3.${minor}`)];
 
 /** Returns the path of Python, or the error about a missing program. */
-export function findPrerequisites(shell: Shell): string | UsageError {
-  if (findProgram("ssh", shell) === undefined)
+export function findPrerequisites(cli: CliContext): string | UsageError {
+  if (findProgram("ssh", cli) === undefined)
     return new UsageError("cannot find `ssh`", "install the OpenSSH client, and add it to the PATH");
   let found = "";
-  for (const path of pythonNames.flatMap((name) => findProgram(name, shell) ?? [])) {
-    const { stdout } = spawnSync(path, ["-V"], { cwd: shell.folder, env: shell.environment, encoding: "utf8" });
+  for (const path of pythonNames.flatMap((name) => findProgram(name, cli) ?? [])) {
+    const { stdout } = spawnSync(path, ["-V"], { cwd: cli.folder, env: cli.environment, encoding: "utf8" });
     const [version, minor] = /^Python 3\.(\d+)/.exec(stdout) ?? [];
     if (Number(minor) >= oldestMinor) return path;
-    found ||= `: ${visible(path)} ${version === undefined ? "doesn't run" : `is ${version}`}`;
+    found ||= `: ${escapeControls(path)} ${version === undefined ? "doesn't run" : `is ${version}`}`;
   }
   const help = "install it on this host, and add `python3` to the PATH; the cluster's hosts don't need it";
   return new UsageError(`cannot find Python 3.${oldestMinor} or later${found}`, help);
@@ -75,7 +75,7 @@ export class Executor {
   readonly #codeIn = memoizeText((path): SharedCode => ({ code: readFileSync(path, "utf8") }));
 
   /** Python has no terminal, so Ctrl-C doesn't reach it. It exits when its input closes. */
-  constructor(python: string, sessions: Sessions, { folder, environment }: Shell) {
+  constructor(python: string, sessions: Sessions, { folder, environment }: CliContext) {
     const child = spawn(python, ["-I", "-B", sshAdapter], { cwd: folder, env: environment, detached: true });
     this.#child = child;
     this.#sessions = sessions;

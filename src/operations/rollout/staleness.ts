@@ -16,7 +16,7 @@ import { tryTo } from "../../support/try-to.ts";
 import { version } from "../../support/version.ts";
 import { serviceScripts } from "../deploy/service-script.ts";
 import { recordSources } from "../output/sources.ts";
-import { UsageError, type Shell } from "../../compiler/shell.ts";
+import { UsageError, type CliContext } from "../../compiler/cli-context.ts";
 import { findPrerequisites } from "./executor.ts";
 import { withTemporaryDirectory } from "./temporary-directory.ts";
 import { treeOf } from "../output/node-trees.ts";
@@ -41,7 +41,7 @@ interface Request {
 
 const current: Verdict = { stale: "", warnings: [] };
 
-export async function judgeCheckout(request: Request, shell: Shell): Promise<Verdict> {
+export async function judgeCheckout(request: Request, cli: CliContext): Promise<Verdict> {
   const { analysis, cluster, output, facts, hasProblems } = request;
   // A line that starts with "history" is a host's record of a deployment. Without any, there is no change to lack.
   if (![...facts.values()].flat().some((line) => line.startsWith("history "))) return current;
@@ -51,7 +51,7 @@ export async function judgeCheckout(request: Request, shell: Shell): Promise<Ver
   if (records === undefined && !hasProblems) return current;
   const state = tryTo(() => readState(output));
   const isOwnState = state !== undefined && lineOfOtherCluster(state, cluster.name) === undefined;
-  const verdict = await withTemporaryDirectory(shell, (directory) => {
+  const verdict = await withTemporaryDirectory(cli, (directory) => {
     // This lists the cluster file and its other inputs, so that the executor can look them up in Git.
     recordSources(directory, analysis, {});
     const input = {
@@ -63,7 +63,7 @@ export async function judgeCheckout(request: Request, shell: Shell): Promise<Ver
       state: isOwnState ? output.root + STATE_SUFFIX : "",
       project: directory,
     };
-    return Promise.resolve(ask(JSON.stringify(input), shell));
+    return Promise.resolve(ask(JSON.stringify(input), cli));
   });
   // An unknown verdict isn't worth a warning while all services are in sync and healthy.
   return hasProblems ? verdict : { ...verdict, warnings: [] };
@@ -82,10 +82,10 @@ function recordLines(cluster: CheckedCluster, output: OutputLocation): readonly 
   return scripts.map(({ record }) => record).filter(Boolean);
 }
 
-function ask(input: string, shell: Shell): Verdict {
-  const python = findPrerequisites(shell);
+function ask(input: string, cli: CliContext): Verdict {
+  const python = findPrerequisites(cli);
   if (python instanceof UsageError) return unknown(python.message);
-  const options = { input, cwd: shell.folder, env: shell.environment, encoding: "utf8" } as const;
+  const options = { input, cwd: cli.folder, env: cli.environment, encoding: "utf8" } as const;
   const { status, stdout, stderr } = spawnSync(python, ["-I", "-B", join(sshAdapter, "checkout.py")], options);
   return status === 0 ? (JSON.parse(stdout) as Verdict) : unknown(stderr.trim().split("\n").at(-1) ?? "");
 }

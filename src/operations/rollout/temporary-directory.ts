@@ -3,14 +3,14 @@ import { spawn } from "node:child_process";
 import { existsSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { resolve } from "node:path";
-import type { Shell } from "../../compiler/shell.ts";
+import type { CliContext } from "../../compiler/cli-context.ts";
 
 /** Its input closes however mesosc ends, even by SIGKILL. The executor may still be writing during the first attempt. */
 const watchdogScript = `trap '' HUP INT TERM; read -r line; rm -rf "$1" || { sleep 1; rm -rf "$1"; }`;
 
 /** Only this user can read the directory. */
 export async function withTemporaryDirectory<Result>(
-  { environment, folder }: Shell,
+  { environment, folder }: CliContext,
   use: (directory: string) => Promise<Result>,
 ): Promise<Result> {
   // Many systems keep /tmp in memory.

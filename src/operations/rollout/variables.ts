@@ -1,14 +1,14 @@
 // The executor's variables: from `--set`, and from the files that Ansible reads in the output directory.
 import { readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
-import { visible } from "../../compiler/diagnostics/visible.ts";
+import { escapeControls } from "../../compiler/diagnostics/escape-controls.ts";
 import type { OutputLocation } from "../../compiler/emit/state-file.ts";
 import type { CheckedCluster } from "../../compiler/model/cluster.ts";
 import { serviceGroups } from "../deploy/service-groups.ts";
 import { unprefixedVariables, variableKinds } from "../deploy/variables.generated.ts";
 import { listOf, parseYaml, textOf } from "../../readers/hosts/containers/compose/yaml.ts";
 import { isObject } from "../../support/json.ts";
-import { unknownName, UsageError } from "../../compiler/shell.ts";
+import { unknownName, UsageError } from "../../compiler/cli-context.ts";
 
 export type Variables = Readonly<Record<string, string>>;
 
@@ -19,7 +19,7 @@ export function variablesOf(assignments: readonly string[], cluster: CheckedClus
     const installs = [...new Set(serviceGroups(cluster).map(({ service }) => `install.${service}`))];
     const names = [...variableKinds.keys()].flatMap((each) => (each === "install" ? installs : each));
     if (!names.includes(name)) {
-      const message = `--set ${visible(name)}: no such variable`;
+      const message = `--set ${escapeControls(name)}: no such variable`;
       throw unknownName(message, name.replace(/^mesosc_/, ""), names, `the variables are ${names.join(", ")}`);
     }
     if (value === undefined) throw new UsageError(`--set ${name}: missing value`, `use --set ${name}=VALUE`);

@@ -1,7 +1,7 @@
 // Runs the collector and the probes on hosts through `ssh`, for `import --ssh` and `status --ssh`.
 //
 // The collector is a shell script that prints an archive of a host's configuration files and processes.
-import { visible } from "../../compiler/diagnostics/visible.ts";
+import { escapeControls } from "../../compiler/diagnostics/escape-controls.ts";
 import { pluralize } from "../../compiler/diagnostics/wording.ts";
 import { joinNames } from "../../compiler/link/names/collapse-ranges.ts";
 import { nameFault } from "../../compiler/link/names/legal-name.ts";
@@ -20,7 +20,7 @@ import { readHosts, type CollectedHosts } from "../status/hosts/read-hosts.ts";
 import { readArchiveBytes } from "../../readers/hosts/stores/read-archive.ts";
 import { groupBy } from "../../support/group-by.ts";
 import { Slots } from "../../support/slots.ts";
-import { UsageError, type Shell } from "../../compiler/shell.ts";
+import { UsageError, type CliContext } from "../../compiler/cli-context.ts";
 import type { SshSettings } from "./settings.ts";
 import type { Sessions } from "./sessions.ts";
 import {
@@ -68,7 +68,7 @@ export async function collectNodes(
   { cluster, targets }: { readonly cluster: CheckedCluster; readonly targets: Targets },
   sessions: Sessions,
   settings: SshSettings,
-  shell: Shell,
+  cli: CliContext,
 ): Promise<CollectedHosts> {
   const collector = hostScript("collector");
   const hosts = nodes.map((node) => ({ name: node.name, destination: destinationOf(node), node }));
@@ -81,12 +81,12 @@ export async function collectNodes(
     // The session fails if bash is missing, or forbidden in sudoers. Only the health checks need bash, so the collector then gets
     // its own login with `sh`.
     return /\b(?:bash|sudo):|\/bash\b/.test(result.reason)
-      ? runScript({ ...host, interpreter: "sh", script }, settings, shell)
+      ? runScript({ ...host, interpreter: "sh", script }, settings, cli)
       : result;
   };
-  const results = await onEachHost(hosts, collect, settings, shell, "Collecting");
+  const results = await onEachHost(hosts, collect, settings, cli, "Collecting");
   const { sources, failures } = await collectionOf(results, settings);
-  shell.messages.write(printHelp(failures));
+  cli.stderr.write(printHelp(failures));
   const byName = new Map(nodes.map((node) => [node.name, node]));
   const identified = sources.map((source) => ({ ...source, node: byName.get(source.name) }));
   const collected = await readHosts(identified, cluster, targets);
@@ -124,12 +124,12 @@ function printHelp(failures: readonly RemoteFailure[]): string {
 export async function collectHosts(
   operands: readonly string[],
   settings: SshSettings,
-  shell: Shell,
+  cli: CliContext,
 ): Promise<readonly NodeSource[]> {
   const destinations = [...new Set(operands.flatMap(destinationsIn))];
   const collector = { interpreter: "sh", script: hostScript("collector") } as const;
   const hosts = destinations.map((destination) => ({ ...collector, name: destination, destination }));
-  const { sources, failures } = await collectionOf(await runOverSsh(hosts, settings, shell, "Collecting"), settings);
+  const { sources, failures } = await collectionOf(await runOverSsh(hosts, settings, cli, "Collecting"), settings);
   if (failures.length > 0) throw notCollected(failures, hosts.length);
   rejectAliases(sources);
   return withNodeNames(sources);
@@ -139,7 +139,7 @@ const legalDestination = /^(?:[\w.][\w.@-]*@)?[\w:][\w.:%-]*$/;
 
 /** Expands a pattern such as `zk[1..3]`. */
 function destinationsIn(operand: string): readonly string[] {
-  const invalid = (help: string): UsageError => new UsageError(`--ssh ${visible(operand)}: invalid host`, help);
+  const invalid = (help: string): UsageError => new UsageError(`--ssh ${escapeControls(operand)}: invalid host`, help);
   if (/^[^:]*:\d+$/.test(operand)) throw invalid("set the port with --ssh-option Port=…, or in ~/.ssh/config");
   if (operand.includes("/")) throw invalid("to import files, remove --ssh");
   const expansion = expandPattern(operand);

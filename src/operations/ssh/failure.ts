@@ -1,6 +1,6 @@
 // Finds the cause of a failure in the messages of `ssh` and sudo, and the remedy for it.
 import type { ScriptFailure } from "../preflight/results.ts";
-import { visible } from "../../compiler/diagnostics/visible.ts";
+import { escapeControls } from "../../compiler/diagnostics/escape-controls.ts";
 import { passwordVariable } from "./settings.ts";
 import type { Route } from "./route.ts";
 
@@ -58,9 +58,9 @@ export function loginFailure(stderr: string, { jump, proxy }: Pick<Route, "jump"
   if (!noGreeting.test(stderr)) return { reason, help, refusedBy: isRefused ? "host" : undefined };
   if (proxy === undefined) return { reason, help, wasDropped: true };
 
-  const via = jump === undefined ? "the proxy command" : `jump host ${visible(jump)}`;
+  const via = jump === undefined ? "the proxy command" : `jump host ${escapeControls(jump)}`;
   const forwarding = /open failed: (?:connect failed: )?(.*)/.exec(stderr)?.[1];
-  if (forwarding !== undefined) return { reason: `${via} can't reach the host: ${visible(forwarding)}`, help };
+  if (forwarding !== undefined) return { reason: `${via} can't reach the host: ${escapeControls(forwarding)}`, help };
   if (!isRefused && !unreachable.test(stderr)) return { reason: `${reason} (through ${via})`, help, wasDropped: true };
   const keyHelp = "load your key into ssh-agent, or name the jump host's user, as in admin@bastion";
   return {
@@ -78,5 +78,5 @@ export function lostConnection(stderr: string): Failure {
 
 export function lastLine(output: string): string | undefined {
   const line = output.split(/[\r\n]+/).findLast((each) => each.trim() !== "");
-  return line === undefined ? undefined : visible(line.trim().replace(/^ssh: |\.$/g, ""));
+  return line === undefined ? undefined : escapeControls(line.trim().replace(/^ssh: |\.$/g, ""));
 }

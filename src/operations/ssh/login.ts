@@ -1,10 +1,10 @@
 // Starts a shell on a host through the operator's own `ssh`, so that their keys, agent and jump hosts apply.
 import type { Writable } from "node:stream";
 import { setTimeout as sleep } from "node:timers/promises";
-import { visible } from "../../compiler/diagnostics/visible.ts";
+import { escapeControls } from "../../compiler/diagnostics/escape-controls.ts";
 import { memoize } from "../../support/memoize.ts";
 import { Slots } from "../../support/slots.ts";
-import type { Shell } from "../../compiler/shell.ts";
+import type { CliContext } from "../../compiler/cli-context.ts";
 import { checkHost, loginFailure, type LoginFailure } from "./failure.ts";
 import { passwordVariable, type SshSettings } from "./settings.ts";
 import { SshProcess } from "./process.ts";
@@ -51,27 +51,27 @@ const patience = 5000;
 const retryDelays = [250, 500, 1000, 2000];
 
 /** Resolves once the shell has printed `startMarker`. Calls with the same `settings` share refusals and the sudo password. */
-export async function logIn(login: Login, settings: SshSettings, shell: Shell): Promise<SshProcess | LoginFailure> {
-  const route = await routeTo(login.destination, settings, withoutPassword(shell));
-  const result = await logInThrough(route, login, settings, shell);
+export async function logIn(login: Login, settings: SshSettings, cli: CliContext): Promise<SshProcess | LoginFailure> {
+  const route = await routeTo(login.destination, settings, withoutPassword(cli));
+  const result = await logInThrough(route, login, settings, cli);
   if (route.withPrompts === undefined || !("reason" in result) || result.refusedBy !== "proxy") return result;
   // The jump host may require a one-time code, or a confirmation of its key.
-  return logInThrough(route.withPrompts, login, settings, shell);
+  return logInThrough(route.withPrompts, login, settings, cli);
 }
 
 /** `SendEnv` and proxy commands must not get the sudo password. */
-function withoutPassword(shell: Shell): Shell {
-  return { ...shell, environment: { ...shell.environment, [passwordVariable]: undefined } };
+function withoutPassword(cli: CliContext): CliContext {
+  return { ...cli, environment: { ...cli.environment, [passwordVariable]: undefined } };
 }
 
 async function logInThrough(
   route: Route,
   login: Login,
   settings: SshSettings,
-  shell: Shell,
+  cli: CliContext,
 ): Promise<SshProcess | LoginFailure> {
   const { name, destination, interpreter, seconds, begin } = login;
-  const answersSudo = canAnswerSudo(settings, shell);
+  const answersSudo = canAnswerSudo(settings, cli);
   const command = answersSudo ? sudoCommand(interpreter) : `${settings.sudo ? "sudo -n " : ""}${interpreter} -s`;
   const host = queueFor(`host ${destination}`, settings);
   const proxy = route.proxy === undefined ? host : queueFor(`proxy ${route.proxy} ${route.mayPrompt}`, settings);
@@ -85,7 +85,7 @@ async function logInThrough(
     for (let attempt = 0; ; attempt++) {
       const refusal = host.refusal ?? proxy.refusal;
       if (refusal !== undefined) return refusal;
-      const ssh = new SshProcess([...route.arguments, command], withoutPassword(shell), route.mayPrompt);
+      const ssh = new SshProcess([...route.arguments, command], withoutPassword(cli), route.mayPrompt);
       ssh.setDeadline((deadline - Date.now()) / 1000);
       if (!answersSudo) begin(ssh.input);
       if (await ssh.until(() => (answersSudo ? hasReachedSudo(ssh) : ssh.hasPrinted(startMarker)))) return ssh;
@@ -98,7 +98,7 @@ async function logInThrough(
   const ssh = await (route.mayPrompt ? queueFor("terminal", settings).slots.run(connect) : inTurn(proxy, connect));
   if ("reason" in ssh || !answersSudo) return ssh;
 
-  const failure = await answerSudo(ssh, name, settings, shell);
+  const failure = await answerSudo(ssh, name, settings, cli);
   if (failure !== undefined) {
     ssh.end();
     return fail(failure);
@@ -120,6 +120,6 @@ function inTurn<Result>({ slots }: Queue, connect: () => Promise<Result>): Promi
 
 function failureOf({ hasTimedOut, stderr }: SshProcess, route: Route, seconds: number): LoginFailure {
   if (!hasTimedOut) return loginFailure(stderr, route);
-  const via = route.jump === undefined ? "" : ` (through jump host ${visible(route.jump)})`;
+  const via = route.jump === undefined ? "" : ` (through jump host ${escapeControls(route.jump)})`;
   return { reason: `no SSH login within ${seconds} s${via}`, help: checkHost };
 }

@@ -2,7 +2,7 @@
 import { spawn, type ChildProcessWithoutNullStreams } from "node:child_process";
 import type { Writable } from "node:stream";
 import { errnoOf } from "../../compiler/emit/system.ts";
-import { UsageError, type Shell } from "../../compiler/shell.ts";
+import { UsageError, type CliContext } from "../../compiler/cli-context.ts";
 
 /** How much of standard error, and of what login scripts print, is kept. */
 const maxNoise = 2 ** 16;
@@ -21,7 +21,7 @@ export class SshProcess {
   #notify = (): void => undefined;
 
   /** Unless it may prompt, `ssh` has no terminal, so Ctrl-C doesn't reach it. */
-  constructor(words: readonly string[], { folder, environment }: Shell, mayPrompt = false) {
+  constructor(words: readonly string[], { folder, environment }: CliContext, mayPrompt = false) {
     const child = spawn("ssh", words, { cwd: folder, env: environment, detached: !mayPrompt });
     this.#child = child;
     this.#target = child.pid && (mayPrompt ? child.pid : -child.pid);

@@ -1,6 +1,6 @@
 // Determines the arguments of `ssh` for a host, from mesosc's settings and the operator's SSH configuration.
 import { quoteShell } from "../../compiler/generate/quote/shell.ts";
-import type { Shell } from "../../compiler/shell.ts";
+import type { CliContext } from "../../compiler/cli-context.ts";
 import type { SshSettings } from "./settings.ts";
 import { SshProcess } from "./process.ts";
 
@@ -37,9 +37,9 @@ const defaults = options(
 /** Settings for interactive logins, which would break a script. Older versions of `ssh` reject their names. */
 const forScripts = { RemoteCommand: "none", StdinNull: "no", ForkAfterAuthentication: "no" };
 
-export async function routeTo(destination: string, settings: SshSettings, shell: Shell): Promise<Route> {
+export async function routeTo(destination: string, settings: SshSettings, cli: CliContext): Promise<Route> {
   const words = [...settings.arguments, "-T", ...defaults, "--", destination];
-  const query = (...first: readonly string[]) => effectiveOptions([...options(...first), ...words], settings, shell);
+  const query = (...first: readonly string[]) => effectiveOptions([...options(...first), ...words], settings, cli);
   let effective = await query();
   if (effective.isOwnJumpHost) {
     words.unshift(...options("ProxyJump=none"));
@@ -58,7 +58,7 @@ export async function routeTo(destination: string, settings: SshSettings, shell:
   const mayPrompt = effective.get("batchmode") === "no";
   const route = { arguments: words, jump, proxy: jump ?? effective.get("proxycommand"), mayPrompt };
   if (jump === undefined || mayPrompt) return route;
-  const canAnswer = shell.ask !== undefined || shell.environment["SSH_ASKPASS"] !== undefined;
+  const canAnswer = cli.ask !== undefined || cli.environment["SSH_ASKPASS"] !== undefined;
   const through = (batchMode: BatchMode): Route => ({
     ...route,
     arguments: [...options(proxyCommand(jump.split(","), settings, batchMode)), ...words],
@@ -76,9 +76,9 @@ interface EffectiveOptions {
 async function effectiveOptions(
   words: readonly string[],
   { deadline }: SshSettings,
-  shell: Shell,
+  cli: CliContext,
 ): Promise<EffectiveOptions> {
-  const ssh = new SshProcess(["-G", ...words], shell);
+  const ssh = new SshProcess(["-G", ...words], cli);
   let output = "";
   ssh.stream((bytes) => (output += bytes.toString()));
   ssh.input.end();

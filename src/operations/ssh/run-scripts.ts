@@ -11,12 +11,12 @@
 // That costs one login for each script. sessions.ts keeps the shell open instead, for the many commands of `apply` and `status`.
 // A host's `name` appears in messages, and its `destination` is what `ssh` connects to.
 import type { Writable } from "node:stream";
-import { visible } from "../../compiler/diagnostics/visible.ts";
+import { escapeControls } from "../../compiler/diagnostics/escape-controls.ts";
 import { formatList } from "../../compiler/diagnostics/wording.ts";
 import type { Node } from "../../compiler/model/cluster.ts";
 import { maxArchiveSize } from "../../support/limits.ts";
 import { reveal, type Text } from "../../support/secret.ts";
-import type { Shell } from "../../compiler/shell.ts";
+import type { CliContext } from "../../compiler/cli-context.ts";
 import { lostConnection, type Failure } from "./failure.ts";
 import type { SshSettings } from "./settings.ts";
 import { logIn, startMarker, type RemoteHost } from "./login.ts";
@@ -62,10 +62,10 @@ export function destinationOf({ name, address }: Node): string {
 export function runOverSsh(
   scripts: readonly RemoteScript[],
   settings: SshSettings,
-  shell: Shell,
+  cli: CliContext,
   activity: string,
 ): Promise<readonly RemoteResult[]> {
-  return onEachHost(scripts, (script) => runScript(script, settings, shell), settings, shell, activity);
+  return onEachHost(scripts, (script) => runScript(script, settings, cli), settings, cli, activity);
 }
 
 /** Like `runOverSsh`, for any action. */
@@ -73,7 +73,7 @@ export async function onEachHost<Host extends RemoteHost, Result>(
   hosts: readonly Host[],
   act: (host: Host) => Promise<Result>,
   settings: SshSettings,
-  shell: Shell,
+  cli: CliContext,
   activity: string,
 ): Promise<readonly Result[]> {
   const results: Result[] = [];
@@ -81,10 +81,12 @@ export async function onEachHost<Host extends RemoteHost, Result>(
   let finished = 0;
   const showLine = (line: string): void => {
     // Returns to the start of the line, and erases it. Wrapping is off meanwhile, so that a long line is cut.
-    if (shell.messages.terminal === "terminal") shell.messages.write(`\r\u001b[K\u001b[?7l${line}\u001b[?7h`);
+    if (cli.stderr.terminal === "terminal") cli.stderr.write(`\r\u001b[K\u001b[?7l${line}\u001b[?7h`);
   };
   const showProgress = (): void =>
-    showLine(`${activity}: ${finished} of ${hosts.length} done, waiting for ${visible(formatList([...running]))}`);
+    showLine(
+      `${activity}: ${finished} of ${hosts.length} done, waiting for ${escapeControls(formatList([...running]))}`,
+    );
 
   // The workers share this iterator, so each host has one turn.
   const queue = hosts.entries();
@@ -109,7 +111,7 @@ export async function onEachHost<Host extends RemoteHost, Result>(
 /** The exit code with which `ssh` reports its own errors. */
 const sshError = 255;
 
-export async function runScript(remote: RemoteScript, settings: SshSettings, shell: Shell): Promise<RemoteResult> {
+export async function runScript(remote: RemoteScript, settings: SshSettings, cli: CliContext): Promise<RemoteResult> {
   const { name, script, receive } = remote;
   const { deadline } = settings;
   let sentAt = 0;
@@ -118,7 +120,7 @@ export async function runScript(remote: RemoteScript, settings: SshSettings, she
     // The shell parses the whole group first, so it can't run half a script, and no command can read the script as its input.
     input.end(`{ echo '${startMarker}'\n${reveal(script)}\n} </dev/null\n`);
   };
-  const ssh = await logIn({ ...remote, seconds: deadline, begin }, settings, shell);
+  const ssh = await logIn({ ...remote, seconds: deadline, begin }, settings, cli);
   if ("reason" in ssh) return remoteFailure(remote, ssh);
 
   const chunks: Buffer[] = [];

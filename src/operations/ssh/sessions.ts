@@ -4,7 +4,7 @@ import { createReadStream, statSync } from "node:fs";
 import type { Writable } from "node:stream";
 import { maxArchiveSize } from "../../support/limits.ts";
 import { Slots } from "../../support/slots.ts";
-import type { Shell } from "../../compiler/shell.ts";
+import type { CliContext } from "../../compiler/cli-context.ts";
 import { endOfInput, InputEncoder, type InputPart } from "./session-input.ts";
 import { checkHost, lastLine, lostConnection, type Failure } from "./failure.ts";
 import type { SshSettings } from "./settings.ts";
@@ -128,7 +128,7 @@ interface Call {
 }
 
 /** Connects on demand. At most `settings.parallel` commands run at once; the others wait. */
-export function openSessions(settings: SshSettings, shell: Shell): Sessions {
+export function openSessions(settings: SshSettings, cli: CliContext): Sessions {
   const token = randomUUID();
   const slots = new Slots(settings.parallel);
   const idle = new Set<Session>();
@@ -139,7 +139,7 @@ export function openSessions(settings: SshSettings, shell: Shell): Sessions {
   const open = async (request: Request): Promise<Session | Failure> => {
     const seconds = Math.min(Math.ceil(request.seconds), settings.deadline);
     const begin = (input: Writable): void => void input.write(remoteFunctions(token));
-    const ssh = await logIn({ ...request, interpreter: "bash", seconds, begin }, settings, shell);
+    const ssh = await logIn({ ...request, interpreter: "bash", seconds, begin }, settings, cli);
     if ("reason" in ssh) return ssh;
     if (isClosed) ssh.end();
     return new Session(ssh, request.destination, token);

@@ -1,7 +1,7 @@
 // Starts the remote shell through sudo, and answers its password prompt.
 import { memoize } from "../../support/memoize.ts";
 import { Slots } from "../../support/slots.ts";
-import { UsageError, type Shell } from "../../compiler/shell.ts";
+import { UsageError, type CliContext } from "../../compiler/cli-context.ts";
 import { sudoDenial, type LoginFailure } from "./failure.ts";
 import { passwordVariable, type SshSettings } from "./settings.ts";
 import type { SshProcess } from "./process.ts";
@@ -29,7 +29,7 @@ export async function acceptedPassword(settings: SshSettings): Promise<string | 
   return isAccepted ? text : undefined;
 }
 
-export function canAnswerSudo({ sudo }: SshSettings, { environment, askSecret }: Shell): boolean {
+export function canAnswerSudo({ sudo }: SshSettings, { environment, askSecret }: CliContext): boolean {
   const given = environment[passwordVariable] ?? "";
   // sudo reads one line, and the shell would run the others.
   if (sudo && /[\r\n]/.test(given))
@@ -54,11 +54,11 @@ export async function answerSudo(
   ssh: SshProcess,
   name: string,
   settings: SshSettings,
-  shell: Shell,
+  cli: CliContext,
 ): Promise<LoginFailure | undefined> {
   if (ssh.hasPrinted(granted)) return undefined;
   const password = passwordOf(settings);
-  const given = shell.environment[passwordVariable] ?? "";
+  const given = cli.environment[passwordVariable] ?? "";
   const help = given !== "" ? `check ${passwordVariable}` : "run the command again, and enter the SSH user's password";
   const promptsAfter = async (line: string): Promise<boolean> => {
     ssh.stderr = "";
@@ -72,7 +72,7 @@ export async function answerSudo(
   return password.attempts.run(async () => {
     if (password.failure !== undefined) return password.failure;
     if (!(await promptsAfter(""))) return undefined;
-    password.text ??= Promise.resolve(given || (shell.askSecret?.(`sudo password for ${name}: `) ?? ""));
+    password.text ??= Promise.resolve(given || (cli.askSecret?.(`sudo password for ${name}: `) ?? ""));
     const text = await password.text;
     if (ssh.hasEnded || ssh.hasPrinted(granted)) return undefined;
     if (text === "") {

@@ -54,5 +54,5 @@ export async function probeCluster(
   const serviceProblems = all.flatMap((status) => ownProblems(status).map((diagnostic) => ({ status, diagnostic })));
   const { problems, agents } = roleProblems(cluster, all);
   const diverged = await divergedServers(all, milliseconds);
-  return { cluster, from: "programs", services: all, problems: [...serviceProblems, ...problems, ...diverged], agents };
+  return { cluster, source: "probes", services: all, problems: [...serviceProblems, ...problems, ...diverged], agents };
 }

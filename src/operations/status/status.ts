@@ -164,8 +164,8 @@ export interface Problem {
 
 export interface ClusterStatus {
   readonly cluster: Cluster;
-  /** `programs`: probes of the running services. `files`: the files of their hosts (`--from`). `both`: `--ssh`. */
-  readonly from: "programs" | "files" | "both";
+  /** `--from` reads only the files of the hosts, and `--ssh` uses both. */
+  readonly source: "probes" | "files" | "both";
   /** In the order of the nodes. */
   readonly services: readonly ServiceStatus[];
   readonly problems: readonly Problem[];

@@ -1,7 +1,7 @@
 // Names the place at which a variable or a YAML alias exceeded the limit for expansions.
-import { UsageError } from "../../compiler/shell.ts";
+import { UsageError } from "../../compiler/cli-context.ts";
 import { limitExceeded } from "../../compiler/link/codes.ts";
-import { visible } from "../../compiler/diagnostics/visible.ts";
+import { escapeControls } from "../../compiler/diagnostics/escape-controls.ts";
 import { position } from "../../compiler/text/line-column.ts";
 import { traceBack, type Position } from "./syntax/trace-back.ts";
 import { ExpansionTooLarge } from "./syntax/traced.ts";
@@ -14,7 +14,10 @@ export class ExpansionError extends UsageError {
 
   constructor(reference: ExpansionTooLarge, at: Position, shown: string) {
     const { line, column } = position({ uri: shown, name: shown, text: at.content }, at.start);
-    super(`${visible(shown)}:${line}:${column}: error[${limitExceeded.code}]: ${reference.message}`, reference.help);
+    super(
+      `${escapeControls(shown)}:${line}:${column}: error[${limitExceeded.code}]: ${reference.message}`,
+      reference.help,
+    );
     this.reference = reference;
     this.position = at;
   }

@@ -3,21 +3,21 @@ import { compareVersions, type Version } from "../../compiler/catalog/version.ts
 import { memoizeText } from "../../support/memoize.ts";
 import type { VersionCombination, VersionMatrix } from "./version-matrix.ts";
 import { findFailingVersions, possibleVersionsOf } from "./failing-versions.ts";
-import type { Relocated } from "./relocate.ts";
+import type { SourceMappedFinding } from "./relocate.ts";
 import { decideSeverity } from "./severity.ts";
 
 /** The findings under one combination. Undefined if its versions can't be installed together, and so aren't plausible. */
-export type CheckCombination = (combination: VersionCombination) => readonly Relocated[] | undefined;
+export type CheckCombination = (combination: VersionCombination) => readonly SourceMappedFinding[] | undefined;
 
 /**
  * The facts about a daemon are ranges of versions, so the newest and the oldest plausible combination stand for those between
  * them. A finding has to hold under both. An error that doesn't gets a severity cap, and names the versions that fail.
  */
 export function keepAcrossVersions(
-  underNewest: readonly Relocated[],
+  underNewest: readonly SourceMappedFinding[],
   versionMatrix: VersionMatrix,
   checkUnder: CheckCombination,
-): readonly Relocated[] {
+): readonly SourceMappedFinding[] {
   // The newest combination comes first, and the oldest second. The rest replace the oldest if its versions don't fit together.
   const [newest, ...others] = versionMatrix.all;
   if (newest === undefined) return [];
@@ -25,16 +25,16 @@ export function keepAcrossVersions(
   const keysInOldest = new Set(underOldest.map(keyOf));
   // If the oldest version rejects a value, its error hides the warnings at that place. Such an error confirms them too.
   const errorPlacesInOldest = new Set(underOldest.filter(isError).map(placeOf));
-  const holdsInOldest = (each: Relocated): boolean =>
+  const holdsInOldest = (each: SourceMappedFinding): boolean =>
     keysInOldest.has(keyOf(each)) || (each.severity === "warning" && errorPlacesInOldest.has(placeOf(each)));
   const nonErrorsInBoth = underNewest.filter((each) => !isError(each) && holdsInOldest(each));
 
   // Old versions of Mesos reject so much that only ZooKeeper's are worth a notice.
-  const oldErrors = underOldest.filter((each) => isError(each) && each.subject.daemon.target.role === "ensemble");
+  const oldErrors = underOldest.filter((each) => isError(each) && each.checkedDaemon.daemon.target.role === "ensemble");
   const keysInNewest = new Set(underNewest.map(keyOf));
   const errors = [...underNewest.filter(isError), ...oldErrors.filter((each) => !keysInNewest.has(keyOf(each)))];
 
-  const identify = (finding: Relocated): string => `${finding.severity} ${keyOf(finding)}`;
+  const identify = (finding: SourceMappedFinding): string => `${finding.severity} ${keyOf(finding)}`;
   // The findings if one program has a different version, as in "zookeeper 3.5.9", and everything else is the newest.
   const identitiesUnder = memoizeText((programAndVersion) => {
     const [program = "", version = ""] = programAndVersion.split(" ");
@@ -48,7 +48,7 @@ export function keepAcrossVersions(
     ...nonErrorsInBoth.map(identify),
   ]);
   return [...errors, ...nonErrorsInBoth].flatMap((finding) => {
-    const { daemon } = finding.subject;
+    const { daemon } = finding.checkedDaemon;
     const holdsInBoth = identitiesInBoth.has(identify(finding));
     const { likely, possible } = possibleVersionsOf(daemon, versionMatrix);
     // If the files only suggest a version, as the tag `dev` does, more versions are possible than the combinations cover.
@@ -69,23 +69,23 @@ export function keepAcrossVersions(
 function firstResult(
   combinations: readonly VersionCombination[],
   checkUnder: CheckCombination,
-): readonly Relocated[] | undefined {
+): readonly SourceMappedFinding[] | undefined {
   for (const combination of combinations) {
-    const finding = checkUnder(combination);
-    if (finding !== undefined) return finding;
+    const findings = checkUnder(combination);
+    if (findings !== undefined) return findings;
   }
   return undefined;
 }
 
-function isError({ severity }: Relocated): boolean {
+function isError({ severity }: SourceMappedFinding): boolean {
   return severity === "error";
 }
 
-function keyOf(finding: Relocated): string {
+function keyOf(finding: SourceMappedFinding): string {
   return `${finding.code.code} ${placeOf(finding)}`;
 }
 
-function placeOf({ span }: Relocated): string {
+function placeOf({ span }: SourceMappedFinding): string {
   return `${span.source.uri} ${span.start}`;
 }
 

@@ -46,12 +46,12 @@ export function checkCluster(cluster: InferredCluster, context: ClusterContext):
   const { ensembles, hasAllMasters } = cluster;
   const nodes = consistentNodes(cluster);
   const versionMatrix = buildVersionMatrix([...nodes.values()], stated, targets);
-  const subjects = listSubjects(cluster, sourceOf);
-  const inOptions = [...checkUnimportedOptions(subjects, versionMatrix)];
+  const checkedDaemons = listCheckedDaemons(cluster, sourceOf);
+  const inOptions = [...checkUnimportedOptions(checkedDaemons, versionMatrix)];
   const ordinary = runCompilerChecks({ nodes, versionMatrix, hasAllMasters, sourceOf, targets });
   const standalone = ensembles.flatMap(({ servers, majorityLines }) => (majorityLines.length < 2 ? servers : []));
   const hasWrongUrl = ordinary.diagnostics.some(({ code }) => code.code === zkMismatch.code);
-  const diagnostics = checkConfigurations(subjects, versionMatrix, rawFileAt, [
+  const diagnostics = checkConfigurations(checkedDaemons, versionMatrix, rawFileAt, [
     ...ensembles.flatMap(({ servers }) =>
       servers.flatMap((server) => [...checkServerLines(server, versionMatrix, sourceOf)]),
     ),
@@ -59,15 +59,15 @@ export function checkCluster(cluster: InferredCluster, context: ClusterContext):
     ...standalone.flatMap((server) => [...checkStandaloneId(configurationOf({ ...server, sourceOf }, versionMatrix))]),
     ...checkContainers(ensembles, versionMatrix, sourceOf),
     ...inOptions,
-    ...(hasWrongUrl ? [] : subjects.flatMap((subject) => [...checkUrlNames(subject, cluster)])),
-    ...subjects.flatMap((subject) => [...checkTemplateLines(subject, propertiesFiles)]),
-    ...subjects.flatMap((subject) => [...checkStartup(subject, versionMatrix)]),
+    ...(hasWrongUrl ? [] : checkedDaemons.flatMap((checkedDaemon) => [...checkUrlNames(checkedDaemon, cluster)])),
+    ...checkedDaemons.flatMap((checkedDaemon) => [...checkTemplateLines(checkedDaemon, propertiesFiles)]),
+    ...checkedDaemons.flatMap((checkedDaemon) => [...checkStartup(checkedDaemon, versionMatrix)]),
     ...dropUncertainCounts(ordinary.diagnostics, inOptions),
   ]);
   return { diagnostics, versionMatrix, skipped: ordinary.skipped };
 }
 
-export function listSubjects(
+export function listCheckedDaemons(
   { hosts }: InferredCluster,
   sourceOf: CheckedDaemon["sourceOf"],
 ): readonly CheckedDaemon[] {

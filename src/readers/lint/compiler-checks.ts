@@ -28,7 +28,7 @@ import { findOptionSetting, type CheckedDaemon } from "./locate.ts";
 import { keepAcrossVersions } from "./across-versions.ts";
 import { existingFilesOf } from "./existing-files.ts";
 import { originOf, type Imported } from "./origin.ts";
-import { relocate, type Relocated } from "./relocate.ts";
+import { relocate, type SourceMappedFinding } from "./relocate.ts";
 import { isKnownOption, unknownNames } from "./unread-options.ts";
 import { withEveryMastersUrl, withWrongPorts } from "./restore-urls.ts";
 import { readOptionValue } from "./values.ts";
@@ -51,7 +51,7 @@ export interface CompilerCheckResult {
 
 /** The result of one analysis. */
 interface AnalysisResult {
-  readonly findings: readonly Relocated[];
+  readonly findings: readonly SourceMappedFinding[];
   /** The roles that the checks ran on. An error that the cluster file can't recover from excludes a role. */
   readonly roles: ReadonlySet<string>;
 }
@@ -76,7 +76,7 @@ export function runCompilerChecks({
   // 1. Import the hosts, with the settings that `import` would correct or leave out.
   const cluster = withSuspectNames(withRunningNames(oneCluster([...nodes.values()])));
   const hosts = new Map([...nodes].map(([host, { name }]) => [name, host]));
-  const subjectOf = ({ node, daemon }: ImportedMember): CheckedDaemon | undefined => {
+  const checkedDaemonOf = ({ node, daemon }: ImportedMember): CheckedDaemon | undefined => {
     const host = hosts.get(node.name);
     // `nodes` has repaired copies, whose server lines can be made up. Findings have to be located in the daemon as it was read.
     const original = host?.node.daemons.find(
@@ -90,7 +90,7 @@ export function runCompilerChecks({
   // Import abbreviates or omits ZooKeeper URLs. These two functions write out those that may be wrong, so that they are checked.
   const withUrls = withEveryMastersUrl(withWrongPorts(complete.settings, cluster), cluster);
   const settings = withOtherOptions(withUrls, newest);
-  const imported: Imported = { cluster, settings, subjectOf, versionMatrix, hasAllMasters };
+  const imported: Imported = { cluster, settings, checkedDaemonOf, versionMatrix, hasAllMasters };
 
   // 2. Check the cluster file, first with the newest versions. If fewer roles can be checked with other versions, those versions
   // don't fit together, and `keepAcrossVersions` tries the next combination instead.
@@ -109,10 +109,10 @@ export function runCompilerChecks({
   // 3. Without an error that explains it, a role that wasn't checked must not pass for a correct one.
   const hasError = findings.some(({ severity }) => severity === "error");
   const unchecked = hasError ? [] : cluster.roles.filter((role) => !first.roles.has(keyOfRole(role)));
-  const subjects = unchecked.flatMap(({ members }) => members.flatMap((member) => subjectOf(member) ?? []));
+  const checkedDaemons = unchecked.flatMap(({ members }) => members.flatMap((member) => checkedDaemonOf(member) ?? []));
   return {
     diagnostics: findings.map((each) => finding(each.code, each.span, each)),
-    skipped: subjects.map(({ host }) => skipHost(host, "partly-checked")),
+    skipped: checkedDaemons.map(({ host }) => skipHost(host, "partly-checked")),
   };
 }
 

@@ -46,13 +46,13 @@ interface LocatedMistake {
 
 /** Drops the other findings if a daemon's variables couldn't be read, because those would judge the defaults of its image. */
 export function withComposeErrors(
-  subjects: readonly CheckedDaemon[],
+  checkedDaemons: readonly CheckedDaemon[],
   others: readonly Diagnostic[],
 ): readonly Diagnostic[] {
-  const mistakes = subjects.flatMap((subject): readonly LocatedMistake[] => {
-    const { definition, name = "" } = subject.host.compose ?? {};
+  const mistakes = checkedDaemons.flatMap((checkedDaemon): readonly LocatedMistake[] => {
+    const { definition, name = "" } = checkedDaemon.host.compose ?? {};
     if (definition === undefined) return [];
-    return [...checkService(name, definition)].flatMap((mistake) => locateMistake(mistake, subject) ?? []);
+    return [...checkService(name, definition)].flatMap((mistake) => locateMistake(mistake, checkedDaemon) ?? []);
   });
   const diagnostics = mistakes.map(({ diagnostic }) => diagnostic);
   return mistakes.some(({ hidesVariables }) => hidesVariables) ? diagnostics : [...diagnostics, ...others];
@@ -63,10 +63,10 @@ const classifySource = memoize(({ text }: Source): "plain" | "template" =>
 );
 
 /** Undefined for a mistake in a template or in a value with tags, which becomes valid only when it is rendered. */
-function locateMistake(mistake: Mistake, subject: CheckedDaemon): LocatedMistake | undefined {
+function locateMistake(mistake: Mistake, checkedDaemon: CheckedDaemon): LocatedMistake | undefined {
   const { at, replacement, hidesVariables = false, ...problem } = mistake;
-  const exactSpan = at && locateText(subject, at);
-  const span = exactSpan ?? locateDaemon(subject);
+  const exactSpan = at && locateText(checkedDaemon, at);
+  const span = exactSpan ?? locateDaemon(checkedDaemon);
   if (classifySource(span.source) === "template" || (exactSpan && hasTags(spanText(exactSpan)))) return undefined;
   const fix = exactSpan === undefined || replacement === undefined ? undefined : replaceText(exactSpan, replacement);
   const label = "Compose rejects this, and starts no service";

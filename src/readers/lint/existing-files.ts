@@ -25,11 +25,11 @@ import { usesJavaProperties } from "./values.ts";
  *   instruction("tickTime", "2s")   set `ZOO_TICK_TIME: 2000`
  */
 export function existingFilesOf(origin: Origin, imported: Imported): ExistingFiles | undefined {
-  const subjects = origin.members.flatMap((member) => imported.subjectOf(member) ?? []);
-  const [first] = subjects;
+  const checkedDaemons = origin.members.flatMap((member) => imported.checkedDaemonOf(member) ?? []);
+  const [first] = checkedDaemons;
   if (first === undefined) return undefined;
   // Hosts can differ in their syntax, so the first one that has a setting decides how it is spelled.
-  const writerOf = memoizeText((option) => subjects.find((each) => placeOfSetting(each, option) !== undefined));
+  const writerOf = memoizeText((option) => checkedDaemons.find((each) => placeOfSetting(each, option) !== undefined));
   const subjectFor = (option: string): CheckedDaemon => writerOf(option) ?? first;
   const { daemon, host } = first;
   const stated = imported.versionMatrix.stated.get(daemon.target.program);
@@ -45,8 +45,8 @@ export function existingFilesOf(origin: Origin, imported: Imported): ExistingFil
     setting: (key, value) =>
       typeof key === "string" ? spellOption(subjectFor(key), key, value) : spellInSection(first, key, value),
     instruction(option, value) {
-      const subject = subjectFor(option);
-      return howToSet(subject, givenName(subject, option), inDaemonNotation(subject, option, value));
+      const checkedDaemon = subjectFor(option);
+      return howToSet(checkedDaemon, givenName(checkedDaemon, option), inDaemonNotation(checkedDaemon, option, value));
     },
     value: (option, value) => inNotationOf(first, option, value),
     isSystemProperty: (option) => isSystemProperty(daemon.target, option) && optionNamed(daemon, option) !== undefined,
@@ -77,7 +77,7 @@ function shows(fact: Fact, { daemon, host }: CheckedDaemon, imported: Imported):
       // The services of one file that all use the host's network reach each other at a loopback address.
       return imported.cluster.roles.some(({ members }) =>
         members.some((member) => {
-          const other = imported.subjectOf(member)?.host;
+          const other = imported.checkedDaemonOf(member)?.host;
           return other?.path !== host.path || other.container?.spec?.network?.mode !== "host";
         }),
       );
@@ -87,12 +87,12 @@ function shows(fact: Fact, { daemon, host }: CheckedDaemon, imported: Imported):
   }
 }
 
-function imageOf(subject: CheckedDaemon): Image | undefined {
+function imageOf(checkedDaemon: CheckedDaemon): Image | undefined {
   const {
     daemon: { container, target },
     host,
-  } = subject;
-  const limit = locateNames(subject, ["memory"])?.value;
+  } = checkedDaemon;
+  const limit = locateNames(checkedDaemon, ["memory"])?.value;
   if (container === undefined) return undefined;
   // For a product that bundles ZooKeeper, such as Confluent's, each entry has its first tag (`since`) with a ZooKeeper `release`.
   const newest = bundledVersions(container.image, target)?.at(-1);
@@ -116,21 +116,21 @@ function isOption({ daemon }: CheckedDaemon, key: string): boolean {
   return key !== "user" && optionNamed(daemon, key.replace(`${daemon.target.name}.`, "")) !== undefined;
 }
 
-function nameOfOption(subject: CheckedDaemon, key: string): string | undefined {
-  if (isOption(subject, key)) return spellName(subject, givenName(subject, key));
+function nameOfOption(checkedDaemon: CheckedDaemon, key: string): string | undefined {
+  if (isOption(checkedDaemon, key)) return spellName(checkedDaemon, givenName(checkedDaemon, key));
   return isVariable(key) ? key : undefined;
 }
 
-function spellOption(subject: CheckedDaemon, key: string, value: string): string | undefined {
-  if (isOption(subject, key))
-    return spellSetting(subject, givenName(subject, key), inDaemonNotation(subject, key, value));
-  return isVariable(key) ? spellInSection(subject, ["environment", key], value) : undefined;
+function spellOption(checkedDaemon: CheckedDaemon, key: string, value: string): string | undefined {
+  if (isOption(checkedDaemon, key))
+    return spellSetting(checkedDaemon, givenName(checkedDaemon, key), inDaemonNotation(checkedDaemon, key, value));
+  return isVariable(key) ? spellInSection(checkedDaemon, ["environment", key], value) : undefined;
 }
 
 /** Mesos writes a range of ports as `31000-32000`. */
-function inNotationOf(subject: CheckedDaemon, option: string, value: string): string {
-  const isResources = optionNamed(subject.daemon, option)?.type === "resources";
-  return isResources ? value.replaceAll("..", "-") : inDaemonNotation(subject, option, value);
+function inNotationOf(checkedDaemon: CheckedDaemon, option: string, value: string): string {
+  const isResources = optionNamed(checkedDaemon.daemon, option)?.type === "resources";
+  return isResources ? value.replaceAll("..", "-") : inDaemonNotation(checkedDaemon, option, value);
 }
 
 type SectionKey = Exclude<Key, string>;
@@ -143,14 +143,14 @@ function nameInSection([section, key]: SectionKey): string | undefined {
   return section === "jvm" && key === "options" ? "JVM options" : undefined;
 }
 
-function spellInSection(subject: CheckedDaemon, path: SectionKey, written: string): string | undefined {
+function spellInSection(checkedDaemon: CheckedDaemon, path: SectionKey, written: string): string | undefined {
   if (nameInSection(path) === undefined) return undefined;
   const [section, key] = path;
-  const value = inNotationOf(subject, section === "resources" ? section : "", written);
+  const value = inNotationOf(checkedDaemon, section === "resources" ? section : "", written);
   // Java and systemd write `1G` for `1GB`.
   const size = value.replace(/(?<=^\d+[KMGT])B$/, "");
-  if (section === "environment") return spellVariable(subject, key, value);
-  if (section === "resources") return `\`${key}:${value}\` in \`${spellName(subject, section)}\``;
+  if (section === "environment") return spellVariable(checkedDaemon, key, value);
+  if (section === "resources") return `\`${key}:${value}\` in \`${spellName(checkedDaemon, section)}\``;
   if (section === "service") return `\`${key}=${size}\``;
   return key === "heap" ? `\`-Xmx${size}\`` : `the JVM option \`${value}\``;
 }

@@ -29,9 +29,9 @@ export function findSkipped(
   const unchecked = inferred.clusters.flatMap(({ hosts }) => hosts.flatMap((host) => host.uncheckedVariants ?? []));
   const isNamed = new Set(named);
   const recognized = new Set(inferred.inputs.map(({ path }) => path));
-  // An "options" input is a directory with a file for each option, such as /etc/mesos-master. It is in use if any of them is.
+  // A directory such as /etc/mesos-master is in use if any of its files is.
   const unusedInputs = inferred.inputs
-    .filter(({ kind, path }) => kind !== "options" || !usedFolders.has(path))
+    .filter(({ kind, path }) => kind !== "option-directory" || !usedFolders.has(path))
     .flatMap((input) => (used.has(input.path) ? [] : skipUnused(input, isNamed.has(input.path), sourceOf)));
   const unrecognized = named.filter((path) => !recognized.has(path)).map((path) => skipNamed(path, sourceOf(path)));
   // A Kubernetes manifest that is in use can still have documents that can't be parsed.

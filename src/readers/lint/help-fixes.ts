@@ -11,30 +11,31 @@ import { placeOfSetting } from "./setting-places.ts";
 export function fixFromHelp(
   help: Help | undefined,
   underlined: Key | undefined,
-  subject: CheckedDaemon,
+  checkedDaemon: CheckedDaemon,
   files: ExistingFiles,
 ): Fix | undefined {
   if (helpText(help) === undefined) return undefined;
-  if (removedBy(help) === "setting") return underlined === undefined ? undefined : removeSetting(underlined, subject);
+  if (removedBy(help) === "setting")
+    return underlined === undefined ? undefined : removeSetting(underlined, checkedDaemon);
   const [change, other] = remediesOf(help).flat();
-  const isOwnOption = change?.owner.kind === subject.daemon.target.role && change.section === undefined;
-  return isOwnOption && other === undefined ? changeOption(change, subject, files) : undefined;
+  const isOwnOption = change?.owner.kind === checkedDaemon.daemon.target.role && change.section === undefined;
+  return isOwnOption && other === undefined ? changeOption(change, checkedDaemon, files) : undefined;
 }
 
-function removeSetting(key: Key, subject: CheckedDaemon): Fix | undefined {
-  const place = placeOfSetting(subject, key);
+function removeSetting(key: Key, checkedDaemon: CheckedDaemon): Fix | undefined {
+  const place = placeOfSetting(checkedDaemon, key);
   return place && removeLine(place, `Remove \`${spanText(place.name)}\``);
 }
 
-function changeOption({ key, value }: Change, subject: CheckedDaemon, files: ExistingFiles): Fix | undefined {
-  if (value === undefined) return removeSetting(key, subject);
+function changeOption({ key, value }: Change, checkedDaemon: CheckedDaemon, files: ExistingFiles): Fix | undefined {
+  if (value === undefined) return removeSetting(key, checkedDaemon);
   // A secret or a placeholder becomes `…` (U+2026).
   const text = files.value(key, value);
   if (!/^[^\s\u2026]+$/.test(text) || files.name(key) === undefined) return undefined;
-  const place = placeOfSetting(subject, key);
+  const place = placeOfSetting(checkedDaemon, key);
   // A variable in another file can also be used by other settings.
   if (place !== undefined) return place.name.source === place.value.source ? replaceText(place.value, text) : undefined;
   // Only a zoo.cfg spells `dataDir` like this, and a server can't run without it.
-  const anchor = placeOfSetting(subject, "dataDir")?.name;
+  const anchor = placeOfSetting(checkedDaemon, "dataDir")?.name;
   return anchor !== undefined && spanText(anchor) === "dataDir" ? addLine(anchor, `${key}=${text}`) : undefined;
 }

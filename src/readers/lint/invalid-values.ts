@@ -33,15 +33,15 @@ interface InvalidValue extends Extract<ValueInterpretation, { kind: "invalid" }>
   readonly option: Option;
 }
 
-export function* reportInvalidValues(subject: CheckedDaemon, versionMatrix: VersionMatrix): Iterable<Diagnostic> {
-  const { daemon } = subject;
+export function* reportInvalidValues(checkedDaemon: CheckedDaemon, versionMatrix: VersionMatrix): Iterable<Diagnostic> {
+  const { daemon } = checkedDaemon;
   for (const [name, { text = "", traced }] of daemon.options) {
     // A derived value, such as the client port in a server line, is checked with its source.
     if (traced === undefined) continue;
     const reading = readOptionValue(daemon, name);
     if (reading?.kind !== "invalid") continue;
     const option = optionNamed(daemon, name);
-    if (option !== undefined) yield* reportValue(subject, { ...reading, name, text, option }, versionMatrix);
+    if (option !== undefined) yield* reportValue(checkedDaemon, { ...reading, name, text, option }, versionMatrix);
   }
 }
 
@@ -60,32 +60,36 @@ function readHoursWithUnit({ name, text }: InvalidValue): number | undefined {
 
 /** The compiler's check of the range only gets plain numbers. */
 function* reportLongInterval(
-  subject: CheckedDaemon,
+  checkedDaemon: CheckedDaemon,
   { name, text }: InvalidValue,
   hours: number,
   versionMatrix: VersionMatrix,
 ): Iterable<Diagnostic> {
-  const { daemon } = subject;
+  const { daemon } = checkedDaemon;
   const version = possibleVersionsOf(daemon, versionMatrix).likely.at(-1) ?? "";
   const limit = findOption(daemon.target, version, name)?.softMaximum ?? Infinity;
   if (hours <= limit) return;
-  yield finding(numberUnsupported, locateOptionOrDaemon(subject, name).value, {
-    message: `\`${spellName(subject, name)}\` is ${text.trim()}, but should be at most ${limit}h`,
+  yield finding(numberUnsupported, locateOptionOrDaemon(checkedDaemon, name).value, {
+    message: `\`${spellName(checkedDaemon, name)}\` is ${text.trim()}, but should be at most ${limit}h`,
     label: `should be at most ${limit}h`,
     help: `in ${daemon.target.title} ${version}, a longer interval overflows, which disables purging or shortens the interval`,
   });
 }
 
-function* reportValue(subject: CheckedDaemon, value: InvalidValue, versionMatrix: VersionMatrix): Iterable<Diagnostic> {
-  const { daemon } = subject;
+function* reportValue(
+  checkedDaemon: CheckedDaemon,
+  value: InvalidValue,
+  versionMatrix: VersionMatrix,
+): Iterable<Diagnostic> {
+  const { daemon } = checkedDaemon;
   const { name, text, isTolerated } = value;
-  const { span, help, fix } = suggestCorrection(subject, value);
+  const { span, help, fix } = suggestCorrection(checkedDaemon, value);
   const hours = readHoursWithUnit(value);
   const failure = findFailingVersions(daemon, versionMatrix, (has, version) =>
     hours !== undefined ? !has("reads-units-in-purge-interval") : !isTolerated && rejectsInvalid(daemon, name, version),
   );
   if (hours !== undefined && failure === undefined) {
-    yield* reportLongInterval(subject, value, hours, versionMatrix);
+    yield* reportLongInterval(checkedDaemon, value, hours, versionMatrix);
     return;
   }
   // Only `true` enables a feature that is off by default, so `no` works as intended.
@@ -97,7 +101,7 @@ function* reportValue(subject: CheckedDaemon, value: InvalidValue, versionMatrix
       ? `${daemon.target.title} does not read it as intended`
       : `${failure.failingVersions} does not start`;
   yield finding(wrongType, span, {
-    message: `\`${spellName(subject, name)}\` is ${shown}, so ${effect}`,
+    message: `\`${spellName(checkedDaemon, name)}\` is ${shown}, so ${effect}`,
     label: describeMistake(value),
     help: trailingComment.test(text) ? "remove the comment, or move it to a line of its own" : help,
     fix,
@@ -118,23 +122,23 @@ interface Correction {
   readonly fix: Fix | undefined;
 }
 
-function suggestCorrection(subject: CheckedDaemon, value: InvalidValue): Correction {
+function suggestCorrection(checkedDaemon: CheckedDaemon, value: InvalidValue): Correction {
   const { name, text } = value;
-  const place = locateOptionOrDaemon(subject, name);
+  const place = locateOptionOrDaemon(checkedDaemon, name);
   // Resources can be assembled from variables, or from the files of a directory. Only a part can be replaced then.
-  const partial = spanText(place.value) === text ? undefined : correctFirstSize(subject, value);
+  const partial = spanText(place.value) === text ? undefined : correctFirstSize(checkedDaemon, value);
   if (partial !== undefined) return partial;
-  const intended = guessIntendedValue(value, subject.daemon);
-  const help = intended === undefined ? undefined : howToSet(subject, name, intended);
+  const intended = guessIntendedValue(value, checkedDaemon.daemon);
+  const help = intended === undefined ? undefined : howToSet(checkedDaemon, name, intended);
   return { span: place.value, help, fix: correctValue(place, text, intended) };
 }
 
 /** Replaces the `8G` of `mem:8G` with `8192`, wherever that part is written. */
-function correctFirstSize(subject: CheckedDaemon, { name, text }: InvalidValue): Correction | undefined {
+function correctFirstSize(checkedDaemon: CheckedDaemon, { name, text }: InvalidValue): Correction | undefined {
   const [match] = text.matchAll(sizeWithUnit);
   if (match === undefined) return undefined;
   const [size, amount = "", unit = ""] = match;
-  const span = locateOptionPart(subject, name, { start: match.index, end: match.index + size.length });
+  const span = locateOptionPart(checkedDaemon, name, { start: match.index, end: match.index + size.length });
   const megabytes = convertToMegabytes(amount, unit);
   return span && { span, help: `use ${megabytes}`, fix: replaceText(span, megabytes) };
 }

@@ -22,7 +22,7 @@ import type { UserFiles } from "../import/loose-files/user-files.ts";
 import type { SkippedInput } from "../import/loose-files/skipped-input.ts";
 import type { VersionMatrix } from "./version-matrix.ts";
 import { withAllows } from "./allow-comments.ts";
-import { checkCluster, listSubjects } from "./check-cluster.ts";
+import { checkCluster, listCheckedDaemons } from "./check-cluster.ts";
 import { openTexts } from "./checked-texts.ts";
 import { mergeVariants } from "./compose-variants.ts";
 import { withComposeErrors } from "./compose-errors.ts";
@@ -87,11 +87,15 @@ function checkFiles(input: LintInput): LintResult {
   const texts = openTexts(input.disk);
   const { sourceOf, pathOf } = texts;
   const inferred = inferClusters(input, texts.disk, targets);
-  const propertiesFiles = new Set(inferred.inputs.flatMap(({ kind, path }) => (kind === "properties" ? path : [])));
+  const propertiesFiles = new Set(inferred.inputs.flatMap(({ kind, path }) => (kind === "zoo-cfg" ? path : [])));
   const context = { texts, targets, stated, propertiesFiles };
   const results = inferred.clusters.map((cluster) => {
     const result = checkAndCapUncertain(cluster, (part) => checkCluster(part, context), sourceOf);
-    return { ...result, cluster, diagnostics: withComposeErrors(listSubjects(cluster, sourceOf), result.diagnostics) };
+    return {
+      ...result,
+      cluster,
+      diagnostics: withComposeErrors(listCheckedDaemons(cluster, sourceOf), result.diagnostics),
+    };
   });
   const checked = mergeVariants(results, sourceOf);
   const ensembles = inferred.clusters.flatMap((cluster) => cluster.ensembles);
@@ -127,7 +131,7 @@ function checkFiles(input: LintInput): LintResult {
       ...applyUserChoices(betweenClusters.map(lowerIfHarmless)),
       ...checked.flatMap(({ diagnostics }) => applyUserChoices(diagnostics.map(lowerIfHarmless))),
     ],
-    inferred.clusters.flatMap((cluster) => listSubjects(cluster, sourceOf)),
+    inferred.clusters.flatMap((cluster) => listCheckedDaemons(cluster, sourceOf)),
   );
   const partlyChecked = checked.flatMap(({ skipped }) => skipped);
   return {

@@ -30,36 +30,39 @@ export interface UserSetting {
 }
 
 /** Undefined if the value is a default, or if no file spells it out. */
-export function locateOption(subject: CheckedDaemon, option: string): Place | undefined {
-  const place = toPlace(subject, findOptionSetting(subject.daemon, option));
-  return place ?? (option === "clientPort" ? locatePortInServerLine(subject) : undefined);
+export function locateOption(checkedDaemon: CheckedDaemon, option: string): Place | undefined {
+  const place = toPlace(checkedDaemon, findOptionSetting(checkedDaemon.daemon, option));
+  return place ?? (option === "clientPort" ? locatePortInServerLine(checkedDaemon) : undefined);
 }
 
 /** Without `clientPort`, the server's own line has the port, as in `server.1=zk1:2888:3888;2181`. */
-function locatePortInServerLine(subject: CheckedDaemon): Place | undefined {
-  const { options, id } = subject.daemon;
+function locatePortInServerLine(checkedDaemon: CheckedDaemon): Place | undefined {
+  const { options, id } = checkedDaemon.daemon;
   const { text: port, traced } = options.get("clientPort") ?? {};
   if (port === undefined || traced !== undefined) return undefined;
   const servers = listServers(options);
   // If no line has the server's ID, as when `myid` is missing, the first line is used, provided that it ends with the port.
   const line = servers.findLast((server) => server.id === id) ?? servers[0];
   if (line?.text.endsWith(port) !== true) return undefined;
-  const span = locateOptionPart(subject, line.key, { start: line.text.length - port.length, end: line.text.length });
+  const span = locateOptionPart(checkedDaemon, line.key, {
+    start: line.text.length - port.length,
+    end: line.text.length,
+  });
   return span && { name: span, value: span };
 }
 
 /** Locates a range of the option's effective value, whose parts can come from different variables or files. */
-export function locateOptionPart(subject: CheckedDaemon, option: string, range: Range): Span | undefined {
-  const { text, traced } = subject.daemon.options.get(option) ?? {};
+export function locateOptionPart(checkedDaemon: CheckedDaemon, option: string, range: Range): Span | undefined {
+  const { text, traced } = checkedDaemon.daemon.options.get(option) ?? {};
   const position = traced !== undefined && traced.text === text ? traceBack(traced, range) : undefined;
-  return position && locatePosition(subject, position);
+  return position && locatePosition(checkedDaemon, position);
 }
 
 /** For a finding that must be reported even if no file spells the option out. */
-export function locateOptionOrDaemon(subject: CheckedDaemon, option: string): Place {
-  const place = locateOption(subject, option);
+export function locateOptionOrDaemon(checkedDaemon: CheckedDaemon, option: string): Place {
+  const place = locateOption(checkedDaemon, option);
   if (place !== undefined) return place;
-  const span = locateDaemon(subject);
+  const span = locateDaemon(checkedDaemon);
   return { name: span, value: span };
 }
 
@@ -74,44 +77,45 @@ export function findOptionSetting(daemon: ImportedDaemon, option: string): UserS
 }
 
 /** Every line of a properties file that sets the option to a known value. The last one counts. */
-export function locateAll(subject: CheckedDaemon, option: string): readonly Place[] {
-  const lines = subject.daemon.traced.properties.get(option) ?? [];
+export function locateAll(checkedDaemon: CheckedDaemon, option: string): readonly Place[] {
+  const lines = checkedDaemon.daemon.traced.properties.get(option) ?? [];
   // The branches of a template have unknown values, and only one of them is used.
   const known = lines.filter(({ text }) => !text.includes(unknownMarker));
-  return known.flatMap((line) => toPlace(subject, findUserSetting(line)) ?? []);
+  return known.flatMap((line) => toPlace(checkedDaemon, findUserSetting(line)) ?? []);
 }
 
 /** The number in `myid`, or the variable from which an image writes that file. */
-export function locateId(subject: CheckedDaemon): Place | undefined {
-  const { daemon } = subject;
+export function locateId(checkedDaemon: CheckedDaemon): Place | undefined {
+  const { daemon } = checkedDaemon;
   const inFile = daemon.traced.id && findUserSetting(daemon.traced.id);
-  return toPlace(subject, inFile ?? findNamed(daemon, variablesFor(daemon, "myid")));
+  return toPlace(checkedDaemon, inFile ?? findNamed(daemon, variablesFor(daemon, "myid")));
 }
 
 /** Finds the first of these variables, directives or keys of a Compose service that the files set. */
-export function locateNames(subject: CheckedDaemon, names: readonly string[]): Place | undefined {
-  return toPlace(subject, findNamed(subject.daemon, names));
+export function locateNames(checkedDaemon: CheckedDaemon, names: readonly string[]): Place | undefined {
+  return toPlace(checkedDaemon, findNamed(checkedDaemon.daemon, names));
 }
 
 /** Finds the JVM option that starts with this text, such as `-Xmx` or `-Djute.maxbuffer`. */
-export function locateJvmOption(subject: CheckedDaemon, start: string): Place | undefined {
-  const word = start === "" ? undefined : subject.daemon.traced.jvm.findLast(({ text }) => text.startsWith(start));
-  const span = word && locateText(subject, word);
+export function locateJvmOption(checkedDaemon: CheckedDaemon, start: string): Place | undefined {
+  const word =
+    start === "" ? undefined : checkedDaemon.daemon.traced.jvm.findLast(({ text }) => text.startsWith(start));
+  const span = word && locateText(checkedDaemon, word);
   return span && { name: span, value: span };
 }
 
 /** Undefined if the heap limit is a default. */
-export function locateHeap(subject: CheckedDaemon): Place | undefined {
-  return locateJvmOption(subject, "-Xmx") ?? locateNames(subject, ["ZOO_HEAP_SIZE", "ZK_SERVER_HEAP"]);
+export function locateHeap(checkedDaemon: CheckedDaemon): Place | undefined {
+  return locateJvmOption(checkedDaemon, "-Xmx") ?? locateNames(checkedDaemon, ["ZOO_HEAP_SIZE", "ZK_SERVER_HEAP"]);
 }
 
 /** The place for a finding about the daemon as a whole: its image, its data directory, or else its first setting. */
-export function locateDaemon(subject: CheckedDaemon): Span {
-  const { host, daemon, sourceOf } = subject;
-  const image = host.containerName === undefined ? undefined : locateImage(subject, daemon.traced.names);
+export function locateDaemon(checkedDaemon: CheckedDaemon): Span {
+  const { host, daemon, sourceOf } = checkedDaemon;
+  const image = host.containerName === undefined ? undefined : locateImage(checkedDaemon, daemon.traced.names);
   if (image !== undefined) return image;
   for (const option of [...daemon.target.stateDirectories, ...daemon.options.keys()]) {
-    const place = locateOption(subject, option);
+    const place = locateOption(checkedDaemon, option);
     if (place !== undefined) return place.name;
   }
   return { source: sourceOf(host.paths[0] ?? host.path), start: 0, end: 0 };
@@ -120,16 +124,16 @@ export function locateDaemon(subject: CheckedDaemon): Span {
 /**
  * `keys` are those of a Compose service. For `image: ${ZK_IMAGE}`, `isPart` selects that reference instead of its value in .env.
  */
-export function locateImage(subject: CheckedDaemon, keys: ReadonlyMap<string, Traced>): Span | undefined {
+export function locateImage(checkedDaemon: CheckedDaemon, keys: ReadonlyMap<string, Traced>): Span | undefined {
   const image = keys.get("image") ?? keys.get("build");
   const position = image && traceBack(image, { isPart: true });
-  return position && locatePosition(subject, position);
+  return position && locatePosition(checkedDaemon, position);
 }
 
 /** Undefined if none of the user's files has the text. */
-export function locateText(subject: CheckedDaemon, text: Traced): Span | undefined {
+export function locateText(checkedDaemon: CheckedDaemon, text: Traced): Span | undefined {
   const position = traceBack(text);
-  return position && locatePosition(subject, position);
+  return position && locatePosition(checkedDaemon, position);
 }
 
 function locatePosition({ daemon, sourceOf }: CheckedDaemon, position: Position): Span | undefined {
@@ -162,8 +166,8 @@ function findUserSetting(written: Traced): UserSetting | undefined {
   return origin && { origin, position };
 }
 
-function toPlace(subject: CheckedDaemon, userSetting: UserSetting | undefined): Place | undefined {
-  const value = userSetting && locatePosition(subject, userSetting.position);
+function toPlace(checkedDaemon: CheckedDaemon, userSetting: UserSetting | undefined): Place | undefined {
+  const value = userSetting && locatePosition(checkedDaemon, userSetting.position);
   if (userSetting === undefined || value === undefined) return undefined;
-  return { name: locateText(subject, userSetting.origin.name) ?? value, value };
+  return { name: locateText(checkedDaemon, userSetting.origin.name) ?? value, value };
 }

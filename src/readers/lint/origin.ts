@@ -17,7 +17,7 @@ export interface Imported {
   readonly cluster: ImportedCluster;
   readonly settings: DaemonSettings;
   /** Undefined for a server that only the lists of other servers show. */
-  readonly subjectOf: (member: ImportedMember) => CheckedDaemon | undefined;
+  readonly checkedDaemonOf: (member: ImportedMember) => CheckedDaemon | undefined;
   readonly versionMatrix: VersionMatrix;
   readonly hasAllMasters: boolean;
 }

@@ -16,13 +16,13 @@ import { findPossiblePasswords, type PossiblePassword, type QuotedLine } from ".
 /** Applies to every diagnostic, also to one about a file from which no daemon was read. */
 export function withRedactions(
   diagnostics: readonly Diagnostic[],
-  subjects: readonly CheckedDaemon[],
+  checkedDaemons: readonly CheckedDaemon[],
 ): readonly Diagnostic[] {
   if (diagnostics.length === 0) return diagnostics;
-  const inOptions = groupBy(subjects.flatMap(secretsOf), ({ source }) => source);
+  const inOptions = groupBy(checkedDaemons.flatMap(secretsOf), ({ source }) => source);
   // An option is located only on the line that counts, and can also be on others.
-  const names = new Set(subjects.flatMap(sensitiveNames));
-  const targets = [...new Set(subjects.map(({ daemon }) => daemon.target))];
+  const names = new Set(checkedDaemons.flatMap(sensitiveNames));
+  const targets = [...new Set(checkedDaemons.map(({ daemon }) => daemon.target))];
   const marks = groupBy(diagnostics.flatMap(marksOf), ({ source }) => source);
   const secretsIn = memoize((source: Source): readonly Secret[] => {
     const assigned = findAssignedPasswords(source.text, new Set([...names, ...misspelledNames(source)]));
@@ -143,8 +143,8 @@ function quotedForms(secret: string): readonly string[] {
 const maxParts = 20;
 const minLength = 4;
 
-function secretsOf(subject: CheckedDaemon): readonly Span[] {
-  return sensitiveNames(subject).flatMap((name) => locateOption(subject, name)?.value ?? []);
+function secretsOf(checkedDaemon: CheckedDaemon): readonly Span[] {
+  return sensitiveNames(checkedDaemon).flatMap((name) => locateOption(checkedDaemon, name)?.value ?? []);
 }
 
 function sensitiveNames({ daemon: { target, options } }: CheckedDaemon): readonly string[] {

@@ -16,17 +16,23 @@ import { unknownNames } from "./unread-options.ts";
 import { imageOf, variablesFor } from "./variables.ts";
 import { certaintyOfImage, certaintyOfVariable } from "./certainty.ts";
 
-export function* checkRequiredOptions(subject: CheckedDaemon, versionMatrix: VersionMatrix): Iterable<Diagnostic> {
-  const { daemon } = subject;
+export function* checkRequiredOptions(
+  checkedDaemon: CheckedDaemon,
+  versionMatrix: VersionMatrix,
+): Iterable<Diagnostic> {
+  const { daemon } = checkedDaemon;
   // `zoo-cfg/missing-options.ts` has the rules of ZooKeeper.
-  if (daemon.target.role === "ensemble" || !showsAllOptions(subject)) return;
+  if (daemon.target.role === "ensemble" || !showsAllOptions(checkedDaemon)) return;
   for (const facts of daemon.target.options.values()) {
-    if ((facts.required === undefined && facts.requiredIf === undefined) || mayBeSet(subject, facts.name)) continue;
-    const failure = findFailingVersions(daemon, versionMatrix, (_has, version) => isRequired(facts, version, subject));
+    if ((facts.required === undefined && facts.requiredIf === undefined) || mayBeSet(checkedDaemon, facts.name))
+      continue;
+    const failure = findFailingVersions(daemon, versionMatrix, (_has, version) =>
+      isRequired(facts, version, checkedDaemon),
+    );
     if (failure === undefined) continue;
-    yield finding(optionRequired, locateDaemon(subject), {
-      message: `${failure.failingVersions} exits at once without \`${spellName(subject, facts.name)}\`, which isn't set`,
-      help: howToSet(subject, facts.name, "…"),
+    yield finding(optionRequired, locateDaemon(checkedDaemon), {
+      message: `${failure.failingVersions} exits at once without \`${spellName(checkedDaemon, facts.name)}\`, which isn't set`,
+      help: howToSet(checkedDaemon, facts.name, "…"),
       severity: failure.severity,
     });
   }
@@ -59,10 +65,10 @@ function mayBeSet({ host, daemon }: CheckedDaemon, option: string): boolean {
   return isPassedOn || isSetByImage || daemon.options.has(option) || unknownNames(daemon).includes(option);
 }
 
-function isRequired(facts: OptionFacts, version: Version, subject: CheckedDaemon): boolean {
+function isRequired(facts: OptionFacts, version: Version, checkedDaemon: CheckedDaemon): boolean {
   const option = optionIn(facts, version);
   if (option === undefined) return false;
-  const test = (condition: Condition): boolean | undefined => testCondition(condition, version, subject);
+  const test = (condition: Condition): boolean | undefined => testCondition(condition, version, checkedDaemon);
   const isConditional = facts.requiredIf?.some(
     (each) =>
       inVersionRange(each, version) &&
@@ -76,12 +82,12 @@ function isRequired(facts: OptionFacts, version: Version, subject: CheckedDaemon
 function testCondition(
   { option, is, ...others }: Condition,
   version: Version,
-  subject: CheckedDaemon,
+  checkedDaemon: CheckedDaemon,
 ): boolean | undefined {
   if (option === undefined || Object.keys(others).length > 0) return undefined;
-  const { options, target } = subject.daemon;
-  if (is === undefined) return mayBeSet(subject, option);
-  if (!options.has(option) && mayBeSet(subject, option)) return undefined;
+  const { options, target } = checkedDaemon.daemon;
+  if (is === undefined) return mayBeSet(checkedDaemon, option);
+  if (!options.has(option) && mayBeSet(checkedDaemon, option)) return undefined;
   const facts = target.options.get(option);
   return listOf(is).includes(String(options.get(option)?.text ?? (facts && optionIn(facts, version)?.default)));
 }

@@ -22,24 +22,28 @@ const fromServerLine: ReadonlySet<string> = new Set([
 ]);
 
 /** `word` selects one of the JVM options. */
-export function placeOfSetting(subject: CheckedDaemon, key: Key, word = ""): Place | undefined {
-  if (typeof key !== "string") return placeInSection(subject, key, word);
-  if (key === "ids") return placeOfOwnLine(subject) ?? locateId(subject);
-  if (fromServerLine.has(key)) return placeOfOwnLine(subject);
-  const option = givenName(subject, key);
-  const { systemProperty } = subject.daemon.target.options.get(option) ?? {};
-  const place = locateOption(subject, option);
-  return place ?? (systemProperty === undefined ? undefined : locateJvmOption(subject, `-D${systemProperty}`));
+export function placeOfSetting(checkedDaemon: CheckedDaemon, key: Key, word = ""): Place | undefined {
+  if (typeof key !== "string") return placeInSection(checkedDaemon, key, word);
+  if (key === "ids") return placeOfOwnLine(checkedDaemon) ?? locateId(checkedDaemon);
+  if (fromServerLine.has(key)) return placeOfOwnLine(checkedDaemon);
+  const option = givenName(checkedDaemon, key);
+  const { systemProperty } = checkedDaemon.daemon.target.options.get(option) ?? {};
+  const place = locateOption(checkedDaemon, option);
+  return place ?? (systemProperty === undefined ? undefined : locateJvmOption(checkedDaemon, `-D${systemProperty}`));
 }
 
-function placeInSection(subject: CheckedDaemon, [section, key]: Exclude<Key, string>, word: string): Place | undefined {
-  if (section === "jvm") return key === "heap" ? locateHeap(subject) : locateJvmOption(subject, word);
+function placeInSection(
+  checkedDaemon: CheckedDaemon,
+  [section, key]: Exclude<Key, string>,
+  word: string,
+): Place | undefined {
+  if (section === "jvm") return key === "heap" ? locateHeap(checkedDaemon) : locateJvmOption(checkedDaemon, word);
   // The import presents the memory limit of a container as that of a unit.
-  if (key === "MemoryLimit" && subject.host.containerName !== undefined)
-    return locateNames(subject, ["mem_limit", "memory"]);
-  if (section === "environment" || section === "service") return locateNames(subject, [key]);
+  if (key === "MemoryLimit" && checkedDaemon.host.containerName !== undefined)
+    return locateNames(checkedDaemon, ["mem_limit", "memory"]);
+  if (section === "environment" || section === "service") return locateNames(checkedDaemon, [key]);
   // Other sections are options with several parts, such as `resources`.
-  return placeOfSetting(subject, section);
+  return placeOfSetting(checkedDaemon, section);
 }
 
 /** The name under which the files have an option. It can be a negation or an older name. */
@@ -49,16 +53,16 @@ export function givenName({ daemon: { target, options } }: CheckedDaemon, key: s
   return [option, `no-${option}`, ...aliases.map(({ name }) => name)].find((name) => options.has(name)) ?? option;
 }
 
-function placeOfOwnLine(subject: CheckedDaemon): Place | undefined {
-  const lines = linesIn(subject.daemon.options);
-  const line = lines.find(({ id }) => id === subject.daemon.id) ?? lines[0];
-  return line && locateOption(subject, line.key);
+function placeOfOwnLine(checkedDaemon: CheckedDaemon): Place | undefined {
+  const lines = linesIn(checkedDaemon.daemon.options);
+  const line = lines.find(({ id }) => id === checkedDaemon.daemon.id) ?? lines[0];
+  return line && locateOption(checkedDaemon, line.key);
 }
 
 /** The last line of the server list, or the masters' quorum. */
-export function placeOfMembers(subject: CheckedDaemon): Span {
-  const option = linesIn(subject.daemon.options).at(-1)?.key ?? "quorum";
-  return locateOption(subject, option)?.value ?? locateDaemon(subject);
+export function placeOfMembers(checkedDaemon: CheckedDaemon): Span {
+  const option = linesIn(checkedDaemon.daemon.options).at(-1)?.key ?? "quorum";
+  return locateOption(checkedDaemon, option)?.value ?? locateDaemon(checkedDaemon);
 }
 
 /** The same text within the user's value, or else all of that value. */

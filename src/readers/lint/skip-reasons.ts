@@ -52,7 +52,7 @@ export function skipUnused(
       return [{ path, reason: classifyUnused(path, sourceOf(path).text) ?? "unused" }];
     default: {
       // A template of `myid`, such as myid.j2, has nothing to check.
-      const isIdTemplate = kind === "id" && path !== withoutTemplateSuffix(path);
+      const isIdTemplate = kind === "myid" && path !== withoutTemplateSuffix(path);
       return isIdTemplate ? [] : [{ path, reason: "unused" }];
     }
   }

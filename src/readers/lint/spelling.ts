@@ -12,23 +12,24 @@ import { usesJavaProperties } from "./values.ts";
 import { imageOf, variablesFor } from "./variables.ts";
 
 /** `value` is in the daemon's notation. The result is a noun, such as `` `tickTime=2000` ``. */
-export function spellSetting(subject: CheckedDaemon, option: string, value: string): string {
-  const form = formOf(subject, option, value);
+export function spellSetting(checkedDaemon: CheckedDaemon, option: string, value: string): string {
+  const form = formOf(checkedDaemon, option, value);
   switch (form.kind) {
     case "file":
       return value === "…" ? `the file \`${form.name}\`` : `\`${value}\` in the file \`${form.name}\``;
     case "variable":
-      return spellVariable(subject, form.name, value);
+      return spellVariable(checkedDaemon, form.name, value);
     case "line":
       return `\`${form.prefix ?? ""}${form.name}=${value}\`${form.within === undefined ? "" : ` in ${form.within}`}`;
   }
 }
 
 /** An instruction, such as ``set `tickTime=2000` `` or ``write 2 into `quorum` ``. */
-export function howToSet(subject: CheckedDaemon, option: string, value: string): string {
-  const { kind, name } = formOf(subject, option, value);
-  if (kind !== "file") return `set ${spellSetting(subject, option, value)}${remindOfKeptConfiguration(subject)}`;
-  const isNew = locateOption(subject, option) === undefined;
+export function howToSet(checkedDaemon: CheckedDaemon, option: string, value: string): string {
+  const { kind, name } = formOf(checkedDaemon, option, value);
+  if (kind !== "file")
+    return `set ${spellSetting(checkedDaemon, option, value)}${remindOfKeptConfiguration(checkedDaemon)}`;
+  const isNew = locateOption(checkedDaemon, option) === undefined;
   return `write ${/^\d+$/.test(value) ? value : `\`${value}\``} into ${isNew ? "a file named " : ""}\`${name}\``;
 }
 
@@ -41,32 +42,32 @@ export function remindOfKeptConfiguration({ host }: CheckedDaemon): string {
 }
 
 /** Whether the image has no variable through which the option can be set. */
-export function needsMount(subject: CheckedDaemon, option: string): boolean {
-  return formOf(subject, option, "…").within === mountedFile;
+export function needsMount(checkedDaemon: CheckedDaemon, option: string): boolean {
+  return formOf(checkedDaemon, option, "…").within === mountedFile;
 }
 
 const mountedFile = "a mounted configuration file";
 
 /** Follows the style of a Compose service's `environment`, which is a list or a map. */
-export function spellVariable(subject: CheckedDaemon, name: string, value: string): string {
-  const { fileKind } = subject.host;
+export function spellVariable(checkedDaemon: CheckedDaemon, name: string, value: string): string {
+  const { fileKind } = checkedDaemon.host;
   if (fileKind === "script") return `\`-e ${name}=${/^[\w.,:/@%+=\u2026-]*$/.test(value) ? value : `'${value}'`}\``;
   if (fileKind === "manifest") {
     // A variable that `envFrom` takes from a ConfigMap is a key.
-    const key = locateNames(subject, [name])?.name;
+    const key = locateNames(checkedDaemon, [name])?.name;
     const isKey = key !== undefined && /^["']?:/.test(key.source.text.slice(key.end, key.end + 2));
     return isKey ? `\`${name}: "${value}"\`` : `\`- name: ${name}\` with \`value: "${value}"\``;
   }
-  if (subject.host.compose?.listsVariables !== false) return `\`${name}=${value}\``;
+  if (checkedDaemon.host.compose?.listsVariables !== false) return `\`${name}=${value}\``;
   // Compose rejects YAML's booleans.
   const needsQuotes = /^(?:true|false|yes|no)$|^[*[{]/.test(value);
   return `\`${name}: ${needsQuotes ? `"${value}"` : value}\``;
 }
 
 /** The name under which the user sets the option, such as `ZOO_TICK_TIME`. */
-export function spellName(subject: CheckedDaemon, option: string): string {
+export function spellName(checkedDaemon: CheckedDaemon, option: string): string {
   // A Boolean value fits every kind of variable, so `imageForm` excludes none.
-  return formOf(subject, option, "true").name;
+  return formOf(checkedDaemon, option, "true").name;
 }
 
 interface Form {
@@ -79,8 +80,8 @@ interface Form {
 }
 
 /** How the user has written the option, or else how to add it in the style of the other options. */
-function formOf(subject: CheckedDaemon, option: string, value: string): Form {
-  const { daemon, host } = subject;
+function formOf(checkedDaemon: CheckedDaemon, option: string, value: string): Form {
+  const { daemon, host } = checkedDaemon;
   const userSetting = findOptionSetting(daemon, option);
   if (userSetting !== undefined) return writtenForm(userSetting, daemon);
   const { systemProperty } = daemon.target.options.get(option) ?? {};
@@ -94,7 +95,7 @@ function formOf(subject: CheckedDaemon, option: string, value: string): Form {
   // Unless a container mounts a zoo.cfg, it is configured with variables.
   const usesVariables = host.containerName !== undefined && !hasPropertiesFile;
   if (usesJavaProperties(daemon.target))
-    return usesVariables ? imageForm(subject, option, value) : { kind: "line", name: option };
+    return usesVariables ? imageForm(checkedDaemon, option, value) : { kind: "line", name: option };
   const [variable] = variablesFor(daemon, option);
   if (variable !== undefined && (model?.kind === "variable" || (model === undefined && usesVariables)))
     return { kind: "variable", name: variable };
@@ -156,12 +157,12 @@ function imageForm({ daemon }: CheckedDaemon, option: string, value: string): Fo
 }
 
 /** Converts a value of the language, such as `2s` or `[a, b]`. A secret or a placeholder becomes `…`. */
-export function inDaemonNotation(subject: CheckedDaemon, name: string, written: string): string {
+export function inDaemonNotation(checkedDaemon: CheckedDaemon, name: string, written: string): string {
   if (/secret\(|file\(|\$\{|^\[?\s*\{/.test(written)) return "…";
-  const option = optionNamed(subject.daemon, name);
+  const option = optionNamed(checkedDaemon.daemon, name);
   const items = /^\[(.*)\]$/.exec(written)?.[1]?.split(/,\s*/) ?? [written];
   const text = items.map((item) => item.replace(/^"(.*)"$/, "$1")).join(option?.separator ?? ",");
-  const tick = Number(subject.daemon.options.get("tickTime")?.text) || defaultTick;
+  const tick = Number(checkedDaemon.daemon.options.get("tickTime")?.text) || defaultTick;
   return (option && convertAmount(option, text, tick)) ?? text;
 }
 

@@ -14,23 +14,23 @@ import { checkRequiredOptions } from "./required-options.ts";
 import { imageOf } from "./variables.ts";
 import { certaintyOfImage } from "./certainty.ts";
 
-export function* checkStartup(subject: CheckedDaemon, versionMatrix: VersionMatrix): Iterable<Diagnostic> {
-  yield* checkUnit(subject);
-  yield* unreadServices(subject);
-  yield* checkMovedImage(subject);
-  yield* checkRequiredOptions(subject, versionMatrix);
-  const { container } = subject.host;
-  const image = certaintyOfImage(subject.host) === "known" ? imageOf(subject.daemon) : undefined;
+export function* checkStartup(checkedDaemon: CheckedDaemon, versionMatrix: VersionMatrix): Iterable<Diagnostic> {
+  yield* checkUnit(checkedDaemon);
+  yield* unreadServices(checkedDaemon);
+  yield* checkMovedImage(checkedDaemon);
+  yield* checkRequiredOptions(checkedDaemon, versionMatrix);
+  const { container } = checkedDaemon.host;
+  const image = certaintyOfImage(checkedDaemon.host) === "known" ? imageOf(checkedDaemon.daemon) : undefined;
   if (container === undefined || image?.writes === undefined) return;
-  yield* checkIgnoredVariables(subject, image, container);
-  yield* checkOverriddenHeap(subject, image, container);
-  yield* checkStartRules(subject, image, container, versionMatrix);
+  yield* checkIgnoredVariables(checkedDaemon, image, container);
+  yield* checkOverriddenHeap(checkedDaemon, image, container);
+  yield* checkStartRules(checkedDaemon, image, container, versionMatrix);
 }
 
-function* checkUnit(subject: CheckedDaemon): Iterable<Diagnostic> {
-  for (const { names, reason, mistake } of subject.daemon.importIssues) {
+function* checkUnit(checkedDaemon: CheckedDaemon): Iterable<Diagnostic> {
+  for (const { names, reason, mistake } of checkedDaemon.daemon.importIssues) {
     if (mistake === undefined) continue;
-    yield finding(directiveBreaksService, locateNames(subject, names)?.value ?? locateDaemon(subject), {
+    yield finding(directiveBreaksService, locateNames(checkedDaemon, names)?.value ?? locateDaemon(checkedDaemon), {
       message: reason,
       help: mistake.help,
       severity: mistake.isFatal ? "error" : "information",
@@ -38,9 +38,9 @@ function* checkUnit(subject: CheckedDaemon): Iterable<Diagnostic> {
   }
 }
 
-function* unreadServices(subject: CheckedDaemon): Iterable<Diagnostic> {
-  for (const { name: service, keys } of subject.host.unreadServices ?? []) {
-    yield finding(fileUnrecognized, locateImage(subject, keys) ?? locateDaemon(subject), {
+function* unreadServices(checkedDaemon: CheckedDaemon): Iterable<Diagnostic> {
+  for (const { name: service, keys } of checkedDaemon.host.unreadServices ?? []) {
+    yield finding(fileUnrecognized, locateImage(checkedDaemon, keys) ?? locateDaemon(checkedDaemon), {
       message: `the service ${service} wasn't checked, because mesosc has no data on its image or its command`,
       help: "if the service mounts a configuration file, check that file",
       severity: "information",
@@ -49,11 +49,11 @@ function* unreadServices(subject: CheckedDaemon): Iterable<Diagnostic> {
 }
 
 /** Only a notice, because a host that has the image already, or a mirror, still starts it. */
-function* checkMovedImage(subject: CheckedDaemon): Iterable<Diagnostic> {
-  const { names = [], moved } = imageOf(subject.daemon) ?? {};
-  const { registry, name, tag } = parseImage(subject.host.container?.spec?.image ?? "");
+function* checkMovedImage(checkedDaemon: CheckedDaemon): Iterable<Diagnostic> {
+  const { names = [], moved } = imageOf(checkedDaemon.daemon) ?? {};
+  const { registry, name, tag } = parseImage(checkedDaemon.host.container?.spec?.image ?? "");
   if (moved === undefined || registry !== undefined || name !== names[0]) return;
-  yield finding(versionEndOfLife, locateDaemon(subject), {
+  yield finding(versionEndOfLife, locateDaemon(checkedDaemon), {
     message: `Docker Hub no longer has the tags of \`${name}\`, so a new host can't pull this image`,
     label: "moved",
     help: `use \`${moved.to}${tag === undefined ? "" : `:${tag}`}\`, which gets no updates, or switch to another image`,

@@ -45,15 +45,15 @@ interface TemplateSetting {
  * line may never be rendered.
  */
 export function* checkTemplateLines(
-  subject: CheckedDaemon,
+  checkedDaemon: CheckedDaemon,
   propertiesFiles: ReadonlySet<string>,
 ): Iterable<Diagnostic> {
-  const { host, daemon, sourceOf } = subject;
+  const { host, daemon, sourceOf } = checkedDaemon;
   if (daemon.target.role !== "ensemble") return;
   for (const source of host.paths.filter((path) => propertiesFiles.has(path)).map(sourceOf)) {
     for (const line of splitTemplate(source.text)) {
       const setting = readSetting(line, source);
-      const diagnostic = setting && checkSetting(setting, subject);
+      const diagnostic = setting && checkSetting(setting, checkedDaemon);
       if (diagnostic !== undefined) yield diagnostic;
     }
   }
@@ -89,7 +89,7 @@ function readSetting({ start, text, isConditional }: TemplateLine, source: Sourc
   return { key, value, place, isConditional };
 }
 
-function checkSetting(setting: TemplateSetting, subject: CheckedDaemon): Diagnostic | undefined {
+function checkSetting(setting: TemplateSetting, checkedDaemon: CheckedDaemon): Diagnostic | undefined {
   const { key, place } = setting;
   if (isServerKey(key)) return checkServerValue(setting);
   // The literal start of `Server.{{ id }}`, or of `sever.1`.
@@ -97,9 +97,9 @@ function checkSetting(setting: TemplateSetting, subject: CheckedDaemon): Diagnos
   if (mistyped(prefix, [serverKey("")]) !== undefined)
     return reportServerPrefix({ ...place.name, end: place.name.start + prefix.length });
   if (key.includes(unknownMarker)) return undefined;
-  if (isKnownOption(subject.daemon.target, key)) return checkValue(setting, subject);
+  if (isKnownOption(checkedDaemon.daemon.target, key)) return checkValue(setting, checkedDaemon);
   // A line without a value can be the rest of a tag or of a continued line.
-  return setting.value === "" ? undefined : reportUnknownOption(subject, key, place.name);
+  return setting.value === "" ? undefined : reportUnknownOption(checkedDaemon, key, place.name);
 }
 
 function reportServerPrefix(span: Span): Diagnostic {

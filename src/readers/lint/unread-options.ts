@@ -22,10 +22,10 @@ import { reportInvalidValues } from "./invalid-values.ts";
 import { imageOf } from "./variables.ts";
 
 export function checkUnimportedOptions(
-  subjects: readonly CheckedDaemon[],
+  checkedDaemons: readonly CheckedDaemon[],
   versionMatrix: VersionMatrix,
 ): readonly Diagnostic[] {
-  return subjects.flatMap((each) => [
+  return checkedDaemons.flatMap((each) => [
     ...unknownOptions(each, versionMatrix),
     ...repeatedOptions(each),
     ...misplacedProperties(each),
@@ -44,21 +44,26 @@ export function unknownNames({ importIssues, options, target }: ImportedDaemon):
   return [...names, ...directories].filter((name) => !isServerKey(name) && isKnownOption(target, name));
 }
 
-function* unknownOptions(subject: CheckedDaemon, versionMatrix: VersionMatrix): Iterable<Diagnostic> {
-  const { target, options } = subject.daemon;
-  const invalidServers = new Set(findInvalidKeys(subject.daemon));
-  const version = possibleVersionsOf(subject.daemon, versionMatrix).likely.at(-1);
+function* unknownOptions(checkedDaemon: CheckedDaemon, versionMatrix: VersionMatrix): Iterable<Diagnostic> {
+  const { target, options } = checkedDaemon.daemon;
+  const invalidServers = new Set(findInvalidKeys(checkedDaemon.daemon));
+  const version = possibleVersionsOf(checkedDaemon.daemon, versionMatrix).likely.at(-1);
   for (const name of options.keys()) {
     if (name.includes(unknownMarker) || isKnownOption(target, name) || invalidServers.has(name)) continue;
-    yield reportUnknownOption(subject, name, locateOptionOrDaemon(subject, name).name, version);
+    yield reportUnknownOption(checkedDaemon, name, locateOptionOrDaemon(checkedDaemon, name).name, version);
   }
 }
 
 /** The suggestion is an option of `version`. */
-export function reportUnknownOption(subject: CheckedDaemon, name: string, span: Span, version?: Version): Diagnostic {
-  const { target, options } = subject.daemon;
+export function reportUnknownOption(
+  checkedDaemon: CheckedDaemon,
+  name: string,
+  span: Span,
+  version?: Version,
+): Diagnostic {
+  const { target, options } = checkedDaemon.daemon;
   const near = suggestOption(target, name, version);
-  const isFatal = rejectsUnknown(subject.daemon, name);
+  const isFatal = rejectsUnknown(checkedDaemon.daemon, name);
   const { form, name: fileName } = options.get(name)?.traced?.origin ?? {};
   // `?quiet` and `?no-quiet` are flags without a value.
   const prefix = /^\?(?:no-)?/.exec(fileName?.text ?? "")?.[0] ?? "";
@@ -75,7 +80,7 @@ export function reportUnknownOption(subject: CheckedDaemon, name: string, span: 
       : "";
   const consequence = isFatal ? exits : ", and ignores it";
   // A directory whose daemon is only assumed can have files for other purposes.
-  const severityCap = subject.host.assumedRole === undefined ? undefined : "assumed-grouping";
+  const severityCap = checkedDaemon.host.assumedRole === undefined ? undefined : "assumed-grouping";
   return finding(
     optionUnknown,
     span,
@@ -109,15 +114,15 @@ export function rejectsUnknown(
 }
 
 /** ZooKeeper adds its prefix to each key of its file, so a line can't set a system property that lacks the prefix. */
-function* misplacedProperties(subject: CheckedDaemon): Iterable<Diagnostic> {
-  const { target, options, traced } = subject.daemon;
+function* misplacedProperties(checkedDaemon: CheckedDaemon): Iterable<Diagnostic> {
+  const { target, options, traced } = checkedDaemon.daemon;
   for (const [name, lines] of traced.properties) {
     // The line is harmless if a JVM option sets the property too.
     if (target.options.get(name)?.systemProperty !== name || options.has(name)) continue;
-    const [place, text] = [locateAll(subject, name).at(-1), lines.at(-1)?.text ?? unknownMarker];
+    const [place, text] = [locateAll(checkedDaemon, name).at(-1), lines.at(-1)?.text ?? unknownMarker];
     const value = text.includes(unknownMarker) ? "…" : text;
-    const within = imageOf(subject.daemon)?.jvmVariable;
-    yield finding(settingIneffective, (place ?? locateOptionOrDaemon(subject, name)).name, {
+    const within = imageOf(checkedDaemon.daemon)?.jvmVariable;
+    yield finding(settingIneffective, (place ?? locateOptionOrDaemon(checkedDaemon, name)).name, {
       message: `${target.title} ignores \`${name}\` in its configuration file`,
       label: "only a system property can set this",
       help: `move it to ${within === undefined ? "the JVM options" : `\`${within}\``}, as \`-D${name}=${value}\``,
@@ -126,10 +131,10 @@ function* misplacedProperties(subject: CheckedDaemon): Iterable<Diagnostic> {
   }
 }
 
-function* repeatedOptions(subject: CheckedDaemon): Iterable<Diagnostic> {
-  const { importIssues } = subject.daemon;
+function* repeatedOptions(checkedDaemon: CheckedDaemon): Iterable<Diagnostic> {
+  const { importIssues } = checkedDaemon.daemon;
   for (const name of importIssues.flatMap(({ names, isRepeated }) => (isRepeated === true ? names : []))) {
-    const places = locateAll(subject, name);
+    const places = locateAll(checkedDaemon, name);
     const [last, earlier] = places.toReversed();
     if (last === undefined || earlier === undefined || spanText(last.value) === spanText(earlier.value)) continue;
     const isServer = hasServerId(name);

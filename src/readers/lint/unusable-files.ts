@@ -7,7 +7,7 @@ import { syntaxError } from "../../compiler/syntax/codes.ts";
 import { withoutMark } from "../../compiler/text/decode.ts";
 import { lineAt, lineStart } from "../../compiler/text/line-column.ts";
 import type { Source } from "../../compiler/text/source.ts";
-import { maxPlainFileSize } from "../../support/limits.ts";
+import { maxDaemonFileSize } from "../../support/limits.ts";
 import type { ExpansionError } from "../hosts/expansion-limit.ts";
 import { nameOf } from "../hosts/files/node-files.ts";
 import { isYamlTemplate, listDocuments } from "../hosts/containers/compose/yaml-stream.ts";
@@ -98,7 +98,7 @@ export function reportExpansion(
 function whyUnused(path: string, { text }: Source, kind: string | undefined): string {
   if (kind !== undefined) return "can't be checked alone; pass the directory with the other files of its host";
   if (text === unknownMarker)
-    return `is not a cluster file, and exceeds the ${maxPlainFileSize / 1e6} MB of a configuration file`;
+    return `is not a cluster file, and exceeds the ${maxDaemonFileSize / 1e6} MB of a configuration file`;
   if (text.includes("\0")) return "is a binary file";
   if (classifyUnused(path, text) === "container-script")
     return "is a Dockerfile, or starts a container in a format that mesosc can't check";

@@ -1,7 +1,7 @@
 // Compares two records of a cluster: which services are added, changed and removed, and which settings differ.
 //
-// A record is the configuration of each service on each node, whether it comes from a cluster file, a state file or a host
-// (src/compiler/record/record.ts). Suppose that the second record adds `tickTime = 3s` to an ensemble on z1, z2 and z3:
+// Each `ClusterRecord` can come from a cluster file, a state file or the hosts. Suppose that the second one adds
+// `tickTime = 3s` to an ensemble on z1, z2 and z3:
 //
 //     this file             pairs the nodes and their services     zookeeper on z1 is in both records
 //     compare-settings.ts   visits each setting, with defaults     tickTime was 2000, and is 3000

@@ -1,7 +1,7 @@
 // Describes what runs an imported daemon until its handover.
 import { groupBy } from "../../support/group-by.ts";
 import type { Palette } from "../../compiler/diagnostics/palette.ts";
-import { visible } from "../../compiler/diagnostics/visible.ts";
+import { escapeControls } from "../../compiler/diagnostics/escape-controls.ts";
 import { joinNames } from "../../compiler/link/names/collapse-ranges.ts";
 import type { ClusterRecord, Predecessor } from "../../compiler/record/record.ts";
 
@@ -35,7 +35,7 @@ export function printPendingHandovers({ nodes }: ClusterRecord, palette: Palette
   );
   const lines = [...groupBy(pending, ({ name }) => name)].map(([name, group]) => {
     const text = `${name} on ${joinNames(group.map(({ node }) => node))} still runs as it was imported, outside the generated service. The first rollout hands it over; see \`mesosc plan\``;
-    return `${palette.warning("warning")}: ${visible(text)}\n`;
+    return `${palette.warning("warning")}: ${escapeControls(text)}\n`;
   });
   return lines.join("");
 }

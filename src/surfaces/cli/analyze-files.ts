@@ -3,7 +3,7 @@ import { resolve } from "node:path";
 import type { Analysis } from "../../compiler/analysis.ts";
 import type { Version } from "../../compiler/catalog/version.ts";
 import { nearest } from "../../compiler/diagnostics/nearest.ts";
-import { visible } from "../../compiler/diagnostics/visible.ts";
+import { escapeControls } from "../../compiler/diagnostics/escape-controls.ts";
 import { didYouMean, formatList } from "../../compiler/diagnostics/wording.ts";
 import { nearestVersions } from "../../compiler/link/roles/nearest-versions.ts";
 import { realDisk } from "../../compiler/workspace/real-disk.ts";
@@ -14,7 +14,7 @@ import { printDiagnostics } from "../../compiler/output/print-diagnostics.ts";
 import type { Disk } from "../../support/disk.ts";
 import { memoizeText } from "../../support/memoize.ts";
 import { inputFile } from "./input-files.ts";
-import { unknownName, UsageError, type Shell } from "../../compiler/shell.ts";
+import { unknownName, UsageError, type CliContext } from "../../compiler/cli-context.ts";
 import { definitionsOf, repeated, type Flags } from "./flags.ts";
 import { knownVersion } from "../../compiler/catalog/newer-version.ts";
 import { requestedVersion } from "./daemon-lookup.ts";
@@ -25,43 +25,43 @@ type ExtraRequest = Partial<
 
 /** Analyzes each file as a separate cluster. Throws `UsageError` for a `-D` or `--as` that applies to none of them. */
 export async function analyzeFiles(
-  shell: Shell,
+  cli: CliContext,
   files: readonly string[],
   flags: Flags,
   more: ExtraRequest = {},
 ): Promise<Analysis[]> {
-  const request = { ...analysisRequest(shell, flags), ...more };
+  const request = { ...analysisRequest(cli, flags), ...more };
   const { definitions, versions = new Map<string, Version>() } = request;
   const analyses = await Promise.all(files.map((file) => analyzeOnDisk({ ...request, file })));
-  validateVersionOverrides(versions, analyses, shell);
+  validateVersionOverrides(versions, analyses, cli);
   const lets = new Set(analyses.flatMap((analysis) => analysis.lets));
   const unknown = [...definitions.keys()].find((name) => !lets.has(name));
   if (unknown === undefined) return analyses;
   // An error may have hidden the declaration.
-  for (const analysis of analyses) if (analysis.checked === undefined) printDiagnostics(shell, analysis);
-  const help = `declare it in the cluster file: let ${visible(unknown)} = …`;
-  throw unknownName(`-D ${visible(unknown)}: no such variable`, unknown, lets, help);
+  for (const analysis of analyses) if (analysis.checked === undefined) printDiagnostics(cli, analysis);
+  const help = `declare it in the cluster file: let ${escapeControls(unknown)} = …`;
+  throw unknownName(`-D ${escapeControls(unknown)}: no such variable`, unknown, lets, help);
 }
 
-/** The inputs that the flags and the shell give to every cluster file. */
-export function analysisRequest(shell: Shell, flags: Flags): Omit<AnalysisRequest, "file"> {
+/** The inputs that the flags and the environment give to every cluster file. */
+export function analysisRequest(cli: CliContext, flags: Flags): Omit<AnalysisRequest, "file"> {
   return {
     disk: realDisk,
     definitions: definitionsOf(flags),
     versions: parseVersionOverrides(repeated(flags, "as")),
     targetFolders: repeated(flags, "targets"),
-    folder: shell.folder,
-    environment: shell.environment,
-    standardInput: () => shell.readStandardInput(),
+    folder: cli.folder,
+    environment: cli.environment,
+    standardInput: () => cli.readStandardInput(),
   };
 }
 
 /** Analyzes the file of a command that takes exactly one. */
-export async function analyzeFile(shell: Shell, file: string, flags: Flags, more?: ExtraRequest): Promise<Analysis> {
-  const [analysis] = (await analyzeFiles(shell, [inputFile(file, shell.folder)], flags, more)) as [Analysis];
+export async function analyzeFile(cli: CliContext, file: string, flags: Flags, more?: ExtraRequest): Promise<Analysis> {
+  const [analysis] = (await analyzeFiles(cli, [inputFile(file, cli.folder)], flags, more)) as [Analysis];
   if (analysis.checked === undefined && isDaemonSource(analysis.sources[0]?.text ?? "")) {
-    const help = `check it with \`mesosc check\`, or turn it into one with \`mesosc import ${visible(file)} -o cluster.mesos\``;
-    throw new UsageError(`${visible(file)} is the configuration of a daemon, not a cluster file`, help);
+    const help = `check it with \`mesosc check\`, or turn it into one with \`mesosc import ${escapeControls(file)} -o cluster.mesos\``;
+    throw new UsageError(`${escapeControls(file)} is the configuration of a daemon, not a cluster file`, help);
   }
   return analysis;
 }
@@ -73,8 +73,8 @@ export function unchangingDisk(disk: Disk = realDisk): Disk {
 }
 
 /** Supplies the files in `texts` without reading them again. Its keys are operands. */
-export function alreadyRead(texts: ReadonlyMap<string, string>, shell: Shell): Disk {
-  const byPath = new Map([...texts].map(([operand, text]) => [resolve(shell.folder, operand), text]));
+export function alreadyRead(texts: ReadonlyMap<string, string>, cli: CliContext): Disk {
+  const byPath = new Map([...texts].map(([operand, text]) => [resolve(cli.folder, operand), text]));
   return { ...realDisk, textOfAny: (path) => byPath.get(path) ?? realDisk.textOfAny(path) };
 }
 
@@ -85,8 +85,8 @@ export function diskWithoutPem(): Disk {
 }
 
 /** Skips the checks of certificate files, for the commands that must work after a certificate has expired. */
-export function analyzeWithoutCertificates(shell: Shell, file: string, flags: Flags): Promise<Analysis> {
-  return analyzeFile(shell, file, flags, { disk: diskWithoutPem() });
+export function analyzeWithoutCertificates(cli: CliContext, file: string, flags: Flags): Promise<Analysis> {
+  return analyzeFile(cli, file, flags, { disk: diskWithoutPem() });
 }
 
 /** Parses `--as mesos=1.11.0,marathon=1.11.24`. If a daemon is repeated, its last version wins. */
@@ -97,7 +97,10 @@ function parseVersionOverrides(values: readonly string[]): ReadonlyMap<string, V
       .map((pair) => {
         const [, daemon, version] = /^([^=]+)=(.+)$/s.exec(pair.trim()) ?? [];
         if (daemon === undefined || version === undefined) {
-          throw new UsageError(`--as ${visible(pair)}: missing version`, "use DAEMON=VERSION, such as mesos=1.11.0");
+          throw new UsageError(
+            `--as ${escapeControls(pair)}: missing version`,
+            "use DAEMON=VERSION, such as mesos=1.11.0",
+          );
         }
         return [daemon, version] as const;
       }),
@@ -108,11 +111,11 @@ function parseVersionOverrides(values: readonly string[]): ReadonlyMap<string, V
 function validateVersionOverrides(
   overrides: ReadonlyMap<string, Version>,
   analyses: readonly Analysis[],
-  shell: Shell,
+  cli: CliContext,
 ): void {
   const targets = analyses[0]?.targets;
   if (overrides.size === 0 || targets === undefined) return;
-  for (const [daemon, version] of overrides) validateVersion(daemon, version, targets, shell);
+  for (const [daemon, version] of overrides) validateVersion(daemon, version, targets, cli);
   // A cluster file with errors may still run the daemon.
   if (analyses.some(({ cluster }) => cluster === undefined)) return;
   const running = new Set(analyses.flatMap(({ cluster }) => cluster?.roles.map(({ target }) => target.program) ?? []));
@@ -122,25 +125,28 @@ function validateVersionOverrides(
   }
 }
 
-export function validateVersion(daemon: string, version: Version, { daemons }: Targets, shell: Shell): void {
+export function validateVersion(daemon: string, version: Version, { daemons }: Targets, cli: CliContext): void {
   const all = [...daemons.values()];
   const versions = [...new Set(all.filter((each) => each.program === daemon).flatMap((each) => each.releases))];
   if (versions.length === 0) {
     const names = [...new Set(all.map((each) => each.program))];
     const suggestion = daemons.get(daemon)?.program ?? nearest(daemon, names);
     throw new UsageError(
-      `--as ${visible(daemon)}: unknown daemon`,
+      `--as ${escapeControls(daemon)}: unknown daemon`,
       didYouMean(suggestion, `supported daemons: ${names.join(", ")}`),
     );
   }
   const target = all.find((each) => each.program === daemon && knownVersion(each, version) !== undefined);
-  if (target !== undefined) return void requestedVersion(version, target, shell);
+  if (target !== undefined) return void requestedVersion(version, target, cli);
   const near = nearestVersions(version, versions).slice(0, 3);
-  throw new UsageError(`--as ${daemon}=${visible(version)}: unknown version`, `closest versions: ${near.join(", ")}`);
+  throw new UsageError(
+    `--as ${daemon}=${escapeControls(version)}: unknown version`,
+    `closest versions: ${near.join(", ")}`,
+  );
 }
 
 /** For a command that prints diagnostics only if errors stop it. */
-export function checkedOrReported(shell: Shell, analysis: Analysis): Analysis["checked"] {
-  if (analysis.checked === undefined) printDiagnostics(shell, analysis);
+export function checkedOrReported(cli: CliContext, analysis: Analysis): Analysis["checked"] {
+  if (analysis.checked === undefined) printDiagnostics(cli, analysis);
   return analysis.checked;
 }

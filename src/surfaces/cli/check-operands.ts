@@ -1,8 +1,8 @@
 // Sorts the operands of `mesosc check` into cluster files and the files of daemons, such as a zoo.cfg.
 import { resolve } from "node:path";
 import type { Diagnostic } from "../../compiler/diagnostics/code.ts";
-import { visible } from "../../compiler/diagnostics/visible.ts";
-import { UsageError, type Shell } from "../../compiler/shell.ts";
+import { escapeControls } from "../../compiler/diagnostics/escape-controls.ts";
+import { UsageError, type CliContext } from "../../compiler/cli-context.ts";
 import { isClusterSource } from "../../compiler/workspace/cluster-source.ts";
 import { realDisk } from "../../compiler/workspace/real-disk.ts";
 import { inputFiles } from "./input-files.ts";
@@ -17,26 +17,29 @@ export interface CheckOperands {
 }
 
 /** For `--daemon-files`: the directories are searched for the files of daemons, even if they have cluster files. */
-export function daemonOperands(operands: readonly string[], { folder }: Shell): CheckOperands {
+export function daemonOperands(operands: readonly string[], { folder }: CliContext): CheckOperands {
   const others = operands.length === 0 ? ["."] : operands;
   const file = others.find((operand) => realDisk.kind(resolve(folder, operand)) !== "folder");
   if (file !== undefined)
-    throw new UsageError(`--daemon-files: ${visible(file)} is not a directory`, "to check a file, omit the flag");
+    throw new UsageError(
+      `--daemon-files: ${escapeControls(file)} is not a directory`,
+      "to check a file, omit the flag",
+    );
   return { clusterFiles: [], others, texts: new Map(), settingsErrors: [] };
 }
 
-export async function checkOperands(operands: readonly string[], shell: Shell): Promise<CheckOperands> {
+export async function checkOperands(operands: readonly string[], cli: CliContext): Promise<CheckOperands> {
   // The hooks for cluster files pass `.`, and must not start to report other files.
-  const isHook = shell.environment["PRE_COMMIT"] !== undefined;
+  const isHook = cli.environment["PRE_COMMIT"] !== undefined;
   const mayLackFiles = (operand: string): boolean => operands.length > 0 && !(isHook && operand === ".");
-  const { files, otherFolders, settingsErrors } = await inputFiles(operands, shell, mayLackFiles);
+  const { files, otherFolders, settingsErrors } = await inputFiles(operands, cli, mayLackFiles);
   const named = new Set(operands);
   const texts = new Map<string, string>();
   const others = new Set(otherFolders);
   for (const file of files) {
     // A directory or a glob selects cluster files by their names.
     if (file.endsWith(".mesos") && !named.has(file)) continue;
-    const text = file === "-" ? shell.readStandardInput() : realDisk.textOfAny(resolve(shell.folder, file));
+    const text = file === "-" ? cli.readStandardInput() : realDisk.textOfAny(resolve(cli.folder, file));
     texts.set(file, text);
     if (!isClusterSource(text, file === "-" || file.endsWith(".mesos"))) others.add(file);
   }

@@ -1,8 +1,8 @@
-// The results of `mesosc check`. They are declared apart from check-plain-files.ts, which is only imported on demand.
+// The results of `mesosc check`. They are declared apart from check-daemon-files.ts, which is only imported on demand.
 import type { Diagnostic } from "../../compiler/diagnostics/code.ts";
 import type { Skipped } from "../../compiler/diagnostics/format.ts";
 import type { Analysis } from "../../compiler/analysis.ts";
-import type { UsageError } from "../../compiler/shell.ts";
+import type { UsageError } from "../../compiler/cli-context.ts";
 import type { FixedFiles } from "./fix-files.ts";
 
 export interface ClusterResults {
@@ -13,12 +13,12 @@ export interface ClusterResults {
 
 export interface CheckResults extends ClusterResults {
   /** Undefined if there are only cluster files. */
-  readonly plain: PlainResult | undefined;
+  readonly daemonFiles: DaemonFilesResult | undefined;
   /** The diagnostics of all files, of either kind. */
   readonly diagnostics: readonly Diagnostic[];
 }
 
-export interface PlainResult {
+export interface DaemonFilesResult {
   readonly diagnostics: readonly Diagnostic[];
   readonly skipped: readonly Skipped[];
   readonly isAllSkipped: boolean;

@@ -1,7 +1,7 @@
 // The interface of a command; each command is one file in `commands/`.
 import type { Command } from "commander";
 import { alignColumns } from "../../compiler/text/columns.ts";
-import type { ExitCode, Shell } from "../../compiler/shell.ts";
+import type { ExitCode, CliContext } from "../../compiler/cli-context.ts";
 
 /** The operands and flags, as parsed by commander. */
 export interface Call {
@@ -21,7 +21,7 @@ export interface CliCommand {
   /** Declares operands, flags and examples. */
   configure(command: Command): void;
   /** Throws `UsageError` for invalid input. */
-  run(shell: Shell, call: Call): ExitCode | Promise<ExitCode>;
+  run(cli: CliContext, call: Call): ExitCode | Promise<ExitCode>;
 }
 
 /** Adds a section with a heading to the end of a command's help. */

@@ -2,10 +2,10 @@
 import type { OptionFacts } from "../../compiler/catalog/option.ts";
 import type { Version } from "../../compiler/catalog/version.ts";
 import { nearest } from "../../compiler/diagnostics/nearest.ts";
-import { visible } from "../../compiler/diagnostics/visible.ts";
+import { escapeControls } from "../../compiler/diagnostics/escape-controls.ts";
 import { nearestVersions } from "../../compiler/link/roles/nearest-versions.ts";
 import type { DaemonTarget } from "../../compiler/targets/target.ts";
-import { UsageError, type Shell } from "../../compiler/shell.ts";
+import { UsageError, type CliContext } from "../../compiler/cli-context.ts";
 import { knownVersion } from "../../compiler/catalog/newer-version.ts";
 
 export interface FoundOption {
@@ -83,18 +83,25 @@ export function unknownOption(option: string, targets: readonly DaemonTarget[], 
       : near === undefined
         ? `\`mesosc explain ${target?.name ?? ""}\` lists its options`
         : `did you mean \`mesosc explain ${target?.name ?? ""} ${near}\`?`;
-  return new UsageError(`${titles} has no option ${visible(name)}`, help);
+  return new UsageError(`${titles} has no option ${escapeControls(name)}`, help);
 }
 
 /** The known version whose data applies to a requested one. Warns if they differ. Throws `UsageError` if there is none. */
-export function requestedVersion(version: string | undefined, target: DaemonTarget, shell: Shell): Version | undefined {
+export function requestedVersion(
+  version: string | undefined,
+  target: DaemonTarget,
+  cli: CliContext,
+): Version | undefined {
   if (version === undefined) return undefined;
   const known = knownVersion(target, version);
   if (known !== undefined && known !== version)
-    shell.messages.write(
+    cli.stderr.write(
       `warning: ${target.title} ${version} is newer than the data in mesosc, and is treated like ${known}\n`,
     );
   if (known !== undefined) return known;
   const near = nearestVersions(version, target.releases).slice(0, 3);
-  throw new UsageError(`${target.title} has no version ${visible(version)}`, `closest versions: ${near.join(", ")}`);
+  throw new UsageError(
+    `${target.title} has no version ${escapeControls(version)}`,
+    `closest versions: ${near.join(", ")}`,
+  );
 }

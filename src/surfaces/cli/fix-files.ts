@@ -3,7 +3,7 @@ import { accessSync, constants, readFileSync, statSync } from "node:fs";
 import { dirname, join, resolve, sep } from "node:path";
 import type { Analysis, AnalysisInput } from "../../compiler/analysis.ts";
 import type { FixedProblem } from "../../compiler/diagnostics/format.ts";
-import { visible } from "../../compiler/diagnostics/visible.ts";
+import { escapeControls } from "../../compiler/diagnostics/escape-controls.ts";
 import { pluralize } from "../../compiler/diagnostics/wording.ts";
 import { replaceFile } from "../../compiler/emit/whole-file.ts";
 import type { FoundFile } from "../../compiler/link/includes.ts";
@@ -22,7 +22,7 @@ import { repeated, type Flags } from "./flags.ts";
 import { defaultHistory } from "./history-reader.ts";
 import { isExcluded } from "./input-files.ts";
 import { outsideProject, projectBounds } from "./project-bounds.ts";
-import { UsageError, type Shell } from "../../compiler/shell.ts";
+import { UsageError, type CliContext } from "../../compiler/cli-context.ts";
 
 export interface FixedFiles {
   /** The analyses after the fixes. */
@@ -32,21 +32,19 @@ export interface FixedFiles {
 
 /** Fixes the files and the files that they include, as far as they are in the project of the command's `operands`. */
 export async function fixFiles(
-  shell: Shell,
+  cli: CliContext,
   files: readonly string[],
   { operands, flags }: Call,
   source: Disk,
 ): Promise<FixedFiles> {
   const isFilter = files.includes("-");
   const disk = unchangingDisk(source);
-  const historyOf = defaultHistory(shell, flags);
+  const historyOf = defaultHistory(cli, flags);
   // Rejects invalid flags before anything is written.
-  const analyses = await analyzeFiles(shell, files, flags, { disk, historyOf });
+  const analyses = await analyzeFiles(cli, files, flags, { disk, historyOf });
   const inputsOf = (paths: readonly string[], given: Flags): Promise<AnalysisInput[]> =>
     Promise.all(
-      paths.map(async (file) =>
-        unmarked(await inputOnDisk({ ...analysisRequest(shell, given), disk, historyOf, file })),
-      ),
+      paths.map(async (file) => unmarked(await inputOnDisk({ ...analysisRequest(cli, given), disk, historyOf, file }))),
     );
   const requested = await inputsOf(files, flags);
   // Fixes come from the files as they are written, because `-D` and `--as` apply only to this run.
@@ -56,15 +54,15 @@ export async function fixFiles(
   const overridden = hasOverrides ? requested : [];
 
   const parts = clusters.map(({ main, find }) => reachableFrom(main, find));
-  const isInProject = projectBounds(operands, shell.folder);
+  const isInProject = projectBounds(operands, cli.folder);
   const reasons = new Map<string, string | undefined>();
   for (const path of new Set(parts.flatMap((paths) => [...paths]))) {
     const isInput = isFilter && path === clusters[0]?.main.identity;
-    if (isFilter) reasons.set(path, whyNotFiltered(isInput, shell));
-    else reasons.set(path, isInProject(path) ? await whyNotWritable(path, disk, shell.folder) : outsideProject);
+    if (isFilter) reasons.set(path, whyNotFiltered(isInput, cli));
+    else reasons.set(path, isInProject(path) ? await whyNotWritable(path, disk, cli.folder) : outsideProject);
   }
   const hasFixes = hasOverrides || analyses.some(({ diagnostics }) => diagnostics.some(({ fix }) => fix?.safe));
-  const sharing = hasFixes && !isFilter ? await inputsOf(otherClusters(parts, disk, shell.folder), plainFlags) : [];
+  const sharing = hasFixes && !isFilter ? await inputsOf(otherClusters(parts, disk, cli.folder), plainFlags) : [];
 
   const skipped = new Map<string, string>();
   const result = fixAll({
@@ -76,12 +74,12 @@ export async function fixFiles(
       return reason === undefined && reasons.has(path);
     },
   });
-  if (isFilter) printSource(result, shell);
-  else writeFiles(result, disk, shell);
-  for (const [file, reason] of skipped) shell.messages.write(`not fixed: ${visible(file)}: ${reason}\n`);
+  if (isFilter) printSource(result, cli);
+  else writeFiles(result, disk, cli);
+  for (const [file, reason] of skipped) cli.stderr.write(`not fixed: ${escapeControls(file)}: ${reason}\n`);
   const { applied, texts } = result;
   if (applied.length === 0) return { analyses, fixed: [] };
-  shell.messages.write(`fixed ${pluralize(applied.length, "problem")} in ${pluralize(texts.size, "file")}\n`);
+  cli.stderr.write(`fixed ${pluralize(applied.length, "problem")} in ${pluralize(texts.size, "file")}\n`);
   return { analyses: requested.map((input) => analyzeEdited(input, texts).analysis), fixed: fixedProblems(applied) };
 }
 
@@ -93,9 +91,9 @@ function unmarked(input: AnalysisInput): AnalysisInput {
 
 const notText = "it is not valid UTF-8 or UTF-16";
 
-function whyNotFiltered(isInput: boolean, shell: Shell): string | undefined {
+function whyNotFiltered(isInput: boolean, cli: CliContext): string | undefined {
   if (!isInput) return "it is not the standard input";
-  return isText(shell.readStandardInput()) ? undefined : notText;
+  return isText(cli.readStandardInput()) ? undefined : notText;
 }
 
 async function whyNotWritable(path: string, disk: Disk, folder: string): Promise<string | undefined> {
@@ -140,27 +138,30 @@ function projectRoot([main = "", ...included]: readonly string[], disk: Disk): s
   );
 }
 
-function printSource({ texts, applied }: FixResult, shell: Shell): void {
-  const input = shell.readStandardInput();
+function printSource({ texts, applied }: FixResult, cli: CliContext): void {
+  const input = cli.readStandardInput();
   const mark = input.slice(0, input.length - withoutMark(input).length);
-  const fixed = texts.get(resolve(shell.folder, "-"));
+  const fixed = texts.get(resolve(cli.folder, "-"));
   // The invalid bytes were lost in decoding.
-  if (isText(input)) shell.results.write(fixed === undefined ? input : mark + fixed);
-  printFixes(applied, shell);
+  if (isText(input)) cli.stdout.write(fixed === undefined ? input : mark + fixed);
+  printFixes(applied, cli);
 }
 
-function writeFiles({ texts, applied }: FixResult, disk: Disk, shell: Shell): void {
+function writeFiles({ texts, applied }: FixResult, disk: Disk, cli: CliContext): void {
   const contents = [...texts].map(([path, text]) => {
     const original = readFileSync(path);
     if (withoutMark(decodeText(original)) !== disk.text(path)) {
-      throw new UsageError(`${visible(path)} changed during the check, so nothing was fixed`, "run the command again");
+      throw new UsageError(
+        `${escapeControls(path)} changed during the check, so nothing was fixed`,
+        "run the command again",
+      );
     }
     return { path, content: encodeLike(original, text) };
   });
   const fixesIn = groupBy(applied, ({ identity }) => identity);
   for (const { path, content } of contents) {
     replaceFile(path, content);
-    printFixes(fixesIn.get(path) ?? [], shell);
+    printFixes(fixesIn.get(path) ?? [], cli);
   }
 }
 
@@ -173,7 +174,7 @@ function fixedProblems(fixes: readonly AppliedFix[]): readonly FixedProblem[] {
   return byFile.flatMap((own) => own.map(problemOf).sort((left, right) => left.line - right.line));
 }
 
-function printFixes(fixes: readonly AppliedFix[], { messages }: Shell): void {
+function printFixes(fixes: readonly AppliedFix[], { stderr }: CliContext): void {
   const lines = fixedProblems(fixes).map(({ code, file, line, title }) => `fixed[${code}]: ${file}:${line}: ${title}`);
-  messages.write(lines.map((line) => `${visible(line)}\n`).join(""));
+  stderr.write(lines.map((line) => `${escapeControls(line)}\n`).join(""));
 }

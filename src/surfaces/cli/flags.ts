@@ -1,6 +1,6 @@
 // Flags that several commands share, and how to read their values.
 import { Option, type Command } from "commander";
-import { UsageError } from "../../compiler/shell.ts";
+import { UsageError } from "../../compiler/cli-context.ts";
 
 /** The flags of a call, keyed by the long name in camel case. */
 export type Flags = Readonly<Record<string, unknown>>;

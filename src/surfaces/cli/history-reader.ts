@@ -6,7 +6,7 @@ import { locateVersion03Staging } from "../../compiler/compat/emit/interrupted-c
 import { MANIFEST, STAGING, STATE_SUFFIX } from "../../compiler/emit/output.ts";
 import { errnoOf } from "../../compiler/emit/system.ts";
 import type { RecoverNode } from "../../compiler/output/read-output.ts";
-import type { Shell } from "../../compiler/shell.ts";
+import type { CliContext } from "../../compiler/cli-context.ts";
 import { defaultOutputOf, type AnalysisRequest } from "../../compiler/workspace/workspace.ts";
 import { repeated, type Flags } from "./flags.ts";
 
@@ -14,7 +14,7 @@ import { repeated, type Flags } from "./flags.ts";
 export type HistoryReader = (folder: string, output: string, file: string) => Promise<History | undefined>;
 
 /** Reads the output directory that `compile` would compare with. `--as` asks about versions that aren't being deployed. */
-export function defaultHistory({ folder }: Shell, flags: Flags): AnalysisRequest["historyOf"] {
+export function defaultHistory({ folder }: CliContext, flags: Flags): AnalysisRequest["historyOf"] {
   if (repeated(flags, "as").length > 0) return undefined;
   const read = createHistoryReader();
   return (file) => read(folder, defaultOutputOf(file), file);

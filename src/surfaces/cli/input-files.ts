@@ -3,13 +3,13 @@ import { statSync, type Stats } from "node:fs";
 import { basename, dirname, isAbsolute, join, relative, resolve } from "node:path";
 import type { Diagnostic } from "../../compiler/diagnostics/code.ts";
 import { nearest } from "../../compiler/diagnostics/nearest.ts";
-import { visible } from "../../compiler/diagnostics/visible.ts";
+import { escapeControls } from "../../compiler/diagnostics/escape-controls.ts";
 import { noSettings, type Settings } from "../../compiler/settings/settings.ts";
 import { clusterFilesIn } from "../../compiler/workspace/cluster-files.ts";
 import { realDisk } from "../../compiler/workspace/real-disk.ts";
 import { filesBelow, globFiles } from "../../compiler/workspace/glob.ts";
 import { settingsOf } from "../../compiler/workspace/workspace.ts";
-import { UsageError, type Shell } from "../../compiler/shell.ts";
+import { UsageError, type CliContext } from "../../compiler/cli-context.ts";
 
 /** Validates a file operand; `-` is standard input. Throws `UsageError` if it doesn't exist or can't be a cluster file. */
 export function inputFile(operand: string, folder: string): string {
@@ -17,19 +17,19 @@ export function inputFile(operand: string, folder: string): string {
   const found = statOf(resolve(folder, operand));
   if (found === undefined) throw noSuchFile(operand, folder);
   if (found.isCharacterDevice() || found.isBlockDevice() || found.isSocket()) {
-    throw new UsageError(`${visible(operand)} is a device, not a cluster file`, "use - for standard input");
+    throw new UsageError(`${escapeControls(operand)} is a device, not a cluster file`, "use - for standard input");
   }
   if (!found.isDirectory() && basename(operand) === "mesosc.json") {
     const help = "pass a cluster file or directory instead; its mesosc.json is checked along with it";
-    throw new UsageError(`${visible(operand)} is not a cluster file`, help);
+    throw new UsageError(`${escapeControls(operand)} is not a cluster file`, help);
   }
   if (!found.isDirectory()) return operand;
   const files = clusterFilesIn(realDisk, resolve(folder, operand)).map((name) => join(operand, name));
   throw new UsageError(
-    `${visible(operand)} is a directory, not a cluster file`,
+    `${escapeControls(operand)} is a directory, not a cluster file`,
     files.length === 0
       ? "it contains no *.mesos files"
-      : `did you mean ${files.slice(0, 5).map(visible).join(" or ")}?`,
+      : `did you mean ${files.slice(0, 5).map(escapeControls).join(" or ")}?`,
   );
 }
 
@@ -48,7 +48,7 @@ interface InputFiles {
  */
 export async function inputFiles(
   operands: readonly string[],
-  { folder, messages, environment }: Shell,
+  { folder, stderr, environment }: CliContext,
   mayLackFiles?: (operand: string) => boolean,
 ): Promise<InputFiles> {
   const otherFolders: string[] = [];
@@ -61,7 +61,7 @@ export async function inputFiles(
     // The pre-commit hooks run for every commit, also in a repository without cluster files.
     else if (expanded?.length === 0 && environment["PRE_COMMIT"] === undefined) {
       throw new UsageError(
-        `no *.mesos files in ${operand === "." ? "the current directory" : visible(operand)}`,
+        `no *.mesos files in ${operand === "." ? "the current directory" : escapeControls(operand)}`,
         mayLackFiles && "to check a zoo.cfg, a Compose file or Mesos' option files, run `mesosc check .`",
       );
     }
@@ -70,7 +70,7 @@ export async function inputFiles(
       const settings = file === "-" ? noSettings : await settingsOf(realDisk, dirname(path), folder);
       for (const error of settings.diagnostics) settingsErrors.push(error);
       if (!(await isExcluded(path, settings))) files.add(file);
-      else if (expanded === undefined) messages.write(`skipped ${visible(file)}: excluded by mesosc.json\n`);
+      else if (expanded === undefined) stderr.write(`skipped ${escapeControls(file)}: excluded by mesosc.json\n`);
     }
   }
   return { files: [...files], settingsErrors, otherFolders };
@@ -83,7 +83,7 @@ function expandOperand(operand: string, folder: string, isOptional: boolean): re
   if (found?.isDirectory() === true) return clusterFilesBelow(path, isOptional).map((name) => join(operand, name));
   if (found !== undefined || !/[*?[{]/.test(operand)) return undefined;
   const files = globFiles(operand, folder);
-  if (files.length === 0) throw new UsageError(`no files match ${visible(operand)}`);
+  if (files.length === 0) throw new UsageError(`no files match ${escapeControls(operand)}`);
   return isAbsolute(operand) ? files : files.map((file) => relative(folder, file));
 }
 
@@ -110,7 +110,7 @@ export function onlyClusterFile(folder: string): string {
     only === undefined
       ? "no *.mesos file in the current directory"
       : `${files.length} *.mesos files in the current directory`,
-    only === undefined ? "specify the cluster file" : `specify one of them: ${files.map(visible).join(", ")}`,
+    only === undefined ? "specify the cluster file" : `specify one of them: ${files.map(escapeControls).join(", ")}`,
   );
 }
 
@@ -131,7 +131,7 @@ function noSuchFile(operand: string, folder: string): UsageError {
   const siblings = clusterFilesIn(realDisk, resolve(folder, operand, "..")).map((name) => join(operand, "..", name));
   const near = nearest(operand, siblings) ?? (siblings.length === 1 ? siblings[0] : undefined);
   return new UsageError(
-    `${visible(operand)}: no such file or directory`,
-    near === undefined ? undefined : `did you mean ${visible(near)}?`,
+    `${escapeControls(operand)}: no such file or directory`,
+    near === undefined ? undefined : `did you mean ${escapeControls(near)}?`,
   );
 }

@@ -6,7 +6,7 @@ import { colored, plain } from "../../compiler/diagnostics/palette.ts";
 import { decodeText } from "../../compiler/text/decode.ts";
 import { nodeModule } from "../../support/node-module.ts";
 import { main } from "./main.ts";
-import type { Stream } from "../../compiler/shell.ts";
+import type { Stream } from "../../compiler/cli-context.ts";
 import { checkSize } from "../../compiler/workspace/real-disk.ts";
 
 /** Set during a password prompt, which a progress line would overwrite. */
@@ -75,8 +75,8 @@ if (process.argv[2] === "\0") void import("./hosts/read-ahead-worker.ts").then((
 else {
   process.once("exit", dropLostTerminals);
   void main(process.argv.slice(2), {
-    results: streamOf(1),
-    messages: streamOf(2),
+    stdout: streamOf(1),
+    stderr: streamOf(2),
     folder: process.cwd(),
     environment: process.env,
     // Cached, because `plan` analyzes the cluster file twice.

@@ -1,11 +1,11 @@
 // Resolves `--node` selectors to nodes.
 import type { Analysis } from "../../compiler/analysis.ts";
-import { visible } from "../../compiler/diagnostics/visible.ts";
+import { escapeControls } from "../../compiler/diagnostics/escape-controls.ts";
 import { didYouMean } from "../../compiler/diagnostics/wording.ts";
 import { compileGlob, isGlob } from "../../compiler/link/names/glob.ts";
 import { nearestPattern } from "../../compiler/link/names/nearest-pattern.ts";
 import { expandPattern } from "../../compiler/link/names/patterns.ts";
-import { UsageError } from "../../compiler/shell.ts";
+import { UsageError } from "../../compiler/cli-context.ts";
 
 /** The selected nodes, with the same syntax as after `on` in a cluster file; undefined means all nodes. */
 export function selectedNodes(
@@ -27,7 +27,10 @@ export function selectedNodes(
   function nodesOf(term: string): readonly string[] {
     const expansion = expandPattern(term);
     if ("problem" in expansion) {
-      throw new UsageError(`${flag}${visible(term)}: invalid pattern`, "use a pattern such as slave[1..3] or 'slave*'");
+      throw new UsageError(
+        `${flag}${escapeControls(term)}: invalid pattern`,
+        "use a pattern such as slave[1..3] or 'slave*'",
+      );
     }
     return expansion.names.flatMap((name) => {
       const found = isGlob(name) ? nodes.filter(compileGlob(name)) : (known.get(name) ?? []);
@@ -35,7 +38,7 @@ export function selectedNodes(
       const near = nearestPattern(term, known.keys());
       // An operand without a number or a wildcard is more likely a misspelled service.
       if (unknownOperand !== undefined && (near === undefined || !/[\d*?]/.test(term))) throw unknownOperand(name);
-      throw new UsageError(`${flag}${visible(name)}: no such node`, didYouMean(near, undefined));
+      throw new UsageError(`${flag}${escapeControls(name)}: no such node`, didYouMean(near, undefined));
     });
   }
   // A comma inside brackets belongs to a pattern: `rack[a,b]`.
@@ -46,6 +49,6 @@ export function selectedNodes(
     const without = new Set(except === "" ? [] : nodesIn(except));
     return nodesIn(terms).filter((name) => !without.has(name));
   });
-  if (selected.length === 0) throw new UsageError(`${flag}${visible(selectors.join(" "))} matches no nodes`);
+  if (selected.length === 0) throw new UsageError(`${flag}${escapeControls(selectors.join(" "))} matches no nodes`);
   return new Set(selected);
 }

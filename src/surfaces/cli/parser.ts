@@ -3,7 +3,7 @@ import { Command, Help, type Option } from "commander";
 import { version } from "../../support/version.ts";
 import type { CliCommand } from "./command.ts";
 import { sharedFlags } from "./flags.ts";
-import type { ExitCode, Shell } from "../../compiler/shell.ts";
+import type { ExitCode, CliContext } from "../../compiler/cli-context.ts";
 
 const toolsHeading = "Set up your editor and shell, or get help:";
 
@@ -21,7 +21,7 @@ const position = ({ name }: CliCommand): number => Object.values(commandGroups).
 const rank = ({ flags }: Option): number => Object.keys(sharedFlags).indexOf(flags);
 
 /** `finish` receives the exit code of the command that ran. */
-export function buildParser(loaded: readonly CliCommand[], shell: Shell, finish: (code: ExitCode) => void): Command {
+export function buildParser(loaded: readonly CliCommand[], cli: CliContext, finish: (code: ExitCode) => void): Command {
   const parser = new Command("mesosc")
     .description(
       "Compile a cluster file into configuration files and service definitions for every node of a ZooKeeper ensemble or Mesos cluster.",
@@ -35,8 +35,8 @@ export function buildParser(loaded: readonly CliCommand[], shell: Shell, finish:
       visibleOptions: (command) => new Help().visibleOptions(command).sort((a, b) => rank(a) - rank(b)),
     })
     .configureOutput({
-      writeOut: (text) => shell.results.write(text),
-      writeErr: (text) => shell.messages.write(text),
+      writeOut: (text) => cli.stdout.write(text),
+      writeErr: (text) => cli.stderr.write(text),
       outputError: (text, write) => write(restyled(text)),
     })
     .addHelpText("after", "\nExit codes: 0 success, 1 errors or differences found, 2 usage or I/O error.")
@@ -48,7 +48,7 @@ export function buildParser(loaded: readonly CliCommand[], shell: Shell, finish:
     command.helpGroup(headingOf(each));
     each.configure(command);
     command.action(async () => {
-      finish(await each.run(shell, { operands: command.args, flags: command.opts(), words: parser.args }));
+      finish(await each.run(cli, { operands: command.args, flags: command.opts(), words: parser.args }));
     });
   }
   return parser;

@@ -2,11 +2,11 @@
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import type { Command } from "commander";
-import { visible } from "../../compiler/diagnostics/visible.ts";
+import { escapeControls } from "../../compiler/diagnostics/escape-controls.ts";
 import type { Cluster } from "../../compiler/model/cluster.ts";
 import type { SshSettings } from "../../operations/ssh/settings.ts";
 import { repeatable, repeated, single, type Flags } from "./flags.ts";
-import { UsageError, type Shell } from "../../compiler/shell.ts";
+import { UsageError, type CliContext } from "../../compiler/cli-context.ts";
 
 const defaultDeadline = 60;
 const defaultParallel = 100;
@@ -25,12 +25,12 @@ export function withSshFlags(command: Command): void {
 }
 
 /** The flags override the cluster's `ssh` section. */
-export function sshSettings(flags: Flags, { folder }: Shell, cluster?: Cluster): SshSettings {
+export function sshSettings(flags: Flags, { folder }: CliContext, cluster?: Cluster): SshSettings {
   const [user, config] = [single(flags, "sshUser"), single(flags, "sshConfig")];
   if (config !== undefined && !existsSync(resolve(folder, config)))
-    throw new UsageError(`--ssh-config ${visible(config)}: no such file`);
+    throw new UsageError(`--ssh-config ${escapeControls(config)}: no such file`);
   if (user !== undefined && !/^[^-"\p{Cc}][^"\p{Cc}]*$/u.test(user))
-    throw new UsageError(`--ssh-user ${visible(user)}: invalid user name`);
+    throw new UsageError(`--ssh-user ${escapeControls(user)}: invalid user name`);
   const declared = cluster?.ssh;
   // For `ssh`, the first value wins.
   const options = [
@@ -66,12 +66,12 @@ function wholeNumber(flags: Flags, name: string, max: number): number | undefine
   const text = single(flags, name);
   if (text === undefined) return undefined;
   if (/^[1-9]\d*$/.test(text) && Number(text) <= max) return Number(text);
-  throw new UsageError(`--${name} ${visible(text)}: expected a whole number from 1 to ${max}`);
+  throw new UsageError(`--${name} ${escapeControls(text)}: expected a whole number from 1 to ${max}`);
 }
 
 /** For commands that connect only with `--ssh`. Without that flag, returns undefined, and rejects the other flags. */
-export function optionalSshSettings(flags: Flags, shell: Shell, cluster?: Cluster): SshSettings | undefined {
-  if (flags["ssh"] === true) return sshSettings(flags, shell, cluster);
+export function optionalSshSettings(flags: Flags, cli: CliContext, cluster?: Cluster): SshSettings | undefined {
+  if (flags["ssh"] === true) return sshSettings(flags, cli, cluster);
   rejectSshFlags(flags, "--ssh");
   return undefined;
 }

@@ -1,5 +1,5 @@
 // Builds SVG elements and stacks drawings vertically.
-import { visible } from "../../compiler/diagnostics/visible.ts";
+import { escapeControls } from "../../compiler/diagnostics/escape-controls.ts";
 import { fitText, type Font } from "./text-width.ts";
 
 export type Attributes = Readonly<Record<string, string | number | undefined>>;
@@ -14,7 +14,7 @@ export function element(name: string, attributes: Attributes, ...children: reado
 
 /** Also replaces characters that are invalid in XML. */
 export function escapeText(text: string): string {
-  return visible(text)
+  return escapeControls(text)
     .replace(/[\ufffe\uffff]/g, "\ufffd")
     .replaceAll("&", "&amp;")
     .replaceAll("<", "&lt;")
@@ -83,7 +83,7 @@ export function textLine(
   { width = Infinity, anchor, tone }: TextOptions = {},
 ): string {
   const className = tone === undefined ? style : `${style} ${tone}`;
-  const shown = fitText(visible(text), width, fonts[style]);
+  const shown = fitText(escapeControls(text), width, fonts[style]);
   return element("text", { class: className, x, y, "text-anchor": anchor }, escapeText(shown));
 }
 

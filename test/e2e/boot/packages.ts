@@ -84,7 +84,7 @@ export interface PackageChoice {
 
 /**
  * The trees of these nodes. The configuration of a node is a directory with its name in `configured`, if there is one.
- * Such configuration was written for Mesos 1.4.1; blank hosts get `releasesInUse`.
+ * Such configuration was written for Mesos 1.4.1; blank hosts get `versionsInUse`.
  */
 export async function packagedTrees(
   lab: Lab,

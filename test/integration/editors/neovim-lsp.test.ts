@@ -6,7 +6,7 @@ import type { DiagnosticsJson } from "../../../src/compiler/diagnostics/formats/
 import { mesosc } from "../../helpers/cli.ts";
 import { temporaryFolder } from "../../helpers/folder.ts";
 import { waitTimeout } from "../../helpers/timeouts.ts";
-import { composeFile, zooCfg } from "../../helpers/plain-files.ts";
+import { composeFile, zooCfg } from "../../helpers/daemon-files.ts";
 import { neovims, runVim } from "./vim-run.ts";
 
 const walkthrough = join(import.meta.dirname, "../../../fixtures/walkthrough/cluster.mesos");

@@ -29,7 +29,7 @@ export async function healthOnHosts(source: string, records?: string): Promise<s
   const services = servicesOf(cluster).map((service) => ({ ...inSync, service, record: service.desired }));
   const relays = new Map(cluster.nodes.map((node) => [node, relay]));
   const status = await probeHosts(
-    { cluster, from: "files", services, problems: [], agents: undefined },
+    { cluster, source: "files", services, problems: [], agents: undefined },
     relays,
     60_000,
   );

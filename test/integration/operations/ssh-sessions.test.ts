@@ -8,7 +8,7 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished, 
 import { plain } from "../../../src/compiler/diagnostics/palette.ts";
 import { sshSettings } from "../../../src/surfaces/cli/ssh-flags.ts";
 import { openSessions } from "../../../src/operations/ssh/sessions.ts";
-import type { Shell } from "../../../src/compiler/shell.ts";
+import type { CliContext } from "../../../src/compiler/cli-context.ts";
 import { closeLabs, openLab } from "../../e2e/boot/lab.ts";
 import { mesosc } from "../../helpers/cli.ts";
 import { temporaryFolder } from "../../helpers/folder.ts";
@@ -83,10 +83,10 @@ describe.skipIf(lacks(...bootedHosts, "openssh", "sudo"))("SSH sessions", () => 
   });
   beforeEach(async () => void (await onHost(": >/mnt/log; : >/mnt/attempts")));
 
-  function connect(flags: object = {}, more: Partial<Shell> = {}) {
+  function connect(flags: object = {}, more: Partial<CliContext> = {}) {
     const stream = { palette: plain, terminal: "no terminal", write: () => undefined } as const;
-    const shell = { results: stream, messages: stream, folder, environment, readStandardInput: () => "", ...more };
-    const sessions = openSessions(sshSettings({ sshConfig: "ssh config", ...flags }, shell), shell);
+    const cli = { stdout: stream, stderr: stream, folder, environment, readStandardInput: () => "", ...more };
+    const sessions = openSessions(sshSettings({ sshConfig: "ssh config", ...flags }, cli), cli);
     onTestFinished(() => sessions.close());
     const outcome = async (script: string, name: string = host, seconds = 60): Promise<string> => {
       const result = await sessions.run({ name, destination: name, input: [Buffer.from(script)], seconds });

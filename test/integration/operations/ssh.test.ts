@@ -4,7 +4,7 @@ import { chmodSync, existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { plain } from "../../../src/compiler/diagnostics/palette.ts";
-import type { Shell } from "../../../src/compiler/shell.ts";
+import type { CliContext } from "../../../src/compiler/cli-context.ts";
 import { sshSettings } from "../../../src/surfaces/cli/ssh-flags.ts";
 import { runOverSsh } from "../../../src/operations/ssh/run-scripts.ts";
 import { mesosc } from "../../helpers/cli.ts";
@@ -116,10 +116,10 @@ describe.skipIf(lacks(...bootedHosts, "openssh", "sudo"))("over SSH", () => {
   async function runScript(script: string, destinations: readonly string[], flags: object = {}) {
     let progress = "";
     const stream = { palette: plain, terminal: "terminal", write: (text: string) => void (progress += text) } as const;
-    const shell: Shell = { results: stream, messages: stream, folder, environment, readStandardInput: () => "" };
-    const settings = sshSettings({ sshConfig: "ssh_config", deadline: "600", ...flags }, shell);
+    const cli: CliContext = { stdout: stream, stderr: stream, folder, environment, readStandardInput: () => "" };
+    const settings = sshSettings({ sshConfig: "ssh_config", deadline: "600", ...flags }, cli);
     const scripts = destinations.map((name) => ({ name, destination: name, interpreter: "sh" as const, script }));
-    const results = await runOverSsh(scripts, settings, shell, "Testing");
+    const results = await runOverSsh(scripts, settings, cli, "Testing");
     const outcomes = results.map((each) => (each.kind === "output" ? each.stdout.toString() : each.reason));
     return { outcomes, progress };
   }

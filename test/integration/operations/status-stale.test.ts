@@ -5,7 +5,7 @@ import { assert, describe, expect, test } from "vitest";
 import { plain } from "../../../src/compiler/diagnostics/palette.ts";
 import { locationOf } from "../../../src/compiler/output/output-location.ts";
 import { judgeCheckout, type Verdict } from "../../../src/operations/rollout/staleness.ts";
-import type { Shell } from "../../../src/compiler/shell.ts";
+import type { CliContext } from "../../../src/compiler/cli-context.ts";
 import { analyzeWithoutCertificates } from "../../../src/surfaces/cli/analyze-files.ts";
 import { mesosc } from "../../helpers/cli.ts";
 import { temporaryFolder } from "../../helpers/folder.ts";
@@ -39,7 +39,7 @@ interface Situation {
   /** Who has deployed the cluster file; by default, this user. */
   readonly by?: string;
   readonly isEdited?: boolean;
-  readonly variables?: Shell["environment"];
+  readonly variables?: CliContext["environment"];
   readonly hasProblems?: boolean;
   readonly facts?: (history: string) => readonly string[];
 }
@@ -53,14 +53,14 @@ async function verdictAfter(situation: Situation): Promise<Verdict> {
   assert.isEmpty(stderr);
   if (isEdited) writeFileSync(join(folder, "cluster.mesos"), source.replace("tls =", "maxClientCnxns = 9  tls ="));
   const stream = { palette: plain, terminal: "no terminal", write: () => undefined } as const;
-  const streams = { results: stream, messages: stream, readStandardInput: () => "" };
-  const shell: Shell = { ...streams, folder, environment: { ...environment, ...variables } };
-  const analysis = await analyzeWithoutCertificates(shell, "cluster.mesos", {});
+  const streams = { stdout: stream, stderr: stream, readStandardInput: () => "" };
+  const cli: CliContext = { ...streams, folder, environment: { ...environment, ...variables } };
+  const analysis = await analyzeWithoutCertificates(cli, "cluster.mesos", {});
   assert(analysis.checked !== undefined);
   const history = `history ${stdout.trim()}`;
   const facts = new Map([["z1", situation.facts?.(history) ?? ["record zookeeper c 0123abcd", history]]]);
-  const output = locationOf(shell, "out");
-  return judgeCheckout({ analysis, cluster: analysis.checked, output, facts, hasProblems }, shell);
+  const output = locationOf(cli, "out");
+  return judgeCheckout({ analysis, cluster: analysis.checked, output, facts, hasProblems }, cli);
 }
 
 const current = { stale: "", warnings: [] };

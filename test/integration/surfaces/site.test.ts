@@ -9,7 +9,7 @@ import { visit, type Visit } from "../../helpers/browser.ts";
 import { temporaryFolder } from "../../helpers/folder.ts";
 import { layoutFaults, layoutFaultsOfPages } from "../../helpers/layout.ts";
 import { waitTimeout } from "../../helpers/timeouts.ts";
-import { composeFile, zooCfg } from "../../helpers/plain-files.ts";
+import { composeFile, zooCfg } from "../../helpers/daemon-files.ts";
 import { lacks } from "../../helpers/needs.ts";
 
 const root = join(import.meta.dirname, "../../..");

@@ -15,7 +15,7 @@ const layers = [
   "grammar",
   "src/support",
   ...inside("src/compiler", "text diagnostics syntax catalog targets settings model link record checks generate"),
-  ...inside("src/compiler", "codes.generated.ts reporting.ts analysis.ts workspace emit shell.ts output"),
+  ...inside("src/compiler", "codes.generated.ts reporting.ts analysis.ts workspace emit cli-context.ts output"),
   "src/formatter",
   ...inside("src/readers", "records hosts import lint"),
   ...inside("src/operations", "runtime-files.ts state clients certs ports export preflight plan deploy backup logs"),
@@ -208,17 +208,17 @@ describe("the compiler's commands", () => {
 
   test("every file in src/compiler is used by `check` of a cluster file, or by `compile`", () => {
     const used = new Set([
-      ...followImports("check.ts", `${cli}/check-plain-files.ts`).reached,
+      ...followImports("check.ts", `${cli}/check-daemon-files.ts`).reached,
       ...followImports("compile.ts").reached,
     ]);
     expect(files.filter((file) => file.startsWith("src/compiler/") && !used.has(file))).toEqual([]);
   });
 
   test("check.ts loads the readers on demand, for files other than cluster files and for an output directory of mesosc 0.1.0", () => {
-    expect(followImports("check.ts", `${cli}/check-plain-files.ts`).stoppedAt).toEqual([
+    expect(followImports("check.ts", `${cli}/check-daemon-files.ts`).stoppedAt).toEqual([
       "dynamic import of src/readers/compat/hosts/stores/recover-node.ts",
     ]);
-    const uses = imports.filter((each) => targetOf(each) === `${cli}/check-plain-files.ts`);
+    const uses = imports.filter((each) => targetOf(each) === `${cli}/check-daemon-files.ts`);
     expect(new Set(uses.map(({ kind }) => kind))).toEqual(new Set(["dynamic"]));
   });
 

@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { temporaryFolder } from "../../helpers/folder.ts";
 import { mesosc } from "../../helpers/cli.ts";
-import { zooCfg } from "../../helpers/plain-files.ts";
+import { zooCfg } from "../../helpers/daemon-files.ts";
 import { invalidCluster, validCluster } from "../surfaces/cli/cluster-files.ts";
 
 const text = readFileSync(new URL("../../../.pre-commit-hooks.yaml", import.meta.url), "utf8");

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { check } from "../../../src/surfaces/library/api.ts";
 import { check as checkInBrowser } from "../../../src/surfaces/library/browser.ts";
 import { temporaryFolder } from "../../helpers/folder.ts";
-import { basicSettings, checkFiles, composeFile, zooCfg, type Files } from "../../helpers/plain-files.ts";
+import { basicSettings, checkFiles, composeFile, zooCfg, type Files } from "../../helpers/daemon-files.ts";
 
 const even = zooCfg(["a", "b"]);
 

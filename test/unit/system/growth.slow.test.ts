@@ -2,7 +2,7 @@
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { runAsync } from "../../helpers/installed.ts";
-import { basicSettings } from "../../helpers/plain-files.ts";
+import { basicSettings } from "../../helpers/daemon-files.ts";
 
 /** Counts executed code blocks, because elapsed time would depend on the machine and its load. */
 const counter = join(import.meta.dirname, "../../helpers/count-work.mjs");

@@ -6,7 +6,7 @@ import { describe, fullText } from "../describe.ts";
 import { fileRange } from "../file-range.ts";
 import { listRepetitions } from "../repetitions.ts";
 import { sortDiagnostics } from "../sort.ts";
-import { visible } from "../visible.ts";
+import { escapeControls } from "../escape-controls.ts";
 
 const commands: Readonly<Record<Severity, string>> = { error: "error", warning: "warning", information: "notice" };
 
@@ -56,7 +56,7 @@ function logLine(diagnostic: Diagnostic): string {
     .filter((part) => part !== undefined)
     .join("; ");
   const head = diagnostic.allowed === undefined ? severity : "allowed";
-  return visible(`${head}[${code}] ${file}:${range.start.line}:${range.start.column}: ${words}`);
+  return escapeControls(`${head}[${code}] ${file}:${range.start.line}:${range.start.column}: ${words}`);
 }
 
 function escapeData(text: string): string {

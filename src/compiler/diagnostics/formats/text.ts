@@ -12,7 +12,7 @@ import { listRepetitions } from "../repetitions.ts";
 import { snippetRows, type Pointer } from "../snippet.ts";
 import { sortDiagnostics } from "../sort.ts";
 import { findSourcePasswords } from "../source-passwords.ts";
-import { visible } from "../visible.ts";
+import { escapeControls } from "../escape-controls.ts";
 
 /** All unsuppressed diagnostics, the allowed changes, and a summary line (`2 errors, 1 warning`). Empty if there are none. */
 export function printText(diagnostics: readonly Diagnostic[], palette: Palette = plain): string {
@@ -54,7 +54,7 @@ function printLine(diagnostic: Diagnostic, palette: Palette): string {
   const { code, severity, message } = describe(diagnostic);
   const head =
     diagnostic.allowed === undefined ? palette[severity](`${severity}[${code}]`) : palette.aside(`allowed[${code}]`);
-  return `${head}: ${visible(message)} ${palette.frame(`(${startOf(diagnostic.span)})`)}`;
+  return `${head}: ${escapeControls(message)} ${palette.frame(`(${startOf(diagnostic.span)})`)}`;
 }
 
 /** One diagnostic in its frame; ends in a newline. */
@@ -79,14 +79,14 @@ export function printDiagnostic(
   const gutter = " ".repeat(String(Math.max(0, ...numbers)).length);
   const framed = (number: string, bar: string, text: string) => `${palette.frame(number + bar)} ${text}`.trimEnd();
   const lines = [
-    `${palette[severity](`${severity}[${code}]`)}${palette.strong(`: ${visible(message)}`)}`,
+    `${palette[severity](`${severity}[${code}]`)}${palette.strong(`: ${escapeControls(message)}`)}`,
     ...snippets.flatMap(({ position: start, rows }) => [
       framed(gutter, "┌─", start),
       ...rows.map((row) =>
         framed(String(row.number ?? "").padStart(gutter.length), row.gap === true ? "·" : "│", row.text),
       ),
     ]),
-    ...(repetitions === undefined ? [] : [framed(gutter, "=", visible(repetitions))]),
+    ...(repetitions === undefined ? [] : [framed(gutter, "=", escapeControls(repetitions))]),
     ...framedText("help", help, gutter, palette),
     ...framedText("note", note, gutter, palette),
   ];
@@ -96,7 +96,7 @@ export function printDiagnostic(
 /** `cluster.mesos:14:12`. */
 function startOf({ source, start }: Span): string {
   const { line, column } = position(source, start);
-  return `${visible(source.uri)}:${line}:${column}`;
+  return `${escapeControls(source.uri)}:${line}:${column}`;
 }
 
 /** The help or the note, with all lines aligned. */
@@ -104,7 +104,7 @@ function framedText(title: "help" | "note", text: string | undefined, gutter: st
   return (text?.split("\n") ?? []).map((line, index) => {
     const head =
       index === 0 ? `${palette.frame(`${gutter}=`)} ${palette.aside(`${title}:`)}` : " ".repeat(gutter.length + 7);
-    return `${head} ${visible(line)}`.trimEnd();
+    return `${head} ${escapeControls(line)}`.trimEnd();
   });
 }
 

@@ -6,7 +6,7 @@
 //     server-hosts.ts   lists the present and former servers   zk1, zk2 and zk3
 //     find-copies.ts    lists the copies on each host          on zk1, data up to 0x100000063 and a backup up to 0x100000005
 //     recommend.ts      ranks the copies                       both are the ensemble's `own`, and the server's data is newer
-//     this file         judges the ensemble                    it is "down", so that data is `recommended`
+//     this file         determines the ensemble's health       it is "down", so that data is `recommended`
 //     plan.ts           plans the restore of the chosen copy
 import { formatList, pluralize } from "../../../compiler/diagnostics/wording.ts";
 import { joinNames } from "../../../compiler/link/names/collapse-ranges.ts";

@@ -4,7 +4,7 @@ import { clientRecords } from "../../../compiler/record/client-records.ts";
 import { nodeRecord } from "../../../compiler/record/record-of.ts";
 import type { ClientRecord, NodeRecord } from "../../../compiler/record/record.ts";
 import { sessionChanges } from "../../plan/clients/sessions.ts";
-import type { Servers } from "../../plan/clients/timeline.ts";
+import type { RoleSnapshot } from "../../plan/clients/timeline.ts";
 import { earlierClient } from "../../clients/deployed-clients.ts";
 
 export interface DeclaredClient {
@@ -41,7 +41,7 @@ export function declaredClients(
 }
 
 /** Servers are identified by their addresses, because a new host usually takes the node name of a lost one. */
-function serversIn(nodes: readonly NodeRecord[], { name: role, target }: Ensemble): Servers {
+function serversIn(nodes: readonly NodeRecord[], { name: role, target }: Ensemble): RoleSnapshot {
   return nodes
     .filter(({ unreached }) => unreached === undefined)
     .flatMap(({ name, address = name, services }) =>

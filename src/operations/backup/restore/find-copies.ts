@@ -1,17 +1,14 @@
 // Builds the scripts that list, check and fetch the copies of an ensemble's data on one host, and parses their output.
 // src/runtime/host/copies/copies.sh defines their commands, which print blocks of key=value lines.
-//
-// A copy is a server's current data, a backup, or data that a restore or a resync has moved `aside`. Its data ID is a label that
-// the servers store with their data, and that tells the histories of different ensembles apart.
 import { parseBlock, type Block } from "../listing.ts";
 import { sha256 } from "../../../compiler/emit/digest.ts";
 import { quoteShell } from "../../../compiler/generate/quote/shell.ts";
 import { hostScript } from "../../runtime-files.ts";
 import { joinTexts, mapText, Secret, type Text } from "../../../support/secret.ts";
-import type { Copy } from "./recommend.ts";
+import type { DataCopy } from "./recommend.ts";
 import type { ServerHost } from "./server-hosts.ts";
 
-export interface FoundCopy extends Copy {
+export interface FoundCopy extends DataCopy {
   /** The directory with the transaction logs. Undefined for a backup. */
   readonly logs?: string | undefined;
   /** For a backup: the node that took it, and when. */
@@ -19,11 +16,11 @@ export interface FoundCopy extends Copy {
   /** By the host's clock. */
   readonly ageSeconds?: number | undefined;
   /** Set once ZooKeeper's code was asked to load it. */
-  readonly check?: Check | undefined;
+  readonly check?: LoadCheck | undefined;
 }
 
-export interface Check {
-  /** `limited` data is intact, but exceeds `jute.maxbuffer`. */
+export interface LoadCheck {
+  /** "limited" data is intact, but exceeds `jute.maxbuffer`. */
   readonly verdict: "yes" | "no" | "limited" | "unknown";
   readonly reason: string;
   /** The zxid of the snapshot to pack. Empty for the newest one. */
@@ -191,7 +188,7 @@ export function parseZxid(text: string | undefined): bigint | undefined {
   return text !== undefined && hexadecimalZxid.test(text) ? BigInt(text) : undefined;
 }
 
-export function parseCheck(output: string): Check {
+export function parseCheck(output: string): LoadCheck {
   const block = parseBlocks(output).find((each) => each.has("verdict"));
   const verdict = (["yes", "no", "limited"] as const).find((each) => each === block?.get("verdict")) ?? "unknown";
   const snapshot = decimalZxid.exec(block?.get("snapshot") ?? "")?.[0] ?? "";

@@ -1,6 +1,6 @@
 // Prints the copies of an ensemble's data as text: the servers, a numbered list, and the advice.
 import type { Palette } from "../../../compiler/diagnostics/palette.ts";
-import { visible } from "../../../compiler/diagnostics/visible.ts";
+import { escapeControls } from "../../../compiler/diagnostics/escape-controls.ts";
 import { alignColumns } from "../../../compiler/text/columns.ts";
 import { formatAgo } from "../amounts.ts";
 import type { CopiesJson, CopyJson } from "./copies-json.ts";
@@ -22,21 +22,21 @@ export function printCopies(json: CopiesJson, palette: Palette): string {
   const servers = hosts.map(({ host, state, problems }) => {
     const hasData = copies.some((copy) => copy.host === host && copy.kind === "server");
     const detail = problems.length > 0 ? `: ${problems.join("; ")}` : hasData ? "" : ", and has no data";
-    return [host, states[state] + detail].map(visible);
+    return [host, states[state] + detail].map(escapeControls);
   });
   const rows = copies.map((copy, index) => [
     String(index + 1),
     copy.zxid ?? "unknown",
     copy.time === null ? "unknown" : `${copy.time} (${formatAgo(copy.ageSeconds ?? 0)})`,
     kindOf(copy, unfinished),
-    visible(copy.copy),
+    escapeControls(copy.copy),
   ]);
   const [heading = "", ...lines] = alignColumns([["#", "LAST ZXID", "TIME", "KIND", "COPY"], ...rows]);
   const list = copies.flatMap((copy, index) => {
     const line = lines[index] ?? "";
     const row = copy.copy === recommended ? palette.strong(`* ${line}`) : `  ${line}`;
     const indent = " ".repeat(String(copies.length).length + 4);
-    return copy.damage === null ? [row] : [row, indent + palette.warning(visible(`^ ${copy.damage}`))];
+    return copy.damage === null ? [row] : [row, indent + palette.warning(escapeControls(`^ ${copy.damage}`))];
   });
   const isPartial = health === "down" && hosts.some(({ state }) => state === "unreachable");
   const verdict = isPartial ? "is down on the hosts that can be read" : healths[health];
@@ -44,7 +44,7 @@ export function printCopies(json: CopiesJson, palette: Palette): string {
   return paragraphs([
     [palette.strong(title), ...alignColumns(servers).map((line) => `  ${line}`)],
     ...(copies.length === 0 ? [] : [[`  ${heading}`, ...list]]),
-    advice.map((line, index) => (index === 0 ? palette.strong(visible(line)) : visible(line))),
+    advice.map((line, index) => (index === 0 ? palette.strong(escapeControls(line)) : escapeControls(line))),
   ]);
 }
 

@@ -1,14 +1,14 @@
 // Prints the plan of a restore as text: the backup, the steps and their consequences.
 import type { Palette } from "../../../compiler/diagnostics/palette.ts";
-import { visible } from "../../../compiler/diagnostics/visible.ts";
+import { escapeControls } from "../../../compiler/diagnostics/escape-controls.ts";
 import { joinNames } from "../../../compiler/link/names/collapse-ranges.ts";
 import { alignColumns } from "../../../compiler/text/columns.ts";
 import { formatAgo, formatSize } from "../amounts.ts";
 import type { RestoreJson } from "./restore-json.ts";
 import { paragraphs } from "../../../support/wrap.ts";
 
-/** A review of the hosts states the steps, the loss and the downtime itself, and the summary lists the declared clients. */
-export function printRestore(restore: RestoreJson, palette: Palette, { precedesReview = false } = {}): string {
+/** With `omitsSteps`, the executor's dry run prints the steps, the loss and the downtime, and its summary lists the clients. */
+export function printRestore(restore: RestoreJson, palette: Palette, { omitsSteps = false } = {}): string {
   const { cluster, ensemble, backup, steps, clients } = restore;
   const origin = restore.clone ? ` of ensemble ${backup.ensemble} in cluster ${backup.cluster}` : "";
   const server = ["server", `${backup.node}${origin}, version ${backup.version}, last zxid ${backup.zxid}`];
@@ -27,8 +27,8 @@ export function printRestore(restore: RestoreJson, palette: Palette, { precedesR
   const stale = `${backup.node} was stopped or had no quorum during the backup, so earlier writes may be lost too.`;
   const stopped = `${backup.node} was stopped during the backup. If corrupt data stopped it, use an earlier backup.`;
   const notes = [...(backup.stale ? [stale] : []), ...(backup.stopped ? [stopped] : []), ...(restore.warnings ?? [])];
-  const losses = precedesReview && !restore.clone ? [] : [loss];
-  const warnings = [...losses, ...notes].map((line) => palette.warning(visible(line)));
+  const losses = omitsSteps && !restore.clone ? [] : [loss];
+  const warnings = [...losses, ...notes].map((line) => palette.warning(escapeControls(line)));
   const restarts = clients.map(({ service, nodes, effect }) => `${service} on ${joinNames(nodes)}: ${effect}`);
   const declared = (restore.declaredClients ?? []).map(({ name, action }) => `${name}: ${action}`);
   const stepLines = [palette.strong("Steps:"), ...indented(steps.map(({ text }, index) => `${index + 1}. ${text}`))];
@@ -40,7 +40,7 @@ export function printRestore(restore: RestoreJson, palette: Palette, { precedesR
   ];
   return paragraphs([
     [palette.strong(`Restore ensemble ${ensemble} in cluster ${cluster}:`), ...indented(alignColumns(facts))],
-    ...(precedesReview ? [warnings, serviceLines] : [stepLines, [...warnings, restore.downtime], clientLines]),
+    ...(omitsSteps ? [warnings, serviceLines] : [stepLines, [...warnings, restore.downtime], clientLines]),
   ]);
 }
 
@@ -50,5 +50,5 @@ function loadingOf({ loadable, loadProblem }: RestoreJson["backup"]): string {
 }
 
 function indented(lines: readonly string[]): readonly string[] {
-  return lines.map((line) => `  ${visible(line)}`);
+  return lines.map((line) => `  ${escapeControls(line)}`);
 }

@@ -27,11 +27,11 @@ export function confirmation({ sha256 }: RestoreArchive): string {
   return `mesosc_confirm_restore=${sha256.slice(0, 12)}`;
 }
 
-/** `project` is the result of `executorProject`. Write both to the cluster's usual output directory with `ansibleOutput`. */
-export function withRestore(project: AnsibleParts, plan: RestorePlan, archive: RestoreArchive): AnsibleParts {
-  const facts = `${JSON.stringify({ ...plan, archive } satisfies RestoreFile, undefined, 1)}\n`;
-  const files = [outputFile(restorePlaybook, playbookText(plan)), outputFile("restore.json", facts)];
-  return { ...project, playbook: [...project.playbook, ...files] };
+/** `parts` is the result of `executorProject`. Write both to the cluster's usual output directory with `ansibleOutput`. */
+export function withRestore(parts: AnsibleParts, plan: RestorePlan, archive: RestoreArchive): AnsibleParts {
+  const json = `${JSON.stringify({ ...plan, archive } satisfies RestoreFile, undefined, 1)}\n`;
+  const files = [outputFile(restorePlaybook, playbookText(plan)), outputFile("restore.json", json)];
+  return { ...parts, playbook: [...parts.playbook, ...files] };
 }
 
 /** As in src/runtime/executor/mesosc_rollout/restore/undo.py. */

@@ -5,7 +5,7 @@
 // zk2's is `foreign`, however high its zxid is.
 
 /** A server's current data, data that was moved aside, or a backup. */
-export interface Copy {
+export interface DataCopy {
   /** A node's name, or the address of a former server. */
   readonly host: string;
   /** Of the archive, or of the directory with the snapshots. */
@@ -33,21 +33,21 @@ export interface Copy {
  */
 export type Origin = "own" | "replaced" | "foreign" | "unknown";
 
-export type RankedCopy<Found extends Copy = Copy> = Found & { readonly origin: Origin };
+export type RankedCopy<T extends DataCopy = DataCopy> = T & { readonly origin: Origin };
 
-export interface Recommendation<Found extends Copy = Copy> {
+export interface Recommendation<T extends DataCopy = DataCopy> {
   /** Newest first. Foreign copies are last, because their transaction IDs aren't comparable. */
-  readonly copies: readonly RankedCopy<Found>[];
+  readonly copies: readonly RankedCopy<T>[];
   /** Undefined if no intact copy is known to be the ensemble's. */
-  readonly recommended: RankedCopy<Found> | undefined;
+  readonly recommended: RankedCopy<T> | undefined;
 }
 
 /**
  * Transaction IDs order the copies of one history, also across restores, because each restore begins a later epoch.
  * The executor ranks the members' data by the same rules (fixtures/data-order.json).
  */
-export function recommend<Found extends Copy>(candidates: readonly Found[]): Recommendation<Found> {
-  const originOf = originsIn(candidates);
+export function recommend<T extends DataCopy>(candidates: readonly T[]): Recommendation<T> {
+  const originOf = createOriginClassifier(candidates);
   const copies = candidates.map((copy) => ({ ...copy, origin: originOf(copy) })).toSorted(newestFirst);
   return { copies, recommended: copies.find(isUsable) };
 }
@@ -59,7 +59,7 @@ export function isUsable({ origin, kind, zxid, damage }: RankedCopy): boolean {
   );
 }
 
-export function operandOf({ host, path }: Pick<Copy, "host" | "path">): string {
+export function operandOf({ host, path }: Pick<DataCopy, "host" | "path">): string {
   return `${host}:${path}`;
 }
 
@@ -84,7 +84,7 @@ function newestFirst(left: RankedCopy, right: RankedCopy): number {
 }
 
 /** Determines the ensemble's data ID from its servers and its latest backup, and classifies each copy by it. */
-function originsIn(copies: readonly Copy[]): (copy: Copy) => Origin {
+function createOriginClassifier(copies: readonly DataCopy[]): (copy: DataCopy) => Origin {
   const servers = copies.filter(({ kind, isUnmanaged }) => kind === "server" && !isUnmanaged);
   const unmanagedBackups = findUnmanagedBackups(copies);
   const backups = copies.filter((copy) => copy.kind === "backup" && !unmanagedBackups.has(copy));
@@ -121,10 +121,10 @@ function originsIn(copies: readonly Copy[]): (copy: Copy) => Origin {
 }
 
 /**
- * The backups without an ID that may have been taken from an unmanaged server's data, and so are as doubtful as that data. If no
- * copy has an ID, none is doubted: each backup names this ensemble, and there is no better evidence.
+ * The backups without an ID that may have been taken from an unmanaged server's data, and so are as uncertain as that data. If no
+ * copy has an ID, the result is empty: each backup names this ensemble, and there is no better evidence.
  */
-function findUnmanagedBackups(copies: readonly Copy[]): ReadonlySet<Copy> {
+function findUnmanagedBackups(copies: readonly DataCopy[]): ReadonlySet<DataCopy> {
   const unidentified = copies.filter(({ dataId }) => dataId === undefined);
   if (unidentified.length === copies.length) return new Set();
   const unmanagedData = unidentified.filter(({ isUnmanaged }) => isUnmanaged);
@@ -134,14 +134,14 @@ function findUnmanagedBackups(copies: readonly Copy[]): ReadonlySet<Copy> {
 }
 
 /** Whether the data can be a later state of the backup: on the same host, in the same epoch, and not behind it. */
-function mayContinue({ host, zxid }: Copy, backup: Copy): boolean {
+function mayContinue({ host, zxid }: DataCopy, backup: DataCopy): boolean {
   if (host !== backup.host) return false;
   if (zxid === undefined || backup.zxid === undefined) return true;
   return zxid >= backup.zxid && epochOf(zxid) === epochOf(backup.zxid);
 }
 
 /** The ID of the latest restore, which a server that missed it lacks, or else the ensemble's own, or else the most frequent ones. */
-function likeliestIds(copies: readonly Copy[]): readonly string[] {
+function likeliestIds(copies: readonly DataCopy[]): readonly string[] {
   const ids = copies.flatMap(({ dataId }) => dataId ?? []);
   const distinct = [...new Set(ids)];
   const ownIds = new Set(copies.filter(({ hasOwnId }) => hasOwnId).map(({ dataId }) => dataId));
@@ -156,7 +156,7 @@ function likeliestIds(copies: readonly Copy[]): readonly string[] {
 const clockTolerance = 10 * 60 * 1000;
 
 /** In one history, a transaction with a higher ID isn't older. */
-function contradicts(lower: Copy, higher: Copy): boolean {
+function contradicts(lower: DataCopy, higher: DataCopy): boolean {
   if (lower.zxid === undefined || higher.zxid === undefined || lower.zxid >= higher.zxid) return false;
   return lower.time !== undefined && higher.time !== undefined && lower.time > higher.time + clockTolerance;
 }

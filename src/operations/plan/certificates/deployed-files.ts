@@ -1,8 +1,8 @@
-// Finds the deployed keys and truststores in the certificate directory, because records have only their digests.
+// Finds the deployed keys and truststores in the certificate directory, because the state file has only their digests.
 //
-// A record is the stored configuration of a service. Its digests of secrets are computed with a random key, the digest key,
-// which a checkout may lack. With `tls = true`, its field `ca` also has IDs of the trusted CAs, which need no key. Commas
-// separate the CAs of one truststore, and spaces separate truststores that differ.
+// The digests of secrets are computed with a random key, which a checkout may lack. With `tls = true`, `ServiceRecord.ca` also
+// has IDs of the trusted CAs, which need no key. Commas separate the CAs of one truststore, and spaces separate truststores that
+// differ.
 import type { CompilerHost } from "../../../compiler/link/values/compiler-host.ts";
 import type { Cluster } from "../../../compiler/model/cluster.ts";
 import type { ServiceChange } from "../../../readers/records/compare.ts";

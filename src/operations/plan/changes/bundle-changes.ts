@@ -1,5 +1,5 @@
 // Finds the bundles of node-level files that a rollout adds, changes or removes. None of that restarts a service.
-import { visible } from "../../../compiler/diagnostics/visible.ts";
+import { escapeControls } from "../../../compiler/diagnostics/escape-controls.ts";
 import { bundleRecord, bundlesOn } from "../../../compiler/generate/bundles.ts";
 import { servicesOn } from "../../../compiler/generate/node-drafts.ts";
 import type { Bundle } from "../../../compiler/generate/tree.ts";
@@ -147,10 +147,10 @@ export function bundleRows(changes: readonly BundleChange[], services: readonly 
     isFirewall(change) ? describerOf(each.name)(each) : describeSetting(each.name, each);
   const rows = changes.map((change) => ({
     node: change.node,
-    service: visible(change.name),
+    service: escapeControls(change.name),
     ...describeChange(
       change,
-      change.differences.flatMap((each) => describe(change, each).map((line) => visible(line))),
+      change.differences.flatMap((each) => describe(change, each).map((line) => escapeControls(line))),
       reconfigured.has(`${change.node} ${change.service ?? ""}`),
     ),
   }));
@@ -183,7 +183,7 @@ function describeChange(
   if (kind === "added")
     return { lines: [files === "unknown" ? "deployed files unknown" : "new"], effect: "install, no restart" };
   const reason =
-    files === "changed" && isReconfigured ? `new settings of ${visible(service)}` : files && fileReasons[files];
+    files === "changed" && isReconfigured ? `new settings of ${escapeControls(service)}` : files && fileReasons[files];
   const lines = reason === undefined ? settings : [...settings, reason];
   return { lines, effect: `${reloads ? "reload" : "update"}, no restart` };
 }

@@ -1,6 +1,6 @@
 // Reports hidden values: secrets, and other values that records store only as digests, such as the contents of files.
 import { isPasswordKey } from "../../../compiler/diagnostics/source-passwords.ts";
-import { visible } from "../../../compiler/diagnostics/visible.ts";
+import { escapeControls } from "../../../compiler/diagnostics/escape-controls.ts";
 import { formatList } from "../../../compiler/diagnostics/wording.ts";
 import type { Member, Setting } from "../../../compiler/model/cluster.ts";
 import { optionOf } from "../../../compiler/model/member-settings.ts";
@@ -67,7 +67,7 @@ export function sourceSetting({ role, settings }: Member, name: string): Setting
 export function describeNotCompared(all: readonly Omit<NotCompared, "node">[]): readonly string[] {
   const sentence = (reason: string, settings: typeof all): readonly string[] => {
     const names = [...new Set(settings.map(({ service, name }) => `${name} of ${service}`))];
-    return names.length === 0 ? [] : [visible(`Not compared, because ${reason}: ${names.join(", ")}.`)];
+    return names.length === 0 ? [] : [escapeControls(`Not compared, because ${reason}: ${names.join(", ")}.`)];
   };
   const secrets = [...new Set(all.flatMap(({ missing }) => missing))];
   const withoutSecret = all.filter(({ missing }) => missing.length > 0);

@@ -9,7 +9,7 @@ import { isSameValue } from "../../../readers/records/compare-values.ts";
 import { kerberosPart } from "../../../compiler/record/peer-credentials.ts";
 import type { RecordText, RecordValue } from "../../../compiler/record/record.ts";
 import { timingOf, type RequiredChange, type Works } from "./client-change.ts";
-import { appliesTo, type Server, type Servers, type Timeline } from "./timeline.ts";
+import { appliesTo, type Server, type RoleSnapshot, type Timeline } from "./timeline.ts";
 
 /** Undefined if it is unknown, as when a secret is missing. */
 type Answer = boolean | undefined;
@@ -53,7 +53,7 @@ function any(answers: readonly Answer[]): Answer {
 }
 
 /** A client can connect to any server, and doesn't always try another one after a rejection. */
-function everywhere(works: Works<Server>): Works<Servers> {
+function everywhere(works: Works<Server>): Works<RoleSnapshot> {
   return (servers) => {
     const answers = servers.map(works);
     return !answers.includes(false) && (answers.includes(undefined) ? undefined : true);
@@ -68,7 +68,7 @@ export function requires(server: Server, file: "credentials" | "truststore"): bo
 }
 
 /** Compares each server with its counterpart in `sources`, because each node can have its own files. */
-function configuredFor(sources: Servers, works: (server: Server, source: Server) => Answer): Works<Servers> {
+function configuredFor(sources: RoleSnapshot, works: (server: Server, source: Server) => Answer): Works<RoleSnapshot> {
   const byNode = new Map(sources.map((each) => [each.node, each]));
   return everywhere((server) => {
     const source = byNode.get(server.node) ?? sources[0] ?? server;
@@ -82,7 +82,7 @@ export function sessionCredentials(
   old: string | undefined,
   next: string | undefined,
 ): readonly RequiredChange[] {
-  const worksAs = (user: string | undefined, sources: Servers): Works<Servers> =>
+  const worksAs = (user: string | undefined, sources: RoleSnapshot): Works<RoleSnapshot> =>
     user === undefined
       ? everywhere((server) => !requires(server, "credentials"))
       : configuredFor(sources, (server, source) =>
@@ -122,7 +122,7 @@ export function proofChange(
   file: "credentials" | "truststore",
   title: string,
 ): readonly RequiredChange[] {
-  const worksFor = (sources: Servers): Works<Servers> =>
+  const worksFor = (sources: RoleSnapshot): Works<RoleSnapshot> =>
     configuredFor(
       sources,
       (server, source) =>

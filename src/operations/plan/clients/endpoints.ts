@@ -11,7 +11,7 @@ import { clientOf } from "../../../compiler/record/server-address.ts";
 import { memoizeByText } from "../../../support/memoize.ts";
 import { ownLine } from "../changes/observers.ts";
 import { timingOf, type RequiredChange } from "./client-change.ts";
-import { appliesTo, settingText, type Server, type Servers, type Timeline } from "./timeline.ts";
+import { appliesTo, settingText, type Server, type RoleSnapshot, type Timeline } from "./timeline.ts";
 
 export type Purpose = "session" | "api" | "metrics";
 
@@ -25,7 +25,7 @@ export interface Endpoint {
 }
 
 /** The addresses that a client is configured with. Sessions don't list observers. */
-export function endpointsOf(servers: Servers, purpose: Purpose, tls: boolean): readonly Endpoint[] {
+export function endpointsOf(servers: RoleSnapshot, purpose: Purpose, tls: boolean): readonly Endpoint[] {
   const listed = purpose === "session" ? servers.filter(isVoter) : servers;
   // A server can have two listeners with TLS. Its dedicated TLS port comes last, and is preferred.
   return listed.flatMap((server) => listenersOf(server, purpose).findLast((each) => each.tls === tls) ?? []);
@@ -92,7 +92,7 @@ function isClientAddress(address: string, server: Server): boolean {
 }
 
 /** How many of a client's addresses the servers accept. */
-export function countReachable(endpoints: readonly Endpoint[], servers: Servers, purpose: Purpose): number {
+export function countReachable(endpoints: readonly Endpoint[], servers: RoleSnapshot, purpose: Purpose): number {
   const byNode = new Map(endpoints.map((each) => [each.node, each]));
   const isUsed = ({ node, host, isBound, port, tls }: Endpoint): boolean => {
     const used = byNode.get(node);
@@ -112,7 +112,7 @@ export function addressChange(
   const edits = editsBetween(old, next);
   const switchesTls = old.length > 0 && next.length > 0 && old[0]?.tls !== next[0]?.tls;
   if (edits.length === 0 && !switchesTls) return [];
-  const reachesAny = (endpoints: readonly Endpoint[]) => (servers: Servers) =>
+  const reachesAny = (endpoints: readonly Endpoint[]) => (servers: RoleSnapshot) =>
     endpoints.length === 0 || countReachable(endpoints, servers, purpose) > 0;
   // `states` are the servers before the rollout, and after each step.
   const timing = timingOf(states, reachesAny(old), reachesAny(next));

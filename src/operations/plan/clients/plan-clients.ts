@@ -22,7 +22,7 @@ import { addressChange, endpointsOf, isVoter, likelyTls, type Purpose } from "./
 import { withLockouts } from "./lockouts.ts";
 import { sessionChanges } from "./sessions.ts";
 import { staleList, staleListText } from "./stale-lists.ts";
-import { settingText, timelineOf, type Rollout, type Servers, type Timeline } from "./timeline.ts";
+import { settingText, timelineOf, type Rollout, type RoleSnapshot, type Timeline } from "./timeline.ts";
 import { subtractAddresses } from "../../../compiler/catalog/address-ranges.ts";
 import { formatList } from "../../../compiler/diagnostics/wording.ts";
 import { addressKind } from "../../../compiler/model/network/connection-sources.ts";
@@ -115,7 +115,7 @@ const useChanges = memoizeByText((timeline: Timeline, access): readonly Required
   const sample = last[0] ?? first[0];
   if (sample === undefined) return [];
   const title = `\`${sample.service.role ?? sample.service.name}\``;
-  const hasEndpoint = (servers: Servers, tls: boolean): boolean => endpointsOf(servers, purpose, tls).length > 0;
+  const hasEndpoint = (servers: RoleSnapshot, tls: boolean): boolean => endpointsOf(servers, purpose, tls).length > 0;
   const hadTls = likelyTls(timeline, purpose, false);
   const tls = hasEndpoint(last, hadTls) ? hadTls : !hadTls;
   const [old, next] = [endpointsOf(first, purpose, hadTls), endpointsOf(last, purpose, tls)];
@@ -123,7 +123,9 @@ const useChanges = memoizeByText((timeline: Timeline, access): readonly Required
   // If there is also a plaintext port, the client may not use TLS at all.
   const ifUsed = (change: RequiredChange): RequiredChange =>
     hasEndpoint(first, false) ? { ...change, urgency: "verify" } : change;
-  const addressChanges = addressChange(old, next, timeline, purpose, list).map((each) => (hadTls ? ifUsed(each) : each));
+  const addressChanges = addressChange(old, next, timeline, purpose, list).map((each) =>
+    hadTls ? ifUsed(each) : each,
+  );
   if (old.length === 0 || next.length === 0) return addressChanges;
   // ZooKeeper authenticates only sessions.
   if (sample.target.role !== "ensemble") addressChanges.push(...proofChange(timeline, "credentials", title));
@@ -140,7 +142,7 @@ function alertChanges(
   bundles: readonly BundleChange[],
 ): readonly RequiredChange[] {
   if (monitored.length === 0) return [];
-  const inputsOf = (servers: Servers): string => {
+  const inputsOf = (servers: RoleSnapshot): string => {
     const limits = servers.map((server) =>
       server.target.rollout.access?.alertSettings
         ?.map((name) => settingText(server, name) ?? server.service.limits?.[name])
@@ -213,7 +215,9 @@ function blockedSourceActions(
 
 /** Omits the nodes' own addresses, because the steps stop their services first. */
 function lostSources(changes: readonly BundleChange[], nodes: readonly NodeRecord[]): string[] {
-  const nodeAddresses = nodes.flatMap(({ address }) => address ?? []).filter((address) => addressKind(address) !== "name");
+  const nodeAddresses = nodes
+    .flatMap(({ address }) => address ?? [])
+    .filter((address) => addressKind(address) !== "name");
   const byRule = groupBy(
     changes.flatMap(({ differences }) => differences),
     ({ name }) => name,

@@ -18,13 +18,13 @@ export interface Server {
   readonly target: DaemonTarget;
 }
 
-export type Servers = readonly Server[];
+export type RoleSnapshot = readonly Server[];
 
 export interface Timeline {
   /** Indexed by the number of completed steps. */
-  readonly states: readonly Servers[];
-  readonly first: Servers;
-  readonly last: Servers;
+  readonly states: readonly RoleSnapshot[];
+  readonly first: RoleSnapshot;
+  readonly last: RoleSnapshot;
   /** Numbered from 1; 0 if no step opens or closes ports on the role's hosts. */
   readonly openPortsStep: number;
   readonly closePortsStep: number;

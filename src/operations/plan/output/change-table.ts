@@ -1,5 +1,5 @@
 // The table at the top of a plan: the changes for each service, and their effect.
-import { visible } from "../../../compiler/diagnostics/visible.ts";
+import { escapeControls } from "../../../compiler/diagnostics/escape-controls.ts";
 import { formatList } from "../../../compiler/diagnostics/wording.ts";
 import { joinNames } from "../../../compiler/link/names/collapse-ranges.ts";
 import { printSettingName } from "../../../readers/records/setting-name.ts";
@@ -70,7 +70,7 @@ function linesOf(change: PlannedChange): readonly string[] {
 /** The reasons for a restart other than settings. */
 function otherReasons({ previous, files }: PlannedChange): readonly string[] {
   if (previous?.predecessor !== undefined)
-    return [visible(`handover from ${describePredecessor(previous.predecessor)}`)];
+    return [escapeControls(`handover from ${describePredecessor(previous.predecessor)}`)];
   return files === undefined ? [] : [fileReasons[files]];
 }
 

@@ -1,6 +1,6 @@
 // Summarizes the changed settings of a service.
 import { pluralize } from "../../../compiler/diagnostics/wording.ts";
-import { visible } from "../../../compiler/diagnostics/visible.ts";
+import { escapeControls } from "../../../compiler/diagnostics/escape-controls.ts";
 import type { Change } from "../../../readers/records/compare-settings.ts";
 import type { Parts, RecordText, RecordValue, ServerList } from "../../../compiler/record/record.ts";
 import { withoutRole } from "../../../compiler/record/server-address.ts";
@@ -33,7 +33,7 @@ export function describeChanges(planned: PlannedChange): readonly string[] {
   if (changed.length > 1) lines.push(...summarizeServers(changed));
   else lines.push(...changed.flatMap(linesOf));
   lines.push(...describeStores(planned), ...others.flatMap(linesOf));
-  return lines.map((line) => visible(line));
+  return lines.map((line) => escapeControls(line));
 }
 
 /** A server whose role and address both change counts in both lines. */

@@ -23,7 +23,7 @@ import { bundleRows } from "../changes/bundle-changes.ts";
 import { changeTable, type Row } from "./change-table.ts";
 import { manualActionText } from "../steps/citations.ts";
 import { clientSentences } from "../clients/client-change.ts";
-import { visible } from "../../../compiler/diagnostics/visible.ts";
+import { escapeControls } from "../../../compiler/diagnostics/escape-controls.ts";
 import { planJson } from "./plan-json.ts";
 import { blockingDecisions, type Plan } from "../plan.ts";
 import { kindOf } from "../steps/step-kinds.ts";
@@ -75,7 +75,7 @@ function printText(plan: Plan, width: number): string {
     section(["Steps"], steps),
     textClients(plan, width),
     section(["Manual actions outside the cluster file"], listItems(outside, width)),
-    plan.abandoned.map((each) => visible(`Warning: ${abandonedDataText(each)}`)),
+    plan.abandoned.map((each) => escapeControls(`Warning: ${abandonedDataText(each)}`)),
     [totals(plan), ...notes(plan)],
   ]);
 }
@@ -107,7 +107,7 @@ function adviseClients(
 
 /** The items line up with the numbered steps. */
 export function listItems(texts: Lines, width: number): Lines {
-  return texts.flatMap((text) => wrapRow("   -  ", visible(text), width));
+  return texts.flatMap((text) => wrapRow("   -  ", escapeControls(text), width));
 }
 
 export function rowsOf({ changes, bundles }: Plan): readonly Row[] {

@@ -1,5 +1,4 @@
 // The backups that precede an upgrade, a data move, a membership change or a removal.
-// A group is the services of one role, which are rolled out together.
 import { backupOf } from "../../../compiler/model/backup.ts";
 import type { Cluster, Ensemble, Member, Role } from "../../../compiler/model/cluster.ts";
 import { stateDirectoriesOf } from "../../../compiler/model/state-directories.ts";

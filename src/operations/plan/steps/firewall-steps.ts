@@ -2,8 +2,7 @@
 // The playbook derives the same two steps from the hosts (mesosc_rollout/decisions/firewall.py), so that it needs no state file.
 //
 // If z4 replaces z3, the ports open on z1 to z4, and after the services' steps they close on z1, z2 and z4. In between, the hosts
-// have temporary rules, which admit both the old and the new connections. A `BundleChange` here is the change of one host's
-// firewall.
+// have temporary rules, which admit both the old and the new connections.
 import { membersOn, type Cluster } from "../../../compiler/model/cluster.ts";
 import { covers, isFirewall, temporaryRules } from "../../../compiler/record/firewall-rules.ts";
 import { memoizeText } from "../../../support/memoize.ts";

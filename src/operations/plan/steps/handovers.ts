@@ -31,7 +31,9 @@ export function handoverText(handovers: readonly Handover[], nodeNames: (names: 
     const verb = predecessor.kind === "process" ? "stop" : "stop and disable";
     return `${verb} ${describePredecessor(predecessor, codeSpan)}`;
   });
-  return [...actions].map(([action, withAction]) => `${action} on ${nodeNames(withAction.map(({ node }) => node))}`).join(", and ");
+  return [...actions]
+    .map(([action, withAction]) => `${action} on ${nodeNames(withAction.map(({ node }) => node))}`)
+    .join(", and ");
 }
 
 export function bootEntryActions(changes: readonly PlannedChange[]): readonly ManualAction[] {

@@ -33,7 +33,12 @@ export function hasVoters(kind: RoleKind): boolean {
 export function votersByGroup({ roles }: Cluster): ReadonlyMap<string, readonly string[]> {
   const members = roles.filter(({ kind }) => hasVoters(kind)).flatMap((role) => role.members);
   const voters = members.filter(({ observer }) => !observer);
-  return new Map([...groupBy(voters, groupOfMember)].map(([group, groupVoters]) => [group, groupVoters.map(({ node }) => node.name)]));
+  return new Map(
+    [...groupBy(voters, groupOfMember)].map(([group, groupVoters]) => [
+      group,
+      groupVoters.map(({ node }) => node.name),
+    ]),
+  );
 }
 
 /** `voters` are the group's voters after the change. */

@@ -29,8 +29,11 @@ import { dataVersion } from "../../../compiler/catalog/newer-version.ts";
 import { PemFile } from "../certificates/pem-file.ts";
 import { storesOf } from "../../../compiler/record/tls-stores.ts";
 
-/** The rules for the change of one service. `all` are the changes of the whole cluster. */
-export function transitionRulesFor(change: PlannedChange, all: readonly PlannedChange[]): readonly TransitionRule[] {
+/** The rules for the change of one service. */
+export function transitionRulesFor(
+  change: PlannedChange,
+  allChanges: readonly PlannedChange[],
+): readonly TransitionRule[] {
   if (change.kind === "added" || change.kind === "removed") return [];
   const versions = versionsOf(change);
   const changed = new Set(change.changes.flatMap((each) => namesOf(each, change.target)));
@@ -39,7 +42,8 @@ export function transitionRulesFor(change: PlannedChange, all: readonly PlannedC
     // A `refused` service can't restart with the change, and is replaced by a new one. It needs no rules other than the drain.
     if (!changed.has(triggerSetting) || (change.kind === "refused" && rule.drains !== true)) continue;
     if (!coversVersions(rule, versions)) continue;
-    if (!isTriggered(rule, option, changesOf(change, triggerSetting)) || !meetsConditions(rule, change, all)) continue;
+    if (!isTriggered(rule, option, changesOf(change, triggerSetting)) || !meetsConditions(rule, change, allChanges))
+      continue;
     needed.push(withVersions(rule, `${versions.before} ${versions.after}`));
   }
   return needed;
@@ -57,30 +61,30 @@ function isTriggered(rule: TransitionRule, option: OptionFacts, changes: readonl
  * Checks the rule's conditions on other options and other services. `if` names an option that must have been true, `unless` one
  * that must not change, and `with` one that must change too, possibly in another daemon.
  */
-function meetsConditions(rule: TransitionRule, change: PlannedChange, all: readonly PlannedChange[]): boolean {
+function meetsConditions(rule: TransitionRule, change: PlannedChange, allChanges: readonly PlannedChange[]): boolean {
   const changesHere = (name: string): boolean => changesOf(change, name).length > 0;
   if (rule.if !== undefined && !wasTrue(change, rule.if)) return false;
   if (rule.unless !== undefined && changesHere(rule.unless)) return false;
-  if (rule.with !== undefined && !changesHere(rule.with) && !changedAnywhere(all).has(rule.with)) return false;
+  if (rule.with !== undefined && !changesHere(rule.with) && !changedAnywhere(allChanges).has(rule.with)) return false;
   // "manual" rules are for the user's own certificates, whereas a service with `tls = true` has a `ca`. An "issued" rule is for
   // certificates from `mesosc certs`. Its phase keeps the deployed ones, so it only applies if mesosc can write them again. That
   // requires finding them in the certificate directory, which makes their values a `PemFile`.
   if (rule.certificates === "manual" && change.service.ca !== undefined) return false;
   if (rule.certificates === "issued" && !change.changes.some(({ before }) => before instanceof PemFile)) return false;
-  if (rule.peerCredentials === true && canAuthenticate(change, all)) return false;
-  if (rule.formerCredential === true && staysAccepted(change, all)) return false;
+  if (rule.peerCredentials === true && canAuthenticate(change, allChanges)) return false;
+  if (rule.formerCredential === true && staysAccepted(change, allChanges)) return false;
   if (!waitsForOthers(rule)) return true;
-  return all.some(({ service }) => service.name !== change.service.name);
+  return allChanges.some(({ service }) => service.name !== change.service.name);
 }
 
 /** Whether the restarted masters accept the service until its own restart. */
-function staysAccepted(change: PlannedChange, all: readonly PlannedChange[]): boolean {
-  const masters = all.find(({ kind, target }) => target.role === "masters" && kind !== "removed");
+function staysAccepted(change: PlannedChange, allChanges: readonly PlannedChange[]): boolean {
+  const masters = allChanges.find(({ kind, target }) => target.role === "masters" && kind !== "removed");
   return masters !== undefined && acceptsPreviousCredential(masters, change);
 }
 
 /** Whether the restarted server and the servers with the old files accept each other. Incomparable credentials don't match. */
-function canAuthenticate(change: PlannedChange, all: readonly PlannedChange[]): boolean {
+function canAuthenticate(change: PlannedChange, allChanges: readonly PlannedChange[]): boolean {
   const accepts = (server: ServiceRecord | undefined, learner: ServiceRecord | undefined): boolean => {
     const presented = learner?.peerCredentials?.presents;
     const accepted = server?.peerCredentials?.accepts ?? [];
@@ -88,7 +92,7 @@ function canAuthenticate(change: PlannedChange, all: readonly PlannedChange[]): 
   };
   const { service } = change;
   if (hasSameCredentials(change)) return true;
-  const peers = all.filter((each) => each.previous !== undefined && groupOf(each.service) === groupOf(service));
+  const peers = allChanges.filter((each) => each.previous !== undefined && groupOf(each.service) === groupOf(service));
   return peers.every(
     ({ node, previous }) => node === change.node || (accepts(previous, service) && accepts(service, previous)),
   );
@@ -170,8 +174,8 @@ function wasTrue({ previous, target }: PlannedChange, name: string): boolean {
 
 /** The settings that change on any service, each with its daemon's name, as `rule.with` has them: `mesos-master.credentials`. */
 const changedAnywhere = memoize(
-  (all: readonly PlannedChange[]): ReadonlySet<string> =>
-    new Set(all.flatMap(({ target, changes }) => changes.map(({ name }) => `${target.name}.${name}`))),
+  (allChanges: readonly PlannedChange[]): ReadonlySet<string> =>
+    new Set(allChanges.flatMap(({ target, changes }) => changes.map(({ name }) => `${target.name}.${name}`))),
 );
 
 /** An option or variable that is set to its default is equivalent to an unset one. */
@@ -232,8 +236,8 @@ interface DeclaredRule {
 }
 
 const rulesOf = memoize(({ options, variables }: DaemonTarget): readonly DeclaredRule[] => {
-  const all = [options, ...variables.map(({ known }) => known)].flatMap((list) => [...list.values()]);
-  return all.flatMap((option) =>
+  const optionFacts = [options, ...variables.map(({ known }) => known)].flatMap((list) => [...list.values()]);
+  return optionFacts.flatMap((option) =>
     (option.detours ?? []).map((rule) => ({ rule, option, triggerSetting: rule.changes ?? option.name })),
   );
 });

@@ -74,7 +74,11 @@ function explainErrors(
   const mayBeCausedByProbe = (line: string): boolean =>
     messagesIn([line], target).some(({ alsoAfter }) => alsoAfter === "probe");
   const relevant = errors.filter((line) => !mayBeCausedByProbe(line));
-  const knownMessage = firstKnownMessage(relevant, target, { version: service.member.version, status: exitStatus, observed });
+  const knownMessage = firstKnownMessage(relevant, target, {
+    version: service.member.version,
+    status: exitStatus,
+    observed,
+  });
   // A message has a `recovery` if its repair may require deleting or replacing data.
   const isAboutDamage = knownMessage?.facts.recovery !== undefined;
   // While a service is down, its host searches the log for corruption since the data directory last changed. If that had found
@@ -89,7 +93,13 @@ function showsCorruption(errors: readonly string[], member: Member): boolean {
 }
 
 function explainMessage(knownMessage: KnownMessage | undefined): Explanation | undefined {
-  return knownMessage && { error: knownMessage.line, cause: knownMessage.facts.cause, remedy: remedyIn(knownMessage.facts) ?? null };
+  return (
+    knownMessage && {
+      error: knownMessage.line,
+      cause: knownMessage.facts.cause,
+      remedy: remedyIn(knownMessage.facts) ?? null,
+    }
+  );
 }
 
 function explainUnknownCause(

@@ -1,6 +1,6 @@
 // Prints what the counters add to the status: the clauses of the verdict, the causes and remedies, and what is unknown.
 import type { Palette } from "../../../compiler/diagnostics/palette.ts";
-import { visible } from "../../../compiler/diagnostics/visible.ts";
+import { escapeControls } from "../../../compiler/diagnostics/escape-controls.ts";
 import { formatList } from "../../../compiler/diagnostics/wording.ts";
 import { joinNames } from "../../../compiler/link/names/collapse-ranges.ts";
 import { counterCodes, type CounterData } from "../counter-codes.ts";
@@ -52,21 +52,21 @@ export function printThresholdViolations(
     const advice = status.isStale === true ? [] : [["remedy", `${remedy}.`]];
     const rows = [...numbers, ["cause", cause], ...advice].map(([name = "", text = ""]) => [
       `  ${name.padEnd(6)}`,
-      visible(text),
+      escapeControls(text),
     ]);
     return [palette.strong(`${clause} (${code}):`), ...wrapTable(rows, width)].join("\n");
   });
 }
 
 /** `Not checked: watches and response sizes (add …); heap and disk space (use --ssh).` Empty if everything is known. */
-export function printUnknownCounters({ services, from }: ClusterStatus, width: number): string {
+export function printUnknownCounters({ services, source }: ClusterStatus, width: number): string {
   const sampled = services.filter(({ counters }) => counters !== undefined);
   const gaps = sampled.flatMap((status) => {
     const skipped = [
       { subject: "digests", remedy: explainUncheckedDigests(status) },
       { subject: "log stalls", remedy: explainUncheckedLog(status) },
     ];
-    return [...findUnknownCounters(status, from), ...skipped].flatMap(({ subject, remedy }) =>
+    return [...findUnknownCounters(status, source), ...skipped].flatMap(({ subject, remedy }) =>
       remedy === undefined ? [] : { subject, remedy, node: status.service.node.name },
     );
   });
@@ -78,5 +78,5 @@ export function printUnknownCounters({ services, from }: ClusterStatus, width: n
   const parts = [...groupBy(subjects, ({ suffix }) => suffix)].map(
     ([suffix, sameSuffix]) => formatList(sameSuffix.map(({ subject }) => subject)) + suffix,
   );
-  return parts.length === 0 ? "" : wrapRow("", visible(`Not checked: ${parts.join("; ")}.`), width).join("\n");
+  return parts.length === 0 ? "" : wrapRow("", escapeControls(`Not checked: ${parts.join("; ")}.`), width).join("\n");
 }

@@ -17,7 +17,7 @@ export interface UnknownCounter {
 }
 
 /** Empty for a server that has failed its health check, because that failure is reported instead. */
-export function findUnknownCounters(status: ServiceStatus, source: ClusterStatus["from"]): readonly UnknownCounter[] {
+export function findUnknownCounters(status: ServiceStatus, source: ClusterStatus["source"]): readonly UnknownCounter[] {
   const { counters, service } = status;
   const facts = service.member.role.target.status.counters;
   if (counters === undefined || facts?.thresholds === undefined || !isResponding(status)) return [];
@@ -82,8 +82,12 @@ export function explainUncheckedLog(status: ServiceStatus): string | undefined {
   return explainSkippedCommit(service);
 }
 
-/** The heap and the disks, which are read over SSH. `from` is "both" if `status` has read the hosts and probed the services. */
-function* findHostGaps(samples: Samples, source: ClusterStatus["from"], heapPercent: number): Iterable<UnknownCounter> {
+/** The heap and the disks, which are read over SSH. */
+function* findHostGaps(
+  samples: Samples,
+  source: ClusterStatus["source"],
+  heapPercent: number,
+): Iterable<UnknownCounter> {
   const hosts = samples.flatMap(({ host }) => host ?? []);
   let access: string | undefined;
   if (hosts.length < samples.length) access = source === "both" ? "SSH failed" : "use `--ssh`";

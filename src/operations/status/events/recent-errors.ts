@@ -1,12 +1,8 @@
 // Groups the warnings and errors that a service has logged in the last five minutes, and looks the largest groups up.
 //
 // If a healthy server has logged "Too many connections from … - max is 60" 19 times in the last minute, `findRecentError` returns
-// that line, its count, and a cause that names `maxClientCnxns`. The cause comes from the daemon's catalog, which marks some
-// messages:
-//
-//     inconclusive   the message is routine, and is never named as a cause
-//     alsoAfter      a "probe" of mesosc, or a normal "election", also causes the message
-//     general        the message leaves the reason to another one, as "Invalid config, exiting abnormally" does
+// that line, its count, and a cause that names `maxClientCnxns`. The cause comes from the daemon's catalog of messages
+// (src/compiler/catalog/message.ts).
 import { groupBy } from "../../../support/group-by.ts";
 import { maskPasswords } from "../../../support/plain-passwords.ts";
 import {
@@ -27,7 +23,7 @@ const recentSeconds = 300;
 /** A daemon warns once of many things when it starts. */
 const startupSeconds = 60;
 /** This many entries are no accident. */
-const repetitions = 3;
+const minRepetitions = 3;
 /** More than elections and the probes of mesosc cause. */
 const frequentRepetitions = 12;
 const maxGroups = 30;
@@ -47,7 +43,7 @@ export interface LogContext extends CurrentRun {
   readonly observed: Observations;
 }
 
-interface Group {
+interface EntryGroup {
   /** Oldest first. */
   readonly entries: readonly [LogEntry, ...LogEntry[]];
   readonly last: LogEntry;
@@ -55,7 +51,7 @@ interface Group {
   /** Whether a healthy cluster logs the message too. The exception below it can still show a cause, which is then `known`. */
   readonly isRoutine: boolean;
   /** Whether a probe or an election may have caused it. */
-  readonly isOccasional: boolean;
+  readonly mayBeSideEffect: boolean;
   /** With fewer entries, a probe or an election explains it. */
   readonly minEntries: number;
   readonly isPast: boolean;
@@ -68,19 +64,19 @@ export function findRecentError(
   { disruptions }: Announcements,
   logContext: LogContext,
 ): RecentError | undefined {
-  const facts = (keyword: string): readonly string[] => report.after("report", desired.name, keyword);
+  const reportLines = (keyword: string): readonly string[] => report.after("report", desired.name, keyword);
   const started = report.now - (logContext.uptimeSeconds ?? Infinity);
   // A healthy service's errors during a rollout or a restart by mesosc don't count: restarts make the other services log errors.
   const isAnnounced = ({ time }: LogEntry): boolean =>
     disruptions.some(({ from, ended }) => from <= time && time <= ended);
   // `recent` has the log lines. `written` is the time of the log's last write, from which their time zone is inferred.
-  const entries = entriesIn(facts("recent"), Number(facts("written")[0]))
+  const entries = entriesIn(reportLines("recent"), Number(reportLines("written")[0]))
     .filter(({ time }) => time >= Math.max(started - 1, report.now - recentSeconds))
     .filter((entry) => !logContext.isWorking || !isAnnounced(entry));
   const groups = [...groupBy(entries, kindOfEntry).values()]
     .toSorted((left, right) => right.length - left.length)
     .slice(0, maxGroups)
-    .map((sameKind): Group => {
+    .map((sameKind): EntryGroup => {
       const last = sameKind.at(-1) ?? sameKind[0];
       const known = firstKnownMessage(last.lines, member.role.target, {
         version: member.version,
@@ -91,12 +87,12 @@ export function findRecentError(
       const followsProbes = messages.some(({ alsoAfter }) => alsoAfter === "probe");
       const followsElections = messages.some(({ alsoAfter }) => alsoAfter === "election");
       // An election that has left the service unhealthy wasn't a normal one, so fewer of its messages suffice.
-      const isOccasional = followsProbes || (followsElections && logContext.isWorking);
+      const mayBeSideEffect = followsProbes || (followsElections && logContext.isWorking);
       let minEntries = 1;
-      if (isOccasional) minEntries = frequentRepetitions;
-      else if (followsElections) minEntries = repetitions;
+      if (mayBeSideEffect) minEntries = frequentRepetitions;
+      else if (followsElections) minEntries = minRepetitions;
       const isPast = !isStillLogged(sameKind, report.now, logContext);
-      return { entries: sameKind, last, known, isRoutine, isOccasional, minEntries, isPast };
+      return { entries: sameKind, last, known, isRoutine, mayBeSideEffect, minEntries, isPast };
     })
     .filter((group) => group.entries.length >= group.minEntries)
     .filter((group) => group.known !== undefined || !group.isRoutine)
@@ -107,11 +103,11 @@ export function findRecentError(
 
 /** Whether a group is worth reporting although the service is healthy. `started` is the time at which its process started. */
 function affectsHealthyService(
-  { entries, last, known, isRoutine }: Group,
+  { entries, last, known, isRoutine }: EntryGroup,
   started: number,
   logContext: LogContext,
 ): boolean {
-  const isRepeated = entries.length >= repetitions;
+  const isRepeated = entries.length >= minRepetitions;
   // Mesos warns of everyday events, such as a declined offer that has expired.
   if (known === undefined) return isRepeated && (last.isError || !last.isGlog) && last.time > started + startupSeconds;
   // A vague message, such as a failed connection, is probably just the consequence of the peer's failure.
@@ -124,14 +120,14 @@ function affectsHealthyService(
 }
 
 /** Ongoing errors come first, and then a specific cause. The sort is stable, so the count decides the rest. */
-function rankOf({ known, isOccasional, isPast }: Group): number {
+function rankOf({ known, mayBeSideEffect, isPast }: EntryGroup): number {
   // A server that rejects a connection for any reason also logs a failed handshake.
-  const isVague = known?.facts.general === true || isOccasional;
+  const isVague = known?.facts.general === true || mayBeSideEffect;
   const precision = known === undefined ? 0 : isVague ? 1 : 2;
   return isPast ? precision : 3 + precision;
 }
 
-function describeGroup({ entries, last, known, isPast }: Group, now: number): LoggedError {
+function describeGroup({ entries, last, known, isPast }: EntryGroup, now: number): LoggedError {
   // The catalog's match, or else the root cause.
   const exception = last.exceptions.find((line) => line === known?.line) ?? last.exceptions.at(-1);
   return {

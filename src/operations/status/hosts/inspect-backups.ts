@@ -1,5 +1,4 @@
-// Checks the scheduled backups of a server, with the listing that the collector took on its host.
-// The collector is the script that copies a host's files. It writes its own observations to the directory /mesosc of that copy.
+// Checks the scheduled backups of a server, with the listing that collect.sh adds to its copy of the host's files, in /mesosc.
 import { diagnose, type Diagnostic } from "../../../compiler/diagnostics/code.ts";
 import { formatInterval, isOnlyVoter } from "../../../compiler/model/backup.ts";
 import { backupFailed, backupOverdue, backupUnknown, backupUnverified, dataCorrupt } from "../codes.ts";
@@ -9,12 +8,12 @@ import { beforeChecks } from "../../backup/backup-json.ts";
 import { isOverdue, lastBackup, parseListing, type BackupListing, type UnknownListing } from "../../backup/listing.ts";
 import type { ServiceStatus } from "../status.ts";
 
-/** A service's archives and its last backup run. Undefined if the files are a plain copy, which the collector didn't make. */
+/** A service's archives and its last backup run. Undefined if the files are a plain copy, which collect.sh didn't make. */
 export type CollectedBackups = (service: string) => BackupListing | UnknownListing | undefined;
 
 export function collectedBackups(node: string, files: NodeFiles): CollectedBackups {
   if (!files.isDirectory("/mesosc")) return () => undefined;
-  // The collector writes this file whenever it runs as root, and only root can list the archives.
+  // collect.sh writes this file whenever it runs as root, and only root can list the archives.
   if (files.read("/mesosc/bundles") === undefined)
     return () => ({ unknown: "the collector didn't run as root (use --sudo), or is from an older version of mesosc" });
   // The closure keeps only the listings, so the host's other files can be freed.

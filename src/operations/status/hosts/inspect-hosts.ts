@@ -64,7 +64,7 @@ export function inspectHosts(
       problems.push({ diagnostic: diagnose(serviceUnknown, cluster.span, { service: service.name, node }) });
     }
   }
-  return { cluster, services, problems, agents: undefined, from: "files" };
+  return { cluster, services, problems, agents: undefined, source: "files" };
 }
 
 /**

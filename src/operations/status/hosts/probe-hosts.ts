@@ -19,7 +19,7 @@ import { withUnreachedHosts, type Unreached } from "./unreached-hosts.ts";
 
 /**
  * `inspected` comes from the files alone, so the health of its running services is unknown. The result has their health, such as
- * `{ state: "working", leads: true }`, and `from: "both"`, which stands for files and probes.
+ * `{ state: "working", leads: true }`, and `source: "both"`.
  *
  * A relay runs a request on its host over SSH. `relays` omits the hosts that couldn't be collected. `unreached` names those that
  * SSH didn't reach: their peers are asked about them, or else they are probed from here, unless they are behind a jump host.
@@ -70,7 +70,7 @@ export async function probeHosts(
   const drift = inFiles.filter(({ status }) => status?.collectionFailure === undefined);
   const { problems: ofRoles, agents } = roleProblems(cluster, services);
   problems.push(...drift, ...ofRoles, ...(await divergedServers(services, milliseconds)));
-  return { cluster, from: "both", services, problems, agents };
+  return { cluster, source: "both", services, problems, agents };
 }
 
 /** A process that has read earlier files may listen on any port, so a failed connection doesn't show that it is down. */

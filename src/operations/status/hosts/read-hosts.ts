@@ -140,7 +140,8 @@ export async function readHosts(
 function addressOf(host: ImportedNode, files: NodeFiles, node: Node | undefined): string | undefined {
   if (node?.address === undefined) return host.address;
   const hostAddresses = addressesIn(files);
-  const hasMoved = node.address.kind === "ipv4" && hostAddresses.length > 0 && !hostAddresses.includes(node.address.text);
+  const hasMoved =
+    node.address.kind === "ipv4" && hostAddresses.length > 0 && !hostAddresses.includes(node.address.text);
   return hasMoved ? host.address : node.address.text;
 }
 
@@ -219,7 +220,8 @@ const nodesByHost = memoize(({ nodes }: CheckedCluster): ReadonlyMap<string, rea
   const byHost = new Map<string, Node[]>();
   for (const node of nodes) {
     const nodeNames = [node.name, node.address?.text ?? node.name];
-    for (const host of new Set([...nodeNames, ...nodeNames.map(shortName)])) byHost.set(host, [...(byHost.get(host) ?? []), node]);
+    for (const host of new Set([...nodeNames, ...nodeNames.map(shortName)]))
+      byHost.set(host, [...(byHost.get(host) ?? []), node]);
   }
   return byHost;
 });

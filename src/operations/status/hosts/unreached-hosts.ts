@@ -43,7 +43,9 @@ export async function withUnreachedHosts(
   const reached = services.filter(({ service }) => relays.has(service.node));
   const questions = services.filter(isUnreached).flatMap((status) => questionsAbout(status, reached));
   const asked = [...groupBy(questions, ({ peer }) => relays.get(peer))];
-  const answers = await Promise.all(asked.map(([relay, relayQuestions]) => ask(relay, relayQuestions.slice(0, maxQuestions), milliseconds)));
+  const answers = await Promise.all(
+    asked.map(([relay, relayQuestions]) => ask(relay, relayQuestions.slice(0, maxQuestions), milliseconds)),
+  );
   const byNode = groupBy(answers.flat(), ({ status }) => status.service.node);
 
   const resolve = async (status: ServiceStatus): Promise<ServiceStatus> => {

@@ -1,6 +1,6 @@
 // Names the deployed services that the cluster file lacks. Without their settings, `status` can't probe them.
 import type { Palette } from "../../../compiler/diagnostics/palette.ts";
-import { visible } from "../../../compiler/diagnostics/visible.ts";
+import { escapeControls } from "../../../compiler/diagnostics/escape-controls.ts";
 import { formatList } from "../../../compiler/diagnostics/wording.ts";
 import { membersOf, type Cluster } from "../../../compiler/model/cluster.ts";
 import type { ClusterRecord } from "../../../compiler/record/record.ts";
@@ -13,5 +13,5 @@ export function printPendingRemovals({ nodes }: ClusterRecord, { roles }: Cluste
     services.filter(({ program }) => !declared.has(`${address} ${program}`)).map((each) => `${each.name} on ${name}`),
   );
   const text = `the cluster file lacks ${formatList(removed)}, which may still be running until \`mesosc apply\` has finished`;
-  return removed.length === 0 ? "" : `${palette.warning("warning")}: ${visible(text)}\n`;
+  return removed.length === 0 ? "" : `${palette.warning("warning")}: ${escapeControls(text)}\n`;
 }

@@ -32,7 +32,7 @@ type Sample = readonly [name: MetricName, value: number | boolean | undefined, l
 
 /** `now` is in milliseconds since 1970. It is a metric, because the textfile collector rejects sample timestamps. */
 export function statusMetrics(status: ClusterStatus, now: number): string {
-  const source: Source = status.from === "programs" ? "services" : "hosts";
+  const source: Source = status.source === "probes" ? "services" : "hosts";
   const known = [...clusterSamples(status, now)].filter(([, value]) => Number.isFinite(Number(value)));
   const byName = groupBy(known, ([name]): string => name);
   const lines: string[] = [];

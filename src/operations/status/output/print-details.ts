@@ -1,6 +1,6 @@
 // Prints everything that the services report, for the status of selected nodes.
 import type { Palette } from "../../../compiler/diagnostics/palette.ts";
-import { visible } from "../../../compiler/diagnostics/visible.ts";
+import { escapeControls } from "../../../compiler/diagnostics/escape-controls.ts";
 import { addressOf } from "../../clients/connection-settings.ts";
 import { formatAge, formatAgo } from "../../backup/amounts.ts";
 import { lastBackup } from "../../backup/listing.ts";
@@ -31,7 +31,7 @@ function printService(status: ServiceStatus, { services, agents }: ClusterStatus
   };
   const lines = [palette.strong(`${service.node.name} ${service.desired.name}`)];
   for (const [name, value = ""] of Object.entries(details)) {
-    if (value !== "") lines.push(`  ${name.padEnd(11)}  ${visible(String(value))}`);
+    if (value !== "") lines.push(`  ${name.padEnd(11)}  ${escapeControls(String(value))}`);
   }
   return `${lines.join("\n")}\n\n`;
 }

@@ -8,7 +8,7 @@
 //
 // `log` is the command that shows the whole log.
 import type { Palette } from "../../../compiler/diagnostics/palette.ts";
-import { visible } from "../../../compiler/diagnostics/visible.ts";
+import { escapeControls } from "../../../compiler/diagnostics/escape-controls.ts";
 import { pluralize } from "../../../compiler/diagnostics/wording.ts";
 import { joinNames } from "../../../compiler/link/names/collapse-ranges.ts";
 import { isQuorum, quorumOf } from "../../../compiler/model/quorum.ts";
@@ -72,7 +72,7 @@ export function diagnosisParagraphs(
     const [{ status, kind, rows }] = same;
     const nodes = joinNames(same.map((each) => each.status.service.node.name));
     const lines = Object.entries(rows).flatMap(([name, text]) =>
-      text === null ? [] : wrapRow(`  ${name.padEnd(7)} `, visible(text), width),
+      text === null ? [] : wrapRow(`  ${name.padEnd(7)} `, escapeControls(text), width),
     );
     return [palette.strong(`${status.service.desired.name} on ${nodes}${suffixes[kind]}:`), ...lines].join("\n");
   });
@@ -173,7 +173,7 @@ export function printHistory(runs: readonly RecordedRun[], palette: Palette): st
   });
   const [heading = "", ...lines] = alignColumns([
     ["TIME", "BY", "COMMIT", "RESULT", "CHANGES"],
-    ...rows.map((row) => row.map(visible)),
+    ...rows.map((row) => row.map(escapeControls)),
   ]);
   return `${[palette.strong(heading), ...lines].join("\n")}\n\n`;
 }

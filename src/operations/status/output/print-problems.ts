@@ -1,6 +1,6 @@
 // Prints the problems of each host together, with causes before their consequences.
 import { describe } from "../../../compiler/diagnostics/describe.ts";
-import { visible } from "../../../compiler/diagnostics/visible.ts";
+import { escapeControls } from "../../../compiler/diagnostics/escape-controls.ts";
 import { joinNames } from "../../../compiler/link/names/collapse-ranges.ts";
 import { serviceDown, statusUnknown, type DifferenceData } from "../codes.ts";
 import { position } from "../../../compiler/text/line-column.ts";
@@ -34,7 +34,10 @@ interface Line {
 /** A host is named once. Hosts with the same problems share a row. */
 export function printProblems(problems: readonly Problem[], width: number): string {
   const lines = problems.toSorted((left, right) => rankOf(left) - rankOf(right)).map(lineOf);
-  const hosts = [...groupBy(lines, ({ node }) => node)].map(([node, nodeLines]) => ({ node, cells: cellsOf(nodeLines) }));
+  const hosts = [...groupBy(lines, ({ node }) => node)].map(([node, nodeLines]) => ({
+    node,
+    cells: cellsOf(nodeLines),
+  }));
   const rows = [...groupBy(hosts, ({ cells }) => JSON.stringify(cells)).values()].flatMap((sameCells) => {
     const names = joinNames(sameCells.map(({ node }) => node));
     return sameCells[0].cells.map((cells, index) => [index === 0 ? names : "", ...cells]);
@@ -59,6 +62,6 @@ function lineOf({ status, diagnostic }: Problem): Line {
   const { label, message } = describe({ ...diagnostic, data });
   const { source, start } = diagnostic.span;
   const { node, service = "" } = diagnostic.data as Partial<DifferenceData>;
-  const text = visible(node === undefined ? message : (label ?? message));
+  const text = escapeControls(node === undefined ? message : (label ?? message));
   return { node, service, text, place: `${source.name}:${String(position(source, start).line)}` };
 }

@@ -8,14 +8,13 @@
 //
 //     1 of 3 services down
 //
-// `status.from` is the source: "programs" for probes of the running services, "files" for the hosts' files (`--from`), or "both"
-// (`--ssh`), which adds causes and remedies before the last line. Threshold violations, such as a backlog of requests, get
-// paragraphs of their own.
+// `--ssh` adds causes and remedies before the last line. Threshold violations, such as a backlog of requests, get paragraphs of
+// their own.
 import { listUnknownSettings } from "../../../readers/records/compare-settings.ts";
 import { describeNotCompared } from "../../plan/changes/hidden-values.ts";
 import { groupBy } from "../../../support/group-by.ts";
 import type { Palette } from "../../../compiler/diagnostics/palette.ts";
-import { visible } from "../../../compiler/diagnostics/visible.ts";
+import { escapeControls } from "../../../compiler/diagnostics/escape-controls.ts";
 import { pluralize } from "../../../compiler/diagnostics/wording.ts";
 import { joinNames } from "../../../compiler/link/names/collapse-ranges.ts";
 import { alignColumns } from "../../../compiler/text/columns.ts";
@@ -61,7 +60,7 @@ export function printStatus(status: ClusterStatus, palette: Palette, layout: Lay
     ...(unsuppressed.length > 0 && areAllDisabled(status)
       ? [wrap(status.isStale === true ? updateFirst : applyFirst)]
       : explanations(status, palette, width)),
-    ...(status.unfinished ?? []).map(({ message }) => wrap(visible(message))),
+    ...(status.unfinished ?? []).map(({ message }) => wrap(escapeControls(message))),
     printUnknownWrites(status, width),
     printUntestedConnections(status, width),
     printUnknownCounters(status, width),
@@ -78,18 +77,18 @@ const applyFirst = "None of these services is enabled. If they are new, run `mes
 const updateFirst = "For advice on these problems, update this checkout, and run `mesosc status --ssh` again.";
 
 /** Whether the hosts look as they do before the first rollout. Only their files can show that. */
-function areAllDisabled({ from, services }: ClusterStatus): boolean {
+function areAllDisabled({ source, services }: ClusterStatus): boolean {
   // The service is down, no file starts it (`next`), `mesosc stop` hasn't stopped it, and its host's files were collected.
   const isDisabled = ({ probe, next, stop, collectionFailure }: ServiceStatus): boolean =>
     probe.state === "down" && (next ?? stop ?? collectionFailure) === undefined;
-  return from !== "programs" && services.length > 0 && services.every(isDisabled);
+  return source !== "probes" && services.length > 0 && services.every(isDisabled);
 }
 
 /** Why services have failed, and what to do. Without evidence, how to get it. */
 function explanations(status: ClusterStatus, palette: Palette, width: number): readonly string[] {
   const wrap = (text: string): string => wrapRow("", text, width).join("\n");
   const failing = new Set(unsuppressedProblems(status).flatMap((each) => each.status ?? []));
-  if (status.from !== "both") {
+  if (status.source !== "both") {
     const isAnyDown = [...failing].some((each) => isHealthy(each) === false && each.stop === undefined);
     return isAnyDown
       ? [wrap("To see why a service is unhealthy, or who has stopped it, run `mesosc status --ssh`.")]
@@ -101,7 +100,9 @@ function explanations(status: ClusterStatus, palette: Palette, width: number): r
     .toSorted((left, right) => causalRank(left) - causalRank(right));
   const roles = groupBy(shown, ({ service }) => service.member.role);
   const unreported = [...groupBy(status.unreported ?? [], ([, reason]) => reason)].map(([reason, same]) =>
-    wrap(visible(`Crashes and unfinished runs on ${joinNames(same.map(([node]) => node))} are unknown: ${reason}.`)),
+    wrap(
+      escapeControls(`Crashes and unfinished runs on ${joinNames(same.map(([node]) => node))} are unknown: ${reason}.`),
+    ),
   );
   const advice = [...roles.values()].flatMap(repairAdvice).map(wrap);
   if (status.isStale !== true)
@@ -173,10 +174,10 @@ function roleRow(members: readonly ServiceStatus[], status: ClusterStatus): Role
 }
 
 /** The leader, or the number of registered agents. */
-function summaryOf(members: readonly ServiceStatus[], { agents, from }: ClusterStatus): string {
+function summaryOf(members: readonly ServiceStatus[], { agents, source }: ClusterStatus): string {
   const leaders = members.filter(({ probe }) => probe.leads).map(({ service }) => service.node.name);
   if (leaders.length > 0) return members.length === 1 ? "leader" : `leader ${leaders.join(", ")}`;
-  if (from === "files" || members[0]?.service.member.role.kind !== "agents") return "";
+  if (source === "files" || members[0]?.service.member.role.kind !== "agents") return "";
   if (agents === undefined) return "registration unknown";
   const registered = members.flatMap((member) => agents.get(member) ?? []);
   const draining = registered.filter(({ isDraining }) => isDraining).length;

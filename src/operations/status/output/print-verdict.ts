@@ -1,6 +1,6 @@
 // Prints the verdict, which is the first line of the status.
 import type { Palette } from "../../../compiler/diagnostics/palette.ts";
-import { visible } from "../../../compiler/diagnostics/visible.ts";
+import { escapeControls } from "../../../compiler/diagnostics/escape-controls.ts";
 import { pluralize } from "../../../compiler/diagnostics/wording.ts";
 import { joinNames } from "../../../compiler/link/names/collapse-ranges.ts";
 import type { Role } from "../../../compiler/model/cluster.ts";
@@ -71,8 +71,8 @@ export function headline(verdict: Verdict, status: ClusterStatus): string {
 }
 
 /** Collected files can show that too few processes run, but never that a service is healthy. */
-function isUnchecked({ serving }: Verdict, { from }: ClusterStatus): boolean {
-  return from === "files" && serving === null;
+function isUnchecked({ serving }: Verdict, { source }: ClusterStatus): boolean {
+  return source === "files" && serving === null;
 }
 
 /** `isPartial` means that `--node` has left out an entire ensemble, or all masters. */
@@ -125,7 +125,11 @@ export function printUnknownWrites(status: ClusterStatus, width: number): string
   const lines = verdictOf(status).roles.flatMap((each) => {
     const reasons = explainUnknownWrites(each).join("; ");
     if (reasons === "") return [];
-    return wrapRow("", visible(`Not checked: whether ${subjectOf(each.role)} accepts writes (${reasons}).`), width);
+    return wrapRow(
+      "",
+      escapeControls(`Not checked: whether ${subjectOf(each.role)} accepts writes (${reasons}).`),
+      width,
+    );
   });
   return lines.join("\n");
 }
@@ -135,7 +139,7 @@ export function printUntestedConnections({ services }: ClusterStatus, width: num
   const sources = services.filter(({ untestedPeers = [] }) => untestedPeers.length > 0);
   if (sources.length === 0) return "";
   const text = `Not checked: whether ${namesOf(sources)} can connect to all other masters. They still count toward the quorum.`;
-  return wrapRow("", visible(text), width).join("\n");
+  return wrapRow("", escapeControls(text), width).join("\n");
 }
 
 function stateClause(verdict: RoleVerdict): string {
@@ -209,7 +213,7 @@ function memberClauses(verdict: RoleVerdict, status: ClusterStatus): readonly st
   const standalone = failed.filter(({ probe }) => probe.isStandalone);
   const isCauseKnown = fault !== undefined && down.length + standalone.length > 0;
   const notReady = isCauseKnown ? [] : failed.filter((each) => !down.includes(each) && !standalone.includes(each));
-  const unknown = status.from === "files" ? [] : services.filter((each) => isHealthy(each) === undefined);
+  const unknown = status.source === "files" ? [] : services.filter((each) => isHealthy(each) === undefined);
   const cutOff = services.filter(({ isCutOff }) => isCutOff);
   const culprits = verdict.diverged.filter((each) => divergedServices(status).get(each));
   const unselected = role.members.length - verdict.services.length;

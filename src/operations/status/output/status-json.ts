@@ -182,12 +182,12 @@ function verdictJson(status: ClusterStatus): VerdictJson {
   };
 }
 
-function serviceJson(status: ServiceStatus, { agents, problems, from }: ClusterStatus): ServiceJson {
+function serviceJson(status: ServiceStatus, { agents, problems, source }: ClusterStatus): ServiceJson {
   const { service, probe, notKnown, certificates = [], untestedPeers = [] } = status;
   const { node, desired, member, endpoint } = service;
   const { connections, transaction } = probe.facts;
   const backups = knownBackups(status);
-  const unknownCounters = findUnknownCounters(status, from);
+  const unknownCounters = findUnknownCounters(status, source);
   const uncheckedDigests = explainUncheckedDigests(status);
   const uncheckedLog = explainUncheckedLog(status);
   return {

@@ -1,6 +1,6 @@
 // Counts the services of a role, or of the cluster, by category: `1 down, 2 out of sync`.
 import { describe } from "../../../compiler/diagnostics/describe.ts";
-import { visible } from "../../../compiler/diagnostics/visible.ts";
+import { escapeControls } from "../../../compiler/diagnostics/escape-controls.ts";
 import { pluralize } from "../../../compiler/diagnostics/wording.ts";
 import { joinNames } from "../../../compiler/link/names/collapse-ranges.ts";
 import { groupBy } from "../../../support/group-by.ts";
@@ -26,14 +26,16 @@ function loggingNote(services: readonly ServiceStatus[]): readonly string[] {
   return nodes.size === 0 ? [] : [`errors are being logged on ${joinNames([...nodes])}`];
 }
 
-function countInRole(members: readonly ServiceStatus[], { problems, from }: ClusterStatus): string {
+function countInRole(members: readonly ServiceStatus[], { problems, source }: ClusterStatus): string {
   const roleMembers = new Set(members);
-  const roleProblems = problems.filter((each) => each.status !== undefined && roleMembers.has(each.status) && !isNonFailing(each));
+  const roleProblems = problems.filter(
+    (each) => each.status !== undefined && roleMembers.has(each.status) && !isNonFailing(each),
+  );
   const unsuppressed = roleProblems.filter(({ diagnostic }) => diagnostic.allowed === undefined);
   if (unsuppressed.length > 0) return countServices(unsuppressed);
   const unknown = roleProblems.filter(isUnknown);
   if (unknown.length > 0) return `${countServices(unknown)}, allowed`;
-  const known = describeInSync(members, from);
+  const known = describeInSync(members, source);
   return roleProblems.length > 0 ? `${known}, with ${pluralize(roleProblems.length, "allowed difference")}` : known;
 }
 
@@ -46,10 +48,10 @@ function reportsSettings({ service, probe }: ServiceStatus): boolean {
   return !probe.withholdsSettings && (probe.options.length > 0 || Object.keys(service.desired.options).length === 0);
 }
 
-function describeInSync(services: readonly ServiceStatus[], source: ClusterStatus["from"]): string {
+function describeInSync(services: readonly ServiceStatus[], source: ClusterStatus["source"]): string {
   const gaps: string[] = [];
   // `programs` means that the services were only probed, so the settings that they don't report weren't read from files either.
-  if (source === "programs" && !services.every(reportsSettings)) gaps.push("not all settings reported");
+  if (source === "probes" && !services.every(reportsSettings)) gaps.push("not all settings reported");
   const { length } = services.filter((status) => isHealthy(status) === undefined);
   if (length > 0) gaps.push(length === services.length ? "health not checked" : `health of ${length} not checked`);
   return gaps.length === 0 ? "in sync" : `in sync (${gaps.join(", ")})`;
@@ -145,11 +147,11 @@ function countProblems(status: ClusterStatus): string {
 
 /** The start of the last line of `status`: `1 of 3 services down`, or `all 3 services are in sync`. */
 export function summarySentence(status: ClusterStatus): string {
-  const { services, from } = status;
+  const { services, source } = status;
   const all = pluralize(services.length, "service");
   return (
     countProblems(status) ||
-    `${services.length === 1 ? `${all} is` : `all ${all} are`} ${describeInSync(services, from)}`
+    `${services.length === 1 ? `${all} is` : `all ${all} are`} ${describeInSync(services, source)}`
   );
 }
 
@@ -210,7 +212,7 @@ function clusterProblems(unsuppressed: readonly Problem[]): readonly string[] {
   for (const { status, diagnostic } of unsuppressed) {
     if (status !== undefined) continue;
     if (["service-unknown", "agent-unknown"].includes(diagnostic.code.code)) unlisted++;
-    else parts.push(visible(describe(diagnostic).message));
+    else parts.push(escapeControls(describe(diagnostic).message));
   }
   if (unlisted > 0) parts.unshift(`${pluralize(unlisted, "service")} not in the cluster file`);
   return parts;

@@ -13,8 +13,8 @@ import { serviceDown, statusUnknown, writesStalled } from "../codes.ts";
  * The codes with a cause that only one source can detect: `programs` are the probes of the running services, and `files` are the
  * hosts' files. For example, both can find `service-differs`, but only the files show that an environment variable differs.
  */
-const codesFrom = {
-  programs: ["agent-unknown", "data-diverged", "leader-missing", "service-unregistered", "status-unknown"],
+const codesBySource = {
+  probes: ["agent-unknown", "data-diverged", "leader-missing", "service-unregistered", "status-unknown"],
   files: [
     "backup-failed",
     "backup-overdue",
@@ -32,8 +32,8 @@ const codesFrom = {
 } as const;
 
 /** The codes that this kind of status can't produce. A comment that allows one of them isn't reported as unused. */
-function impossibleCodes({ from, services }: ClusterStatus): ReadonlySet<string> {
-  const unseen = from === "both" ? [] : codesFrom[from === "files" ? "programs" : "files"];
+function impossibleCodes({ source, services }: ClusterStatus): ReadonlySet<string> {
+  const unseen = source === "both" ? [] : codesBySource[source === "files" ? "probes" : "files"];
   const ofOtherCommands = [...knownCodes].filter(([, { layer }]) => layer !== "status").map(([code]) => code);
   const hasAllCertificates = services.every(({ certificates = [] }) => certificates.every(isKnownCertificate));
   const unread = hasAllCertificates ? [] : ["certificate-differs", "certificate-expired", "certificate-expiring"];

@@ -155,7 +155,7 @@ function roleVerdict(role: Role, services: readonly ServiceStatus[], status: Clu
   const mayHaveQuorum = Math.max(...countTolerated((voter) => isEntryHealthy(voter) !== false)) >= 0;
   // `isLocated` is false if no member responds or is known to be deployed. If the hosts' files confirm that, the role may be
   // serving on other hosts. If only the ports were probed, an outage is far more likely.
-  const hasReadFiles = status.from !== "programs";
+  const hasReadFiles = status.source !== "probes";
   const mayHaveMoved = hasQuorum(role) && !running.isLocated && hasReadFiles;
   const { serving, fault } = servingOf(role, services, mayHaveQuorum || mayHaveMoved, status);
   const tolerates =

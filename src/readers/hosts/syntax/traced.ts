@@ -1,6 +1,6 @@
 // A string that records where its characters are written, through slicing, unquoting and the expansion of variables.
 // Readers only build these records, which costs little. `trace-back.ts` follows them when a finding needs a position.
-import { UsageError } from "../../../compiler/shell.ts";
+import { UsageError } from "../../../compiler/cli-context.ts";
 import { maxExpansionSize } from "../../../support/limits.ts";
 
 export interface Traced {

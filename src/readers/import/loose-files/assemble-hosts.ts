@@ -41,16 +41,16 @@ export function assembleHosts(
 
   // A `myid` and a dynamic file only get a virtual path together with their `zoo.cfg`.
   const dynamicFiles = new Set(
-    inputs.map(({ kind, path }) => kind === "properties" && findDynamicFile(path, files)?.path),
+    inputs.map(({ kind, path }) => kind === "zoo-cfg" && findDynamicFile(path, files)?.path),
   );
   const byMountPath = groupBy(inputs, ({ kind, path, virtualPath }) =>
-    kind === "id" || dynamicFiles.has(path) ? undefined : virtualPath,
+    kind === "myid" || dynamicFiles.has(path) ? undefined : virtualPath,
   );
   for (const group of byMountPath.values()) {
     const isUnique = group.length === 1;
     for (const input of group) {
       const mounts = chooseVirtualPaths(input, { folder, isUnique }, files);
-      const lacksId = input.kind === "properties" && !mounts.has(myidVirtualPath);
+      const lacksId = input.kind === "zoo-cfg" && !mounts.has(myidVirtualPath);
       if (!isUnique) {
         // Files with the same virtual path belong to different hosts, such as `zoo1.cfg` and `zoo2.cfg`.
         separateHosts.push(read(input.path, assumeAgentIfOnlyUrl(mounts, [input])));
@@ -75,7 +75,7 @@ const usualDirectory =
 export function findHostFolder({ kind, path }: RecognizedInput, root: string): string {
   let folder = folderOf(path);
   // A directory of options can be the root itself.
-  if (kind === "options" && folder.length < root.length) return root;
+  if (kind === "option-directory" && folder.length < root.length) return root;
   while (folder.length > root.length && usualDirectory.test(nameOf(folder))) folder = folderOf(folder);
   return folder;
 }
@@ -83,7 +83,8 @@ export function findHostFolder({ kind, path }: RecognizedInput, root: string): s
 /** A host whose only Mesos configuration is the masters' URL is an agent. */
 function assumeAgentIfOnlyUrl(mounts: VirtualPaths, inputs: readonly RecognizedInput[]): VirtualPaths {
   const urlFile = mounts.get(urlVirtualPath);
-  if (urlFile === undefined || inputs.some(({ kind }) => kind === "options" || kind === "variables")) return mounts;
+  if (urlFile === undefined || inputs.some(({ kind }) => kind === "option-directory" || kind === "variables"))
+    return mounts;
   return new Map(mounts).set("/etc/mesos-slave/master", urlFile);
 }
 
@@ -95,8 +96,8 @@ interface InputContext {
 }
 
 function chooseVirtualPaths(input: RecognizedInput, context: InputContext, files: UserFiles): VirtualPaths {
-  if (input.kind === "properties") return chooseServerPaths(input.path, context, files);
-  if (input.kind === "options") return chooseOptionPaths(input, files);
+  if (input.kind === "zoo-cfg") return chooseServerPaths(input.path, context, files);
+  if (input.kind === "option-directory") return chooseOptionPaths(input, files);
   return new Map([[input.virtualPath, input.path]]);
 }
 

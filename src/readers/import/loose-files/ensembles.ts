@@ -4,12 +4,6 @@
 // zk1/zoo.cfg, zk2/zoo.cfg and zk3/zoo.cfg with the same three `server.N` lines form one ensemble. dev/zoo.cfg and prod/zoo.cfg
 // with those lines are two variants, and so two ensembles. Servers are linked if they list the same host and port, or one lists
 // the other.
-//
-// The evidence for a server's ID comes in these kinds:
-//
-//     named    the line that has the host's name or address
-//     stated   its own list's named line or line with 0.0.0.0, or else `myid` (`daemon.id`), or else its only local line
-//     likely   the stated ID, or else the number in the host's name
 import { isWildcard } from "../../../compiler/model/network/loopback.ts";
 import { groupBy, groupsOfSeveral, without, type Group } from "../../../support/group-by.ts";
 import { isReachable } from "../nodes/host-names.ts";
@@ -113,7 +107,7 @@ function separateVariants(servers: Group<Server>, areRelated: boolean): readonly
   const isOneForEachLine =
     servers.filter(({ serverLines }) => serverLines.length === servers.length).length * 2 > servers.length;
   const isOneSeries = new Set(servers.map(patternOf)).size === 1;
-  const haveOwnIds = (): boolean => servers.filter((server) => statedIdOf(server) !== undefined).length > 1;
+  const haveOwnIds = (): boolean => servers.filter((server) => idInOwnFiles(server) !== undefined).length > 1;
   // Any one sign is enough to assume that the other servers belong to the core. dev/ and prod/ without a `myid` have none.
   const isLikely = areRelated || core.length > 1 || isOneForEachLine || isOneSeries || haveOwnIds();
   return isLikely ? [[core, ...without(servers, core).map((server): Group<Server> => [server])]] : alone;
@@ -122,27 +116,27 @@ function separateVariants(servers: Group<Server>, areRelated: boolean): readonly
 /** The servers whose files show that they are different hosts of one ensemble. */
 function findCertainMembers(servers: Group<Server>): readonly Server[] {
   const lines = findCommonLines(servers);
-  const namedIdOf = (server: Server): number | undefined => lines.find((line) => lineMatchesHost(line, server))?.id;
+  const idByHostName = (server: Server): number | undefined => lines.find((line) => lineMatchesHost(line, server))?.id;
   const series = [...groupsOfSeveral(servers, patternOf).values()];
   const [numbered] = series.toSorted((left, right) => right.length - left.length);
-  const isIdentified = (server: Server): boolean => (namedIdOf(server) ?? statedIdOf(server)) !== undefined;
+  const isIdentified = (server: Server): boolean => (idByHostName(server) ?? idInOwnFiles(server)) !== undefined;
   // The largest set of numbered hosts is certain if it has a server for each line, or if each of its servers has an ID.
   if (numbered !== undefined && (numbered.length >= lines.length || numbered.every(isIdentified))) {
     // Another server joins it if a line names that server, or if its ID fills a gap. Beside zk1 to zk3, `example/zoo.cfg` with
     // the ID 1 does neither.
     const taken = new Set(numbered.map(likelyIdOf));
     const isAdditional = (server: Server): boolean =>
-      namedIdOf(server) !== undefined ||
-      (isIdentified(server) && numbered.length < lines.length && !taken.has(statedIdOf(server)));
+      idByHostName(server) !== undefined ||
+      (isIdentified(server) && numbered.length < lines.length && !taken.has(idInOwnFiles(server)));
     return servers.filter((server) => numbered.includes(server) || isAdditional(server));
   }
   // Variants of one file have the same ID.
   const identified = servers.filter(isIdentified);
-  const ids = new Set(identified.map((server) => namedIdOf(server) ?? statedIdOf(server)));
+  const ids = new Set(identified.map((server) => idByHostName(server) ?? idInOwnFiles(server)));
   return ids.size > 1 ? identified : [];
 }
 
-function statedIdOf(server: Server): number | undefined {
+function idInOwnFiles(server: Server): number | undefined {
   return ownLine(server)?.id ?? server.daemon.id ?? onlyLocalId(server);
 }
 
@@ -154,7 +148,7 @@ function numberInName({ host }: Server): number | undefined {
 /** An image has a default ID, which says less than the name of the service. */
 function likelyIdOf(server: Server): number | undefined {
   const isDefault = server.host.containerName !== undefined && server.serverLines.length === 0;
-  return isDefault ? (numberInName(server) ?? server.daemon.id) : (statedIdOf(server) ?? numberInName(server));
+  return isDefault ? (numberInName(server) ?? server.daemon.id) : (idInOwnFiles(server) ?? numberInName(server));
 }
 
 function hasVacancy({ servers, majorityLines }: InferredEnsemble): boolean {
@@ -188,10 +182,10 @@ function isLacking(ensemble: InferredEnsemble, server: Server): boolean {
   const isVacant = majorityLines.some((line) => line.id === id) && !servers.some((each) => likelyIdOf(each) === id);
   if (!isVacant || !hasVacancy(ensemble)) return false;
   const isNamedAlike = servers.some((each) => patternOf(each) === patternOf(server));
-  const hasOwnLine = server.serverLines.length === majorityLines.length && statedIdOf(server) !== undefined;
+  const hasOwnLine = server.serverLines.length === majorityLines.length && idInOwnFiles(server) !== undefined;
   if (servers.length > 1) return isNamedAlike || hasOwnLine;
   // `cluster1/zoo.cfg` and `cluster2/zoo.cfg` are two ensembles, unless their IDs say otherwise.
-  return isNamedAlike && hasOwnLine && statedIdOf(servers[0]) !== undefined;
+  return isNamedAlike && hasOwnLine && idInOwnFiles(servers[0]) !== undefined;
 }
 
 /** Assumes that servers such as `east/zk1` and `west/zk2` belong together if their lists are linked and their IDs differ. */

@@ -46,8 +46,8 @@ function findRemainingInputs(
 ): readonly RecognizedInput[] {
   const options = host.node.daemons.flatMap((daemon) => [...daemon.options.values()]);
   const usedPaths = new Set([...host.paths, ...options.map(({ file }) => folderOf(file))]);
-  const zooCfgs = inputs.filter(({ kind, path }) => kind === "properties" && !usedPaths.has(path));
-  const mesosInputs = inputs.filter(({ kind }) => kind !== "properties" && kind !== "id");
+  const zooCfgs = inputs.filter(({ kind, path }) => kind === "zoo-cfg" && !usedPaths.has(path));
+  const mesosInputs = inputs.filter(({ kind }) => kind !== "zoo-cfg" && kind !== "myid");
   const areServicesKnown = listsEnabledServices(files);
   if (host.node.daemons.length === 0 && !areServicesKnown) return [...zooCfgs, ...mesosInputs];
 
@@ -59,10 +59,10 @@ function findRemainingInputs(
   };
   const optionDirectories = mesosInputs
     .filter((input) => !belongsToDisabledService(input))
-    .filter(({ kind, path }) => kind === "options" && !usedPaths.has(path));
+    .filter(({ kind, path }) => kind === "option-directory" && !usedPaths.has(path));
   if (optionDirectories.length === 0) return zooCfgs;
   // All daemons share `/etc/mesos/zk`, so the remaining ones need it even if a service has read it.
-  return [...zooCfgs, ...optionDirectories, ...mesosInputs.filter(({ kind }) => kind === "url")];
+  return [...zooCfgs, ...optionDirectories, ...mesosInputs.filter(({ kind }) => kind === "zk-url")];
 }
 
 /** Whether the copy includes the directories whose links enable services at boot. */

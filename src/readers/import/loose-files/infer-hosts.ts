@@ -79,7 +79,7 @@ function readHostFolders(
 }
 
 function isIdFile({ kind }: RecognizedInput): boolean {
-  return kind === "id";
+  return kind === "myid";
 }
 
 /**

@@ -238,7 +238,7 @@ function readUnusedFiles(
   const isVariable = (key: string, value: Traced): boolean =>
     /^[A-Z\d_]+$/.test(key) || (!/\.(?:cfg|properties)\b/.test(key) && variables.has(withoutSubstitutions(value).text));
   const isConfiguration = (key: string, value: Traced): boolean =>
-    !isVariable(key, value) && recognizeFile(key, value.text, reader.targets)?.kind === "properties";
+    !isVariable(key, value) && recognizeFile(key, value.text, reader.targets)?.kind === "zoo-cfg";
   return [...data].flatMap(([key, { value }]) => {
     if (directory.read.has(value) || !isConfiguration(key, value)) return [];
     // A start script usually appends the servers.

@@ -1,8 +1,6 @@
 // Recognizes the configuration files of daemons by their content, wherever they are and whatever their names.
 //
-// For example, /repo/zk1/myid becomes `{ kind: "id", path: "/repo/zk1/myid", virtualPath: "/etc/zookeeper/conf/myid" }`. A
-// "manifest" is a Kubernetes manifest, "properties" is a zoo.cfg, and "options" is a directory with one file for each option of a
-// Mesos daemon.
+// For example, /repo/zk1/myid becomes `{ kind: "myid", path: "/repo/zk1/myid", virtualPath: "/etc/zookeeper/conf/myid" }`.
 import { findOption } from "../../../compiler/link/roles/option-lookup.ts";
 import { isServerKey, serverKeyPattern } from "../../../compiler/record/server-line.ts";
 import type { DaemonTarget, Targets } from "../../../compiler/targets/target.ts";
@@ -16,7 +14,7 @@ import { stripArtifacts } from "../../hosts/files/encoding.ts";
 
 /** A file or a directory that configures a daemon. */
 export interface RecognizedInput {
-  readonly kind: "properties" | "compose" | "manifest" | "script" | "id" | "url" | "variables" | "options";
+  readonly kind: "zoo-cfg" | "compose" | "manifest" | "script" | "myid" | "zk-url" | "variables" | "option-directory";
   /** Absolute. */
   readonly path: string;
   /** The path at which a package would install it on a host. Empty for a Compose file, a manifest and a script. */
@@ -45,9 +43,9 @@ export function recognizeFile(path: string, content: string, targets: Targets): 
 export function recognizeOwnFile(path: string, content: string, targets: Targets): RecognizedInput | undefined {
   const text = stripArtifacts(content);
   const name = withoutTemplateSuffix(nameOf(path));
-  if (name === "myid") return { kind: "id", path, virtualPath: myidVirtualPath };
-  if (isUrl(text)) return { kind: "url", path, virtualPath: urlVirtualPath };
-  if (isProperties(text, name, targets)) return { kind: "properties", path, virtualPath: zooCfgVirtualPath };
+  if (name === "myid") return { kind: "myid", path, virtualPath: myidVirtualPath };
+  if (isUrl(text)) return { kind: "zk-url", path, virtualPath: urlVirtualPath };
+  if (isProperties(text, name, targets)) return { kind: "zoo-cfg", path, virtualPath: zooCfgVirtualPath };
   const virtualPath = `/etc/default/${daemonOfVariables(text) ?? name}`;
   const hasVariables = /^(?:export +)?[A-Z]\w*=/m.test(text) && !text.startsWith("#!");
   return hasVariables && variableFiles(targets).has(virtualPath) ? { kind: "variables", path, virtualPath } : undefined;
@@ -162,7 +160,7 @@ export function recognizeDirectory(
   const installed = candidates.find(
     ({ virtualPath, count }) => count > 0 && path.endsWith(virtualPath.slice("/etc".length)),
   );
-  if (installed !== undefined) return { kind: "options", path, virtualPath: installed.virtualPath };
+  if (installed !== undefined) return { kind: "option-directory", path, virtualPath: installed.virtualPath };
   if (!candidates.some(({ count }) => count > 1 && count * 2 > names.length)) return undefined;
 
   const most = Math.max(...candidates.map(({ matchingOptionCount }) => matchingOptionCount));
@@ -173,7 +171,7 @@ export function recognizeDirectory(
   const isAmbiguous = named === undefined && best.some(({ target }) => target !== chosen?.target);
   return (
     chosen && {
-      kind: "options",
+      kind: "option-directory",
       path,
       virtualPath: chosen.virtualPath,
       assumedRole: isAmbiguous ? "ambiguous" : "likely",

@@ -31,7 +31,7 @@ export function withManifestAndScriptHosts(
   const createStore = new Set(started.flatMap(({ paths }) => paths));
   const isMounted = ({ containerName, paths }: InferredHost): boolean =>
     containerName === undefined &&
-    paths.some((path) => createStore.has(path) && reader.inputs.get(path)?.kind === "properties");
+    paths.some((path) => createStore.has(path) && reader.inputs.get(path)?.kind === "zoo-cfg");
   return [...hosts.filter((host) => !isMounted(host)), ...started];
 }
 

@@ -47,13 +47,13 @@ export function findUneditedSamples(
 ): ReadonlySet<string> {
   const isUsed = (path: string): boolean =>
     serviceFiles.some((serviceFile) => files.tryRead(serviceFile)?.includes(nameOf(path)));
-  const isStock = (path: string): boolean => {
+  const isUnedited = (path: string): boolean => {
     // Solr uses its file as it is.
     if (isUntouched(path, solrSample, files)) return belongsToSolr(path, files);
     if (isUnusedByNifi(path, files)) return true;
     return [zookeeperSample, kafkaSample].some((sample) => isUntouched(path, sample, files)) && !isUsed(path);
   };
-  return new Set(inputs.flatMap(({ kind, path }) => (kind === "properties" && isStock(path) ? path : [])));
+  return new Set(inputs.flatMap(({ kind, path }) => (kind === "zoo-cfg" && isUnedited(path) ? path : [])));
 }
 
 function isUntouched(path: string, { name, always, sometimes }: Sample, { tryRead }: UserFiles): boolean {

@@ -1,5 +1,5 @@
 // The interface through which `check` and `import` read a user's own configuration files, such as a `zoo.cfg`.
-import { maxManifestSize, maxPlainFileSize } from "../../../support/limits.ts";
+import { maxManifestSize, maxDaemonFileSize } from "../../../support/limits.ts";
 import { tryTo } from "../../../support/try-to.ts";
 import { memoizeText } from "../../../support/memoize.ts";
 import { storeOf, type FileStore } from "../../hosts/files/node-files.ts";
@@ -9,7 +9,7 @@ import { findYamlFormat } from "./yaml-format.ts";
 export interface UserFiles {
   /** Its root is that of the file system. */
   readonly store: FileStore;
-  /** Reads a file without keeping its text. Undefined if it can't be read, or exceeds `maxPlainFileSize`. */
+  /** Reads a file without keeping its text. Undefined if it can't be read, or exceeds `maxDaemonFileSize`. */
   readonly tryRead: (path: string) => string | undefined;
   /** The name of a path in messages. */
   readonly displayPath: (path: string) => string;
@@ -27,7 +27,7 @@ export interface UserFiles {
 export function withOperands(files: UserFiles, texts: ReadonlyMap<string, string>): UserFiles {
   const added = withTexts(files, texts);
   const isLargeManifest = (text: string): boolean =>
-    text.length > maxPlainFileSize && text.length <= maxManifestSize && findYamlFormat(text) === "manifest";
+    text.length > maxDaemonFileSize && text.length <= maxManifestSize && findYamlFormat(text) === "manifest";
   const manifests = new Map([...texts].filter(([, text]) => isLargeManifest(text)));
   return { ...added, tryRead: (path) => manifests.get(path) ?? added.tryRead(path) };
 }
@@ -46,7 +46,7 @@ export function withTexts(files: UserFiles, texts: ReadonlyMap<string, string>):
     store: { ...store, entries, read: (path) => texts.get(path) ?? store.read(path) },
     tryRead(path) {
       const text = texts.get(path) ?? tryRead(path);
-      return text !== undefined && text.length > maxPlainFileSize ? undefined : text;
+      return text !== undefined && text.length > maxDaemonFileSize ? undefined : text;
     },
   };
 }

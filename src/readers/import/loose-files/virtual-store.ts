@@ -127,15 +127,12 @@ function convertLines(written: Traced, convert = withoutTemplateTags): Traced {
   return join(decodedLines.flat());
 }
 
-/**
- * Replaces a template's tags, such as `{{ port }}`, with unknown values. "id" is a `myid`, and "url" a file with only a `zk://`
- * URL.
- */
+/** Replaces a template's tags, such as `{{ port }}`, with unknown values. */
 function readerFor(kind: RecognizedInput["kind"] | undefined): (text: string) => string {
   // A Kubernetes manifest is parsed first, and its tags are replaced in each value.
   if (kind === "manifest") return (text) => text;
-  if (kind === "properties") return propertiesWithoutPlaceholders;
-  return kind === "id" || kind === "url" ? withoutPlaceholders : lastWithoutTags;
+  if (kind === "zoo-cfg") return propertiesWithoutPlaceholders;
+  return kind === "myid" || kind === "zk-url" ? withoutPlaceholders : lastWithoutTags;
 }
 
 /** Each service of a Compose file reads the whole file. */

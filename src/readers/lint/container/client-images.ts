@@ -27,13 +27,13 @@ export function* checkClientImages(project: ContainerProject, { clients }: Targe
     if (image === undefined || isGiven(image.requires, client)) continue;
     const mayBeConfigured = !startsFromVariables(client) || isKustomizeBase ? "unread-file" : undefined;
     const severityCap = isLatest(client.image) ? "moving-tag" : mayBeConfigured;
-    const subject = isLatest(client.image) ? `the newest ${imageName(client.image)}` : client.image;
+    const checkedDaemon = isLatest(client.image) ? `the newest ${imageName(client.image)}` : client.image;
     yield finding(
       clientIncompatible,
       locateOrDaemon(project.servers[0], list),
       {
         // Without the service's name, all services of one image share a finding.
-        message: `${subject} doesn't support ZooKeeper, so it ${severityCap === undefined ? "doesn't start" : "can't use this server"}`,
+        message: `${checkedDaemon} doesn't support ZooKeeper, so it ${severityCap === undefined ? "doesn't start" : "can't use this server"}`,
         label: `no ZooKeeper support since ${image.since}`,
         help: `use a tag of the ${image.last} series, or migrate the data out of ZooKeeper and set \`${image.requires}\``,
       },

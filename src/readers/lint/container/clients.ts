@@ -40,12 +40,12 @@ interface Mistake extends Pick<Problem, "message" | "label" | "help"> {
 const defaultPort = 2181;
 
 export function* checkClients(project: ContainerProject): Iterable<Diagnostic> {
-  const [subject] = project.servers;
+  const [checkedDaemon] = project.servers;
   for (const string of project.connectionStrings) {
     for (const { at, replacement, ...words } of findMistakes(resolveString(string, project)))
-      yield finding(connectionStringWrong, locateOrDaemon(subject, at), {
+      yield finding(connectionStringWrong, locateOrDaemon(checkedDaemon, at), {
         ...words,
-        fix: replaceWritten(subject, at, replacement),
+        fix: replaceWritten(checkedDaemon, at, replacement),
       });
   }
 }

@@ -88,13 +88,17 @@ export function isCutOff(
   return other?.mode === "own" && other.networks?.some((each) => ownNetwork.networks?.includes(each)) === false;
 }
 
-export function locateOrDaemon(subject: CheckedDaemon, text: Traced): Span {
-  return locateText(subject, text) ?? locateDaemon(subject);
+export function locateOrDaemon(checkedDaemon: CheckedDaemon, text: Traced): Span {
+  return locateText(checkedDaemon, text) ?? locateDaemon(checkedDaemon);
 }
 
 /** Undefined unless the file spells the text out. */
-export function replaceWritten(subject: CheckedDaemon, sourceText: Traced, text: string | undefined): Fix | undefined {
-  const span = locateText(subject, sourceText);
+export function replaceWritten(
+  checkedDaemon: CheckedDaemon,
+  sourceText: Traced,
+  text: string | undefined,
+): Fix | undefined {
+  const span = locateText(checkedDaemon, sourceText);
   return span === undefined || text === undefined || spanText(span) !== sourceText.text
     ? undefined
     : replaceText(span, text);

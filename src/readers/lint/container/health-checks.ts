@@ -53,7 +53,7 @@ function* checkRequest({ host, port: sourceText, isHttp }: Request, server: Cont
   const { ports, clientPorts, clientAddress } = findListeners(server);
   const [port, clientPort] = [parsePort(sourceText.text), clientPorts[0]];
   if (ports === undefined || port === undefined || clientPort === undefined) return;
-  const subject = `the health check of ${server.spec.name}`;
+  const checkedDaemon = `the health check of ${server.spec.name}`;
   const useClientPort = `send \`srvr\` to the client port, as in \`echo srvr | nc localhost ${clientPort} | grep Mode\``;
   const alternative = host === undefined ? `open a TCP connection to the client port, ${clientPort}` : useClientPort;
 
@@ -61,21 +61,21 @@ function* checkRequest({ host, port: sourceText, isHttp }: Request, server: Cont
     const meant = findIntendedListener(server, port);
     const replacement = meant === undefined && !isHttp ? String(clientPort) : meant?.port;
     yield finding(endpointUnavailable, locateOrDaemon(server, sourceText), {
-      message: `${subject} connects to port ${port}, but ${meant?.state ?? `the client port is ${clientPort}`}`,
+      message: `${checkedDaemon} connects to port ${port}, but ${meant?.state ?? `the client port is ${clientPort}`}`,
       label: "nothing listens on this port",
       help: replacement === undefined ? (meant?.howToEnable ?? alternative) : `use port ${replacement}`,
       fix: replaceWritten(server, sourceText, replacement),
     });
   } else if (port === clientPort && isHttp) {
     yield finding(endpointUnavailable, locateOrDaemon(server, sourceText), {
-      message: `${subject} sends an HTTP request to the client port, ${port}, so it always fails`,
+      message: `${checkedDaemon} sends an HTTP request to the client port, ${port}, so it always fails`,
       label: "not an HTTP port",
       help: alternative,
     });
   } else if (port === clientPort && host !== undefined && clientAddress !== undefined) {
     if (isLoopback(clientAddress) === !isReachable(host.text)) return;
     yield finding(endpointUnavailable, locateOrDaemon(server, host), {
-      message: `${subject} connects to ${host.text}, but the server accepts clients only on ${clientAddress}`,
+      message: `${checkedDaemon} connects to ${host.text}, but the server accepts clients only on ${clientAddress}`,
       label: "nothing listens on this address",
       help: `connect to ${clientAddress}`,
       fix: replaceWritten(server, host, clientAddress),

@@ -84,9 +84,10 @@ export interface IntendedListener {
 export function findIntendedListener(server: ContainerizedServer, port: number): IntendedListener | undefined {
   const meant = server.daemon.target.ports.find(({ fallback }) => fallback === port);
   if (meant === undefined) return undefined;
-  const subject = `the ${meant.purpose} port`;
+  const checkedDaemon = `the ${meant.purpose} port`;
   const configuredValue = readSetting(server, meant.setting);
-  if (mayBeEnabled(meant, server)) return { state: `${subject} is ${configuredValue ?? port}`, port: configuredValue };
+  if (mayBeEnabled(meant, server))
+    return { state: `${checkedDaemon} is ${configuredValue ?? port}`, port: configuredValue };
   const version = server.daemon.container?.version;
   if (version !== undefined && !inVersionRange(meant, version))
     return { state: `${server.daemon.target.title} ${version} has no ${meant.purpose} port` };
@@ -94,5 +95,5 @@ export function findIntendedListener(server: ContainerizedServer, port: number):
   const [required] = listOf(meant.when);
   const { option } = required ?? listOf(meant.unless)[0] ?? {};
   const [value = "true"] = listOf(required?.is);
-  return { state: `${subject} is disabled`, howToEnable: option && howToSet(server, option, value) };
+  return { state: `${checkedDaemon} is disabled`, howToEnable: option && howToSet(server, option, value) };
 }

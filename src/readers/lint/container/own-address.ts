@@ -109,9 +109,10 @@ function findOwnLine(server: Server): ServerLine | undefined {
   return lineWithOwnName === undefined || lineWithOwnName === line ? line : undefined;
 }
 
-function locateHost(subject: CheckedDaemon, { key, text, host }: ServerLine): Span {
+function locateHost(checkedDaemon: CheckedDaemon, { key, text, host }: ServerLine): Span {
   const start = text.toLowerCase().indexOf(host);
   return (
-    locateOptionPart(subject, key, { start, end: start + host.length }) ?? locateOptionOrDaemon(subject, key).value
+    locateOptionPart(checkedDaemon, key, { start, end: start + host.length }) ??
+    locateOptionOrDaemon(checkedDaemon, key).value
   );
 }

@@ -15,20 +15,20 @@ import { certaintyOf } from "../certainty.ts";
 import { serverKey } from "../../../compiler/record/server-line.ts";
 
 export function* checkContainerNames(context: EnsembleContext): Iterable<Diagnostic> {
-  const { servers, subjectOf } = context;
+  const { servers, checkedDaemonOf } = context;
   const isInProject = (server: Server): boolean =>
     server.host.container !== undefined &&
     certaintyOf(server, serverKey("N")) !== "unknown" &&
     server.host.path === servers[0].host.path;
   if (servers.length < 2 || !servers.every(isInProject)) return;
-  if (servers.some((server) => locateNames(subjectOf(server), ["network_mode", "net"]) !== undefined)) return;
+  if (servers.some((server) => locateNames(checkedDaemonOf(server), ["network_mode", "net"]) !== undefined)) return;
   yield* loopbackPeers(context);
   yield* unknownPeers(context);
   yield* separatedPeers(context);
 }
 
 /** Reports only the server that reaches the fewest peers, because its peers can't reach it either. */
-function* separatedPeers({ servers, expectedIds, subjectOf }: EnsembleContext): Iterable<Diagnostic> {
+function* separatedPeers({ servers, expectedIds, checkedDaemonOf }: EnsembleContext): Iterable<Diagnostic> {
   const byId = new Map(servers.map((server) => [expectedIds.get(server), server.host.container?.spec]));
   const results = servers.map((server) => {
     const ownSpec = server.host.container?.spec;
@@ -45,7 +45,7 @@ function* separatedPeers({ servers, expectedIds, subjectOf }: EnsembleContext): 
   const network = worst?.peers[0]?.network?.networks?.[0];
   if (worst === undefined || network === undefined) return;
   const { server, peers } = worst;
-  yield finding(serverListMismatch, locateDaemon(subjectOf(server)), {
+  yield finding(serverListMismatch, locateDaemon(checkedDaemonOf(server)), {
     message: `${nameOf(server)} can't reach ${formatList(peers.map(({ name }) => name))}, because the containers have no network in common`,
     label: `not on the network ${network}`,
     help: "attach all servers to the same network",

@@ -5,13 +5,13 @@ import type { Server } from "../../import/loose-files/server-lines.ts";
 import { locateDaemon, locateOption, type CheckedDaemon } from "../locate.ts";
 
 export interface EnsembleContext extends InferredEnsemble {
-  readonly subjectOf: (server: Server) => CheckedDaemon;
+  readonly checkedDaemonOf: (server: Server) => CheckedDaemon;
 }
 
 export function nameOf({ host }: Server): string {
   return host.node.name;
 }
 
-export function spanOfLine(server: Server, key: string, { subjectOf }: EnsembleContext): Span {
-  return locateOption(subjectOf(server), key)?.value ?? locateDaemon(subjectOf(server));
+export function spanOfLine(server: Server, key: string, { checkedDaemonOf }: EnsembleContext): Span {
+  return locateOption(checkedDaemonOf(server), key)?.value ?? locateDaemon(checkedDaemonOf(server));
 }

@@ -26,7 +26,7 @@ import { imageOf } from "../variables.ts";
 
 interface LineContext {
   readonly server: Server;
-  readonly subject: CheckedDaemon;
+  readonly checkedDaemon: CheckedDaemon;
   readonly versionMatrix: VersionMatrix;
 }
 
@@ -45,24 +45,24 @@ export function* checkServerLines(
   versionMatrix: VersionMatrix,
   sourceOf: CheckedDaemon["sourceOf"],
 ): Iterable<Diagnostic> {
-  const subject = { host: server.host, daemon: server.daemon, sourceOf };
+  const checkedDaemon = { host: server.host, daemon: server.daemon, sourceOf };
   const fault = findListFault(server);
   if (fault !== undefined) {
-    yield reportListFault(fault, subject);
+    yield reportListFault(fault, checkedDaemon);
     return;
   }
-  const context = { server, subject, versionMatrix };
-  for (const key of findInvalidKeys(server.daemon)) yield reportInvalidKey(key, subject);
+  const context = { server, checkedDaemon, versionMatrix };
+  for (const key of findInvalidKeys(server.daemon)) yield reportInvalidKey(key, checkedDaemon);
   yield* checkRepeatedIds(context);
   for (const { key, text } of server.serverLines)
     yield* checkValue(key, server.daemon.options.get(key)?.traced?.untrimmed ?? text, context);
   yield* checkSeveralAddresses(context);
 }
 
-function reportInvalidKey(key: string, subject: CheckedDaemon): Diagnostic {
-  const { target } = subject.daemon;
+function reportInvalidKey(key: string, checkedDaemon: CheckedDaemon): Diagnostic {
+  const { target } = checkedDaemon.daemon;
   const isProperty = isKnownOption(target, key) && target.options.get(key)?.systemProperty !== undefined;
-  return finding(serverLineInvalid, locateOptionOrDaemon(subject, key).name, {
+  return finding(serverLineInvalid, locateOptionOrDaemon(checkedDaemon, key).name, {
     message: `\`${key}\` has no valid server ID, so ${target.title} doesn't start`,
     label: `expected a number after \`${serverKey("")}\``,
     help: isProperty
@@ -71,14 +71,14 @@ function reportInvalidKey(key: string, subject: CheckedDaemon): Diagnostic {
   });
 }
 
-function* checkRepeatedIds({ server, subject }: LineContext): Iterable<Diagnostic> {
+function* checkRepeatedIds({ server, checkedDaemon }: LineContext): Iterable<Diagnostic> {
   for (const [first, ...others] of groupByRepeatedId(server.serverLines)) {
     for (const { id, key } of others) {
-      yield finding(myidDuplicate, locateOptionOrDaemon(subject, key).name, {
+      yield finding(myidDuplicate, locateOptionOrDaemon(checkedDaemon, key).name, {
         message: `\`${first.key}\` and \`${key}\` both have the ID ${id}, so ZooKeeper ignores one of the two servers`,
         label: "the same number",
         help: "give each server its own number",
-        related: [{ span: locateOptionOrDaemon(subject, first.key).name, message: "first use" }],
+        related: [{ span: locateOptionOrDaemon(checkedDaemon, first.key).name, message: "first use" }],
       });
     }
   }
@@ -86,16 +86,16 @@ function* checkRepeatedIds({ server, subject }: LineContext): Iterable<Diagnosti
 
 /** Reports at most one finding, with the cause that stops the most versions. */
 function* checkValue(key: string, text: string, context: LineContext): Iterable<Diagnostic> {
-  const { subject, versionMatrix } = context;
+  const { checkedDaemon, versionMatrix } = context;
   const value = parseServerValue(text);
   if (value.faults.length === 0 && findNewerSyntax(value).length === 0) return;
-  const written = locateOption(subject, key);
+  const written = locateOption(checkedDaemon, key);
   // An image's default line suits the image's own version.
-  if (written === undefined && subject.daemon.container !== undefined && value.faults.length === 0) return;
-  const place = includeBlanks(written ?? locateOptionOrDaemon(subject, key), text);
+  if (written === undefined && checkedDaemon.daemon.container !== undefined && value.faults.length === 0) return;
+  const place = includeBlanks(written ?? locateOptionOrDaemon(checkedDaemon, key), text);
   const rejections = listRejections(value, place, context);
   const findFailure = (fails: VersionPredicate): ReturnType<typeof findFailingVersions> =>
-    findFailingVersions(subject.daemon, versionMatrix, fails);
+    findFailingVersions(checkedDaemon.daemon, versionMatrix, fails);
   const failures = rejections.map((rejection) => ({ rejection, failure: findFailure(rejection.fails) }));
   const worst =
     failures.find(({ failure }) => failure?.severity === "error") ??
@@ -168,8 +168,8 @@ function fixThirdPort(value: ServerValue, span: Span, { daemon }: Server): Fix |
 const enabling = "multiAddress.enabled";
 
 /** ZooKeeper parses the lines before it applies the option from zoo.cfg, so only the system property counts. */
-function* checkSeveralAddresses({ server, subject, versionMatrix }: LineContext): Iterable<Diagnostic> {
-  const { daemon, host } = subject;
+function* checkSeveralAddresses({ server, checkedDaemon, versionMatrix }: LineContext): Iterable<Diagnostic> {
+  const { daemon, host } = checkedDaemon;
   const line = server.serverLines.find(({ addresses, faults }) => addresses.length > 1 && faults.length === 0);
   const flag = `-D${daemon.target.propertyPrefix ?? ""}${enabling}=true`;
   if (line === undefined || daemon.traced.jvm.some(({ text }) => text.toLowerCase() === flag.toLowerCase())) return;
@@ -183,7 +183,7 @@ function* checkSeveralAddresses({ server, subject, versionMatrix }: LineContext)
     certaintyOfVariable(host, imageOf(daemon)?.jvmVariable ?? "") === "known" &&
     !hasUnknownFlags;
   const isInFile = daemon.traced.properties.has(enabling);
-  yield finding(serverLineInvalid, locateOptionOrDaemon(subject, line.key).value, {
+  yield finding(serverLineInvalid, locateOptionOrDaemon(checkedDaemon, line.key).value, {
     message: `\`${line.key}\` has several addresses, so ZooKeeper doesn't start without the JVM flag \`${flag}\``,
     label: "requires a JVM flag",
     help: isInFile

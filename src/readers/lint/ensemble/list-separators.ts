@@ -67,9 +67,9 @@ export function hasUsableList(server: Server): boolean {
   return server.isListKnown && !hasWrongIds && !isAmbiguous && findListFault(server) === undefined;
 }
 
-export function reportListFault({ variable, help, ...words }: ListFault, subject: CheckedDaemon): Diagnostic {
-  const span = locateNames(subject, [variable])?.value ?? locateDaemon(subject);
-  return finding(serverLineInvalid, span, { ...words, help: help + remindOfKeptConfiguration(subject) });
+export function reportListFault({ variable, help, ...words }: ListFault, checkedDaemon: CheckedDaemon): Diagnostic {
+  const span = locateNames(checkedDaemon, [variable])?.value ?? locateDaemon(checkedDaemon);
+  return finding(serverLineInvalid, span, { ...words, help: help + remindOfKeptConfiguration(checkedDaemon) });
 }
 
 const invalidLine = "ZooKeeper gets an invalid server line, and exits";

@@ -24,7 +24,7 @@ export function isReplica({ host: { replicas } }: Server): boolean {
 }
 
 export function* checkPodIds(workload: ServerWorkload): Iterable<Diagnostic> {
-  const { name, count, server, subject, container, listedHosts, hasKnownList } = workload;
+  const { name, count, server, checkedDaemon, container, listedHosts, hasKnownList } = workload;
   const isStandalone = hasKnownList && listedHosts.length === 0;
   if (isStandalone) return;
   const { id } = server.daemon;
@@ -33,7 +33,7 @@ export function* checkPodIds(workload: ServerWorkload): Iterable<Diagnostic> {
 
   if (id !== undefined) {
     // The ID is a literal, or the image's default.
-    if (count > 1) yield reportSharedId(workload, String(id), locateId(subject)?.value, isIdKnown);
+    if (count > 1) yield reportSharedId(workload, String(id), locateId(checkedDaemon)?.value, isIdKnown);
   } else if (variable === undefined || mayScriptSetId(server, variable)) {
     // A script may set the ID. That is wrong if it sets a constant, as in `echo 1 > /data/myid`. If the image's variable for the
     // ID is unknown, the last argument makes the container's variables count as such statements too.
@@ -43,7 +43,7 @@ export function* checkPodIds(workload: ServerWorkload): Iterable<Diagnostic> {
       yield reportSharedId(
         workload,
         mentioned.text,
-        locateText(subject, mentioned),
+        locateText(checkedDaemon, mentioned),
         certaintyOfImage(server.host) === "known" && server.host.container?.mountsIdFile !== true,
       );
   } else if (server.host.container?.variables.has(variable) === true) {
@@ -51,7 +51,7 @@ export function* checkPodIds(workload: ServerWorkload): Iterable<Diagnostic> {
     yield* checkIdsFromFields(workload, variable);
   } else if (count > 1 && isIdKnown && hasKnownList) {
     // Nothing sets the ID.
-    yield finding(myidWrong, locateDaemon(subject), {
+    yield finding(myidWrong, locateDaemon(checkedDaemon), {
       message: `the replicas of ${name} have no server ID`,
       label: `without \`${variable}\``,
       help: suggestDistinctIds(workload),
@@ -68,10 +68,10 @@ function mayScriptSetId({ host }: Server, variable: string): boolean {
 }
 
 function reportSharedId(workload: ServerWorkload, id: string, span: Span | undefined, isCertain: boolean): Diagnostic {
-  const { name, count, subject, replicaNoun } = workload;
+  const { name, count, checkedDaemon, replicaNoun } = workload;
   return finding(
     myidDuplicate,
-    span ?? locateDaemon(subject),
+    span ?? locateDaemon(checkedDaemon),
     {
       message: `the ${count} replicas of ${name} have the same ZooKeeper server ID, ${id}`,
       label: span === undefined ? "the image's default ID" : `every ${replicaNoun} gets this value`,
@@ -88,7 +88,7 @@ function reportSharedId(workload: ServerWorkload, id: string, span: Span | undef
  * pod.
  */
 function* checkIdsFromFields(workload: ServerWorkload, variable: string): Iterable<Diagnostic> {
-  const { container, server, subject, count, hasKnownImageAndList } = workload;
+  const { container, server, checkedDaemon, count, hasKnownImageAndList } = workload;
   if (container === undefined) return;
   // The ID of a single pod is checked like that of any other server, unless it comes from a field.
   if (count === 1 && server.host.container?.variables.get(variable)?.includes(unknownMarker) !== true) return;
@@ -96,7 +96,7 @@ function* checkIdsFromFields(workload: ServerWorkload, variable: string): Iterab
     const value = container.variablesIn(pod).get(variable)?.origin.value;
     const problem = value && findIdProblem(value.text, pod, workload);
     if (value === undefined || problem === undefined) continue;
-    const span = locateText(subject, value) ?? locateId(subject)?.value ?? locateDaemon(subject);
+    const span = locateText(checkedDaemon, value) ?? locateId(checkedDaemon)?.value ?? locateDaemon(checkedDaemon);
     // An image of somebody's own can derive the ID from the name or the index.
     const severityCap = certaintyOfImage(server.host) === "known" ? "unread-file" : "assumed-image";
     yield finding(myidWrong, span, problem, hasKnownImageAndList ? undefined : severityCap);

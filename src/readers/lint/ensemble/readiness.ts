@@ -41,7 +41,7 @@ export function* checkStartOrder({
   servers,
   majorityLines,
   expectedIds,
-  subjectOf,
+  checkedDaemonOf,
 }: EnsembleContext): Iterable<Diagnostic> {
   const probes = servers.flatMap((server) => {
     const { spec, siblingContainers = [] } = server.host.container ?? {};
@@ -76,8 +76,8 @@ export function* checkStartOrder({
     (each) => waiting.has(each.host.containerName ?? "") && voters.has(expectedIds.get(each) ?? NaN),
   );
   if (blocked.length === 0 || voters.size - blocked.length >= majority(voters.size)) return;
-  const subject = subjectOf(first.server);
-  yield finding(endpointUnavailable, locateText(subject, first.probe) ?? locateDaemon(subject), {
+  const checkedDaemon = checkedDaemonOf(first.server);
+  yield finding(endpointUnavailable, locateText(checkedDaemon, first.probe) ?? locateDaemon(checkedDaemon), {
     message: `the ensemble can't start: ${first.name} is healthy only with a quorum, but ${formatList(blocked.map(nameOf))} can't start until a server is healthy`,
     label: "fails without a quorum",
     help: "remove `depends_on` between the servers, or use `condition: service_started`",
@@ -96,7 +96,7 @@ const indexDependents = memoize((project: readonly ContainerSpec[]) =>
 );
 
 export function* checkPodReadiness(servers: ServerWorkload): Iterable<Diagnostic> {
-  const { name, container, listedHosts, server, subject, hasKnownImageAndList } = servers;
+  const { name, container, listedHosts, server, checkedDaemon, hasKnownImageAndList } = servers;
   const probe = container && findQuorumProbe(container.readinessCommands, server);
   if (container === undefined || probe === undefined) return;
   const { workload } = container;
@@ -120,7 +120,7 @@ export function* checkPodReadiness(servers: ServerWorkload): Iterable<Diagnostic
     ...(hidesPods ? [`\`publishNotReadyAddresses: true\` in the Service ${service.name}`] : []),
   ];
   const obstacle = isOrdered ? "the second pod starts only when the first is ready" : "only ready pods are reachable";
-  yield finding(endpointUnavailable, locateText(subject, probe) ?? servers.span, {
+  yield finding(endpointUnavailable, locateText(checkedDaemon, probe) ?? servers.span, {
     message: `${name} can't start: a pod is ready only with a quorum, but ${obstacle}`,
     label: "fails without a quorum",
     help: `set ${changes.join(", and ")}\nor use a probe that needs no quorum, such as \`tcpSocket\` with the client port`,

@@ -31,7 +31,7 @@ export function* checkServerIds(context: EnsembleContext): Iterable<Diagnostic> 
   const written: WrittenId[] = [];
   // Replicas share their settings, so pod-ids.ts checks their IDs.
   for (const server of context.servers.filter((each) => !isReplica(each))) {
-    const span = locateId(context.subjectOf(server))?.value;
+    const span = locateId(context.checkedDaemonOf(server))?.value;
     if (span !== undefined) written.push({ server, span });
     else if (server.host.containerName === undefined) yield* missingFile(server, context);
     else yield* missingVariable(server, context);
@@ -101,11 +101,12 @@ function adviseOnId(
   expected: number,
   context: EnsembleContext,
 ): Pick<Problem, "help" | "fix"> {
-  const subject = context.subjectOf(server);
+  const checkedDaemon = context.checkedDaemonOf(server);
   const numbered = numberServerList(server, context);
   if (numbered === undefined)
     return { help: `use ${expected}${remindOfKeptId(server, expected)}`, fix: replaceText(span, String(expected)) };
-  const list = spellVariable(subject, numbered.variable, numbered.text) + remindOfKeptConfiguration(subject);
+  const list =
+    spellVariable(checkedDaemon, numbered.variable, numbered.text) + remindOfKeptConfiguration(checkedDaemon);
   return {
     help: `the image doesn't rewrite \`myid\`, so keep the IDs and add them to the list of every server: ${list}`,
   };
@@ -137,17 +138,23 @@ export function remindOfKeptId({ host, daemon }: Server, id: number | string): s
 }
 
 /** The file may exist on the host, so this is only suspicious if the other servers have theirs. */
-function* missingFile(server: Server, { servers, expectedIds, subjectOf }: EnsembleContext): Iterable<Diagnostic> {
+function* missingFile(
+  server: Server,
+  { servers, expectedIds, checkedDaemonOf }: EnsembleContext,
+): Iterable<Diagnostic> {
   const others = servers.filter(({ daemon }) => daemon.id !== undefined);
   if (server.daemon.id !== undefined || others.length < 2) return;
-  yield finding(myidWrong, locateDaemon(subjectOf(server)), {
+  yield finding(myidWrong, locateDaemon(checkedDaemonOf(server)), {
     message: `${nameOf(server)} has no \`myid\` file, unlike ${formatList(others.map(nameOf))}`,
     help: `unless the host has that file already, create it in the data directory, with the number ${expectedIds.get(server) ?? "of its line"}`,
     severity: "warning",
   });
 }
 
-function* missingVariable(server: Server, { servers, expectedIds, subjectOf }: EnsembleContext): Iterable<Diagnostic> {
+function* missingVariable(
+  server: Server,
+  { servers, expectedIds, checkedDaemonOf }: EnsembleContext,
+): Iterable<Diagnostic> {
   const { id } = server.daemon;
   const [variable] = variablesFor(server.daemon, "myid");
   const { compose, container } = server.host;
@@ -164,10 +171,10 @@ function* missingVariable(server: Server, { servers, expectedIds, subjectOf }: E
   if (mayHaveFile && servers.every(({ daemon }) => daemon.id === undefined)) return;
   const reminder = remindOfKeptId(server, expectedIds.get(server) ?? "the ID");
   const lack = id === undefined ? "no server ID" : `the image's default server ID, ${id}`;
-  yield finding(myidWrong, locateDaemon(subjectOf(server)), {
+  yield finding(myidWrong, locateDaemon(checkedDaemonOf(server)), {
     message: `${nameOf(server)} has ${lack}`,
     label: `without \`${variable}\``,
-    help: `set ${spellVariable(subjectOf(server), variable, String(expectedIds.get(server) ?? "ID"))} in its environment${reminder}`,
+    help: `set ${spellVariable(checkedDaemonOf(server), variable, String(expectedIds.get(server) ?? "ID"))} in its environment${reminder}`,
     severity: mayHaveFile ? "warning" : "error",
   });
 }

@@ -40,7 +40,7 @@ export function* checkServerLists(
   ensemble: InferredEnsemble,
   sourceOf: CheckedDaemon["sourceOf"],
 ): Iterable<Diagnostic> {
-  const context: EnsembleContext = { ...ensemble, subjectOf: ({ host, daemon }) => ({ host, daemon, sourceOf }) };
+  const context: EnsembleContext = { ...ensemble, checkedDaemonOf: ({ host, daemon }) => ({ host, daemon, sourceOf }) };
   for (const workload of listRunningWorkloads(context)) {
     yield* checkReplicas(workload);
     yield* checkPodIds(workload);

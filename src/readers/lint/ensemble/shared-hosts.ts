@@ -60,7 +60,7 @@ function* clientPortInLines(context: EnsembleContext): Iterable<Diagnostic> {
 }
 
 function* sharedOption(option: string, context: EnsembleContext): Iterable<Diagnostic> {
-  const { servers, majorityLines, expectedIds, serversWithAssumedId, subjectOf } = context;
+  const { servers, majorityLines, expectedIds, serversWithAssumedId, checkedDaemonOf } = context;
   const hasOneHost = majorityLines.every(({ host }) => host === majorityLines[0]?.host);
   const isPort = option === "clientPort";
   const useBy = (server: Server): string | undefined => {
@@ -73,7 +73,7 @@ function* sharedOption(option: string, context: EnsembleContext): Iterable<Diagn
   };
   for (const [first, ...others] of groupsOfSeveral(servers, useBy).values()) {
     for (const other of others) {
-      const [laterSpan, earlier] = [other, first].map((server) => locateOption(subjectOf(server), option)?.value);
+      const [laterSpan, earlier] = [other, first].map((server) => locateOption(checkedDaemonOf(server), option)?.value);
       // One file for all servers is a template that a script adapts.
       if (laterSpan === undefined || earlier === undefined || laterSpan.source === earlier.source) continue;
       yield finding(

@@ -23,7 +23,10 @@ export function* reportSplitEnsembles(
   sourceOf: CheckedDaemon["sourceOf"],
 ): Iterable<Diagnostic> {
   const listings = ensembles.flatMap((ensemble): Listing[] => {
-    const context: EnsembleContext = { ...ensemble, subjectOf: ({ host, daemon }) => ({ host, daemon, sourceOf }) };
+    const context: EnsembleContext = {
+      ...ensemble,
+      checkedDaemonOf: ({ host, daemon }) => ({ host, daemon, sourceOf }),
+    };
     const [server] = ensemble.servers;
     const lines = server.serverLines.filter(({ host }) => isReachable(host) && !isPlaceholderHost(host));
     return server.serverLines.length < 2 ? [] : lines.map((line) => ({ context, server, line }));

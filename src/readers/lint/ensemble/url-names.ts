@@ -14,8 +14,8 @@ import { finding } from "../finding.ts";
 import { locateOption, type CheckedDaemon } from "../locate.ts";
 import { isLiteralName } from "./workloads.ts";
 
-export function* checkUrlNames(subject: CheckedDaemon, cluster: InferredCluster): Iterable<Diagnostic> {
-  const { host, daemon } = subject;
+export function* checkUrlNames(checkedDaemon: CheckedDaemon, cluster: InferredCluster): Iterable<Diagnostic> {
+  const { host, daemon } = checkedDaemon;
   // container/clients.ts resolves the names that a container uses.
   if (host.containerName !== undefined) return;
   for (const option of ["zk", "master"]) {
@@ -28,7 +28,7 @@ export function* checkUrlNames(subject: CheckedDaemon, cluster: InferredCluster)
     // A name in a different domain, or one such as `oak1-public`, is probably a second name of the server.
     const [name, ownName] = [shortName(stray), shortName(meant)];
     if (stray.slice(name.length) !== meant.slice(ownName.length) || name.startsWith(`${ownName}-`)) continue;
-    const span = locateOption(subject, option)?.value;
+    const span = locateOption(checkedDaemon, option)?.value;
     if (span === undefined || listHostNames(cluster).has(name) || host.node.hostsFile?.includes(name) === true)
       continue;
     yield finding(zkMismatch, span, {

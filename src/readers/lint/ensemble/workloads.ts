@@ -20,7 +20,7 @@ export interface ServerWorkload extends Replicas {
   readonly replicaNoun: "pod" | "container";
   /** The first of the workload's servers, which stands for all of them. */
   readonly server: Server;
-  readonly subject: CheckedDaemon;
+  readonly checkedDaemon: CheckedDaemon;
   /** The value of `replicas`, or else the image. */
   readonly span: Span;
   /** Empty for a standalone server, and if the list is unknown. */
@@ -49,19 +49,19 @@ export function* listRunningWorkloads(context: EnsembleContext): Iterable<Server
     const { count, tracedCount } = replicas;
     const container = server.host.podContainer;
     if (count === undefined || count === 0) continue;
-    const subject = context.subjectOf(server);
-    const span = (tracedCount && locateText(subject, tracedCount)) ?? locateDaemon(subject);
+    const checkedDaemon = context.checkedDaemonOf(server);
+    const span = (tracedCount && locateText(checkedDaemon, tracedCount)) ?? locateDaemon(checkedDaemon);
     const hasKnownList = hasUsableList(server);
     const hosts = server.isListKnown
       ? server.serverLines.filter(() => hasKnownList).map((line) => describeLine(line, server, context))
-      : listMentionedHosts(container, subject, span);
+      : listMentionedHosts(container, checkedDaemon, span);
     yield {
       ...replicas,
       count,
       container,
       replicaNoun: container === undefined ? "container" : "pod",
       server,
-      subject,
+      checkedDaemon,
       span,
       listedHosts: hosts.length > 1 ? hosts : [],
       hasKnownList,
@@ -78,7 +78,7 @@ function describeLine(
   context: EnsembleContext,
 ): ListedHost {
   const inLine = text.toLowerCase().startsWith(host)
-    ? locateOptionPart(context.subjectOf(server), key, { start: 0, end: host.length })
+    ? locateOptionPart(context.checkedDaemonOf(server), key, { start: 0, end: host.length })
     : undefined;
   return { host, span: inLine ?? spanOfLine(server, key, context), isObserver, isFullName: true };
 }
@@ -86,14 +86,14 @@ function describeLine(
 /** Empty if a mention can stand for any server, as `zk-$i` does in a loop, or `0.0.0.0` in a replacement. */
 function listMentionedHosts(
   container: PodContainer | undefined,
-  subject: CheckedDaemon,
+  checkedDaemon: CheckedDaemon,
   fallback: Span,
 ): readonly ListedHost[] {
   if (container === undefined) return [];
   const hosts = findMentionedServers(container).map(({ host, ...rest }) => ({
     ...rest,
     host: host.text.toLowerCase(),
-    span: locateText(subject, host) ?? fallback,
+    span: locateText(checkedDaemon, host) ?? fallback,
   }));
   return hosts.every(({ host }) => isReachable(host) && isLiteralName(shortName(host))) ? hosts : [];
 }

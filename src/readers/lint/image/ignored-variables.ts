@@ -33,25 +33,25 @@ interface IgnoredVariable {
 }
 
 export function* checkIgnoredVariables(
-  subject: CheckedDaemon,
+  checkedDaemon: CheckedDaemon,
   image: ImageFacts,
   container: ContainerSettings,
 ): Iterable<Diagnostic> {
-  const shown = subject.daemon.container?.image.replaceAll(unknownMarker, "…") ?? "";
+  const shown = checkedDaemon.daemon.container?.image.replaceAll(unknownMarker, "…") ?? "";
   const readByImage = variablesOfImage(image);
   for (const name of container.variables.keys()) {
     // The container's own start script may set or read this variable.
-    const isForScript = subject.host.uncertainties?.some(
+    const isForScript = checkedDaemon.host.uncertainties?.some(
       ({ settingsWritten, variablesRead }) => settingsWritten?.has(name) === true || variablesRead?.has(name) === true,
     );
     if (isForScript === true) continue;
     const ignored = ignoresVariable(image, name)
-      ? explainOtherTag(subject, name, image)
+      ? explainOtherTag(checkedDaemon, name, image)
       : readByImage.has(name)
-        ? explainMountedFile(subject, name, image)
-        : explainUnknownVariable(subject, name, image);
+        ? explainMountedFile(checkedDaemon, name, image)
+        : explainUnknownVariable(checkedDaemon, name, image);
     if (ignored === undefined) continue;
-    const span = locateNames(subject, [name])?.name ?? locateDaemon(subject);
+    const span = locateNames(checkedDaemon, [name])?.name ?? locateDaemon(checkedDaemon);
     const { replacement } = ignored;
     yield finding(environmentUnknown, span, {
       fix: replacement !== undefined && spanText(span) === name ? replaceText(span, replacement) : undefined,
@@ -63,17 +63,19 @@ export function* checkIgnoredVariables(
   }
 }
 
-function explainOtherTag(subject: CheckedDaemon, name: string, image: ImageFacts): IgnoredVariable {
-  const { target, container } = subject.daemon;
+function explainOtherTag(checkedDaemon: CheckedDaemon, name: string, image: ImageFacts): IgnoredVariable {
+  const { target, container } = checkedDaemon.daemon;
   const later = listLaterTags(container?.image ?? "", target);
   const reader = later.find((each) => readsVariable(factsOfTag(target, each), name));
   const upgrade = reader && `use a later tag that reads the variable, such as \`${reader}\``;
-  const option = findIntendedOption(subject, name, [image, ...target.images]);
+  const option = findIntendedOption(checkedDaemon, name, [image, ...target.images]);
   // A value that equals the image's default changes nothing, whether or not it is read.
   if (option === undefined)
-    return { help: upgrade, matters: readVariable(subject, name) !== image.environment?.[name] };
-  const help = [instructionFor(subject, name, option), upgrade].filter((each) => each !== undefined).join(", or ");
-  return { help: help || undefined, matters: wouldChange(subject, name, option) };
+    return { help: upgrade, matters: readVariable(checkedDaemon, name) !== image.environment?.[name] };
+  const help = [instructionFor(checkedDaemon, name, option), upgrade]
+    .filter((each) => each !== undefined)
+    .join(", or ");
+  return { help: help || undefined, matters: wouldChange(checkedDaemon, name, option) };
 }
 
 function readsVariable(image: ImageFacts | undefined, name: string): boolean {
@@ -85,8 +87,12 @@ function hasOptionPrefix(image: ImageFacts | undefined, name: string): boolean {
 }
 
 /** The image writes its configuration only if there is none. */
-function explainMountedFile(subject: CheckedDaemon, name: string, image: ImageFacts): IgnoredVariable | undefined {
-  const { host, daemon } = subject;
+function explainMountedFile(
+  checkedDaemon: CheckedDaemon,
+  name: string,
+  image: ImageFacts,
+): IgnoredVariable | undefined {
+  const { host, daemon } = checkedDaemon;
   if (host.container?.mountsConfiguration !== true) return undefined;
   const [lines = [], ...others] = Object.values(image.writes ?? {});
   const isUsedBy = (texts: readonly string[]): boolean =>
@@ -94,17 +100,21 @@ function explainMountedFile(subject: CheckedDaemon, name: string, image: ImageFa
   // The mount replaces only zoo.cfg. A variable that also goes into another file, such as `myid`, still has an effect.
   if (!isUsedBy(lines) || isUsedBy(others.flat())) return undefined;
   // A switch is a yes-or-no variable that enables lines, so its value isn't that of an option.
-  const option = image.switches?.includes(name) === true ? undefined : findIntendedOption(subject, name, [image]);
+  const option = image.switches?.includes(name) === true ? undefined : findIntendedOption(checkedDaemon, name, [image]);
   const lacksServers = name === listVariableOf(image) && linesIn(daemon.options).length === 0;
-  const matters = option === undefined ? lacksServers : wouldChange(subject, name, option);
+  const matters = option === undefined ? lacksServers : wouldChange(checkedDaemon, name, option);
   // The image also makes its user the owner of the directory that such a variable names.
   if (!matters && option !== undefined && optionNamed(daemon, option)?.type === "path") return undefined;
   return { reason: ", because its configuration file is mounted", help: "move the setting into that file", matters };
 }
 
 /** A variable of another image, a misspelled one, or one that is named after an option. */
-function explainUnknownVariable(subject: CheckedDaemon, name: string, image: ImageFacts): IgnoredVariable | undefined {
-  const { daemon, host } = subject;
+function explainUnknownVariable(
+  checkedDaemon: CheckedDaemon,
+  name: string,
+  image: ImageFacts,
+): IgnoredVariable | undefined {
+  const { daemon, host } = checkedDaemon;
   // Bitnami's images turn `ZOO_CFG_NAME` into an option. But `ZOO_CFG_EXTRA` is a variable of the official image.
   const isOption = hasOptionPrefix(image, name) && !name.endsWith("_EXTRA");
   const namesFile = image.fileSuffix !== undefined && name.endsWith(image.fileSuffix);
@@ -112,7 +122,7 @@ function explainUnknownVariable(subject: CheckedDaemon, name: string, image: Ima
   const isChecked = image.rules?.some((rule) => rule.if === name || rule.variables.includes(name)) === true;
   if (!/^ZOO/i.test(name) || isOption || namesFile || isChecked) return undefined;
   const owner = daemon.target.images.find((each) => variablesOfImage(each).has(name));
-  const option = findIntendedOption(subject, name, owner === undefined ? [] : [owner]);
+  const option = findIntendedOption(checkedDaemon, name, owner === undefined ? [] : [owner]);
   const readByImage = [...variablesOfImage(image)].filter((each) => !ignoresVariable(image, each));
   const intendedName = owner === undefined ? mistyped(name, readByImage) : equivalentOf(name, owner, image);
   const origin = owner?.names[0] === image.names[0] ? "another version" : `the image ${owner?.names[0] ?? ""}`;
@@ -130,8 +140,8 @@ function explainUnknownVariable(subject: CheckedDaemon, name: string, image: Ima
     };
   }
   // Only an image with `changes` is described tag by tag. Any other may read a variable that mesosc's data doesn't list.
-  const matters = option !== undefined && image.changes !== undefined && wouldChange(subject, name, option);
-  if (matters) return { help: instructionFor(subject, name, option) ?? belongs, matters };
+  const matters = option !== undefined && image.changes !== undefined && wouldChange(checkedDaemon, name, option);
+  if (matters) return { help: instructionFor(checkedDaemon, name, option) ?? belongs, matters };
   return owner && { help: belongs, matters };
 }
 
@@ -170,21 +180,22 @@ function readVariable({ host }: CheckedDaemon, name: string): string {
 }
 
 /** False if the user sets the option in another way too, or if it has that value anyway. */
-function wouldChange(subject: CheckedDaemon, name: string, option: string): boolean {
-  const { daemon, host } = subject;
-  const wanted = readVariable(subject, name);
+function wouldChange(checkedDaemon: CheckedDaemon, name: string, option: string): boolean {
+  const { daemon, host } = checkedDaemon;
+  const wanted = readVariable(checkedDaemon, name);
   const given = daemon.traced.properties.get(option)?.at(-1)?.text ?? daemon.options.get(option)?.text;
   const fallback = option === "dataLogDir" ? daemon.options.get("dataDir")?.text : optionNamed(daemon, option)?.default;
   const actual = given ?? fallback;
-  const isSetOtherwise = host.container?.mountsConfiguration !== true && locateOption(subject, option) !== undefined;
+  const isSetOtherwise =
+    host.container?.mountsConfiguration !== true && locateOption(checkedDaemon, option) !== undefined;
   return !isSetOtherwise && wanted !== "" && !wanted.includes(unknownMarker) && wanted !== String(actual);
 }
 
 /** Undefined if the daemon's version lacks the option. */
-function instructionFor(subject: CheckedDaemon, name: string, option: string): string | undefined {
-  const { target, version = target.defaultRelease } = subject.daemon;
+function instructionFor(checkedDaemon: CheckedDaemon, name: string, option: string): string | undefined {
+  const { target, version = target.defaultRelease } = checkedDaemon.daemon;
   const facts = findOption(target, version, option)?.facts;
-  const value = readVariable(subject, name);
+  const value = readVariable(checkedDaemon, name);
   const isShown = facts?.sensitive !== true && !value.includes(unknownMarker);
-  return facts && howToSet(subject, option, isShown ? value.replaceAll(/,\s+/g, ",") : "…");
+  return facts && howToSet(checkedDaemon, option, isShown ? value.replaceAll(/,\s+/g, ",") : "…");
 }

@@ -12,13 +12,13 @@ import { spellVariable } from "../spelling.ts";
 
 /** With `JVMFLAGS=-Xmx4g`, Bitnami's image runs `java -Xmx4g -Xmx1024m -Xms1024m`, and the last flag counts. */
 export function* checkOverriddenHeap(
-  subject: CheckedDaemon,
+  checkedDaemon: CheckedDaemon,
   image: ImageFacts,
   container: ContainerSettings,
 ): Iterable<Diagnostic> {
   const { heapVariable, jvmVariable } = image;
   if (heapVariable === undefined || jvmVariable === undefined) return;
-  if ([heapVariable, jvmVariable].some((name) => certaintyOfVariable(subject.host, name) === "unknown")) return;
+  if ([heapVariable, jvmVariable].some((name) => certaintyOfVariable(checkedDaemon.host, name) === "unknown")) return;
   const variables = effectiveVariables(image, container.variables);
   const [heap = "", flags = ""] = [variables.get(heapVariable), variables.get(jvmVariable)];
   if (!/^\d+$/.test(heap)) return;
@@ -29,15 +29,15 @@ export function* checkOverriddenHeap(
   const isMounted = container.mountsConfiguration === true;
   if (appliesHeapVariable(image, variables, isMounted)) {
     if (megabytes === 0) return;
-    yield finding(settingIneffective, locateNames(subject, [jvmVariable])?.value ?? locateDaemon(subject), {
+    yield finding(settingIneffective, locateNames(checkedDaemon, [jvmVariable])?.value ?? locateDaemon(checkedDaemon), {
       message: `\`${flag}\` has no effect, because the image appends \`-Xmx${heap}m -Xms${heap}m\` to \`${jvmVariable}\``,
       label: `the heap is ${heap} MB`,
-      help: `set ${spellVariable(subject, heapVariable, String(megabytes))} instead, or add \`-Xms\` to \`${jvmVariable}\``,
+      help: `set ${spellVariable(checkedDaemon, heapVariable, String(megabytes))} instead, or add \`-Xms\` to \`${jvmVariable}\``,
       severity: "warning",
     });
   } else if (heap !== image.environment?.[heapVariable]) {
     const reason = isMounted ? "its configuration file is mounted" : `\`${jvmVariable}\` has its own heap flags`;
-    yield finding(settingIneffective, locateNames(subject, [heapVariable])?.name ?? locateDaemon(subject), {
+    yield finding(settingIneffective, locateNames(checkedDaemon, [heapVariable])?.name ?? locateDaemon(checkedDaemon), {
       message: `the image ignores \`${heapVariable}\`, because ${reason}`,
       label: "has no effect",
       help: `remove the variable, and set the heap with \`-Xmx\` in \`${jvmVariable}\``,

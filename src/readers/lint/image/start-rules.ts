@@ -29,7 +29,7 @@ interface Fault {
 
 /** A container's environment with one tag of its image. */
 interface Environment {
-  readonly subject: CheckedDaemon;
+  readonly checkedDaemon: CheckedDaemon;
   readonly image: ImageFacts;
   /** Includes the image's defaults. */
   readonly values: ReadonlyMap<string, string>;
@@ -40,16 +40,16 @@ const containerExits = "the container exits at once";
 const optionFromVariable = /^([^=]+)=\$(\w+)$/;
 
 export function* checkStartRules(
-  subject: CheckedDaemon,
+  checkedDaemon: CheckedDaemon,
   image: ImageFacts,
   container: ContainerSettings,
   versionMatrix: VersionMatrix,
 ): Iterable<Diagnostic> {
-  for (const fault of firstOfEach(findFaults(subject, image, container), identifyFault)) {
+  for (const fault of firstOfEach(findFaults(checkedDaemon, image, container), identifyFault)) {
     const hasSameFault = (otherTag: ImageFacts): boolean =>
-      Array.from(findFaults(subject, otherTag, container), identifyFault).includes(identifyFault(fault));
-    const { severity, affected } = findFailingTags(subject.daemon, versionMatrix, hasSameFault);
-    const span = locateNames(subject, fault.variables)?.value ?? locateDaemon(subject);
+      Array.from(findFaults(checkedDaemon, otherTag, container), identifyFault).includes(identifyFault(fault));
+    const { severity, affected } = findFailingTags(checkedDaemon.daemon, versionMatrix, hasSameFault);
+    const span = locateNames(checkedDaemon, fault.variables)?.value ?? locateDaemon(checkedDaemon);
     yield finding(fault.code, span, { message: fault.message + affected, help: fault.help, severity });
   }
 }
@@ -58,8 +58,8 @@ function identifyFault({ variables }: Fault): string | undefined {
   return variables[0];
 }
 
-function* findFaults(subject: CheckedDaemon, image: ImageFacts, container: ContainerSettings): Iterable<Fault> {
-  const environment = { subject, image, values: effectiveVariables(image, container.variables) };
+function* findFaults(checkedDaemon: CheckedDaemon, image: ImageFacts, container: ContainerSettings): Iterable<Fault> {
+  const environment = { checkedDaemon, image, values: effectiveVariables(image, container.variables) };
   const writesConfiguration = container.mountsConfiguration !== true;
   yield* checkRequiredSwitches(environment);
   for (const rule of image.rules ?? []) {
@@ -101,7 +101,7 @@ function* requireAnySet({ variables, example }: StartRule, environment: Environm
   if (variables.some((name) => readVariable(name, environment) !== "")) return;
   const [first = ""] = variables;
   const message = `${containerExits} unless ${variables.map(quote).join(" or ")} is set`;
-  const help = `set ${spellVariable(environment.subject, first, example ?? "…")}`;
+  const help = `set ${spellVariable(environment.checkedDaemon, first, example ?? "…")}`;
   yield { code: optionRequired, variables, message, help };
 }
 
@@ -119,7 +119,7 @@ function* requireOff(rule: StartRule, environment: Environment): Iterable<Fault>
   if (!isSwitchOn(readVariable(first, environment))) return;
   const requiredBy = rule.if ?? first;
   const message = `${containerExits}, because ${quote(requiredBy)} requires that ${quoteAll(rule.variables)} is off`;
-  const help = `set ${spellVariable(environment.subject, first, "no")}`;
+  const help = `set ${spellVariable(environment.checkedDaemon, first, "no")}`;
   yield { code: optionRequired, variables: [first, requiredBy], message, help };
 }
 
@@ -151,11 +151,11 @@ function* requireForm({ variables }: StartRule, form: ValueForm, environment: En
   }
 }
 
-function* checkEmptyValues({ subject, image, values }: Environment): Iterable<Fault> {
-  const { title } = subject.daemon.target;
+function* checkEmptyValues({ checkedDaemon, image, values }: Environment): Iterable<Fault> {
+  const { title } = checkedDaemon.daemon.target;
   for (const line of Object.values(image.writes ?? {}).flat()) {
     const [, option = "", name = ""] = optionFromVariable.exec(line) ?? [];
-    if (values.get(name) !== "" || !rejectsEmptyValue(subject, option)) continue;
+    if (values.get(name) !== "" || !rejectsEmptyValue(checkedDaemon, option)) continue;
     const message = `${quote(name)} is empty, so the image writes \`${option}=\`, and ${title} doesn't start`;
     yield { code: wrongType, variables: [name], message, help: "set a value, or remove the variable" };
   }
@@ -180,8 +180,8 @@ function isSet(name: string, environment: Environment): boolean {
 
 function isUnknown(name: string, environment: Environment): boolean {
   // The shell that runs Compose can supply a value that the files lack.
-  const mayBeInherited = environment.subject.host.compose?.unsetVariables.has(name) === true;
-  return mayBeInherited || certaintyOfVariable(environment.subject.host, name) === "unknown";
+  const mayBeInherited = environment.checkedDaemon.host.compose?.unsetVariables.has(name) === true;
+  return mayBeInherited || certaintyOfVariable(environment.checkedDaemon.host, name) === "unknown";
 }
 
 function quote(text: string): string {

@@ -28,13 +28,13 @@ import { checkQuorumPeerRules } from "./rules.ts";
 
 /** Adds its findings to `others`. A mistake in the bytes or the keys replaces the other findings at the same place. */
 export function checkConfigurations(
-  subjects: readonly CheckedDaemon[],
+  checkedDaemons: readonly CheckedDaemon[],
   versionMatrix: VersionMatrix,
   rawFileAt: (path: string) => RawFile,
   others: readonly Diagnostic[],
 ): readonly Diagnostic[] {
-  const servers = subjects.filter(({ daemon }) => daemon.target.role === "ensemble");
-  const configurations = servers.map((subject) => configurationOf(subject, versionMatrix));
+  const servers = checkedDaemons.filter(({ daemon }) => daemon.target.role === "ensemble");
+  const configurations = servers.map((checkedDaemon) => configurationOf(checkedDaemon, versionMatrix));
   const inBytes = configurations.flatMap((each) => [...checkFileBytes(each, rawFileAt)]);
   const inKeys = configurations.flatMap((each) => [...checkGroups(each), ...checkDynamicFile(each)]);
   const inRules = configurations.flatMap((each) => [...checkMissingOptions(each), ...checkQuorumPeerRules(each)]);

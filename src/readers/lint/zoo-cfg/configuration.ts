@@ -37,8 +37,8 @@ export interface VersionBehavior {
   readonly isDistributed: boolean;
 }
 
-export function configurationOf(subject: CheckedDaemon, versionMatrix: VersionMatrix): Configuration {
-  const { host, daemon } = subject;
+export function configurationOf(checkedDaemon: CheckedDaemon, versionMatrix: VersionMatrix): Configuration {
+  const { host, daemon } = checkedDaemon;
   const server = serverOf(host, daemon);
   const unknown = new Set(unknownNames(daemon));
   // The line in zoo.cfg comes first, because a container's `options` have been mapped to its host: with `-v /srv/zk:/data`,
@@ -56,7 +56,7 @@ export function configurationOf(subject: CheckedDaemon, versionMatrix: VersionMa
     return { version, has, reads, isDistributed: voters > 1 || (forbidsStandalone && reads("standaloneEnabled")) };
   };
   return {
-    ...subject,
+    ...checkedDaemon,
     ...server,
     readOption,
     // The list is unknown if a file is missing, or if a placeholder such as `$SERVERS` stands for lines. Either can set any

@@ -126,8 +126,8 @@ function findStrayInKey(entry: Entry): Misreading | undefined {
   const consequence = stray && consequenceOfGarbledKey(entry);
   if (stray === undefined || consequence === undefined) return undefined;
   const character = describeStray(text.charAt(stray.start));
-  const subject = name === undefined ? "a line that looks like a comment or an empty line" : `\`${name}\``;
-  const cause = `${subject} ${stray.start === keyAt.start ? "starts with" : "contains"} ${character}`;
+  const checkedDaemon = name === undefined ? "a line that looks like a comment or an empty line" : `\`${name}\``;
+  const cause = `${checkedDaemon} ${stray.start === keyAt.start ? "starts with" : "contains"} ${character}`;
   const words = { ...consequence, cause, label: "ZooKeeper reads it as part of a key" };
   if (stray.start > 0 || file.encoding !== "UTF-8 with a mark")
     return { ...words, at: stray, help: "remove the character", fix: removeStrays(entry) };

@@ -22,8 +22,8 @@ export const apply: CliCommand = {
       "mesosc apply cluster.mesos": "show the plan, and ask before rolling it out",
     });
   },
-  run: (shell, { operands: [given], flags, words }) =>
-    runOperation(shell, given, flags, {
+  run: (cli, { operands: [given], flags, words }) =>
+    runOperation(cli, given, flags, {
       command: "apply",
       words,
       action: "Apply to",

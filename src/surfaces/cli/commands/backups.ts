@@ -16,10 +16,10 @@ import { withExamples, type CliCommand } from "../command.ts";
 import { formatFlag, repeated, single, withClusterFlags } from "../flags.ts";
 import { clusterFileHelp, onlyClusterFile } from "../input-files.ts";
 import { selectedNodes } from "../node-selection.ts";
-import { UsageError, type ExitCode, type Shell } from "../../../compiler/shell.ts";
+import { UsageError, type ExitCode, type CliContext } from "../../../compiler/cli-context.ts";
 import { takeBackup } from "../../../operations/ssh/take-backups.ts";
 import { openSessions } from "../../../operations/ssh/sessions.ts";
-import { visible } from "../../../compiler/diagnostics/visible.ts";
+import { escapeControls } from "../../../compiler/diagnostics/escape-controls.ts";
 import { sshSettings, withSshFlags } from "../ssh-flags.ts";
 import type { SshSettings } from "../../../operations/ssh/settings.ts";
 import {
@@ -48,34 +48,34 @@ export const backups: CliCommand = {
       "mesosc backups cluster.mesos --sudo --node zk1": "list one server's archives",
     });
   },
-  async run(shell, { operands: [file = onlyClusterFile(shell.folder)], flags }): Promise<ExitCode> {
-    const analysis = await analyzeWithoutCertificates(shell, file, flags);
-    const cluster = checkedOrReported(shell, analysis);
+  async run(cli, { operands: [file = onlyClusterFile(cli.folder)], flags }): Promise<ExitCode> {
+    const analysis = await analyzeWithoutCertificates(cli, file, flags);
+    const cluster = checkedOrReported(cli, analysis);
     if (cluster === undefined) return 2;
-    const ssh = sshSettings(flags, shell, cluster);
+    const ssh = sshSettings(flags, cli, cluster);
     const installations = servicesWithBackups(cluster, selectedNodes(repeated(flags, "node"), analysis));
-    const hasFailed = flags["take"] === true && !(await takeAll(installations, ssh, shell));
-    const results = await runOverSsh(installations.map(listScript), ssh, shell, "Listing backups");
+    const hasFailed = flags["take"] === true && !(await takeAll(installations, ssh, cli));
+    const results = await runOverSsh(installations.map(listScript), ssh, cli, "Listing backups");
     const services = installations.flatMap((each, index) => (results[index] ? listed(each, results[index], ssh) : []));
 
     const unselected = new Set(cluster.nodes.map(({ name }) => name));
     for (const { member } of installations) unselected.delete(member.node.name);
     const json = backupsJson(cluster.name, withoutSharedArchives(services, unselected));
     const isJson = single(flags, "format") === "json";
-    shell.results.write(isJson ? `${JSON.stringify(json, undefined, 2)}\n` : printBackups(json, shell.results.palette));
+    cli.stdout.write(isJson ? `${JSON.stringify(json, undefined, 2)}\n` : printBackups(json, cli.stdout.palette));
     for (const [help, alike] of groupBy(services, (each) => each.help)) {
       const nodes = joinNames([...new Set(alike.map(({ node }) => node))]);
-      shell.messages.write(`cannot list the backups of ${nodes}: ${help}\n`);
+      cli.stderr.write(`cannot list the backups of ${nodes}: ${help}\n`);
     }
     return hasFailed || services.some(({ listing }) => "unknown" in listing) ? 1 : 0;
   },
 };
 
 /** Returns whether each ensemble has a new verified backup. A master can only be backed up while it is stopped. */
-async function takeAll(installations: readonly Installation[], ssh: SshSettings, shell: Shell): Promise<boolean> {
+async function takeAll(installations: readonly Installation[], ssh: SshSettings, cli: CliContext): Promise<boolean> {
   const servers = installations.filter(({ member }) => member.role.kind === "ensemble");
   if (servers.length === 0) throw new UsageError("--take: the selected nodes have no ZooKeeper server");
-  const sessions = openSessions(ssh, shell);
+  const sessions = openSessions(ssh, cli);
   let isComplete = true;
   try {
     for (const [{ name }, own] of groupBy(servers, ({ member }) => member.role)) {
@@ -83,7 +83,7 @@ async function takeAll(installations: readonly Installation[], ssh: SshSettings,
       for (const { node, archive, problem } of attempts) {
         const line =
           problem === undefined ? `Saved and verified ${archive}` : `cannot back up ${name} on ${node}: ${problem}`;
-        shell.messages.write(`${visible(line)}\n`);
+        cli.stderr.write(`${escapeControls(line)}\n`);
       }
       isComplete &&= attempts.some(({ problem }) => problem === undefined);
     }

@@ -1,4 +1,4 @@
-// `mesosc check`: reports problems in cluster files, and in plain files, which are a daemon's own files such as zoo.cfg.
+// `mesosc check`: reports problems in cluster files, and in the files of daemons, such as zoo.cfg.
 import { existsSync } from "node:fs";
 import { dirname, isAbsolute, join, relative, resolve } from "node:path";
 import type { Diagnostic } from "../../../compiler/diagnostics/code.ts";
@@ -8,16 +8,16 @@ import { formats } from "../../../compiler/diagnostics/formats.generated.ts";
 import { memoize } from "../../../support/memoize.ts";
 import type { Source, Span } from "../../../compiler/text/source.ts";
 import type { Analysis } from "../../../compiler/analysis.ts";
-import { visible } from "../../../compiler/diagnostics/visible.ts";
+import { escapeControls } from "../../../compiler/diagnostics/escape-controls.ts";
 import { formatList } from "../../../compiler/diagnostics/wording.ts";
 import { keepVerifiedFixes, listDiagnostics } from "../../../compiler/workspace/verify-fixes.ts";
 import { alreadyRead, analyzeFiles } from "../analyze-files.ts";
 import { withExamples, withSection, type CliCommand, type Call } from "../command.ts";
 import { checkOperands, daemonOperands, type CheckOperands } from "../check-operands.ts";
-import { UsageError, type Shell, type ExitCode } from "../../../compiler/shell.ts";
+import { UsageError, type CliContext, type ExitCode } from "../../../compiler/cli-context.ts";
 import { repeatable, repeated, sharedFlag, single, withClusterFlags } from "../flags.ts";
 import { defaultHistory } from "../history-reader.ts";
-import type { CheckResults, ClusterResults, PlainResult } from "../check-results.ts";
+import type { CheckResults, ClusterResults, DaemonFilesResult } from "../check-results.ts";
 
 export const check: CliCommand = {
   name: "check",
@@ -67,16 +67,16 @@ export const check: CliCommand = {
 const formatsWithFixes = ["json", "sarif"];
 const formatsWithRepositoryPaths = ["github", "gitlab", "sarif"];
 
-async function run(shell: Shell, call: Call): Promise<ExitCode> {
+async function run(cli: CliContext, call: Call): Promise<ExitCode> {
   const { operands, flags } = call;
   const classifyOperands = flags["daemonFiles"] === true ? daemonOperands : checkOperands;
-  const inputs = await classifyOperands(operands, shell);
+  const inputs = await classifyOperands(operands, cli);
   rejectInapplicableFlags(call, inputs);
 
   const format = single(flags, "format") ?? "text";
-  const results = await checkFiles(shell, inputs, call, formatsWithFixes.includes(format));
-  await printResults(shell, results, format, call);
-  if (results.plain?.refusal !== undefined) throw results.plain.refusal;
+  const results = await checkFiles(cli, inputs, call, formatsWithFixes.includes(format));
+  await printResults(cli, results, format, call);
+  if (results.daemonFiles?.refusal !== undefined) throw results.daemonFiles.refusal;
 
   const { errors, warnings } = countDiagnostics(results.diagnostics);
   const failures = flags["strict"] === true ? errors + warnings : errors;
@@ -86,8 +86,8 @@ async function run(shell: Shell, call: Call): Promise<ExitCode> {
 function rejectInapplicableFlags(call: Call, { clusterFiles, others }: CheckOperands): void {
   if (isFixingStandardInput(call) && clusterFiles.length + others.length > 1)
     throw new UsageError("--fix can't combine standard input with files", "fix them in separate commands");
-  const hasOnlyPlainFiles = clusterFiles.length === 0 && others.length > 0;
-  if (hasOnlyPlainFiles && repeated(call.flags, "define").length > 0)
+  const hasOnlyDaemonFiles = clusterFiles.length === 0 && others.length > 0;
+  if (hasOnlyDaemonFiles && repeated(call.flags, "define").length > 0)
     throw new UsageError("-D sets a variable of a cluster file, and none of these files is one");
 }
 
@@ -96,46 +96,46 @@ function isFixingStandardInput({ operands, flags }: Call): boolean {
 }
 
 async function checkFiles(
-  shell: Shell,
+  cli: CliContext,
   inputs: CheckOperands,
   call: Call,
   printsFixes: boolean,
 ): Promise<CheckResults> {
   const { flags } = call;
-  // Cluster files come first, because a file that one of them includes is never a plain file, whatever it contains.
-  const clusters = await checkClusterFiles(shell, inputs, call);
-  const plainOperands = withoutClusterSources(inputs.others, clusters.analyses, shell.folder);
-  let plain: PlainResult | undefined;
-  if (plainOperands.length > 0) {
+  // Cluster files come first, because a file that one of them includes is never a daemon's file, whatever it contains.
+  const clusters = await checkClusterFiles(cli, inputs, call);
+  const otherOperands = withoutClusterSources(inputs.others, clusters.analyses, cli.folder);
+  let daemonFiles: DaemonFilesResult | undefined;
+  if (otherOperands.length > 0) {
     // Imported on demand, so that a check of cluster files doesn't load the readers.
-    const { checkPlainFiles } = await import("../check-plain-files.ts");
-    plain = await checkPlainFiles(plainOperands, inputs.texts, shell, flags, printsFixes);
+    const { checkDaemonFiles } = await import("../check-daemon-files.ts");
+    daemonFiles = await checkDaemonFiles(otherOperands, inputs.texts, cli, flags, printsFixes);
   }
 
-  const analyses = withoutIncludedFiles(clusters.analyses, shell.folder);
+  const analyses = withoutIncludedFiles(clusters.analyses, cli.folder);
   const all = [
     ...inputs.settingsErrors,
     ...analyses.flatMap(printsFixes ? keepVerifiedFixes : listDiagnostics),
     ...compareClusters(analyses),
-    ...(plain?.diagnostics ?? []),
+    ...(daemonFiles?.diagnostics ?? []),
   ];
   const diagnostics = flags["omitAllowed"] === true ? all.filter(({ allowed }) => !allowed) : all;
-  return { analyses, fixed: clusters.fixed, plain, diagnostics };
+  return { analyses, fixed: clusters.fixed, daemonFiles, diagnostics };
 }
 
 async function checkClusterFiles(
-  shell: Shell,
+  cli: CliContext,
   { clusterFiles, texts }: CheckOperands,
   call: Call,
 ): Promise<ClusterResults> {
   const { flags } = call;
-  const disk = alreadyRead(texts, shell);
+  const disk = alreadyRead(texts, cli);
   const shouldFix = flags["fix"] === true;
   if (shouldFix && clusterFiles.length > 0) {
     const { fixFiles } = await import("../fix-files.ts");
-    return fixFiles(shell, clusterFiles, call, disk);
+    return fixFiles(cli, clusterFiles, call, disk);
   }
-  const analyses = await analyzeFiles(shell, clusterFiles, flags, { disk, historyOf: defaultHistory(shell, flags) });
+  const analyses = await analyzeFiles(cli, clusterFiles, flags, { disk, historyOf: defaultHistory(cli, flags) });
   return { analyses, fixed: shouldFix ? [] : undefined };
 }
 
@@ -156,42 +156,42 @@ function withoutIncludedFiles(analyses: readonly Analysis[], folder: string): An
   return analyses.filter(({ sources: [main] }) => main === undefined || !includedPaths.has(path(main)));
 }
 
-async function printResults(shell: Shell, results: CheckResults, format: string, call: Call): Promise<void> {
-  const { analyses, diagnostics, fixed, plain } = results;
-  const { messages } = shell;
+async function printResults(cli: CliContext, results: CheckResults, format: string, call: Call): Promise<void> {
+  const { analyses, diagnostics, fixed, daemonFiles } = results;
+  const { stderr } = cli;
   // With `--fix -`, standard output has the fixed source.
-  const stream = isFixingStandardInput(call) ? messages : shell.results;
+  const stream = isFixingStandardInput(call) ? stderr : cli.stdout;
   const print = await formats.get(format)?.();
   const missingSecrets = [...new Set(analyses.flatMap((each) => each.missingSecrets.map(({ name }) => name)))];
   const shown = formatsWithRepositoryPaths.includes(format)
-    ? withRepositoryPaths(diagnostics, format, shell)
+    ? withRepositoryPaths(diagnostics, format, cli)
     : diagnostics;
-  const report = print?.(shown, stream.palette, missingSecrets, fixed, plain?.skipped) ?? "";
+  const report = print?.(shown, stream.palette, missingSecrets, fixed, daemonFiles?.skipped) ?? "";
   if (report !== "") stream.write(report);
 
   const summary = summarize(results, report);
-  if (summary !== "") messages.write(`${summary}\n`);
+  if (summary !== "") stderr.write(`${summary}\n`);
   if (missingSecrets.length > 0)
-    messages.write(`missing secrets were not checked: ${visible(formatList(missingSecrets))}\n`);
-  if (plain?.hints && messages.terminal === "terminal") messages.write(`\n${plain.hints}`);
+    stderr.write(`missing secrets were not checked: ${escapeControls(formatList(missingSecrets))}\n`);
+  if (daemonFiles?.hints && stderr.terminal === "terminal") stderr.write(`\n${daemonFiles.hints}`);
 }
 
-function summarize({ analyses, plain }: CheckResults, report: string): string {
+function summarize({ analyses, daemonFiles }: CheckResults, report: string): string {
   const parts: string[] = [];
-  const isAllSkipped = analyses.length === 0 && plain?.isAllSkipped === true;
+  const isAllSkipped = analyses.length === 0 && daemonFiles?.isAllSkipped === true;
   if (report === "" && !isAllSkipped) parts.push("no problems found");
-  if (plain?.summary) parts.push(plain.summary);
+  if (daemonFiles?.summary) parts.push(daemonFiles.summary);
   return parts.join(": ");
 }
 
 /** Makes paths relative to the repository root, as GitHub and other code hosts expect. */
-function withRepositoryPaths(diagnostics: readonly Diagnostic[], format: string, shell: Shell): Diagnostic[] {
+function withRepositoryPaths(diagnostics: readonly Diagnostic[], format: string, cli: CliContext): Diagnostic[] {
   // GitLab accepts no absolute path, even for a file outside the repository.
   const elsewhere = (file: string): string =>
-    format === "gitlab" && isAbsolute(file) ? relative(shell.folder, file).replaceAll("\\", "/") : file;
+    format === "gitlab" && isAbsolute(file) ? relative(cli.folder, file).replaceAll("\\", "/") : file;
   const rename = memoize((source: Source): Source => ({
     ...source,
-    uri: toRepositoryPath(source.uri, shell) ?? elsewhere(source.uri),
+    uri: toRepositoryPath(source.uri, cli) ?? elsewhere(source.uri),
   }));
   const relocate = <Part extends { readonly span: Span }>(part: Part): Part => ({
     ...part,
@@ -205,7 +205,7 @@ function withRepositoryPaths(diagnostics: readonly Diagnostic[], format: string,
 }
 
 /** Undefined for a file outside of a repository, and for standard input. */
-function toRepositoryPath(file: string, { folder, environment }: Shell): string | undefined {
+function toRepositoryPath(file: string, { folder, environment }: CliContext): string | undefined {
   const path = resolve(folder, file);
   const root = findRepositoryRoot(dirname(path)) ?? environment["GITHUB_WORKSPACE"] ?? environment["CI_PROJECT_DIR"];
   if (root === undefined || !existsSync(path)) return undefined;

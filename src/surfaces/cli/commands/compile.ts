@@ -1,5 +1,5 @@
 // `mesosc compile`: writes every node's files, or prints a diff against the existing ones.
-import { visible } from "../../../compiler/diagnostics/visible.ts";
+import { escapeControls } from "../../../compiler/diagnostics/escape-controls.ts";
 import { generate } from "../../../compiler/generate/generate.ts";
 import { analyzeFile } from "../analyze-files.ts";
 import { printDiagnostics } from "../../../compiler/output/print-diagnostics.ts";
@@ -19,7 +19,7 @@ import { joinNames } from "../../../compiler/link/names/collapse-ranges.ts";
 import { recoverNode } from "../history-reader.ts";
 import { compileSnapshot, isSnapshotFile } from "../output/snapshot-file.ts";
 import { selectedNodes } from "../node-selection.ts";
-import { UsageError, type ExitCode, type Shell } from "../../../compiler/shell.ts";
+import { UsageError, type ExitCode, type CliContext } from "../../../compiler/cli-context.ts";
 import { repeated, sharedFlag, single, withClusterFlags, type Flags } from "../flags.ts";
 
 export const compile: CliCommand = {
@@ -53,33 +53,33 @@ export const compile: CliCommand = {
 const loadPlaybookCompiler = async () =>
   (await import("../../../operations/output/compile-playbook.ts")).compilePlaybook;
 
-async function run(shell: Shell, { operands: [file], flags }: Call): Promise<ExitCode> {
-  if (isSnapshotRequested(shell, flags)) return compileSnapshot(shell, file ?? onlyClusterFile(shell.folder), flags);
+async function run(cli: CliContext, { operands: [file], flags }: Call): Promise<ExitCode> {
+  if (isSnapshotRequested(cli, flags)) return compileSnapshot(cli, file ?? onlyClusterFile(cli.folder), flags);
   rejectPartialPlaybook(flags);
   const force = flags["force"] === true;
   const access = flags["check"] === true ? "read" : "write";
 
   // 1. Open the output directory. This comes first, because some checks compare the cluster with its previous state.
-  const opened = await openOutputDirectory(shell, single(flags, "output"), file, { access, force, recoverNode });
+  const opened = await openOutputDirectory(cli, single(flags, "output"), file, { access, force, recoverNode });
   const format = chooseFormat(flags, opened);
 
   // 2. Check the cluster file.
-  const analysis = await analyzeFile(shell, file ?? onlyClusterFile(shell.folder), flags, {
+  const analysis = await analyzeFile(cli, file ?? onlyClusterFile(cli.folder), flags, {
     historyOf: () => Promise.resolve(historyToReplace(opened, force)),
     needsSecrets: true,
   });
   // This precedes the diagnostics, which would report the differences from another cluster as unsafe changes.
   if (!force) rejectOtherOutput(opened, analysis);
-  printDiagnostics(shell, analysis, [], { withVersions: true });
+  printDiagnostics(cli, analysis, [], { withVersions: true });
   if (analysis.checked === undefined) {
-    shell.messages.write("nothing was written\n");
+    cli.stderr.write("nothing was written\n");
     return 1;
   }
 
   // 3. Generate the files. `--check` only compares them with the directory.
   const trees = generate(analysis.checked);
   const compilePlaybook = format === "ansible" ? await loadPlaybookCompiler() : undefined;
-  const playbook = compilePlaybook?.(shell, opened, analysis, analysis.checked, trees);
+  const playbook = compilePlaybook?.(cli, opened, analysis, analysis.checked, trees);
   const output: OutputRequest = {
     cluster: playbook?.output ?? plainOutput(format, trees),
     directory: opened.directory,
@@ -87,29 +87,29 @@ async function run(shell: Shell, { operands: [file], flags }: Call): Promise<Exi
     nodes: selectedNodes(repeated(flags, "node"), analysis),
   };
   if (access === "read") {
-    const result = await compareOutput(shell, output);
-    if (result !== 2) warnAboutOutdatedNodes(shell, opened, output);
+    const result = await compareOutput(cli, output);
+    if (result !== 2) warnAboutOutdatedNodes(cli, opened, output);
     return result;
   }
 
   // 4. Write the files.
-  const exitCode = await writeOutput(shell, output, force ? "force" : "careful");
+  const exitCode = await writeOutput(cli, output, force ? "force" : "careful");
   if (exitCode !== 0) return exitCode;
 
   // 5. Update the records that accompany the output. This comes last, because a failed compile must change nothing.
   playbook?.ensureStateFile();
   keepKeyOfDeployable(opened, analysis, format);
-  warnIfNamedLikeSnapshot(shell, flags, opened);
-  warnAboutOutdatedNodes(shell, opened, output);
+  warnIfNamedLikeSnapshot(cli, flags, opened);
+  warnAboutOutdatedNodes(cli, opened, output);
   playbook?.recordSources();
-  if (hadPlaybook(opened) && format !== "ansible") finishPlaybookRemoval(shell, opened, output);
+  if (hadPlaybook(opened) && format !== "ansible") finishPlaybookRemoval(cli, opened, output);
   return 0;
 }
 
 /** Without `--format`, an existing snapshot stays a snapshot. */
-function isSnapshotRequested(shell: Shell, flags: Flags): boolean {
+function isSnapshotRequested(cli: CliContext, flags: Flags): boolean {
   const format = single(flags, "format");
-  return format === undefined ? isSnapshotFile(shell, single(flags, "output")) : format === "snapshot";
+  return format === undefined ? isSnapshotFile(cli, single(flags, "output")) : format === "snapshot";
 }
 
 function rejectPartialPlaybook(flags: Flags): void {
@@ -133,14 +133,14 @@ function hadPlaybook({ compiled }: OutputDirectory): boolean {
 }
 
 /** A user who forgets `--format snapshot` might commit the directory, and expect it to have no secrets. */
-function warnIfNamedLikeSnapshot(shell: Shell, flags: Flags, { folder }: OutputDirectory): void {
+function warnIfNamedLikeSnapshot(cli: CliContext, flags: Flags, { folder }: OutputDirectory): void {
   if (single(flags, "format") !== undefined || !folder.endsWith(".snap")) return;
   const help = "for a snapshot, delete it, and add --format snapshot";
-  shell.messages.write(`warning: ${visible(folder)} is a directory with any secrets in plain text\n  ${help}\n`);
+  cli.stderr.write(`warning: ${escapeControls(folder)} is a directory with any secrets in plain text\n  ${help}\n`);
 }
 
 /** Deploying a directory with old and new files can, for example, give two servers the same ID. */
-function warnAboutOutdatedNodes({ messages }: Shell, { compiled }: OutputDirectory, output: OutputRequest): void {
+function warnAboutOutdatedNodes({ stderr }: CliContext, { compiled }: OutputDirectory, output: OutputRequest): void {
   if (output.nodes === undefined) return;
   const { changed, removed } = findOutdatedNodes(compiled, output.cluster.trees, output.nodes);
   const parts = [
@@ -149,17 +149,15 @@ function warnAboutOutdatedNodes({ messages }: Shell, { compiled }: OutputDirecto
   ];
   if (parts.length === 0) return;
   const problem = `${compiled.shown}/ still has out-of-date files for ${parts.join(" and for ")}`;
-  messages.write(`warning: ${visible(problem)}\n  before you deploy those nodes, compile without --node\n`);
+  stderr.write(`warning: ${escapeControls(problem)}\n  before you deploy those nodes, compile without --node\n`);
 }
 
 /** Writing a different format has already deleted the playbook's files. */
-function finishPlaybookRemoval({ messages }: Shell, { compiled }: OutputDirectory, { nodes }: OutputRequest): void {
+function finishPlaybookRemoval({ stderr }: CliContext, { compiled }: OutputDirectory, { nodes }: OutputRequest): void {
   if (nodes === undefined) {
     forgetSources(compiled.root);
-    messages.write("removed the playbook; to write it again, compile with --format ansible\n");
+    stderr.write("removed the playbook; to write it again, compile with --format ansible\n");
   } else {
-    messages.write(
-      "removed the playbook's files for these nodes; to write them again, compile with --format ansible\n",
-    );
+    stderr.write("removed the playbook's files for these nodes; to write them again, compile with --format ansible\n");
   }
 }

@@ -14,8 +14,8 @@ export const completion: CliCommand = {
       "mesosc completion fish | source": "add to ~/.config/fish/config.fish",
     });
   },
-  run(shell, { operands: [name = ""] }) {
-    shell.results.write(commandText(`completion.${name}`));
+  run(cli, { operands: [name = ""] }) {
+    cli.stdout.write(commandText(`completion.${name}`));
     return 0;
   },
 };

@@ -5,7 +5,7 @@ import { withExamples, type CliCommand } from "../command.ts";
 import { formatFlag, repeated, withClusterFlags } from "../flags.ts";
 import { clusterFileHelp, onlyClusterFile } from "../input-files.ts";
 import { selectedNodes } from "../node-selection.ts";
-import type { ExitCode } from "../../../compiler/shell.ts";
+import type { ExitCode } from "../../../compiler/cli-context.ts";
 
 const exportCommand: CliCommand = {
   name: "export",
@@ -18,12 +18,12 @@ const exportCommand: CliCommand = {
       "mesosc export | jq -e 'all(.services[]; .tls)'": "fail unless every service has `tls = true`",
     });
   },
-  async run(shell, { operands: [file = onlyClusterFile(shell.folder)], flags }): Promise<ExitCode> {
-    const analysis = await analyzeFile(shell, file, flags, { withholdsSecrets: true });
-    const cluster = checkedOrReported(shell, analysis);
+  async run(cli, { operands: [file = onlyClusterFile(cli.folder)], flags }): Promise<ExitCode> {
+    const analysis = await analyzeFile(cli, file, flags, { withholdsSecrets: true });
+    const cluster = checkedOrReported(cli, analysis);
     if (cluster === undefined) return 1;
     const json = exportJson(cluster, selectedNodes(repeated(flags, "node"), analysis));
-    shell.results.write(`${JSON.stringify(json, undefined, 2)}\n`);
+    cli.stdout.write(`${JSON.stringify(json, undefined, 2)}\n`);
     return 0;
   },
 };

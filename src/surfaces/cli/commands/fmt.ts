@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { pluralize } from "../../../compiler/diagnostics/wording.ts";
 import { printText } from "../../../compiler/diagnostics/formats/text.ts";
-import { visible } from "../../../compiler/diagnostics/visible.ts";
+import { escapeControls } from "../../../compiler/diagnostics/escape-controls.ts";
 import { readMain } from "../../../compiler/workspace/cluster-files.ts";
 import { realDisk } from "../../../compiler/workspace/real-disk.ts";
 import { textDifference } from "../../../compiler/emit/unified.ts";
@@ -13,7 +13,7 @@ import { sharedFlag } from "../flags.ts";
 import { inputFiles } from "../input-files.ts";
 import { outsideProject, projectBounds } from "../project-bounds.ts";
 import { replaceFile } from "../../../compiler/emit/whole-file.ts";
-import type { ExitCode, Shell } from "../../../compiler/shell.ts";
+import type { ExitCode, CliContext } from "../../../compiler/cli-context.ts";
 
 export const fmt: CliCommand = {
   name: "fmt",
@@ -37,26 +37,30 @@ export const fmt: CliCommand = {
       '  { "exclude": ["attic/**"] }',
     ]);
   },
-  async run(shell, { operands, flags }): Promise<ExitCode> {
-    const { files, settingsErrors } = await inputFiles(operands, shell);
+  async run(cli, { operands, flags }): Promise<ExitCode> {
+    const { files, settingsErrors } = await inputFiles(operands, cli);
     // With invalid settings, it is unknown which files are excluded.
     if (settingsErrors.length > 0) {
-      shell.messages.write(`${printText(settingsErrors, shell.messages.palette)}nothing was formatted\n`);
+      cli.stderr.write(`${printText(settingsErrors, cli.stderr.palette)}nothing was formatted\n`);
       return 1;
     }
     const mode = flags["check"] === true ? "compare" : "write";
-    const selected = mode === "write" ? withoutOutsideFiles(files, operands, shell) : files;
-    const outcomes = selected.map((file) => outcomeOf(file, shell));
-    for (const outcome of outcomes) finish(outcome, mode, shell);
-    return printSummary(outcomes, mode, shell);
+    const selected = mode === "write" ? withoutOutsideFiles(files, operands, cli) : files;
+    const outcomes = selected.map((file) => outcomeOf(file, cli));
+    for (const outcome of outcomes) finish(outcome, mode, cli);
+    return printSummary(outcomes, mode, cli);
   },
 };
 
 /** A directory or a glob can reach other files through links. A file that the user names is formatted wherever it is. */
-function withoutOutsideFiles(files: readonly string[], operands: readonly string[], shell: Shell): readonly string[] {
-  const [named, isInProject] = [new Set(operands), projectBounds(operands, shell.folder)];
+function withoutOutsideFiles(
+  files: readonly string[],
+  operands: readonly string[],
+  cli: CliContext,
+): readonly string[] {
+  const [named, isInProject] = [new Set(operands), projectBounds(operands, cli.folder)];
   const outside = new Set(files.filter((file) => !named.has(file) && !isInProject(file)));
-  for (const file of outside) shell.messages.write(`skipped ${visible(file)}: ${outsideProject}\n`);
+  for (const file of outside) cli.stderr.write(`skipped ${escapeControls(file)}: ${outsideProject}\n`);
   return files.filter((file) => !outside.has(file));
 }
 
@@ -65,28 +69,28 @@ type Mode = "write" | "compare";
 type Outcome = ReturnType<typeof outcomeOf>;
 
 /** Symbolic links in `path` are resolved. `after` is undefined if the file has syntax errors. */
-function outcomeOf(file: string, shell: Shell) {
-  const { identity: path, source } = readMain(realDisk, file, shell.folder, () => shell.readStandardInput());
+function outcomeOf(file: string, cli: CliContext) {
+  const { identity: path, source } = readMain(realDisk, file, cli.folder, () => cli.readStandardInput());
   const result = format(source);
   const [after, diagnostics] = "text" in result ? [result.text, []] : [undefined, result.diagnostics];
   return { file, path, before: withoutMark(source.text), after, diagnostics };
 }
 
 /** Writes a file and prints its name, or prints what would change. Standard input is always printed. */
-function finish({ file, path, before, after }: Outcome, mode: Mode, { results }: Shell): void {
+function finish({ file, path, before, after }: Outcome, mode: Mode, { stdout }: CliContext): void {
   if (after === undefined) return;
-  if (mode === "write" && file === "-") results.write(after);
+  if (mode === "write" && file === "-") stdout.write(after);
   else if (after === before) return;
   else if (mode === "compare") {
-    results.write(textDifference(file === "-" ? "<stdin>" : file.replace(/^\/+/, ""), before, after));
+    stdout.write(textDifference(file === "-" ? "<stdin>" : file.replace(/^\/+/, ""), before, after));
   } else {
     replaceFile(path, encodeLike(readFileSync(path), after));
-    results.write(`${visible(file)}\n`);
+    stdout.write(`${escapeControls(file)}\n`);
   }
 }
 
 /** Prints the errors of skipped files and the totals. */
-function printSummary(outcomes: readonly Outcome[], mode: Mode, { messages }: Shell): ExitCode {
+function printSummary(outcomes: readonly Outcome[], mode: Mode, { stderr }: CliContext): ExitCode {
   const invalid = outcomes.filter(({ after }) => after === undefined);
   // Standard input isn't counted when its formatted source is printed.
   const counted = outcomes.filter(({ file, after }) => after !== undefined && (mode === "compare" || file !== "-"));
@@ -99,6 +103,6 @@ function printSummary(outcomes: readonly Outcome[], mode: Mode, { messages }: Sh
     ...(invalid.length > 0 ? [`${invalid.length} skipped because of errors`] : []),
   ];
   const errors = invalid.flatMap(({ diagnostics }) => diagnostics);
-  messages.write(printText(errors, messages.palette) + (parts.length > 0 ? `${parts.join(", ")}\n` : ""));
+  stderr.write(printText(errors, stderr.palette) + (parts.length > 0 ? `${parts.join(", ")}\n` : ""));
   return invalid.length > 0 || (mode === "compare" && changed > 0) ? 1 : 0;
 }

@@ -1,7 +1,7 @@
 // `mesosc graph`: draws a cluster.
 import { extname } from "node:path";
 import type { Analysis } from "../../../compiler/analysis.ts";
-import { visible } from "../../../compiler/diagnostics/visible.ts";
+import { escapeControls } from "../../../compiler/diagnostics/escape-controls.ts";
 import { replaceFile } from "../../../compiler/emit/whole-file.ts";
 import { clusterPage } from "../../graph/cluster-page.ts";
 import { drawCluster } from "../../graph/draw-cluster.ts";
@@ -14,7 +14,7 @@ import { printDiagnostics } from "../../../compiler/output/print-diagnostics.ts"
 import { clusterFileHelp, onlyClusterFile } from "../input-files.ts";
 import { outputFile } from "../project-bounds.ts";
 import { withExamples, type CliCommand } from "../command.ts";
-import { UsageError, type ExitCode } from "../../../compiler/shell.ts";
+import { UsageError, type ExitCode } from "../../../compiler/cli-context.ts";
 import { readTlsIdentity } from "../hosts/tls-identity.ts";
 import { single, withClusterFlags } from "../flags.ts";
 
@@ -32,17 +32,17 @@ export const graph: CliCommand = {
       "mesosc graph cluster.mesos --live -o now.svg": "draw the current status of the cluster",
     });
   },
-  async run(shell, { operands: [file = onlyClusterFile(shell.folder)], flags }): Promise<ExitCode> {
+  async run(cli, { operands: [file = onlyClusterFile(cli.folder)], flags }): Promise<ExitCode> {
     const given = single(flags, "output");
     const output = given === "-" ? undefined : given;
     const draw = drawingFor(output);
     const analyze = flags["live"] === true ? analyzeWithoutCertificates : analyzeFile;
-    const analysis = await analyze(shell, file, flags);
-    printDiagnostics(shell, analysis, [], { withVersions: true });
+    const analysis = await analyze(cli, file, flags);
+    printDiagnostics(cli, analysis, [], { withVersions: true });
     const text = draw(flags["live"] === true ? await withLiveStatus(analysis) : analysis);
-    if (text === undefined) shell.messages.write("nothing was drawn\n");
-    else if (output === undefined) shell.results.write(text);
-    else replaceFile(outputFile(output, shell.folder), text);
+    if (text === undefined) cli.stderr.write("nothing was drawn\n");
+    else if (output === undefined) cli.stdout.write(text);
+    else replaceFile(outputFile(output, cli.folder), text);
     return analysis.checked === undefined ? 1 : 0;
   },
 };
@@ -65,7 +65,7 @@ function drawingFor(output: string | undefined): (analysis: Analysis) => string 
       return clusterPage;
     default:
       throw new UsageError(
-        `-o ${visible(output ?? "")}: unsupported file type`,
+        `-o ${escapeControls(output ?? "")}: unsupported file type`,
         "use a file name that ends in .svg or .html",
       );
   }

@@ -3,7 +3,7 @@ import { Option } from "commander";
 import { commandText } from "../../../compiler/workspace/builtin-targets.ts";
 import { withExamples, withSection, type CliCommand } from "../command.ts";
 import { createHistoryReader } from "../history-reader.ts";
-import { UsageError } from "../../../compiler/shell.ts";
+import { UsageError } from "../../../compiler/cli-context.ts";
 import { fileDigestsOf } from "../../../operations/output/node-trees.ts";
 
 export const lsp: CliCommand = {
@@ -25,10 +25,10 @@ export const lsp: CliCommand = {
       '  { "mesosc": { "definitions": { "release": "1.11.0" }, "targets": ["targets"] } }',
     ]);
   },
-  async run(shell, { flags }) {
+  async run(cli, { flags }) {
     if (flags["stdio"] !== true) throw new UsageError("lsp: missing --stdio", "use `mesosc lsp --stdio`");
     const { serveStandardStreams } = await import("../../lsp/stdio.ts");
-    const { folder, environment } = shell;
+    const { folder, environment } = cli;
     const outputs = { readHistory: createHistoryReader(), digestFiles: fileDigestsOf };
     return serveStandardStreams({ folder, environment, outputs });
   },

@@ -6,7 +6,7 @@ import { withExamples, type CliCommand } from "../command.ts";
 import { formatFlag, repeated, single, withClusterFlags } from "../flags.ts";
 import { clusterFileHelp, onlyClusterFile } from "../input-files.ts";
 import { selectedNodes } from "../node-selection.ts";
-import type { ExitCode } from "../../../compiler/shell.ts";
+import type { ExitCode } from "../../../compiler/cli-context.ts";
 
 export const ports: CliCommand = {
   name: "ports",
@@ -21,16 +21,16 @@ export const ports: CliCommand = {
       "mesosc ports cluster.mesos --format json": "print the data for security groups",
     });
   },
-  async run(shell, { operands: [file = onlyClusterFile(shell.folder)], flags }): Promise<ExitCode> {
-    const { results, messages } = shell;
-    const analysis = await analyzeWithoutCertificates(shell, file, flags);
-    const cluster = checkedOrReported(shell, analysis);
+  async run(cli, { operands: [file = onlyClusterFile(cli.folder)], flags }): Promise<ExitCode> {
+    const { stdout, stderr } = cli;
+    const analysis = await analyzeWithoutCertificates(cli, file, flags);
+    const cluster = checkedOrReported(cli, analysis);
     if (cluster === undefined) return 1;
     const table = portsJson(cluster, selectedNodes(repeated(flags, "node"), analysis));
     const format = single(flags, "format");
-    if (format === "json") results.write(`${JSON.stringify(table, undefined, 2)}\n`);
-    else results.write(format === "csv" ? portsCsv(table) : printPorts(table, results.palette));
-    messages.write(printPortAdvice(table, cluster.clients.length > 0));
+    if (format === "json") stdout.write(`${JSON.stringify(table, undefined, 2)}\n`);
+    else stdout.write(format === "csv" ? portsCsv(table) : printPorts(table, stdout.palette));
+    stderr.write(printPortAdvice(table, cluster.clients.length > 0));
     return 0;
   },
 };

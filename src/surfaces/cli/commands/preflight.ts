@@ -3,7 +3,7 @@ import { existsSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import type { Analysis } from "../../../compiler/analysis.ts";
 import { printText } from "../../../compiler/diagnostics/formats/text.ts";
-import { visible } from "../../../compiler/diagnostics/visible.ts";
+import { escapeControls } from "../../../compiler/diagnostics/escape-controls.ts";
 import { STATE_SUFFIX } from "../../../compiler/emit/output.ts";
 import { membersOn, type CheckedCluster, type Node } from "../../../compiler/model/cluster.ts";
 import { hostScript } from "../../../operations/runtime-files.ts";
@@ -19,7 +19,7 @@ import { withExamples, type CliCommand } from "../command.ts";
 import { formatFlag, repeated, single, withClusterFlags, type Flags } from "../flags.ts";
 import { clusterFileHelp, onlyClusterFile } from "../input-files.ts";
 import { selectedNodes } from "../node-selection.ts";
-import { unknownName, UsageError, type ExitCode, type Shell } from "../../../compiler/shell.ts";
+import { unknownName, UsageError, type ExitCode, type CliContext } from "../../../compiler/cli-context.ts";
 import { sshSettings, withSshFlags } from "../ssh-flags.ts";
 import type { SshSettings } from "../../../operations/ssh/settings.ts";
 import { runOverSsh, scriptOn, type RemoteResult } from "../../../operations/ssh/run-scripts.ts";
@@ -42,50 +42,51 @@ export const preflight: CliCommand = {
       "mesosc preflight cluster.mesos --script zk1 > zk1.sh": "write a script to run on the host yourself",
     });
   },
-  async run(shell, { operands: [file = onlyClusterFile(shell.folder)], flags }): Promise<ExitCode> {
+  async run(cli, { operands: [file = onlyClusterFile(cli.folder)], flags }): Promise<ExitCode> {
     const scriptNode = single(flags, "script");
     if (scriptNode !== undefined && ("node" in flags || single(flags, "format") === "json"))
       throw new UsageError("--script can't be used with --node or --format json", "remove one of them");
-    const analysis = await analyzeFile(shell, file, flags);
-    const cluster = checkedOrReported(shell, analysis);
+    const analysis = await analyzeFile(cli, file, flags);
+    const cluster = checkedOrReported(cli, analysis);
     if (cluster === undefined) return 2;
-    const settings = sshSettings(flags, shell, cluster);
-    const output = outputIn(flags, shell) ?? join(dirname(file), defaultOutputDirectory);
-    const context = { deployed: deployedState(shell, output, cluster.name), policy: analysis };
+    const settings = sshSettings(flags, cli, cluster);
+    const output = outputIn(flags, cli) ?? join(dirname(file), defaultOutputDirectory);
+    const context = { deployed: deployedState(cli, output, cluster.name), policy: analysis };
     if (scriptNode !== undefined) {
       const requirements = requirementsOf(cluster, nodeNamed(scriptNode, cluster), context);
-      shell.results.write(standaloneScript(scriptNode, requirements, hostScript("standalonePreflight")));
+      cli.stdout.write(standaloneScript(scriptNode, requirements, hostScript("standalonePreflight")));
       return 0;
     }
     const hosts = nodesToCheck(cluster, analysis, flags).map((node) => ({
       node,
       requirements: requirementsOf(cluster, node, context),
     }));
-    const results = resultsOf(await runOnHosts(hosts, settings, shell));
-    if (!("node" in flags)) shell.messages.write(printText(unusedAllows(results, analysis), shell.messages.palette));
+    const results = resultsOf(await runOnHosts(hosts, settings, cli));
+    if (!("node" in flags)) cli.stderr.write(printText(unusedAllows(results, analysis), cli.stderr.palette));
     const json = preflightJson(cluster.name, results);
     const isJson = single(flags, "format") === "json";
-    shell.results.write(
-      isJson ? `${JSON.stringify(json, undefined, 2)}\n` : printResults(results, shell.results.palette),
-    );
+    cli.stdout.write(isJson ? `${JSON.stringify(json, undefined, 2)}\n` : printResults(results, cli.stdout.palette));
     return json.ready ? 0 : 1;
   },
 };
 
 /** Without the intended state file, the processes that a rollout replaces would be errors. */
-function outputIn(flags: Flags, { folder }: Shell): string | undefined {
+function outputIn(flags: Flags, { folder }: CliContext): string | undefined {
   const output = single(flags, "output");
   if (output === undefined) return undefined;
   const root = resolve(folder, output);
   if (existsSync(root) || existsSync(root + STATE_SUFFIX)) return output;
-  throw new UsageError(`--output ${visible(output)}: no such directory or state file`, "correct it, or omit the flag");
+  throw new UsageError(
+    `--output ${escapeControls(output)}: no such directory or state file`,
+    "correct it, or omit the flag",
+  );
 }
 
 function nodeNamed(name: string, { nodes }: CheckedCluster): Node {
   const node = nodes.find((each) => each.name === name);
   if (node !== undefined) return node;
   const names = nodes.map((each) => each.name);
-  throw unknownName(`--script ${visible(name)}: no such node`, name, names);
+  throw unknownName(`--script ${escapeControls(name)}: no such node`, name, names);
 }
 
 /** A node without services requires nothing. */
@@ -100,11 +101,11 @@ function nodesToCheck(cluster: CheckedCluster, analysis: Analysis, flags: Flags)
 
 type Host = Omit<HostRun, "result">;
 
-async function runOnHosts(hosts: readonly Host[], settings: SshSettings, shell: Shell): Promise<readonly HostRun[]> {
+async function runOnHosts(hosts: readonly Host[], settings: SshSettings, cli: CliContext): Promise<readonly HostRun[]> {
   // A test that hangs must not cost the results of the others.
   const code = `preflight_seconds=${Math.ceil(settings.deadline / 2)}\n${hostScript("preflight")}`;
   const scripts = hosts.map(({ node, requirements }) => scriptOn(node, "bash", preflightScript(requirements, code)));
-  const results = await runOverSsh(scripts, settings, shell, "Checking hosts");
+  const results = await runOverSsh(scripts, settings, cli, "Checking hosts");
   return hosts.flatMap((host, index) => (results[index] ? { ...host, result: resultOf(results[index]) } : []));
 }
 

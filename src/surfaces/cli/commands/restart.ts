@@ -18,5 +18,5 @@ export const restart: CliCommand = {
       "mesosc restart --run 'dnf -y upgrade' --reboot": "patch all hosts",
     });
   },
-  run: (shell, call) => maintain("restart", shell, call),
+  run: (cli, call) => maintain("restart", cli, call),
 };

@@ -1,9 +1,9 @@
 // `mesosc restore`: its operands and flags.
 import type { Command } from "commander";
-import { visible } from "../../../compiler/diagnostics/visible.ts";
+import { escapeControls } from "../../../compiler/diagnostics/escape-controls.ts";
 import { restoreEnsemble } from "../../../operations/restore/restore.ts";
 import { variablesOf } from "../../../operations/rollout/variables.ts";
-import { UsageError, type ExitCode, type Shell } from "../../../compiler/shell.ts";
+import { UsageError, type ExitCode, type CliContext } from "../../../compiler/cli-context.ts";
 import { analyzeFile, checkedOrReported } from "../analyze-files.ts";
 import { withExamples, type Call, type CliCommand } from "../command.ts";
 import { repeated, single } from "../flags.ts";
@@ -52,14 +52,14 @@ function withForeignFlagHelp(command: Command): void {
   });
 }
 
-async function run(shell: Shell, { operands, flags }: Call): Promise<ExitCode> {
+async function run(cli: CliContext, { operands, flags }: Call): Promise<ExitCode> {
   const { operand, file, ansibleArguments } = splitOperands(operands);
   const isDryRun = flags["dryRun"] === true;
   // The checks that compare with the deployed state don't apply: a restore may downgrade, or replace all servers.
-  const analysis = await analyzeFile(shell, file ?? onlyClusterFile(shell.folder), flags, { needsSecrets: !isDryRun });
-  const cluster = checkedOrReported(shell, analysis);
+  const analysis = await analyzeFile(cli, file ?? onlyClusterFile(cli.folder), flags, { needsSecrets: !isDryRun });
+  const cluster = checkedOrReported(cli, analysis);
   if (cluster === undefined) return 2;
-  const ssh = sshSettings(flags, shell, cluster);
+  const ssh = sshSettings(flags, cli, cluster);
   const variables = variablesOf(repeated(flags, "set"), cluster);
   if ("set" in flags && ansibleArguments.length > 0)
     throw new UsageError("--set doesn't apply to ansible-playbook", "after `--`, use -e mesosc_NAME=VALUE");
@@ -71,7 +71,7 @@ async function run(shell: Shell, { operands, flags }: Call): Promise<ExitCode> {
     isJson: single(flags, "format") === "json",
     isDryRun,
   };
-  return restoreEnsemble(operand, { analysis, cluster, file, options, ansibleArguments, variables, ssh, shell });
+  return restoreEnsemble(operand, { analysis, cluster, file, options, ansibleArguments, variables, ssh, cli });
 }
 
 interface Operands {
@@ -90,10 +90,13 @@ function splitOperands(operands: readonly string[]): Operands {
   if (operand === "") throw new UsageError("the archive's name is empty", "`mesosc backups` lists the archives");
   if (operand.endsWith(".mesos"))
     throw new UsageError(
-      `${visible(operand)} is a cluster file, not an archive`,
+      `${escapeControls(operand)} is a cluster file, not an archive`,
       "use `mesosc restore ARCHIVE [FILE]`",
     );
   if (excess !== undefined)
-    throw new UsageError(`unexpected argument ${visible(excess)}`, "specify one archive, and at most one cluster file");
+    throw new UsageError(
+      `unexpected argument ${escapeControls(excess)}`,
+      "specify one archive, and at most one cluster file",
+    );
   return { operand, file, ansibleArguments };
 }

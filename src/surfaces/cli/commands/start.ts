@@ -14,5 +14,5 @@ export const start: CliCommand = {
       "mesosc start": "all services that aren't running",
     });
   },
-  run: (shell, call) => maintain("start", shell, call),
+  run: (cli, call) => maintain("start", cli, call),
 };

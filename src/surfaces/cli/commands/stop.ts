@@ -15,5 +15,5 @@ export const stop: CliCommand = {
       "mesosc stop --allow downtime": "the whole cluster",
     });
   },
-  run: (shell, call) => maintain("stop", shell, call),
+  run: (cli, call) => maintain("stop", cli, call),
 };

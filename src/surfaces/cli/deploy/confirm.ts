@@ -1,11 +1,11 @@
 // Obtains the operator's confirmation of a plan, and the consents that it requires.
-import { visible } from "../../../compiler/diagnostics/visible.ts";
+import { escapeControls } from "../../../compiler/diagnostics/escape-controls.ts";
 import { formatList } from "../../../compiler/diagnostics/wording.ts";
 import type { PlanEvent } from "../../../operations/deploy/apply-json.ts";
-import { printReview } from "../../../operations/deploy/print-review.ts";
+import { printPlanEvent } from "../../../operations/deploy/print-plan-event.ts";
 import type { Consent } from "../../../operations/deploy/protocol.ts";
 import { repeated, type Flags } from "../flags.ts";
-import { terminalWidth, unknownName, type Shell } from "../../../compiler/shell.ts";
+import { terminalWidth, unknownName, type CliContext } from "../../../compiler/cli-context.ts";
 import { answersYes, type Refusal } from "../../../operations/rollout/deployment.ts";
 import type { Variables } from "../../../operations/rollout/variables.ts";
 
@@ -19,7 +19,12 @@ export function allowedConsents(flags: Flags): readonly string[] {
   const given = listIn(flags, "allow");
   const unknown = given.find((each) => !kinds.includes(each));
   if (unknown === undefined) return given;
-  throw unknownName(`--allow ${visible(unknown)}: unknown consent`, unknown, kinds, `use one of ${kinds.join(", ")}`);
+  throw unknownName(
+    `--allow ${escapeControls(unknown)}: unknown consent`,
+    unknown,
+    kinds,
+    `use one of ${kinds.join(", ")}`,
+  );
 }
 
 function listIn(flags: Flags, name: string): readonly string[] {
@@ -65,7 +70,7 @@ export async function confirm(
   action: string,
   allowed: readonly string[],
   flags: Flags,
-  { ask, messages }: Shell,
+  { ask, stderr }: CliContext,
 ): Promise<Refusal | undefined> {
   const consents = missingConsents(plan.consents, allowed, flags);
   const [missing, names] = [kindsOf(consents), namesOf(consents)];
@@ -76,13 +81,13 @@ export async function confirm(
   }
   if (ask === undefined)
     return { reason: "the plan requires confirmation, and there is no terminal", exitCode: 2, lacksFlags: true };
-  if (flags["format"] === "json") messages.write(printReview(plan, messages.palette, terminalWidth(messages)));
+  if (flags["format"] === "json") stderr.write(printPlanEvent(plan, stderr.palette, terminalWidth(stderr)));
   for (const name of names) {
-    const answer = (await ask(`To abandon the data of ${visible(name)}, type its name: `)).trim();
-    if (answer !== name) return { reason: `the name is ${name}, not "${visible(answer)}"`, exitCode: 1 };
+    const answer = (await ask(`To abandon the data of ${escapeControls(name)}, type its name: `)).trim();
+    if (answer !== name) return { reason: `the name is ${name}, not "${escapeControls(answer)}"`, exitCode: 1 };
   }
   for (const question of [...missing.map((kind) => questions[kind]), `${action} cluster ${plan.cluster}?`])
     if (!(await answersYes(ask, question))) return { reason: "the plan wasn't confirmed", exitCode: 1 };
-  messages.write("\n");
+  stderr.write("\n");
   return undefined;
 }

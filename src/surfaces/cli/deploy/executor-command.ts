@@ -1,8 +1,7 @@
-// What the commands that run the executor have in common: their flags, and the way from those to a deployment.
+// What the commands that run the executor have in common: their flags, and the deployment that those request.
 //
-// The executor changes the hosts, for `apply` (a rollout) or for `restart`, `stop` and `start` (a maintenance). A consent is the
-// operator's acceptance of a risk, as with `--allow downtime`. A decision is a variable that resolves a refusal, as in `--set
-// resync=z2`.
+// The executor changes the hosts, for `apply`, `restart`, `stop` and `start`. Flags such as `--allow downtime` and
+// `--set resync=z2` answer its questions in advance.
 import type { Command } from "commander";
 import type { Analysis } from "../../../compiler/analysis.ts";
 import type { CheckedCluster } from "../../../compiler/model/cluster.ts";
@@ -15,7 +14,7 @@ import { requireOwnOutput } from "../../../operations/output/deployable-output.t
 import { deploy, invalidCluster, type DeployRequest } from "../../../operations/rollout/deployment.ts";
 import { jsonDisplay, TextDisplay } from "../../../operations/rollout/display.ts";
 import { variablesOf, type Variables } from "../../../operations/rollout/variables.ts";
-import type { ExitCode, Shell } from "../../../compiler/shell.ts";
+import type { ExitCode, CliContext } from "../../../compiler/cli-context.ts";
 import { analyzeFile, unchangingDisk, checkedOrReported } from "../analyze-files.ts";
 import { withSection, type Call } from "../command.ts";
 import { formatFlag, repeated, single, withClusterFlags, type Flags, type SharedFlag } from "../flags.ts";
@@ -45,7 +44,7 @@ interface Operation {
 
 /** For `apply` and the maintenance commands. `given` is the cluster file's name. */
 export async function runOperation(
-  shell: Shell,
+  cli: CliContext,
   given: string | undefined,
   flags: Flags,
   operation: Operation,
@@ -53,15 +52,15 @@ export async function runOperation(
   const { command, words, action } = operation;
   const isRollout = command === "apply";
   const allowed = allowedConsents(flags);
-  const file = given ?? onlyClusterFile(shell.folder);
+  const file = given ?? onlyClusterFile(cli.folder);
   const inputs = { needsSecrets: true, disk: unchangingDisk() };
-  const analysis = await analyzeFile(shell, file, flags, inputs);
-  const cluster = checkedOrReported(shell, analysis);
+  const analysis = await analyzeFile(cli, file, flags, inputs);
+  const cluster = checkedOrReported(cli, analysis);
   // A maintenance step for whole hosts prints a line for each service, so the display's columns must fit the services' names.
   const services = cluster && !isRollout ? serviceGroups(cluster).map(({ service }) => service) : [];
-  const { results, environment } = shell;
+  const { stdout, environment } = cli;
   const display =
-    flags["format"] === "json" ? jsonDisplay(results) : new TextDisplay(results, environment["TERM"], services);
+    flags["format"] === "json" ? jsonDisplay(stdout) : new TextDisplay(stdout, environment["TERM"], services);
   if (cluster === undefined) {
     display.show(invalidCluster);
     return 1;
@@ -69,7 +68,7 @@ export async function runOperation(
   const start = operation.start(cluster, analysis, variablesOf(repeated(flags, "set"), cluster));
   const isDryRun = flags["dryRun"] === true;
   const access = isRollout && !isDryRun ? "write" : "read";
-  const output = await openOutputDirectory(shell, single(flags, "output"), given, {
+  const output = await openOutputDirectory(cli, single(flags, "output"), given, {
     access,
     force: false,
     recoverNode,
@@ -86,18 +85,18 @@ export async function runOperation(
     start: { ...start, allowsDowntime: allowedWith(start.variables).includes("downtime") },
     cluster,
     output,
-    ssh: sshSettings(flags, shell, cluster),
+    ssh: sshSettings(flags, cli, cluster),
     display,
     isDryRun,
-    ask: isDryRun || flags["yes"] === true ? undefined : shell.ask,
+    ask: isDryRun || flags["yes"] === true ? undefined : cli.ask,
     // A maintenance doesn't deploy pending edits, so the checks of a change don't apply.
     async analyze(record) {
       if (record === undefined || !isRollout) return analysis;
       const origin = originOf(output.folder, true);
       const history: History = { owner: record.cluster, record, origin, use: "forced" };
-      return analyzeFile(shell, file, flags, { ...inputs, historyOf: () => Promise.resolve(history) });
+      return analyzeFile(cli, file, flags, { ...inputs, historyOf: () => Promise.resolve(history) });
     },
-    confirm: (plan, decided) => confirm(plan, action, allowedWith(decided), flags, shell),
+    confirm: (plan, decided) => confirm(plan, action, allowedWith(decided), flags, cli),
     // After a refusal: the command line that has the required decisions, and the consents that are still missing.
     advise({ consents, decisions }, variables) {
       const added = Object.fromEntries(decisions.map(({ variable, value }) => [variable, value]));
@@ -111,5 +110,5 @@ export async function runOperation(
       return { consents: missing, command: nextCommand(words, Object.fromEntries(changed), consentFlags) };
     },
   };
-  return deploy(request, shell);
+  return deploy(request, cli);
 }

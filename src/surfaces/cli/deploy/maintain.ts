@@ -1,7 +1,7 @@
 // What `restart`, `stop` and `start` have in common: their operands, their flags, and the request to the executor.
 import type { Command } from "commander";
 import type { Analysis } from "../../../compiler/analysis.ts";
-import { visible } from "../../../compiler/diagnostics/visible.ts";
+import { escapeControls } from "../../../compiler/diagnostics/escape-controls.ts";
 import { capitalize } from "../../../compiler/diagnostics/wording.ts";
 import { joinNames } from "../../../compiler/link/names/collapse-ranges.ts";
 import type { CheckedCluster } from "../../../compiler/model/cluster.ts";
@@ -11,7 +11,7 @@ import { without } from "../../../support/group-by.ts";
 import type { Call } from "../command.ts";
 import { repeated, single, type Flags } from "../flags.ts";
 import { selectedNodes } from "../node-selection.ts";
-import { UsageError, type ExitCode, type Shell } from "../../../compiler/shell.ts";
+import { UsageError, type ExitCode, type CliContext } from "../../../compiler/cli-context.ts";
 import { runOperation, withExecutorFlags } from "./executor-command.ts";
 
 export function withMaintenanceFlags(command: Command): void {
@@ -23,14 +23,14 @@ const readVariables = /^(down|drain_\w+|ignore_\w+|pause|reboot_timeout|run_time
 
 export async function maintain(
   command: Maintenance["command"],
-  shell: Shell,
+  cli: CliContext,
   { operands, flags, words }: Call,
 ): Promise<ExitCode> {
   const options = optionsOf(flags);
   const files = operands.filter((operand) => /\.mesos$|\//.test(operand));
   const [given, second] = files;
-  if (second !== undefined) throw new UsageError(`${visible(second)}: only one cluster file is allowed`);
-  return runOperation(shell, given, flags, {
+  if (second !== undefined) throw new UsageError(`${escapeControls(second)}: only one cluster file is allowed`);
+  return runOperation(cli, given, flags, {
     command,
     words,
     action: question(command, options),
@@ -56,7 +56,7 @@ function optionsOf(flags: Flags): Pick<Maintenance, "run" | "reboots" | "isFresh
   if (run?.trim() === "") throw new UsageError("--run: the command is empty");
   // An empty shell variable would otherwise turn the next flag, such as --dry-run, into the value.
   for (const [flag, value] of Object.entries({ run, reason }))
-    if (value?.startsWith("-")) throw new UsageError(`--${flag}: missing value before ${visible(value)}`);
+    if (value?.startsWith("-")) throw new UsageError(`--${flag}: missing value before ${escapeControls(value)}`);
   if (/\p{C}|[^\S ]/u.test(reason) || reason.length > 200)
     throw new UsageError("--reason must be one line of at most 200 printable characters");
   return { run: run ?? "", reboots: flags["reboot"] === true, isFresh: flags["fresh"] === true, reason };
@@ -82,12 +82,12 @@ function selectionOf(
     ];
     for (const flag of ["run", "reason"])
       if (flags[flag] !== undefined) help.push(`if the value of --${flag} has spaces, quote it`);
-    return new UsageError(`${visible(name)}: no such service or node`, help.join("\n"));
+    return new UsageError(`${escapeControls(name)}: no such service or node`, help.join("\n"));
   });
   const members = new Set(groups.flatMap((group) => group.members.map(({ node }) => node.name)));
   const nodes = [...members].filter((name) => selected?.has(name) ?? true);
   const selection = [...new Set([...operands, ...nodeFlags])].sort();
   if (nodes.length === 0)
-    throw new UsageError(`no service matches ${visible(selection.join(" ")) || "in the cluster file"}`);
+    throw new UsageError(`no service matches ${escapeControls(selection.join(" ")) || "in the cluster file"}`);
   return { groups: groups.map(({ id }) => id), nodes, selection };
 }

@@ -3,7 +3,7 @@ import { readdirSync, statSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
 import type { FileStore } from "../../../readers/hosts/files/node-files.ts";
 import { isTree, treeIn } from "../../../readers/hosts/files/tree-in.ts";
-import { visible } from "../../../compiler/diagnostics/visible.ts";
+import { escapeControls } from "../../../compiler/diagnostics/escape-controls.ts";
 import { directoryStore } from "../../../readers/hosts/stores/directory-store.ts";
 import { readNodeFacts } from "../../../compiler/output/read-output.ts";
 import { archiveName, readArchive } from "../../../readers/hosts/stores/read-archive.ts";
@@ -13,7 +13,7 @@ import { readHosts, type CollectedHosts } from "../../../operations/status/hosts
 import type { CheckedCluster } from "../../../compiler/model/cluster.ts";
 import type { Targets } from "../../../compiler/targets/target.ts";
 import { readAhead } from "./read-ahead.ts";
-import { UsageError, type Shell } from "../../../compiler/shell.ts";
+import { UsageError, type CliContext } from "../../../compiler/cli-context.ts";
 
 export const collectorHelp =
   "`--ssh` collects the required files from running hosts, and `mesosc import --collector` prints the script that it runs";
@@ -33,16 +33,17 @@ export async function* nodeSources(paths: readonly string[], folder: string): As
   for (const shown of paths) {
     const path = resolve(folder, shown);
     const status = statSync(path, { throwIfNoEntry: false });
-    if (status === undefined) throw new (shown === "-" ? NoNodes : UsageError)(`${visible(shown)} does not exist`);
+    if (status === undefined)
+      throw new (shown === "-" ? NoNodes : UsageError)(`${escapeControls(shown)} does not exist`);
     if (status.isFile() && otherArchive.test(path) && !archiveName.test(path)) throw notAnArchive(shown);
     if (status.isFile() && !archiveName.test(path))
-      throw new NoNodes(`${visible(shown)} is not a tar archive, or a configuration of ZooKeeper or Mesos`);
+      throw new NoNodes(`${escapeControls(shown)} is not a tar archive, or a configuration of ZooKeeper or Mesos`);
     const isNode = status.isFile() || isTree(directoryStore(path));
     const factsOf = readNodeFacts(path, shown);
     let count = 0;
     const names = isNode ? [""] : readdirSync(path).sort();
     if (names.length > maxNodes)
-      throw new UsageError(`${visible(shown)} has more than ${maxNodes.toLocaleString("en-US")} entries`);
+      throw new UsageError(`${escapeControls(shown)} has more than ${maxNodes.toLocaleString("en-US")} entries`);
     const ahead = readAhead(names.map((name) => join(path, name)));
     for (const name of names) {
       const place = join(path, name);
@@ -53,14 +54,14 @@ export async function* nodeSources(paths: readonly string[], folder: string): As
       const other = seen.get(node);
       if (other !== undefined)
         throw new UsageError(
-          `node ${visible(node)} appears twice: ${visible(other)} and ${visible(join(shown, name))}`,
+          `node ${escapeControls(node)} appears twice: ${escapeControls(other)} and ${escapeControls(join(shown, name))}`,
         );
       seen.set(node, join(shown, name));
       yield { ...factsOf(node), name: node, files, isArchive: archiveName.test(place) };
     }
     if (count === 0) {
       throw new NoNodes(
-        `${visible(shown)} contains no nodes`,
+        `${escapeControls(shown)} contains no nodes`,
         `expected a directory or a tar archive for each node, each with the node's /etc, or an output directory of \`mesosc compile\`\n${collectorHelp}`,
       );
     }
@@ -75,28 +76,31 @@ export async function filesAt(path: string, shown = path): Promise<FileStore | u
   if (status?.isFile() === true && !isArchive && otherArchive.test(path)) throw notAnArchive(shown);
   if (status?.isDirectory() !== true && !isArchive) return undefined;
   const files = isArchive ? await readArchive(path) : directoryStore(path);
-  if (files === undefined) throw new UsageError(`${visible(shown)} is not a tar archive, or it is incomplete`);
+  if (files === undefined) throw new UsageError(`${escapeControls(shown)} is not a tar archive, or it is incomplete`);
   // A failed SSH connection leaves an empty archive. Empty directories, such as `lost+found`, are not an error.
   if (isArchive && (files.entries("/")?.size ?? 0) === 0)
-    throw new UsageError(`${visible(shown)} is empty`, "collect the files of that node again, or remove it");
+    throw new UsageError(`${escapeControls(shown)} is empty`, "collect the files of that node again, or remove it");
   return treeIn(files);
 }
 
 function notAnArchive(shown: string): UsageError {
-  return new UsageError(`${visible(shown)} is not a tar archive`, "mesosc reads directories, .tar, .tar.gz and .tgz");
+  return new UsageError(
+    `${escapeControls(shown)} is not a tar archive`,
+    "mesosc reads directories, .tar, .tar.gz and .tgz",
+  );
 }
 
 /** Reads the services of the hosts whose files are in the `--from` directory. */
 export async function hostsIn(
   path: string,
-  { folder }: Shell,
+  { folder }: CliContext,
   cluster: CheckedCluster,
   targets: Targets,
 ): Promise<CollectedHosts> {
   const hosts = await readHosts(nodeSources([path], folder), cluster, targets);
   if (!("unclear" in hosts)) return hosts;
   throw new UsageError(
-    `--from ${visible(path)}: cannot match the files to nodes`,
-    [...hosts.unclear, "name each archive after its node, such as a1.tar"].map(visible).join("\n"),
+    `--from ${escapeControls(path)}: cannot match the files to nodes`,
+    [...hosts.unclear, "name each archive after its node, such as a1.tar"].map(escapeControls).join("\n"),
   );
 }

@@ -5,7 +5,7 @@ import type { Analysis } from "../../../compiler/analysis.ts";
 import { formatList } from "../../../compiler/diagnostics/wording.ts";
 import type { History } from "../../../compiler/checks/history.ts";
 import { hideInformationIfErrors, isError } from "../../../compiler/reporting.ts";
-import { visible } from "../../../compiler/diagnostics/visible.ts";
+import { escapeControls } from "../../../compiler/diagnostics/escape-controls.ts";
 import { clusterOfSnapshot, isSameSnapshot, isSnapshot, printSnapshot } from "../../../compiler/emit/snapshot.ts";
 import { snapshotDifference } from "../../../compiler/emit/snapshot-diff.ts";
 import { maskAsVersion07 } from "../../../compiler/compat/emit/snapshot-masks.ts";
@@ -20,48 +20,48 @@ import { printDiagnostics } from "../../../compiler/output/print-diagnostics.ts"
 import { repeated, single, type Flags } from "../flags.ts";
 import { selectedNodes } from "../node-selection.ts";
 import { outputFile } from "../project-bounds.ts";
-import { UsageError, type ExitCode, type Shell } from "../../../compiler/shell.ts";
+import { UsageError, type ExitCode, type CliContext } from "../../../compiler/cli-context.ts";
 
 /** Whether `-o` names an existing snapshot, which makes `--format` optional. */
-export function isSnapshotFile({ folder }: Shell, output: string | undefined): boolean {
+export function isSnapshotFile({ folder }: CliContext, output: string | undefined): boolean {
   return output !== undefined && isSnapshot(textOnDisk(realDisk, resolve(folder, output)) ?? "");
 }
 
-export async function compileSnapshot(shell: Shell, file: string, flags: Flags): Promise<ExitCode> {
+export async function compileSnapshot(cli: CliContext, file: string, flags: Flags): Promise<ExitCode> {
   const given = single(flags, "output");
   const output = given === "-" ? undefined : given;
   const isCheck = flags["check"] === true;
   if (isCheck && output === undefined)
     throw new UsageError("--check requires a snapshot to compare with", "name its file: -o cluster.snap");
-  const existing = output === undefined ? undefined : readSnapshot(shell, output, flags["force"] === true && !isCheck);
+  const existing = output === undefined ? undefined : readSnapshot(cli, output, flags["force"] === true && !isCheck);
 
   const disk = unchangingDisk();
   const analyzeWith = (history?: History): Promise<Analysis> =>
-    analyzeFile(shell, file, flags, { disk, historyOf: () => Promise.resolve(history), withholdsSecrets: true });
+    analyzeFile(cli, file, flags, { disk, historyOf: () => Promise.resolve(history), withholdsSecrets: true });
   const analysis = await analyzeWith();
   const { checked: cluster, targets } = analysis;
   if (cluster === undefined) {
-    printFindings(shell, analysis);
-    shell.messages.write(`nothing was ${isCheck ? "compared" : "written"}\n`);
+    printFindings(cli, analysis);
+    cli.stderr.write(`nothing was ${isCheck ? "compared" : "written"}\n`);
     return 1;
   }
   const [trees, selected] = [generate(cluster), selectedNodes(repeated(flags, "node"), analysis)];
   const text = printSnapshot(trees, selected);
   if (output === undefined) {
-    printFindings(shell, analysis);
-    shell.results.write(text);
+    printFindings(cli, analysis);
+    cli.stdout.write(text);
     return 0;
   }
-  const [name, path] = [visible(output), resolve(shell.folder, output)];
+  const [name, path] = [escapeControls(output), resolve(cli.folder, output)];
   if (isSameSnapshot(text, existing ?? "")) {
-    printFindings(shell, analysis);
-    shell.messages.write(`${name} is up to date\n`);
+    printFindings(cli, analysis);
+    cli.stderr.write(`${name} is up to date\n`);
     return 0;
   }
   if (isCheck && isSameSnapshot(printSnapshot(trees, selected, maskAsVersion07), existing ?? "")) {
-    printFindings(shell, analysis);
+    printFindings(cli, analysis);
     const problem = "mesosc 0.6 or 0.7 wrote it, and the values that it masks as passwords weren't compared";
-    shell.messages.write(`${name} matches, but ${problem}; to update it, repeat the command without --check\n`);
+    cli.stderr.write(`${name} matches, but ${problem}; to update it, repeat the command without --check\n`);
     return 0;
   }
   if (!isCheck && flags["force"] !== true) requireSameCluster(name, existing ?? text, text);
@@ -72,19 +72,19 @@ export async function compileSnapshot(shell: Shell, file: string, flags: Flags):
     const { checkAgainstSnapshot } = await import("../../../readers/hosts/stores/snapshot-state.ts");
     findings = await checkAgainstSnapshot({ saved: existing, path: output, cluster, targets, selected, analyzeWith });
   }
-  printFindings(shell, analysis, findings);
+  printFindings(cli, analysis, findings);
   if (isCheck) {
-    if (existing !== undefined) shell.results.write(snapshotDifference(relative(shell.folder, path), existing, text));
-    shell.messages.write(`${name} ${existing === undefined ? missingVerdict : describeOutdated(findings)}\n`);
+    if (existing !== undefined) cli.stdout.write(snapshotDifference(relative(cli.folder, path), existing, text));
+    cli.stderr.write(`${name} ${existing === undefined ? missingVerdict : describeOutdated(findings)}\n`);
     return 1;
   }
   if (findings.diagnostics.some(isError)) {
-    shell.messages.write("nothing was written\n");
+    cli.stderr.write("nothing was written\n");
     return 1;
   }
-  createOwnDirectory(dirname(outputFile(output, shell.folder)));
+  createOwnDirectory(dirname(outputFile(output, cli.folder)));
   replaceFile(path, text);
-  shell.messages.write(`wrote ${name}\n`);
+  cli.stderr.write(`wrote ${name}\n`);
   return 0;
 }
 
@@ -94,11 +94,11 @@ interface Findings extends Pick<Analysis, "diagnostics" | "allowed"> {
 
 const noFindings: Findings = { diagnostics: [], allowed: [], skipped: [] };
 
-function printFindings(shell: Shell, analysis: Analysis, findings = noFindings): void {
+function printFindings(cli: CliContext, analysis: Analysis, findings = noFindings): void {
   const diagnostics = hideInformationIfErrors([...analysis.diagnostics, ...findings.diagnostics]);
-  printDiagnostics(shell, { ...analysis, diagnostics }, findings.allowed, { withVersions: true });
+  printDiagnostics(cli, { ...analysis, diagnostics }, findings.allowed, { withVersions: true });
   for (const each of findings.skipped)
-    shell.messages.write(`${shell.messages.palette.warning("warning")}: ${visible(each)}\n`);
+    cli.stderr.write(`${cli.stderr.palette.warning("warning")}: ${escapeControls(each)}\n`);
 }
 
 const missingVerdict = "does not exist; to create it, repeat the command without --check";
@@ -118,25 +118,28 @@ function requireSameCluster(name: string, existing: string, text: string): void 
   const owner = clusterOfSnapshot(existing);
   if (owner === undefined || owner === clusterOfSnapshot(text)) return;
   const help = "give each cluster its own snapshot; after a rename, add --force";
-  throw new UsageError(`-o ${name}: the file is the snapshot of cluster ${visible(owner)}`, help);
+  throw new UsageError(`-o ${name}: the file is the snapshot of cluster ${escapeControls(owner)}`, help);
 }
 
 /** Undefined if the file doesn't exist. Throws `UsageError` if the path is in use for something else. */
-function readSnapshot({ folder }: Shell, output: string, force: boolean): string | undefined {
+function readSnapshot({ folder }: CliContext, output: string, force: boolean): string | undefined {
   const path = resolve(folder, output);
   const found = statSync(path, { throwIfNoEntry: false });
   if (found?.isDirectory() === true || output.endsWith("/")) {
-    const help = `name a file: -o ${visible(join(output, "cluster.snap"))}`;
-    throw new UsageError(`-o ${visible(output)}: a snapshot is a file, not a directory`, help);
+    const help = `name a file: -o ${escapeControls(join(output, "cluster.snap"))}`;
+    throw new UsageError(`-o ${escapeControls(output)}: a snapshot is a file, not a directory`, help);
   }
   // Reading a device or a pipe could block.
   const text = found?.isFile() === true ? withUnixLines(realDisk.text(path)) : undefined;
   if (text !== undefined && isSnapshot(text)) return text;
   if (realDisk.identity(path).endsWith(".mesos"))
-    throw new UsageError(`-o ${visible(output)}: a snapshot can't replace a cluster file`, "use -o cluster.snap");
+    throw new UsageError(
+      `-o ${escapeControls(output)}: a snapshot can't replace a cluster file`,
+      "use -o cluster.snap",
+    );
   if (text === undefined || text === "" || force) return text;
   throw new UsageError(
-    `-o ${visible(output)}: the file is not a snapshot`,
+    `-o ${escapeControls(output)}: the file is not a snapshot`,
     "name a different file, or overwrite this one with --force and without --check",
   );
 }

@@ -1,5 +1,5 @@
 // Detects secret files that the next `git add` would add to a repository.
-import { visible } from "../../../compiler/diagnostics/visible.ts";
+import { escapeControls } from "../../../compiler/diagnostics/escape-controls.ts";
 import { queryWorkTree } from "../../../readers/hosts/stores/work-tree.ts";
 
 /**
@@ -10,8 +10,8 @@ export function unignoredSecretsNote(directory: string, secrets: readonly string
   if (secrets.length === 0) return "";
   const listed = queryWorkTree(directory, ["ls-files", "-z", "--others", "--exclude-standard"]);
   if (typeof listed !== "string")
-    return `${visible(shown)} contains secrets, and mesosc can't check that Git ignores them: ${visible(listed.reason)}\n`;
+    return `${escapeControls(shown)} contains secrets, and mesosc can't check that Git ignores them: ${escapeControls(listed.reason)}\n`;
   const untracked = new Set(listed.split("\0"));
   if (!secrets.some((path) => untracked.has(path))) return "";
-  return `${visible(shown)} contains secrets, and Git doesn't ignore them: add it to .gitignore\n`;
+  return `${escapeControls(shown)} contains secrets, and Git doesn't ignore them: add it to .gitignore\n`;
 }

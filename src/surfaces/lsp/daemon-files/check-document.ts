@@ -12,7 +12,7 @@ import { findCommonFolder } from "../../../readers/import/loose-files/paths.ts";
 import { withTexts } from "../../../readers/import/loose-files/user-files.ts";
 import { lint, type LintInput, type LintResult } from "../../../readers/lint/lint.ts";
 import { verifyLintFix } from "../../../readers/lint/verify-fixes.ts";
-import { maxPlainFileSize } from "../../../support/limits.ts";
+import { maxDaemonFileSize } from "../../../support/limits.ts";
 import { memoize, memoizeText } from "../../../support/memoize.ts";
 import { uriOf, type OpenDocument } from "../documents.ts";
 import type { Session } from "../session.ts";
@@ -49,7 +49,7 @@ export function createChecker(context: DaemonFilesContext): (document: OpenDocum
   const isExcluded = (path: string): boolean => context.files.settings(path).isExcluded;
 
   function kindOf(path: string, text = unsaved.tryRead(path) ?? ""): string | undefined {
-    if (text.length > maxPlainFileSize) return undefined;
+    if (text.length > maxDaemonFileSize) return undefined;
     return recognizeFile(path, text, context.settingsOf(path).targets.targets)?.kind;
   }
 
@@ -76,7 +76,7 @@ export function createChecker(context: DaemonFilesContext): (document: OpenDocum
   const checkFolder = memoizeText((folder) => check({ files: [], folders: [folder] }, folder));
 
   function checkWithSiblings(path: string): CheckedFiles {
-    const siblings = siblingsOf(path, disk).filter((each) => kindOf(each) === "properties" && !isExcluded(each));
+    const siblings = siblingsOf(path, disk).filter((each) => kindOf(each) === "zoo-cfg" && !isExcluded(each));
     const files = [path, ...siblings].sort();
     return check({ files, folders: [] }, findCommonFolder(files.map((each) => dirname(each))));
   }
@@ -88,13 +88,13 @@ export function createChecker(context: DaemonFilesContext): (document: OpenDocum
     const isContainerFile = isContainerFormat(identity);
     const kind = isContainerFile ? undefined : kindOf(identity, text);
     const { daemons } = context.settingsOf(identity).targets.targets;
-    const isProperties = kind === "properties" || hasZooKeeperName(identity);
+    const isProperties = kind === "zoo-cfg" || hasZooKeeperName(identity);
     const target = isProperties ? [...daemons.values()].find(({ role }) => role === "ensemble") : undefined;
     const source = { uri, name: uri, text };
     const unchecked = { source, diagnostics: [], paths: [], session, target, version: undefined, verify: () => false };
     const isChecked = isContainerFile
       ? mayConcernDaemon(text)
-      : kind === "properties" || kind === "compose" || kind === "manifest";
+      : kind === "zoo-cfg" || kind === "compose" || kind === "manifest";
     if (!isChecked) return unchecked;
 
     const { diagnostics: inSettings } = context.files.settings(identity).settings;

@@ -47,7 +47,7 @@ describe.skipIf(!canRun || newer === undefined).each([
   afterAll(closeLabs);
   afterAll(() => rmSync(folder, { recursive: true }));
 
-  /** An example with one server. e2e-ensemble.test.ts covers the connections between servers. */
+  /** An example with one server. test/e2e/ensemble.test.ts covers the connections between servers. */
   function clusterOf(example: string): string {
     return `cluster c { os = ${os} }\nnode zk1 at 127.0.0.1\n${example.replace("zk[1..3]", "zk1")}`;
   }

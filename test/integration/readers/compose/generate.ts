@@ -1,6 +1,6 @@
 // Generates Compose projects that combine includes, `extends`, overrides, tags, profiles and variables.
 import fc from "fast-check";
-import type { Files } from "../../../helpers/plain-files.ts";
+import type { Files } from "../../../helpers/daemon-files.ts";
 
 export interface GeneratedProject {
   readonly files: Files;

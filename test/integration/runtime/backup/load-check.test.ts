@@ -1,4 +1,4 @@
-// The load check, on the data of a real server. test/scenarios/load-check.scenario.ts has more corruptions and versions.
+// The load check, on the data of a real server. test/scenarios/backup.scenario.ts has more corruptions and versions.
 import { cpSync, chmodSync, existsSync, readFileSync, truncateSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { describe, expect, test } from "vitest";

@@ -1,15 +1,15 @@
 // Which copy `mesosc restore` recommends.
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { recommend, type Copy } from "../../../../src/operations/backup/restore/recommend.ts";
+import { recommend, type DataCopy } from "../../../../src/operations/backup/restore/recommend.ts";
 
 /** The copy's host is its name. `minute` is the time of its last transaction. */
 function copy(
   host: string,
-  kind: Copy["kind"],
+  kind: DataCopy["kind"],
   [epoch, counter, minute]: readonly number[],
-  more: Partial<Copy> = {},
-): Copy {
+  more: Partial<DataCopy> = {},
+): DataCopy {
   const zxid = (BigInt(epoch ?? 0) << 32n) + BigInt(counter ?? 0);
   return { host, path: "/", kind, zxid, time: (minute ?? 0) * 60_000, ...more };
 }
@@ -18,7 +18,7 @@ const own = { dataId: "a" };
 const restored = { dataId: "restore-900" };
 const survivor = copy("z1", "server", [2, 50, 100], own);
 
-test.each<[string, readonly Copy[], string | undefined]>([
+test.each<[string, readonly DataCopy[], string | undefined]>([
   ["a survivor that is newer than the backup", [copy("b", "backup", [2, 9, 90]), survivor], "z1"],
   ["a backup that is newer than the survivor", [survivor, copy("b", "backup", [2, 99, 200])], "b"],
   ["a later epoch with a lower counter", [survivor, copy("z2", "server", [3, 1, 101], own)], "z2"],

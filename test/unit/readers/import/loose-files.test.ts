@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { mesosc } from "../../../helpers/cli.ts";
 import { temporaryFolder } from "../../../helpers/folder.ts";
-import { basicSettings, composeFile, zooCfg, type Files } from "../../../helpers/plain-files.ts";
+import { basicSettings, composeFile, zooCfg, type Files } from "../../../helpers/daemon-files.ts";
 
 interface Result {
   readonly messages: string;

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { mesosc } from "../../../helpers/cli.ts";
 import { temporaryFolder } from "../../../helpers/folder.ts";
-import { basicSettings, checkFiles, mastersUrl, zooCfg, type Files } from "../../../helpers/plain-files.ts";
+import { basicSettings, checkFiles, mastersUrl, zooCfg, type Files } from "../../../helpers/daemon-files.ts";
 
 async function unknownOptionIn(files: Files) {
   return (await checkFiles(files)).diagnostics.find(({ code }) => code === "option-unknown");

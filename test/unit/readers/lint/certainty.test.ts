@@ -1,6 +1,6 @@
 // An uncertainty about a container hides only the checks that it touches, and an assumption causes no error.
 import { describe, expect, test } from "vitest";
-import { mistakesIn, problemsIn, type Files } from "../../../helpers/plain-files.ts";
+import { mistakesIn, problemsIn, type Files } from "../../../helpers/daemon-files.ts";
 
 interface Pod {
   readonly image?: string;

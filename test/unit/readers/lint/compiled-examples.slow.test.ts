@@ -8,7 +8,7 @@ import { analysisOf } from "../../../helpers/analyze.ts";
 import { compiledFiles } from "../../../helpers/compiled-files.ts";
 import { goldenCaseInputs, type CorpusEntry } from "../../../helpers/corpus.ts";
 import { examples } from "../../../helpers/examples.ts";
-import { checkFiles } from "../../../helpers/plain-files.ts";
+import { checkFiles } from "../../../helpers/daemon-files.ts";
 
 type Found = DiagnosticsJson["diagnostics"];
 

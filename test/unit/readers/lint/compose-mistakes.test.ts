@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { checkFiles, composeFile, problemsIn, zooCfg, type Files } from "../../../helpers/plain-files.ts";
+import { checkFiles, composeFile, problemsIn, zooCfg, type Files } from "../../../helpers/daemon-files.ts";
 
 const list = (hosts: readonly string[], separator = " "): string =>
   hosts.map((host, index) => `server.${index + 1}=${host}:${2888 + index}:${3888 + index};2181`).join(separator);

@@ -1,7 +1,7 @@
 // Which files and services of a Compose project `mesosc check` compares, and which of Compose's own errors it reports.
 import { expect, test } from "vitest";
 import { acceptedKeys, rejectedKeys, serviceWithKeys } from "../../../helpers/compose-keys.ts";
-import { checkFiles, mistakesIn, problemsIn, type Files } from "../../../helpers/plain-files.ts";
+import { checkFiles, mistakesIn, problemsIn, type Files } from "../../../helpers/daemon-files.ts";
 
 const servers = "server.1=z1:2888:3888;2181 server.2=z2:2888:3888;2181 server.3=z3:2888:3888;2181";
 

@@ -1,6 +1,6 @@
 // Checks the replicas, the networks, the start order, the ports and the volumes of the servers in a Compose project.
 import { describe, expect, test } from "vitest";
-import { checkFiles } from "../../../helpers/plain-files.ts";
+import { checkFiles } from "../../../helpers/daemon-files.ts";
 
 type Fields = Readonly<Record<string, unknown>>;
 type Files = Readonly<Record<string, string>>;

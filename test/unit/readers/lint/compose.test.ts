@@ -1,6 +1,6 @@
 // What `mesosc check` finds in Compose files and units as people write them.
 import { expect, test } from "vitest";
-import { checkFiles, composeFile, problemsIn, zooCfg, type Files } from "../../../helpers/plain-files.ts";
+import { checkFiles, composeFile, problemsIn, zooCfg, type Files } from "../../../helpers/daemon-files.ts";
 
 const servers = "server.1=z1:2888:3888;2181 server.2=z2:2888:3888;2181 server.3=z3:2888:3888;2181";
 

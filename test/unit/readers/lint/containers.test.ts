@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { checkFiles, problemsIn, zooCfg } from "../../../helpers/plain-files.ts";
+import { checkFiles, problemsIn, zooCfg } from "../../../helpers/daemon-files.ts";
 
 /** Each service in YAML's flow style, without its braces. */
 type Services = Readonly<Record<string, string>>;

@@ -8,7 +8,7 @@ import {
   walkthroughByHand,
   zooCfg,
   type Files,
-} from "../../../helpers/plain-files.ts";
+} from "../../../helpers/daemon-files.ts";
 
 const without = (files: Files, pattern: RegExp): Files =>
   Object.fromEntries(Object.entries(files).filter(([path]) => !pattern.test(path)));

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { mesosc } from "../../../helpers/cli.ts";
 import { temporaryFolder } from "../../../helpers/folder.ts";
-import { basicSettings, mastersUrl, problemsIn, type Files } from "../../../helpers/plain-files.ts";
+import { basicSettings, mastersUrl, problemsIn, type Files } from "../../../helpers/daemon-files.ts";
 
 const master = { "etc/mesos/zk": mastersUrl, "etc/mesos-master/quorum": "2\n" };
 const compose = "services:\n  zk:\n    image: zookeeper:3.9.3\n";

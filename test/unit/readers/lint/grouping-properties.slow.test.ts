@@ -2,7 +2,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { runs } from "../../../helpers/fuzz.ts";
-import { basicSettings, checkFiles, composeFile, problemsIn, type Files } from "../../../helpers/plain-files.ts";
+import { basicSettings, checkFiles, composeFile, problemsIn, type Files } from "../../../helpers/daemon-files.ts";
 
 const layouts = ["numbered directories", "named directories", "data centers", "numbered files", "Compose"] as const;
 const words = ["ash", "birch", "cedar", "elm", "fir"];

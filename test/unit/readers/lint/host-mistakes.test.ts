@@ -10,7 +10,7 @@ import {
   walkthroughByHand,
   zooCfg,
   type Files,
-} from "../../../helpers/plain-files.ts";
+} from "../../../helpers/daemon-files.ts";
 
 async function outputOf(files: Files, words: readonly string[] = ["check", "."]): Promise<string> {
   const { results, messages } = await mesosc([...words], { folder: temporaryFolder(files), terminal: "terminal" });

@@ -2,7 +2,7 @@
 import { describe, expect, test } from "vitest";
 import { mesosc } from "../../../helpers/cli.ts";
 import { temporaryFolder } from "../../../helpers/folder.ts";
-import { checkFiles, composeFile, problemsIn, zooCfg, type Files } from "../../../helpers/plain-files.ts";
+import { checkFiles, composeFile, problemsIn, zooCfg, type Files } from "../../../helpers/daemon-files.ts";
 
 function single(image: string, variables: Files, keys = ""): Files {
   return { "compose.yaml": composeFile(image, { zk1: variables }) + keys };

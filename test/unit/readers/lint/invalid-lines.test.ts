@@ -1,6 +1,13 @@
 // Tests the findings about invalid `server.N` lines: the cause, the versions that fail, and the fix.
 import { expect, test } from "vitest";
-import { basicSettings, checkFiles, composeFile, isMistake, problemsIn, zooCfg } from "../../../helpers/plain-files.ts";
+import {
+  basicSettings,
+  checkFiles,
+  composeFile,
+  isMistake,
+  problemsIn,
+  zooCfg,
+} from "../../../helpers/daemon-files.ts";
 
 const withSecond = (value: string): string => zooCfg().replace("z2:2888:3888", value);
 

@@ -2,7 +2,7 @@
 import { describe, expect, test } from "vitest";
 import { mesosc } from "../../../helpers/cli.ts";
 import { temporaryFolder } from "../../../helpers/folder.ts";
-import { basicSettings, checkFiles, problemsIn, zooCfg, type Files } from "../../../helpers/plain-files.ts";
+import { basicSettings, checkFiles, problemsIn, zooCfg, type Files } from "../../../helpers/daemon-files.ts";
 
 const indent = (text: string, width: number): string => text.replaceAll(/^(?=.)/gm, " ".repeat(width));
 

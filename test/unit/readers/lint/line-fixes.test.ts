@@ -1,6 +1,6 @@
 // The edits that findings offer for the lines of existing files.
 import { expect, test } from "vitest";
-import { checkFiles, zooCfg } from "../../../helpers/plain-files.ts";
+import { checkFiles, zooCfg } from "../../../helpers/daemon-files.ts";
 
 /** The text after the first fix. */
 async function fixFile(name: string, text: string): Promise<string> {

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { mesosc } from "../../../helpers/cli.ts";
 import { temporaryFolder } from "../../../helpers/folder.ts";
-import { basicSettings, checkFiles, problemsIn, zooCfg, type Files } from "../../../helpers/plain-files.ts";
+import { basicSettings, checkFiles, problemsIn, zooCfg, type Files } from "../../../helpers/daemon-files.ts";
 
 function onThreeHosts(text: string): Files {
   return { "z1/zoo.cfg": text, "z2/zoo.cfg": text, "z3/zoo.cfg": text };

@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { mesosc } from "../../../helpers/cli.ts";
 import { temporaryFolder } from "../../../helpers/folder.ts";
 import { runs } from "../../../helpers/fuzz.ts";
-import { basicSettings, mastersUrl, zooCfg, type Files } from "../../../helpers/plain-files.ts";
+import { basicSettings, mastersUrl, zooCfg, type Files } from "../../../helpers/daemon-files.ts";
 import { startEditorInProcess } from "../../surfaces/lsp/editor.ts";
 
 /** Each password has this text in every part, so that a partial leak is found too. */

@@ -1,6 +1,6 @@
 // Checks the IDs, the DNS names, the readiness and the volumes of the pods of an ensemble.
 import { describe, expect, test } from "vitest";
-import { checkFiles } from "../../../helpers/plain-files.ts";
+import { checkFiles } from "../../../helpers/daemon-files.ts";
 
 type Fields = Readonly<Record<string, unknown>>;
 

@@ -2,7 +2,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { runs } from "../../../helpers/fuzz.ts";
-import { checkFiles, mastersUrl, problemsIn, type Files } from "../../../helpers/plain-files.ts";
+import { checkFiles, mastersUrl, problemsIn, type Files } from "../../../helpers/daemon-files.ts";
 
 /** `value` takes effect. `other` is in places that have no effect on the daemon. */
 type Layout = (value: string, other: string) => Files;

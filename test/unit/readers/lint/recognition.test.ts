@@ -7,7 +7,7 @@ import { check } from "../../../../src/surfaces/library/api.ts";
 import { mesosc } from "../../../helpers/cli.ts";
 import { temporaryFolder } from "../../../helpers/folder.ts";
 import { runs } from "../../../helpers/fuzz.ts";
-import { basicSettings, problemsIn } from "../../../helpers/plain-files.ts";
+import { basicSettings, problemsIn } from "../../../helpers/daemon-files.ts";
 
 /** What `check` reports, without the positions and the name of the file. */
 async function judge(text: string, operand = "input.yaml") {

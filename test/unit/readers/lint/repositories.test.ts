@@ -9,7 +9,7 @@ import {
   problemsIn,
   zooCfg,
   type Files,
-} from "../../../helpers/plain-files.ts";
+} from "../../../helpers/daemon-files.ts";
 
 const mounting = (name: string): string =>
   `  ${name}:\n    image: zookeeper:3.9\n    volumes:\n      - /srv/${name}/conf:/conf\n      - /srv/${name}/data:/data\n`;

@@ -1,6 +1,6 @@
 // Checks the containers that a script starts with `docker run`.
 import { expect, test } from "vitest";
-import { basicSettings, checkFiles, problemsIn, type Files } from "../../../helpers/plain-files.ts";
+import { basicSettings, checkFiles, problemsIn, type Files } from "../../../helpers/daemon-files.ts";
 
 const list = "server.1=zk1:2888:3888;2181 server.2=zk2:2888:3888;2181 server.3=zk3:2888:3888;2181";
 const run = (name: string, options: string): string =>

@@ -9,15 +9,15 @@ import { createExtractedFiles } from "../../../../src/readers/import/settings/ex
 import { writeSource } from "../../../../src/readers/import/write-source.ts";
 import { consistentNodes } from "../../../../src/readers/lint/consistent-nodes.ts";
 import { lint } from "../../../../src/readers/lint/lint.ts";
-import { plainFiles } from "../../../../src/surfaces/cli/hosts/plain-files.ts";
+import { openUserFiles } from "../../../../src/surfaces/cli/hosts/open-user-files.ts";
 import { temporaryFolder } from "../../../helpers/folder.ts";
 import { runs } from "../../../helpers/fuzz.ts";
 import { targets } from "../../../helpers/init.ts";
-import { basicSettings, problemsIn, zooCfg, type Files } from "../../../helpers/plain-files.ts";
+import { basicSettings, problemsIn, zooCfg, type Files } from "../../../helpers/daemon-files.ts";
 
 /** The servers of each imported ensemble, as `1` for a voter and `4 observer`. */
 function importServers(files: Files): readonly (readonly string[])[] {
-  const operands = plainFiles(
+  const operands = openUserFiles(
     Object.keys(files).filter((path) => path.endsWith("zoo.cfg")),
     temporaryFolder(files),
   );

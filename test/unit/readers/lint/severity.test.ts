@@ -7,7 +7,7 @@ import {
   problemsIn,
   zooCfg,
   type Files,
-} from "../../../helpers/plain-files.ts";
+} from "../../../helpers/daemon-files.ts";
 
 const compose = (...services: readonly string[]): Files => ({
   "compose.yaml": `services:\n${services.map((each) => `  ${each}\n`).join("")}`,

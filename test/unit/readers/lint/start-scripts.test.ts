@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { mesosc } from "../../../helpers/cli.ts";
 import { temporaryFolder } from "../../../helpers/folder.ts";
-import type { Files } from "../../../helpers/plain-files.ts";
+import type { Files } from "../../../helpers/daemon-files.ts";
 
 async function report(files: Files, operand = "."): Promise<string> {
   const { results, messages } = await mesosc(["check", operand], { folder: temporaryFolder(files) });

@@ -1,7 +1,7 @@
 // The literal keys and values in a template's loops and conditions are checked.
 import { describe, expect, test } from "vitest";
 import { propertiesWithoutPlaceholders } from "../../../../src/readers/hosts/syntax/placeholders.ts";
-import { basicSettings, problemsIn } from "../../../helpers/plain-files.ts";
+import { basicSettings, problemsIn } from "../../../helpers/daemon-files.ts";
 
 const languages = [
   {

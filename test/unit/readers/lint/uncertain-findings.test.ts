@@ -8,7 +8,7 @@ import {
   mistakesIn,
   zooCfg,
   type Files,
-} from "../../../helpers/plain-files.ts";
+} from "../../../helpers/daemon-files.ts";
 
 /** The errors and warnings, and the notices that an assumption about the grouping can cause. */
 async function findProblems(files: Files, words?: readonly string[]): Promise<readonly string[]> {

@@ -1,6 +1,6 @@
 // The samples that ZooKeeper, Kafka, Solr and NiFi ship get no warning until somebody edits or uses them.
 import { expect, test } from "vitest";
-import { checkFiles, problemsIn, zooCfg, type Files } from "../../../helpers/plain-files.ts";
+import { checkFiles, problemsIn, zooCfg, type Files } from "../../../helpers/daemon-files.ts";
 
 const limits = "tickTime=2000\ninitLimit=10\nsyncLimit=5\n";
 const temporary = "dataDir=/tmp/zookeeper\nclientPort=2181\n";

@@ -1,6 +1,6 @@
 // Checks what images do with their variables, and the values that stop a server after its configuration was parsed.
 import { describe, expect, test } from "vitest";
-import { basicSettings, checkFiles, zooCfg, type Files } from "../../../helpers/plain-files.ts";
+import { basicSettings, checkFiles, zooCfg, type Files } from "../../../helpers/daemon-files.ts";
 
 type Service = Readonly<Record<string, unknown>>;
 

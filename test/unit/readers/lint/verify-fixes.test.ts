@@ -1,6 +1,6 @@
 // A report verifies the fixes of existing files together, and offers only the right ones.
 import { expect, test } from "vitest";
-import { basicSettings, checkFiles, composeFile, zooCfg, type Files } from "../../../helpers/plain-files.ts";
+import { basicSettings, checkFiles, composeFile, zooCfg, type Files } from "../../../helpers/daemon-files.ts";
 
 /** The code of each error and warning, and whether it has a fix. */
 async function listFixes(files: Files): Promise<readonly string[]> {

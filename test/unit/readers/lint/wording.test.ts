@@ -11,7 +11,7 @@ import {
   walkthroughByHand,
   zooCfg,
   type Files,
-} from "../../../helpers/plain-files.ts";
+} from "../../../helpers/daemon-files.ts";
 
 /** The line replaces the one for the same option. */
 function withLine(line: string): Files {

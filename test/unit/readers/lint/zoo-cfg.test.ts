@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import type { DiagnosticsJson } from "../../../../src/compiler/diagnostics/formats/json.ts";
 import { mesosc } from "../../../helpers/cli.ts";
 import { temporaryFolder } from "../../../helpers/folder.ts";
-import { basicSettings, isMistake, zooCfg } from "../../../helpers/plain-files.ts";
+import { basicSettings, isMistake, zooCfg } from "../../../helpers/daemon-files.ts";
 
 type Files = Parameters<typeof temporaryFolder>[0];
 

@@ -1,6 +1,6 @@
 // Tests the rules that changed in ZooKeeper 3.10.0, in a cluster file and in a zoo.cfg.
 import { expect, test } from "vitest";
-import { basicSettings, checkFiles, problemsIn, zooCfg } from "../../../helpers/plain-files.ts";
+import { basicSettings, checkFiles, problemsIn, zooCfg } from "../../../helpers/daemon-files.ts";
 
 const withoutPlaces = (problems: readonly string[]): readonly string[] =>
   problems.map((problem) => problem.replace(/ \S+$/, "")).filter((problem) => !problem.includes("version-"));

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { selectedNodes } from "../../../../src/surfaces/cli/node-selection.ts";
-import { UsageError } from "../../../../src/compiler/shell.ts";
+import { UsageError } from "../../../../src/compiler/cli-context.ts";
 import { analysisOf } from "../../../helpers/analyze.ts";
 
 const among = analysisOf(`cluster c

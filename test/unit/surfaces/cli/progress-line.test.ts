@@ -1,7 +1,7 @@
 import { expect, test, vi } from "vitest";
 import { plain } from "../../../../src/compiler/diagnostics/palette.ts";
 import { progressLine } from "../../../../src/compiler/output/write-output.ts";
-import type { Stream } from "../../../../src/compiler/shell.ts";
+import type { Stream } from "../../../../src/compiler/cli-context.ts";
 
 function steps(terminal: Stream["terminal"], count: number, milliseconds: number): string {
   vi.useFakeTimers();

@@ -5,7 +5,7 @@ import { expect, test, vi } from "vitest";
 import { FileChangeType, type CodeAction } from "vscode-languageserver";
 import { realDisk } from "../../../../src/compiler/workspace/real-disk.ts";
 import { createRouter, type DaemonFilesContext } from "../../../../src/surfaces/lsp/daemon-files/router.ts";
-import { checkFiles, composeFile, type Files } from "../../../helpers/plain-files.ts";
+import { checkFiles, composeFile, type Files } from "../../../helpers/daemon-files.ts";
 import { invalidCluster } from "../cli/cluster-files.ts";
 import { startEditorInProcess, type Editor } from "./editor.ts";
 

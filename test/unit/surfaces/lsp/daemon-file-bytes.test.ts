@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import type { CodeAction, Diagnostic, TextDocumentEdit, TextEdit } from "vscode-languageserver";
 import { applyEdits } from "../../../../src/compiler/diagnostics/fixes.ts";
 import { spanOf } from "../../../../src/surfaces/lsp/positions.ts";
-import { basicSettings, isMistake, zooCfg } from "../../../helpers/plain-files.ts";
+import { basicSettings, isMistake, zooCfg } from "../../../helpers/daemon-files.ts";
 import { startEditorInProcess, type Editor } from "./editor.ts";
 
 /** Like VS Code, the editor sends the text without its byte order mark. */

@@ -3,7 +3,7 @@ import { expect, test, vi } from "vitest";
 import type { CodeAction, CompletionItem, Hover, MarkupContent } from "vscode-languageserver";
 import { realDisk } from "../../../../src/compiler/workspace/real-disk.ts";
 import { createRouter, type DaemonFilesContext } from "../../../../src/surfaces/lsp/daemon-files/router.ts";
-import { basicSettings, checkFiles, zooCfg, type Files } from "../../../helpers/plain-files.ts";
+import { basicSettings, checkFiles, zooCfg, type Files } from "../../../helpers/daemon-files.ts";
 import { applyAction } from "../../../helpers/quick-fixes.ts";
 import { invalidCluster } from "../cli/cluster-files.ts";
 import { startEditorInProcess, type Editor } from "./editor.ts";

@@ -96,15 +96,15 @@ async function openInEditor(folder: string): Promise<void> {
 
 async function perform({ folder, run }: Job): Promise<number> {
   const stream = { palette: plain, terminal: "no terminal", write: (more: string) => void (text += more) } as const;
-  const shell = {
-    results: stream,
-    messages: stream,
+  const cli = {
+    stdout: stream,
+    stderr: stream,
     folder,
     environment: {},
     readStandardInput: () => "",
     ask: undefined,
   };
-  if (run !== "lsp" && !run.startsWith("library")) return main(run.split(" "), shell);
+  if (run !== "lsp" && !run.startsWith("library")) return main(run.split(" "), cli);
   try {
     await (run === "lsp" ? openInEditor(folder) : useLibrary(folder, run === "library write"));
     return 0;

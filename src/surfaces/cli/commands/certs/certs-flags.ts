@@ -1,7 +1,7 @@
 // Reads and validates the flags of `mesosc certs`.
 import { readFileSync, statSync } from "node:fs";
 import { join, relative, resolve } from "node:path";
-import { visible } from "../../../../compiler/diagnostics/visible.ts";
+import { escapeControls } from "../../../../compiler/diagnostics/escape-controls.ts";
 import { didYouMean, formatList } from "../../../../compiler/diagnostics/wording.ts";
 import { compileGlob } from "../../../../compiler/link/names/glob.ts";
 import { nearestPattern } from "../../../../compiler/link/names/nearest-pattern.ts";
@@ -15,7 +15,7 @@ import type { CertsOptions } from "../../../../operations/certs/run-certs.ts";
 import type { Subject } from "../../../../operations/certs/x509.ts";
 import type { Call } from "../../command.ts";
 import { repeated, single, type Flags } from "../../flags.ts";
-import { UsageError } from "../../../../compiler/shell.ts";
+import { UsageError } from "../../../../compiler/cli-context.ts";
 
 /** In `--renew zk1 cluster.mesos`, commander takes the cluster file for one more value of the flag. */
 export function splitClusterFile({ operands: [file], flags }: Call): { file: string | undefined; flags: Flags } {
@@ -71,7 +71,7 @@ function select(
     const names = all.map(({ name }) => name);
     const help = names.length === 0 ? "no role has `tls = true`" : `choose from ${formatList(names)}`;
     throw new UsageError(
-      `--${flag} ${visible(term)}: no such ${noun}`,
+      `--${flag} ${escapeControls(term)}: no such ${noun}`,
       didYouMean(nearestPattern(pattern, names), help),
     );
   });
@@ -81,7 +81,7 @@ function select(
 function readDelivered(path: string, folder: string): readonly DeliveredFile[] {
   const absolute = resolve(folder, path);
   const status = statSync(absolute, { throwIfNoEntry: false });
-  if (status === undefined) throw new UsageError(`--accept ${visible(path)}: no such file or directory`);
+  if (status === undefined) throw new UsageError(`--accept ${escapeControls(path)}: no such file or directory`);
   if (status.isFile()) {
     checkSize(path, status.size);
     return [{ path, content: readFileSync(absolute) }];
@@ -89,7 +89,10 @@ function readDelivered(path: string, folder: string): readonly DeliveredFile[] {
   const names = status.isDirectory() ? globFiles("**", absolute).map((file) => relative(absolute, file)) : [];
   const files = names.filter((name) => mayHaveCertificates(absolute, name)).sort();
   if (files.length === 0)
-    throw new UsageError(`--accept ${visible(path)}: no certificate files`, "pass the files that your CA delivered");
+    throw new UsageError(
+      `--accept ${escapeControls(path)}: no certificate files`,
+      "pass the files that your CA delivered",
+    );
   return files.map((name) => ({
     path: join(path, name),
     content: readFileSync(join(absolute, name)),
@@ -111,6 +114,6 @@ function parseSubject(text: string): Subject {
     const [, type, value] = /^\/(C(?==[A-Z]{2}$)|ST|L|O|OU|DC)=([^#"\\][^"\\]{0,63})$/.exec(part) ?? [];
     if (type !== undefined && value !== undefined) return { [type]: [value] };
     const help = "use C, ST, L, O, OU and DC, as in /C=DE/O=Example; mesosc adds the CN";
-    throw new UsageError(`--subject: invalid or unsupported attribute ${visible(part)}`, help);
+    throw new UsageError(`--subject: invalid or unsupported attribute ${escapeControls(part)}`, help);
   });
 }

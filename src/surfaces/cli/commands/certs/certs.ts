@@ -10,7 +10,7 @@ import { withExamples, type CliCommand } from "../../command.ts";
 import { formatFlag, sharedFlag, single, withClusterFlags } from "../../flags.ts";
 import { clusterFileHelp, onlyClusterFile } from "../../input-files.ts";
 import { rejectSshFlags, withSshFlags } from "../../ssh-flags.ts";
-import { UsageError, type ExitCode } from "../../../../compiler/shell.ts";
+import { UsageError, type ExitCode } from "../../../../compiler/cli-context.ts";
 import { printRecovery, recover } from "./recover.ts";
 
 export const certs: CliCommand = {
@@ -40,19 +40,19 @@ export const certs: CliCommand = {
       "mesosc certs cluster.mesos --accept signed/": "install certificates from a company's CA",
     });
   },
-  async run(shell, call): Promise<ExitCode> {
-    const { results, messages, folder } = shell;
+  async run(cli, call): Promise<ExitCode> {
+    const { stdout, stderr, folder } = cli;
     const { file = onlyClusterFile(folder), flags } = splitClusterFile(call);
-    const analysis = await analyzeWithoutCertificates(shell, file, flags);
-    const cluster = checkedOrReported(shell, analysis);
+    const analysis = await analyzeWithoutCertificates(cli, file, flags);
+    const cluster = checkedOrReported(cli, analysis);
     if (cluster === undefined) return 1;
     const { directory, root } = cluster.certificates;
     const options = readCertsFlags(flags, cluster, folder);
     const isRecovery = flags["recover"] === true;
     if (!isRecovery) rejectSshFlags(flags, "--recover");
     if (!isRecovery && "output" in flags) throw new UsageError("--output requires --recover", "remove --output");
-    const recovery = isRecovery ? await recover({ shell, file, flags, analysis, cluster }) : undefined;
-    if (recovery !== undefined) messages.write(printRecovery(recovery));
+    const recovery = isRecovery ? await recover({ cli, file, flags, analysis, cluster }) : undefined;
+    if (recovery !== undefined) stderr.write(printRecovery(recovery));
     const isIncomplete = recovery !== undefined && recovery.failures.length + recovery.problems.length > 0;
     const hasFailed = recovery !== undefined && recovery.failures.length > 0;
     if (hasFailed && recovery.stores.length === 0) return 1;
@@ -68,16 +68,16 @@ export const certs: CliCommand = {
       displayPath: isAbsolute(directory) ? root : relative(folder, root) || root,
       output: resolve(folder, dirname(file), defaultOutputDirectory),
       progress(done, total) {
-        if (done % 100 === 0) messages.write(`prepared ${done} of ${total}\n`);
+        if (done % 100 === 0) stderr.write(`prepared ${done} of ${total}\n`);
       },
     });
-    if (single(flags, "format") === "json") results.write(`${JSON.stringify(certsJson(report), undefined, 2)}\n`);
+    if (single(flags, "format") === "json") stdout.write(`${JSON.stringify(certsJson(report), undefined, 2)}\n`);
     else {
-      results.write(printCertificates(report, now, results.palette));
+      stdout.write(printCertificates(report, now, stdout.palette));
       const problems = report.problems.map((each) => ({ ...each, help: each.help ?? undefined }));
       const mode = options.check ? "check" : isRecovery && !hasFailed ? "recover" : "update";
-      const notes = [printProblems(problems, messages.palette), printNextSteps(report, mode)];
-      messages.write((report.certificates.length > 0 ? "\n" : "") + notes.filter(Boolean).join("\n"));
+      const notes = [printProblems(problems, stderr.palette), printNextSteps(report, mode)];
+      stderr.write((report.certificates.length > 0 ? "\n" : "") + notes.filter(Boolean).join("\n"));
     }
     const isOutdated = report.trust === "outdated" || report.certificates.some(needsAction);
     return report.problems.length > 0 || isIncomplete || (options.check && isOutdated) ? 1 : 0;

@@ -1,7 +1,7 @@
 // `mesosc certs --recover`: fetches the deployed keys and passwords from the hosts, after the checkout has lost them.
 import { dirname, join, relative, resolve, sep } from "node:path";
 import type { Analysis } from "../../../../compiler/analysis.ts";
-import { visible } from "../../../../compiler/diagnostics/visible.ts";
+import { escapeControls } from "../../../../compiler/diagnostics/escape-controls.ts";
 import { formatList } from "../../../../compiler/diagnostics/wording.ts";
 import { createKey, digestWith, readKey, saveAliases, secretDigests } from "../../../../compiler/emit/digest.ts";
 import { prepareSecretsDirectory, writeSecretFile } from "../../../../compiler/emit/secrets-directory.ts";
@@ -36,12 +36,12 @@ import {
 import { lastLine } from "../../../../operations/ssh/failure.ts";
 import { locationOf } from "../../../../compiler/output/output-location.ts";
 import { unignoredSecretsNote } from "../../output/unignored-secrets.ts";
-import type { Shell } from "../../../../compiler/shell.ts";
+import type { CliContext } from "../../../../compiler/cli-context.ts";
 import { saveKey } from "../../../../operations/state/update-state.ts";
 import { createFiles } from "../../../../readers/hosts/stores/create-files.ts";
 
 export interface RecoveryRequest {
-  readonly shell: Shell;
+  readonly cli: CliContext;
   readonly file: string;
   readonly flags: Flags;
   readonly analysis: Analysis;
@@ -60,8 +60,8 @@ export interface Recovery {
 
 /** Saves the passwords and the digest key. Changes no host. */
 export async function recover(request: RecoveryRequest): Promise<Recovery> {
-  const { shell, file, flags, cluster } = request;
-  const output = locationOf(shell, single(flags, "output") ?? join(dirname(file), defaultOutputDirectory), file);
+  const { cli, file, flags, cluster } = request;
+  const output = locationOf(cli, single(flags, "output") ?? join(dirname(file), defaultOutputDirectory), file);
   requireCluster(readState(output), output.shown, cluster.name);
   const { hosts, failures } = await readHosts(request);
   const stores = hosts.flatMap((host) => host.stores);
@@ -76,14 +76,14 @@ export async function recover(request: RecoveryRequest): Promise<Recovery> {
   return { stores, notes: [...keys, ...notes], failures, problems };
 }
 
-async function readHosts({ shell, flags, cluster }: RecoveryRequest) {
+async function readHosts({ cli, flags, cluster }: RecoveryRequest) {
   const cache = createCache();
   const requests = cluster.nodes
     .map((node) => requestFor(cluster, node, cache))
     .filter(({ files }) => files.length > 0);
   const requireRoot = `[ "$(id -u)" = 0 ] || { echo 'only root can read the deployed secrets' >&2; exit ${rootRequired}; }`;
   const scripts = requests.map((each) => scriptOn(each.node, "bash", `${requireRoot}\n${scriptFor(each)}`));
-  const results = await runOverSsh(scripts, sshSettings(flags, shell, cluster), shell, "Reading hosts");
+  const results = await runOverSsh(scripts, sshSettings(flags, cli, cluster), cli, "Reading hosts");
   const hosts: (HostSecrets & { readonly name: string })[] = [];
   const failed: { readonly name: string; readonly reason: string }[] = [];
   for (const [index, result] of results.entries()) {
@@ -125,8 +125,8 @@ function translateDigests(output: OutputLocation, digests: readonly KnownDigest[
  * secrets/env-NAME.
  */
 async function recoverPasswords(request: RecoveryRequest, files: HostSecrets["files"]) {
-  const { shell, file, flags, analysis, cluster } = request;
-  const { folder } = shell;
+  const { cli, file, flags, analysis, cluster } = request;
+  const { folder } = cli;
   const home = resolve(folder, dirname(file), secretsDirectory);
   // These files are recovered with the certificates, as `stores`.
   const isIssuedFile = (name: string): boolean =>
@@ -150,8 +150,8 @@ async function recoverPasswords(request: RecoveryRequest, files: HostSecrets["fi
     const variables = Object.fromEntries(given.map(({ variable = "", value }) => [variable, value]));
     const disk = diskWithoutPem();
     const text = (path: string): string => given.find((each) => each.path === path)?.value ?? disk.text(path);
-    const environment = { ...shell.environment, ...variables };
-    return (await analyzeFile({ ...shell, environment }, file, flags, { disk: { ...disk, text } })).checked;
+    const environment = { ...cli.environment, ...variables };
+    return (await analyzeFile({ ...cli, environment }, file, flags, { disk: { ...disk, text } })).checked;
   };
   const found = await matchSecrets(files, analyzeWith);
   const [notes, problems, saved]: [string[], string[], string[]] = [[], [], []];
@@ -185,6 +185,6 @@ export function printRecovery({ notes, failures, problems }: Recovery): string {
   const again = failures.length > 0 ? ["Correct that, and run the same command again."] : [];
   const lines = [...notes, ...errors, ...again];
   return (lines.length > 0 ? lines : ["The hosts have no secret that is missing here."])
-    .map((line) => `${visible(line)}\n`)
+    .map((line) => `${escapeControls(line)}\n`)
     .join("");
 }

@@ -9,7 +9,7 @@
 // or the user's own JAAS file. `hasIssuedCertificates` means `tls = true`, with which `mesosc certs` keeps the certificates.
 // Their `issuer` is either mesosc's own CA, which determines the subjects, or an external one, which may change them.
 import { join } from "node:path";
-import { visible } from "../../../../compiler/diagnostics/visible.ts";
+import { escapeControls } from "../../../../compiler/diagnostics/escape-controls.ts";
 import { aclsOf } from "../../../../operations/clients/acls.ts";
 import { clientAccess, ensembleAccess, type ClientAccess } from "../../../../compiler/model/clients/client-access.ts";
 import { findClientEndpoint } from "../../../../compiler/model/clients/client-endpoint.ts";
@@ -21,7 +21,7 @@ import { realDisk } from "../../../../compiler/workspace/real-disk.ts";
 import { readPem } from "../../../../support/pem.ts";
 import { tryTo } from "../../../../support/try-to.ts";
 import type { Flags } from "../../flags.ts";
-import { UsageError, type ExitCode, type Shell } from "../../../../compiler/shell.ts";
+import { UsageError, type ExitCode, type CliContext } from "../../../../compiler/cli-context.ts";
 
 export function rejectWithAcls(flags: Flags, ensembleOperand: string | undefined): void {
   const problem = "--acls applies to all declared clients of an ensemble";
@@ -31,7 +31,7 @@ export function rejectWithAcls(flags: Flags, ensembleOperand: string | undefined
 }
 
 /** The notes go to standard error, because zkCli.sh has no comments. */
-export function printAcls(shell: Shell, cluster: CheckedCluster, ensemble: Ensemble): ExitCode {
+export function printAcls(cli: CliContext, cluster: CheckedCluster, ensemble: Ensemble): ExitCode {
   const access = ensembleAccess(ensemble, cluster);
   const { name, external, members } = access.original;
   if (external)
@@ -48,7 +48,7 @@ export function printAcls(shell: Shell, cluster: CheckedCluster, ensemble: Ensem
     const help = "declare each client with its own path, and with a user or a client certificate";
     throw new UsageError(
       `ensemble ${name} has no client that ACLs can confine`,
-      [...limits.map((each) => visible(each)), help].join("\n"),
+      [...limits.map((each) => escapeControls(each)), help].join("\n"),
     );
   }
   const [superuser] = superusers;
@@ -60,7 +60,7 @@ export function printAcls(shell: Shell, cluster: CheckedCluster, ensemble: Ensem
   const admin = superuser.startsWith("x509:")
     ? certificateHolder(superuser.slice("x509:".length), access, cluster)
     : { flags: "--for zkcli", isVerified: true };
-  shell.results.write([...commands, "quit", ""].join("\n"));
+  cli.stdout.write([...commands, "quit", ""].join("\n"));
   const connect = `mesosc client-config ${name}/ ${admin.flags}`;
   const notes = [
     `run these commands in zkCli.sh as the superuser (${superuser}); \`${connect}\` shows how to connect`,
@@ -75,7 +75,7 @@ export function printAcls(shell: Shell, cluster: CheckedCluster, ensemble: Ensem
     "undeclared clients lose access to these paths; other paths keep their ACLs",
     ...limits,
   ];
-  for (const note of notes) shell.messages.write(`# ${visible(note)}\n`);
+  for (const note of notes) cli.stderr.write(`# ${escapeControls(note)}\n`);
   return 0;
 }
 
@@ -92,7 +92,9 @@ function certificateHolder(subject: string, operatorAccess: ClientAccess, cluste
     if (isMisnamed(subject, client, access))
       throw new UsageError(
         `client ${client.name} isn't the superuser, ${lockout}`,
-        visible(`set \`${x509SuperuserOption} = ${JSON.stringify(access.subject)}\`, and roll out that change first`),
+        escapeControls(
+          `set \`${x509SuperuserOption} = ${JSON.stringify(access.subject)}\`, and roll out that change first`,
+        ),
       );
     const chain = join(root, chainFile(certificateFiles.client(client.name)));
     // A known subject is the superuser's, because any other was rejected above.
@@ -111,7 +113,7 @@ function certificateHolder(subject: string, operatorAccess: ClientAccess, cluste
   // mesosc's CA also issues the certificates of the nodes and the health checks.
   if (hasIssuedCertificates && issuer === "mesosc" && !/,OU=(?:node|mesosc),/.test(subject))
     throw new UsageError(
-      `no declared client has the superuser's subject ${visible(subject)}, ${lockout}`,
+      `no declared client has the superuser's subject ${escapeControls(subject)}, ${lockout}`,
       superuserAdvice(operatorAccess, cluster),
     );
   return { flags: "--for zkcli --tls", isVerified: false };

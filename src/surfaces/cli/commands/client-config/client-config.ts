@@ -9,7 +9,7 @@ import { posix, resolve } from "node:path";
 import { scraper } from "../../../../compiler/link/clients/clients.ts";
 import { clusterFilesIn } from "../../../../compiler/workspace/cluster-files.ts";
 import { realDisk } from "../../../../compiler/workspace/real-disk.ts";
-import { visible } from "../../../../compiler/diagnostics/visible.ts";
+import { escapeControls } from "../../../../compiler/diagnostics/escape-controls.ts";
 import { formatList } from "../../../../compiler/diagnostics/wording.ts";
 import { connectionSettings } from "../../../../operations/clients/connection-settings.ts";
 import { ensembleAccess, toAccessRequest } from "../../../../compiler/model/clients/client-access.ts";
@@ -26,7 +26,7 @@ import { clusterFileHelp, onlyClusterFile } from "../../input-files.ts";
 import { withExamples, type CliCommand } from "../../command.ts";
 import { printAcls, rejectWithAcls } from "./client-acls.ts";
 import { clientNotes } from "./client-notes.ts";
-import { unknownName, UsageError, type ExitCode, type Shell } from "../../../../compiler/shell.ts";
+import { unknownName, UsageError, type ExitCode, type CliContext } from "../../../../compiler/cli-context.ts";
 import { single, withClusterFlags, type Flags } from "../../flags.ts";
 
 export const clientConfig: CliCommand = {
@@ -53,8 +53,8 @@ export const clientConfig: CliCommand = {
     });
     withClients(command);
   },
-  async run(shell, { operands, flags }): Promise<ExitCode> {
-    const [file = onlyClusterFile(shell.folder), ensembleOperand] = omitsFile(operands, shell.folder)
+  async run(cli, { operands, flags }): Promise<ExitCode> {
+    const [file = onlyClusterFile(cli.folder), ensembleOperand] = omitsFile(operands, cli.folder)
       ? [undefined, ...operands]
       : operands;
     const clientName = single(flags, "for");
@@ -63,19 +63,19 @@ export const clientConfig: CliCommand = {
       const help = flags["alerts"] === true ? `use --for ${scraper}` : "use --for kafka, for example";
       throw new UsageError("client-config: missing --for", help);
     }
-    const analysis = await analyzeFile(shell, file, flags);
+    const analysis = await analyzeFile(cli, file, flags);
     const { checked: cluster } = analysis;
     if (cluster === undefined) {
-      printDiagnostics(shell, analysis);
+      printDiagnostics(cli, analysis);
       // An unknown name is a usage error, which takes precedence.
       if (clientName !== undefined && clientName !== scraper && !mayDeclare(analysis.sources, clientName))
-        await clientNamed(clientName, flags, shell);
+        await clientNamed(clientName, flags, cli);
       return 1;
     }
-    if (clientName === undefined) return printAcls(shell, cluster, ensembleNamed(ensembleOperand, cluster));
+    if (clientName === undefined) return printAcls(cli, cluster, ensembleNamed(ensembleOperand, cluster));
     const declared = clientName === scraper ? undefined : declaredClient(clientName, cluster, ensembleOperand);
     if (clientName === scraper || (declared !== undefined && onlyScrapes(declared)))
-      return printPrometheusConfig(shell, cluster, ensembleOperand, flags);
+      return printPrometheusConfig(cli, cluster, ensembleOperand, flags);
     if (flags["alerts"] === true) throw new UsageError("--alerts applies only to Prometheus", `use --for ${scraper}`);
     if (declared !== undefined && declared.zk === undefined && ensembleOperand === undefined)
       throw new UsageError(
@@ -84,14 +84,14 @@ export const clientConfig: CliCommand = {
       );
     const names = cluster.clients.map(({ name }) => name);
     const product =
-      declared?.product ?? (await clientNamed(declared === undefined ? clientName : "plain", flags, shell, names));
-    printSettings(shell, cluster, { product, declared, ensembleOperand }, flags);
+      declared?.product ?? (await clientNamed(declared === undefined ? clientName : "plain", flags, cli, names));
+    printSettings(cli, cluster, { product, declared, ensembleOperand }, flags);
     return 0;
   },
 };
 
 function printPrometheusConfig(
-  shell: Shell,
+  cli: CliContext,
   cluster: CheckedCluster,
   ensembleOperand: string | undefined,
   flags: Flags,
@@ -99,7 +99,7 @@ function printPrometheusConfig(
   if (ensembleOperand !== undefined)
     throw new UsageError(`--for ${scraper} applies to the whole cluster`, "remove the ensemble argument");
   if (flags["part"] !== undefined) throw new UsageError("--part applies only to ZooKeeper clients", "remove --part");
-  shell.results.write(flags["alerts"] === true ? alertRules(cluster) : scrapeConfig(cluster));
+  cli.stdout.write(flags["alerts"] === true ? alertRules(cluster) : scrapeConfig(cluster));
   return 0;
 }
 
@@ -115,7 +115,7 @@ interface Selection {
 }
 
 /** The operand and `--tls` override the client's declaration. */
-function printSettings(shell: Shell, cluster: CheckedCluster, selection: Selection, flags: Flags): void {
+function printSettings(cli: CliContext, cluster: CheckedCluster, selection: Selection, flags: Flags): void {
   const { product, declared, ensembleOperand } = selection;
   const [name = "", ...segments] = ensembleOperand?.split("/") ?? [];
   const ensemble = ensembleNamed(name === "" ? declared?.zk?.ensemble : name, cluster);
@@ -130,13 +130,13 @@ function printSettings(shell: Shell, cluster: CheckedCluster, selection: Selecti
   const settings = connectionSettings(product, access, path, declared);
   const part = single(flags, "part");
   const whole = declared === undefined ? commentOutOtherParts(settings, product) : settings;
-  shell.results.write(part === undefined ? whole : selectPart(settings, part));
+  cli.stdout.write(part === undefined ? whole : selectPart(settings, part));
   const notes = chosenPath === undefined && path !== "" ? [defaultPathNote(product, ensemble)] : [];
   // A JAAS file can't contain `#` comments, so the notes must not appear to be part of it.
-  if (access.login !== undefined && settings.includes("\n\n")) shell.messages.write("\n");
+  if (access.login !== undefined && settings.includes("\n\n")) cli.stderr.write("\n");
   // Notes are formatted as comments, because users copy them from the terminal along with the settings.
-  for (const note of [...notes, ...clientNotes(product, access, { settings, path }, declared, cluster, shell.folder)])
-    shell.messages.write(`# ${visible(note)}\n`);
+  for (const note of [...notes, ...clientNotes(product, access, { settings, path }, declared, cluster, cli.folder)])
+    cli.stderr.write(`# ${escapeControls(note)}\n`);
 }
 
 /** The client with this name or, unless the command names an ensemble, the only client of this product. */
@@ -185,7 +185,7 @@ function ensembleNamed(name: string | undefined, { ensembles, name: cluster }: C
       `specify one of them: ${formatList(names)}`,
     );
   }
-  const problem = `cluster ${cluster} has no ensemble ${visible(name)}`;
+  const problem = `cluster ${cluster} has no ensemble ${escapeControls(name)}`;
   throw unknownName(problem, name, names, `its ensembles are ${formatList(names)}`);
 }
 
@@ -196,7 +196,7 @@ function pathOf(segments: readonly string[], { name }: Ensemble, client: ClientF
     throw new UsageError(`${client.title} cannot use the root of ZooKeeper`, `use a path: ${name}${client.path ?? ""}`);
   }
   if (/\/\/|\/\.{1,2}(?:\/|$)|\s|\p{Cc}/u.test(path)) {
-    throw new UsageError(`invalid ZooKeeper path ${visible(path)}`, `use a path such as ${name}/${client.name}`);
+    throw new UsageError(`invalid ZooKeeper path ${escapeControls(path)}`, `use a path such as ${name}/${client.name}`);
   }
   return path;
 }
@@ -232,7 +232,12 @@ function selectPart(settings: string, file: string): string {
   const selected = parts.filter((part) => part.file === posix.basename(file));
   if (selected.length > 0) return selected.map(({ body }) => `${body}\n`).join("");
   const files = [...new Set(parts.map((part) => part.file))];
-  throw unknownName(`--part: no settings for ${visible(file)}`, file, files, `available parts: ${files.join(", ")}`);
+  throw unknownName(
+    `--part: no settings for ${escapeControls(file)}`,
+    file,
+    files,
+    `available parts: ${files.join(", ")}`,
+  );
 }
 
 /** Turns all parts but the first into comments, so that the output can be appended to the product's main file. */

@@ -12,7 +12,7 @@ import { possibleCauses } from "../../../../operations/logs/known-messages.ts";
 import { describeOption } from "../../../explain/describe-option.ts";
 import { Option } from "commander";
 import { codes } from "../../../explain/codes.generated.ts";
-import { visible } from "../../../../compiler/diagnostics/visible.ts";
+import { escapeControls } from "../../../../compiler/diagnostics/escape-controls.ts";
 import { errnoOf } from "../../../../compiler/emit/system.ts";
 import { analyzeFile } from "../../analyze-files.ts";
 import { onlyClusterFile } from "../../input-files.ts";
@@ -35,7 +35,7 @@ import { printOccurrences } from "./occurrences.ts";
 import { optionList, optionPage } from "./option-page.ts";
 import { loadTargets } from "../../load-targets.ts";
 import { messagesLike, messagesOf, preferring } from "./log-messages.ts";
-import { UsageError, unknownName, type ExitCode, type Shell } from "../../../../compiler/shell.ts";
+import { UsageError, unknownName, type ExitCode, type CliContext } from "../../../../compiler/cli-context.ts";
 import { alignColumns } from "../../../../compiler/text/columns.ts";
 import { wordDocs, wordPage, type WordDocs } from "./word-page.ts";
 import { formatFlag, single, withClusterFlags, type Flags } from "../../flags.ts";
@@ -68,10 +68,10 @@ export const explain: CliCommand = {
       'mesosc explain "Failed to perform fetch within 1mins"': "find the cause of an error message",
     });
   },
-  async run(shell, { operands, flags }): Promise<ExitCode> {
+  async run(cli, { operands, flags }): Promise<ExitCode> {
     const format = single(flags, "format") === "json" ? "json" : "text";
-    const answer = await answerFor(operands, flags, shell);
-    shell.results.write(format === "json" ? `${JSON.stringify(answer.json(), null, 2)}\n` : answer.text());
+    const answer = await answerFor(operands, flags, cli);
+    cli.stdout.write(format === "json" ? `${JSON.stringify(answer.json(), null, 2)}\n` : answer.text());
     return 0;
   },
 };
@@ -81,13 +81,13 @@ interface Answer {
   json(): unknown;
 }
 
-async function answerFor(words: readonly string[], flags: Flags, shell: Shell): Promise<Answer> {
+async function answerFor(words: readonly string[], flags: Flags, cli: CliContext): Promise<Answer> {
   const [first, second] = words;
-  if (first === undefined) return allCodes(shell);
+  if (first === undefined) return allCodes(cli);
   const version = single(flags, "version");
   const code = version === undefined ? codeNamed(first) : undefined;
-  if (code !== undefined) return codeAnswer(code, words.slice(1), flags, shell);
-  const context = { targets: await loadTargets(flags, shell), version, flags, shell };
+  if (code !== undefined) return codeAnswer(code, words.slice(1), flags, cli);
+  const context = { targets: await loadTargets(flags, cli), version, flags, cli };
   // A log line can be followed by the cluster file that it concerns.
   if (words.length === 2 && /\s/.test(first) && second?.endsWith(".mesos") === true)
     return answerForName(first, { ...context, file: second });
@@ -100,20 +100,20 @@ interface LookupContext {
   readonly targets: Targets;
   readonly version: string | undefined;
   readonly flags: Flags;
-  readonly shell: Shell;
+  readonly cli: CliContext;
   readonly file?: string;
 }
 
 /** Two words are either a daemon and its option, or an unquoted name or log message. */
 async function answerForPair(owner: string, option: string, context: LookupContext): Promise<Answer> {
-  const { targets, version, shell } = context;
+  const { targets, version, cli } = context;
   const owners = findOwners(owner, targets.daemons);
   const found = owners.flatMap((target) => findOptions(option, target));
-  if (found.length > 0) return pages(found, version, shell);
+  if (found.length > 0) return pages(found, version, cli);
   if (owners.length > 0) {
     const word = wordDocs(option, targets);
     if (word === undefined) throw unknownOption(option, owners, targets.daemons);
-    return wordAnswer(word, shell);
+    return wordAnswer(word, cli);
   }
   const joined = `${owner} ${option}`;
   const isName = readOptionOrVariable(joined).kind === "variable" || wordDocs(joined, targets) !== undefined;
@@ -123,10 +123,10 @@ async function answerForPair(owner: string, option: string, context: LookupConte
 }
 
 async function answerForName(name: string, context: LookupContext): Promise<Answer> {
-  const { targets, version, shell } = context;
+  const { targets, version, cli } = context;
   const { daemons, clients } = targets;
   const named = findTargets(name, daemons);
-  if (named.length > 0) return lists(named, version, shell);
+  if (named.length > 0) return lists(named, version, cli);
   const setting = readOptionOrVariable(name);
   const word = wordDocs(setting.kind === "variable" ? "environment" : name, targets);
   const find = setting.kind === "variable" ? findVariables : findOptions;
@@ -139,13 +139,13 @@ async function answerForName(name: string, context: LookupContext): Promise<Answ
   if (isKeyword && word !== undefined) {
     // If a daemon has an option with this name, the JSON always includes `options`.
     const options = found.map((each) => ({ program: each.target.name, ...described(each, undefined) }));
-    return { ...wordAnswer(word, shell), json: () => (options.length === 0 ? word : { ...word, options }) };
+    return { ...wordAnswer(word, cli), json: () => (options.length === 0 ? word : { ...word, options }) };
   }
   const [first] = found;
   // Daemons that use the same library share its environment variables.
-  if (first !== undefined && found.every(({ facts }) => facts === first.facts)) return pages([first], version, shell);
-  if (found.length > 1) return choice(`${found.length} daemons have ${visible(setting.name)}`, found);
-  if (word !== undefined) return wordAnswer(word, shell);
+  if (first !== undefined && found.every(({ facts }) => facts === first.facts)) return pages([first], version, cli);
+  if (found.length > 1) return choice(`${found.length} daemons have ${escapeControls(setting.name)}`, found);
+  if (word !== undefined) return wordAnswer(word, cli);
   const client = clients.get(name);
   if (client !== undefined) return { text: () => clientPage(client), json: () => ({ client: client.name }) };
   const message = await messageAnswer(name, context);
@@ -153,30 +153,30 @@ async function answerForName(name: string, context: LookupContext): Promise<Answ
   if (/\s/.test(name)) {
     const titles = [...daemons.values()].filter(({ messages }) => messages.length > 0).map(({ title }) => title);
     const help = `mesosc can explain log messages from ${titles.join(", ")}, and ZooKeeper's clients`;
-    throw new UsageError(`unknown message "${visible(name)}"`, help);
+    throw new UsageError(`unknown message "${escapeControls(name)}"`, help);
   }
   // A qualified name, as in a cluster file or a plan: `ensemble.tickTime`, `chronos.user`.
   const [, owner = "", own = ""] = /^([\w-]+)\.(.+)$/.exec(name) ?? [];
   const qualified = findOwners(owner, daemons).flatMap((target) => findOptions(own, target));
-  if (qualified.length > 0) return pages(qualified, version, shell);
+  if (qualified.length > 0) return pages(qualified, version, cli);
   // A part of an option: `resources.cpus`, `attributes.rack`.
   const parents = [...daemons.values()].flatMap((target) => findOptions(owner, target));
   const withParts = parents.filter(({ facts }) => facts.type === "resources" || facts.type === "attributes");
-  if (withParts.length > 0) return pages(withParts, version, shell);
+  if (withParts.length > 0) return pages(withParts, version, cli);
   const mentions = [...daemons.values()].flatMap((target) => findMentions(name, target));
-  if (mentions.length === 1) return pages(mentions, version, shell);
-  if (mentions.length > 1) return choice(`${mentions.length} options mention ${visible(name)}`, mentions);
+  if (mentions.length === 1) return pages(mentions, version, cli);
+  if (mentions.length > 1) return choice(`${mentions.length} options mention ${escapeControls(name)}`, mentions);
   const codeNames = [...codes.keys(), ...outputProblems.map(({ code }) => code)];
   const options = [...daemons.values()].flatMap(({ optionNames }) => optionNames);
   throw unknown("code, daemon or option", name, [...codeNames, ...daemons.keys(), ...clients.keys(), ...options]);
 }
 
 function unknown(what: string, name: string, known: Iterable<string>): UsageError {
-  return unknownName(`unknown ${what} ${visible(name)}`, name, known, "`mesosc explain` lists all codes");
+  return unknownName(`unknown ${what} ${escapeControls(name)}`, name, known, "`mesosc explain` lists all codes");
 }
 
-function wordAnswer(word: WordDocs, { results }: Shell): Answer {
-  return { text: () => wordPage(word, results.palette), json: () => word };
+function wordAnswer(word: WordDocs, { stdout }: CliContext): Answer {
+  return { text: () => wordPage(word, stdout.palette), json: () => word };
 }
 
 async function messageAnswer(line: string, context: LookupContext): Promise<Answer | undefined> {
@@ -188,16 +188,16 @@ async function messageAnswer(line: string, context: LookupContext): Promise<Answ
     .slice(0, maxMessages)
     .flatMap(({ daemon, facts }) => possibleCauses(facts).map((each) => ({ daemon, facts: each })));
   return {
-    text: () => messagePage(messages, context.shell.results.palette) + describeValues(line, cluster),
+    text: () => messagePage(messages, context.cli.stdout.palette) + describeValues(line, cluster),
     json: () => ({ messages: messages.map(messageJson) }),
   };
 }
 
 /** The cluster in the given file, or else in the only cluster file of the current directory. */
-async function findLocalCluster({ shell, flags, file }: LookupContext): Promise<Cluster | undefined> {
-  if (file !== undefined) return (await analyzeFile(shell, file, flags)).cluster;
+async function findLocalCluster({ cli, flags, file }: LookupContext): Promise<Cluster | undefined> {
+  if (file !== undefined) return (await analyzeFile(cli, file, flags)).cluster;
   try {
-    return (await analyzeFile(shell, onlyClusterFile(shell.folder), flags)).cluster;
+    return (await analyzeFile(cli, onlyClusterFile(cli.folder), flags)).cluster;
   } catch (error) {
     if (error instanceof UsageError || errnoOf(error) !== undefined) return undefined;
     throw error;
@@ -219,13 +219,13 @@ mesosc client-config cluster.mesos --for ${name}
 
 const maxMessages = 8;
 
-async function codeAnswer(code: PageCode, paths: readonly string[], flags: Flags, shell: Shell): Promise<Answer> {
-  const { daemons, clients } = await loadTargets(flags, shell);
+async function codeAnswer(code: PageCode, paths: readonly string[], flags: Flags, cli: CliContext): Promise<Answer> {
+  const { daemons, clients } = await loadTargets(flags, cli);
   const messages = messagesOf(code.code, daemons.values(), clients.values());
   const full = flags["full"] === true;
-  const occurrences = paths.length === 0 ? "" : `\n${await printOccurrences(code.code, paths, flags, shell)}`;
+  const occurrences = paths.length === 0 ? "" : `\n${await printOccurrences(code.code, paths, flags, cli)}`;
   return {
-    text: () => codePage(code, messages, shell.results.palette, { full }) + occurrences,
+    text: () => codePage(code, messages, cli.stdout.palette, { full }) + occurrences,
     json: () => codeJson(code, messages),
   };
 }
@@ -236,20 +236,20 @@ function codeNamed(name: string): PageCode | undefined {
   return codes.get(wanted) ?? outputProblems.find(({ code }) => code === wanted);
 }
 
-function allCodes(shell: Shell): Answer {
+function allCodes(cli: CliContext): Answer {
   const all = [...codes.values(), ...outputProblems];
   return {
-    text: () => listOfCodes(all, shell.results.palette),
+    text: () => listOfCodes(all, cli.stdout.palette),
     json: () => ({
       codes: all.map(({ code, severity, title }) => ({ code, severity, title })),
     }),
   };
 }
 
-function lists(targets: readonly DaemonTarget[], version: string | undefined, shell: Shell): Answer {
-  const all = targets.map((target) => ({ target, release: requestedVersion(version, target, shell) }));
+function lists(targets: readonly DaemonTarget[], version: string | undefined, cli: CliContext): Answer {
+  const all = targets.map((target) => ({ target, release: requestedVersion(version, target, cli) }));
   return {
-    text: () => all.map(({ target, release }) => optionList(target, release, shell.results.palette)).join("\n"),
+    text: () => all.map(({ target, release }) => optionList(target, release, cli.stdout.palette)).join("\n"),
     json: () => ({
       programs: all.map(({ target, release }) => ({
         program: target.name,
@@ -262,11 +262,11 @@ function lists(targets: readonly DaemonTarget[], version: string | undefined, sh
   };
 }
 
-function pages(found: readonly FoundOption[], version: string | undefined, shell: Shell): Answer {
-  const all = found.map((each) => ({ ...each, release: requestedVersion(version, each.target, shell) }));
+function pages(found: readonly FoundOption[], version: string | undefined, cli: CliContext): Answer {
+  const all = found.map((each) => ({ ...each, release: requestedVersion(version, each.target, cli) }));
   return {
     text: () =>
-      all.map(({ target, facts, release }) => optionPage(target, facts, release, shell.results.palette)).join("\n"),
+      all.map(({ target, facts, release }) => optionPage(target, facts, release, cli.stdout.palette)).join("\n"),
     json: () => ({ options: all.map((each) => ({ program: each.target.name, ...described(each, each.release) })) }),
   };
 }

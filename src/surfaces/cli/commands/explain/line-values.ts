@@ -1,6 +1,6 @@
 // Relates the addresses and server IDs in a log line to the nodes of a cluster.
 import { isIPv4 } from "../../../../compiler/catalog/ip-address.ts";
-import { visible } from "../../../../compiler/diagnostics/visible.ts";
+import { escapeControls } from "../../../../compiler/diagnostics/escape-controls.ts";
 import type { Cluster, Member } from "../../../../compiler/model/cluster.ts";
 
 /** How ZooKeeper names a server: `[myid:1]`, `sid = 2`, `server.3`, `channel to 3`, `for id 3`. */
@@ -19,8 +19,8 @@ export function describeValues(line: string, cluster: Cluster | undefined): stri
     ...hosts.flatMap(({ name, address }) => describeHost(name, address, cluster)),
   ]);
   if (sentences.size === 0) return "";
-  const items = [...sentences].map((sentence) => `    ${visible(sentence)}\n`);
-  return `\nIf the line comes from cluster ${visible(cluster.name)}:\n\n${items.join("")}`;
+  const items = [...sentences].map((sentence) => `    ${escapeControls(sentence)}\n`);
+  return `\nIf the line comes from cluster ${escapeControls(cluster.name)}:\n\n${items.join("")}`;
 }
 
 function describeId(id: number, { ensembles }: Cluster): readonly string[] {

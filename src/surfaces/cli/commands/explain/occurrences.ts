@@ -2,10 +2,10 @@
 import type { Diagnostic } from "../../../../compiler/diagnostics/code.ts";
 import { collectSecrets, printDiagnostic } from "../../../../compiler/diagnostics/formats/text.ts";
 import { sortDiagnostics } from "../../../../compiler/diagnostics/sort.ts";
-import { visible } from "../../../../compiler/diagnostics/visible.ts";
+import { escapeControls } from "../../../../compiler/diagnostics/escape-controls.ts";
 import { formatList } from "../../../../compiler/diagnostics/wording.ts";
 import { comparesStates } from "../../../../compiler/reporting.ts";
-import type { Shell } from "../../../../compiler/shell.ts";
+import type { CliContext } from "../../../../compiler/cli-context.ts";
 import { alreadyRead, analyzeFiles } from "../../analyze-files.ts";
 import { checkOperands } from "../../check-operands.ts";
 import type { Flags } from "../../flags.ts";
@@ -15,12 +15,12 @@ export async function printOccurrences(
   wanted: string,
   paths: readonly string[],
   flags: Flags,
-  shell: Shell,
+  cli: CliContext,
 ): Promise<string> {
-  const { palette } = shell.results;
-  const all = await checkPaths(paths, flags, shell);
+  const { palette } = cli.stdout;
+  const all = await checkPaths(paths, flags, cli);
   const found = sortDiagnostics(all.filter(({ code, allowed }) => code.code === wanted && allowed === undefined));
-  const place = visible(formatList(paths));
+  const place = escapeControls(formatList(paths));
   if (found.length === 0 && comparesStates({ code: { code: wanted } }))
     return "This diagnostic compares a cluster with its earlier state, which `explain` reads only from out/ and out.deployed, and not with -D. For a different state, use `mesosc plan`.\n";
   if (found.length === 0) return `\`mesosc check\` doesn't report ${wanted} for ${place}.\n`;
@@ -29,12 +29,12 @@ export async function printOccurrences(
   return [`${palette.strong(`In ${place}:`)}\n`, ...frames].join("\n");
 }
 
-async function checkPaths(paths: readonly string[], flags: Flags, shell: Shell): Promise<readonly Diagnostic[]> {
-  const { clusterFiles, others, texts } = await checkOperands(paths, shell);
-  const more = { disk: alreadyRead(texts, shell), historyOf: defaultHistory(shell, flags) };
-  const analyses = await analyzeFiles(shell, clusterFiles, flags, more);
+async function checkPaths(paths: readonly string[], flags: Flags, cli: CliContext): Promise<readonly Diagnostic[]> {
+  const { clusterFiles, others, texts } = await checkOperands(paths, cli);
+  const more = { disk: alreadyRead(texts, cli), historyOf: defaultHistory(cli, flags) };
+  const analyses = await analyzeFiles(cli, clusterFiles, flags, more);
   const inClusterFiles = analyses.flatMap(({ diagnostics, allowed }) => [...diagnostics, ...allowed]);
   if (others.length === 0) return inClusterFiles;
-  const { checkPlainFiles } = await import("../../check-plain-files.ts");
-  return [...inClusterFiles, ...(await checkPlainFiles(others, texts, shell, flags)).diagnostics];
+  const { checkDaemonFiles } = await import("../../check-daemon-files.ts");
+  return [...inClusterFiles, ...(await checkDaemonFiles(others, texts, cli, flags)).diagnostics];
 }

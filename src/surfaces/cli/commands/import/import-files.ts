@@ -1,24 +1,24 @@
-// Imports the operands as the trees of hosts or as plain files, whichever reading finds more daemons.
-import { visible } from "../../../../compiler/diagnostics/visible.ts";
-import { UsageError, type Shell } from "../../../../compiler/shell.ts";
+// Imports the operands as the trees of hosts or as loose files, whichever reading finds more daemons.
+import { escapeControls } from "../../../../compiler/diagnostics/escape-controls.ts";
+import { UsageError, type CliContext } from "../../../../compiler/cli-context.ts";
 import { importHosts, type ImportResult, type ImportOptions } from "../../../../readers/import/import-cluster.ts";
 import { readNode, type ImportedNode } from "../../../../readers/import/nodes/imported-node.ts";
 import { importLooseFiles } from "../../../../readers/import/loose-files/import-loose-files.ts";
 import { inferClusters } from "../../../../readers/import/loose-files/infer-clusters.ts";
 import { startsContainers } from "../../../../readers/import/loose-files/recognize.ts";
 import { nodeSources, NoNodes } from "../../hosts/node-sources.ts";
-import { plainFiles, searchLimit } from "../../hosts/plain-files.ts";
+import { openUserFiles, searchLimit } from "../../hosts/open-user-files.ts";
 
 export async function importFiles(
   operands: readonly string[],
-  shell: Shell,
+  cli: CliContext,
   options: ImportOptions,
 ): Promise<ImportResult> {
   const nodes: ImportedNode[] = [];
   let isCollected = false;
   let refusal: NoNodes | undefined;
   try {
-    for await (const source of nodeSources(operands, shell.folder)) {
+    for await (const source of nodeSources(operands, cli.folder)) {
       nodes.push(readNode(source, options.targets));
       isCollected ||= source.isArchive || source.files.entries("/")?.has("mesosc") === true;
     }
@@ -31,19 +31,19 @@ export async function importFiles(
   const isWhole = refusal === undefined && count > 0 && nodes.every(isComplete);
   if (isCollected || isWhole) return importHosts(nodes, options);
 
-  const texts = new Map(operands.includes("-") ? [["-", shell.readStandardInput()]] : []);
-  const { disk, ...paths } = plainFiles(operands, shell.folder, texts);
+  const texts = new Map(operands.includes("-") ? [["-", cli.readStandardInput()]] : []);
+  const { disk, ...paths } = openUserFiles(operands, cli.folder, texts);
   const { clusters, stoppedAt, inputs } = inferClusters(paths, disk, options.targets, "import");
   const [largest, ...others] = clusters;
   const countToExceed = refusal === undefined ? count : 0;
-  const plainCount = countDaemons(largest?.hosts.map(({ node }) => node) ?? []);
-  if (largest !== undefined && (plainCount > countToExceed || (plainCount === count && nodes.some(isComposeProject))))
+  const looseCount = countDaemons(largest?.hosts.map(({ node }) => node) ?? []);
+  if (largest !== undefined && (looseCount > countToExceed || (looseCount === count && nodes.some(isComposeProject))))
     return importLooseFiles([largest, ...others], disk, options);
   if (stoppedAt !== undefined && countToExceed === 0) throw searchLimit(operands);
   const unsupported = countToExceed === 0 ? inputs.find(startsContainers) : undefined;
   if (unsupported !== undefined) {
     const kind = unsupported.kind === "manifest" ? "Kubernetes manifests" : "scripts with `docker run`";
-    const message = `import doesn't read ${kind}, such as ${visible(disk.displayPath(unsupported.path))}`;
+    const message = `import doesn't read ${kind}, such as ${escapeControls(disk.displayPath(unsupported.path))}`;
     throw new UsageError(message, "to find mistakes in them, run `mesosc check` instead");
   }
   if (refusal !== undefined) throw refusal;
@@ -61,7 +61,7 @@ function isComplete({ isCompiled, platform, colocated, daemons }: ImportedNode):
   return platform !== undefined && colocated.length === 0 && daemons.every(({ init }) => init !== undefined);
 }
 
-/** Whether the tree isn't a host's, and has volumes that only the plain reading can locate, such as `./data`. */
+/** Whether the tree isn't a host's, and has volumes that can only be located among loose files, such as `./data`. */
 function isComposeProject({ platform, unknownSystem, daemons }: ImportedNode): boolean {
   const options = daemons.flatMap((daemon) => [...daemon.options.values()]);
   return (platform ?? unknownSystem) === undefined && options.some(({ mountedFrom }) => mountedFrom !== undefined);

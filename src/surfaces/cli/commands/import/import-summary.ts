@@ -3,7 +3,7 @@ import { hasServerId } from "../../../../compiler/record/server-line.ts";
 import { groupBy } from "../../../../support/group-by.ts";
 import defaultRecommended from "../../../../compiler/checks/options/default-recommended.ts";
 import type { Palette } from "../../../../compiler/diagnostics/palette.ts";
-import { visible } from "../../../../compiler/diagnostics/visible.ts";
+import { escapeControls } from "../../../../compiler/diagnostics/escape-controls.ts";
 import { formatList, pluralize } from "../../../../compiler/diagnostics/wording.ts";
 import type { ServiceComparison } from "../../../../readers/import/report/compare-services.ts";
 import type { ImportResult } from "../../../../readers/import/import-cluster.ts";
@@ -80,7 +80,7 @@ function printComparison({ cluster, comparison, invalidSettingNames, replacedNam
   const limits = mergeByName(comparison.flatMap(({ addedLimits }) => addedLimits));
   if (limits.length > 0) lines.push(`  where the original services set no value, mesosc uses ${limits.join(", ")}`);
   if (replacedNames.length > 0)
-    lines.push(`  mesosc writes the addresses of the servers instead of ${visible(joinNames(replacedNames))}`);
+    lines.push(`  mesosc writes the addresses of the servers instead of ${escapeControls(joinNames(replacedNames))}`);
   return lines;
 }
 
@@ -99,7 +99,9 @@ function printErrors({ diagnostics, allowed }: ImportResult): readonly string[] 
 
 function printOtherMembers({ otherMembers }: ImportResult): readonly string[] {
   if (otherMembers.length === 0) return [];
-  return [`the configuration mentions other hosts, whose files weren't provided: ${visible(joinNames(otherMembers))}`];
+  return [
+    `the configuration mentions other hosts, whose files weren't provided: ${escapeControls(joinNames(otherMembers))}`,
+  ];
 }
 
 function printSuggestions({ diagnostics }: ImportResult): readonly string[] {
@@ -121,7 +123,7 @@ function printSkipped(skipped: readonly Skipped[]): readonly string[] {
     const [{ path, lines = [], reason }] = entries;
     const hasLines = lines.length > 0 && entries.every((entry) => entry.lines?.join() === lines.join());
     const place = hasLines ? `${path}:${lines.join(",")}` : path;
-    return `  ${joinNames(entries.map(({ node }) => node))}  ${visible(`${place}: ${maskRandomWords(reason)}`)}`;
+    return `  ${joinNames(entries.map(({ node }) => node))}  ${escapeControls(`${place}: ${maskRandomWords(reason)}`)}`;
   });
   return ["not imported:", ...rows];
 }
@@ -150,7 +152,7 @@ function describe(
     else if (after === undefined) changed.push(`- ${name} = ${old}`);
     else changed.push(`${shownName} = ${old} → ${now}`);
   }
-  return visible(maskRandomWords([...changed, ...added].join(", ")));
+  return escapeControls(maskRandomWords([...changed, ...added].join(", ")));
 }
 
 /** Replaces the node's own name and address with placeholders, so that nodes with the same difference share a line. */

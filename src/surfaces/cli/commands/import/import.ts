@@ -2,7 +2,7 @@
 import { existsSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
 import { hostScript } from "../../../../operations/runtime-files.ts";
-import { visible } from "../../../../compiler/diagnostics/visible.ts";
+import { escapeControls } from "../../../../compiler/diagnostics/escape-controls.ts";
 import { pluralize } from "../../../../compiler/diagnostics/wording.ts";
 import { readState } from "../../../../compiler/emit/state-file.ts";
 import { prepareSecretsDirectory } from "../../../../compiler/emit/secrets-directory.ts";
@@ -19,7 +19,7 @@ import { withExamples, type CliCommand } from "../../command.ts";
 import { printImport, type WrittenFiles } from "./import-summary.ts";
 import { loadTargets } from "../../load-targets.ts";
 import { collectorHelp } from "../../hosts/node-sources.ts";
-import { UsageError, type Shell } from "../../../../compiler/shell.ts";
+import { UsageError, type CliContext } from "../../../../compiler/cli-context.ts";
 import { unignoredSecretsNote } from "../../output/unignored-secrets.ts";
 import { Secret, secretsDirectory } from "../../../../support/secret.ts";
 import { sharedFlag, single } from "../../flags.ts";
@@ -49,41 +49,44 @@ const import_: CliCommand = {
       "mesosc import out/": "recover a cluster file from compiled output",
     });
   },
-  async run(shell, { operands, flags }) {
+  async run(cli, { operands, flags }) {
     if (flags["collector"] === true) {
-      shell.results.write(hostScript("collector"));
+      cli.stdout.write(hostScript("collector"));
       return 0;
     }
-    const ssh = optionalSshSettings(flags, shell);
+    const ssh = optionalSshSettings(flags, cli);
     if (operands.length === 0) {
       if (ssh !== undefined) throw new UsageError("import --ssh: missing hosts", "use mesosc import --ssh zk1 zk2 zk3");
       throw new UsageError("import: missing path to the files of the nodes", collectorHelp);
     }
     const file = single(flags, "output");
-    const target = file === undefined || file === "-" ? undefined : resolve(shell.folder, file);
+    const target = file === undefined || file === "-" ? undefined : resolve(cli.folder, file);
     if (target !== undefined && existsSync(target)) {
-      throw new UsageError(`${visible(file ?? "")} already exists`, "choose another name, or delete the file first");
+      throw new UsageError(
+        `${escapeControls(file ?? "")} already exists`,
+        "choose another name, or delete the file first",
+      );
     }
     const name = target === undefined ? "" : clusterNameFor(file ?? "");
-    const targets = await loadTargets(flags, shell);
+    const targets = await loadTargets(flags, cli);
     const options = { name, targets, pem: realDisk.pem, ssh: ssh && usedSsh(operands, ssh) };
     const imported =
       ssh === undefined
-        ? await importFiles(operands, shell, options)
-        : await importCluster(await collectHosts(operands, ssh, shell), options);
+        ? await importFiles(operands, cli, options)
+        : await importCluster(await collectHosts(operands, ssh, cli), options);
     if (imported.cluster.roles.length === 0) throw nothingFound(imported, ssh === undefined ? "files" : "ssh");
     const secrets = imported.files.filter(({ content }) => content instanceof Secret).map(({ path }) => path);
     let written: WrittenFiles | undefined;
-    if (target === undefined || file === undefined) shell.results.write(imported.text);
+    if (target === undefined || file === undefined) cli.stdout.write(imported.text);
     else {
-      written = { file: visible(file), stateFile: saveDeployedState(shell, imported, file) };
+      written = { file: escapeControls(file), stateFile: saveDeployedState(cli, imported, file) };
       const names = secrets.map((path) => basename(path));
       if (names.length > 0) prepareSecretsDirectory(join(dirname(target), secretsDirectory), names);
       createFiles(dirname(target), [...imported.files, { path: basename(target), content: imported.text }]);
     }
-    shell.messages.write(printImport(imported, written, shell.messages.palette));
-    if (ssh !== undefined) shell.messages.write(printOtherMembers(operands, imported.otherMembers));
-    if (target !== undefined) shell.messages.write(unignoredSecretsNote(dirname(target), secrets, "secrets/"));
+    cli.stderr.write(printImport(imported, written, cli.stderr.palette));
+    if (ssh !== undefined) cli.stderr.write(printOtherMembers(operands, imported.otherMembers));
+    if (target !== undefined) cli.stderr.write(unignoredSecretsNote(dirname(target), secrets, "secrets/"));
     return imported.questions.length === 0 && isUnchanged(imported.comparison) ? 0 : 1;
   },
 };
@@ -95,7 +98,7 @@ function clusterNameFor(file: string): string {
 }
 
 function nothingFound({ cluster, skipped }: ImportResult, from: "files" | "ssh"): UsageError {
-  const help = skipped.map(({ node, path, reason }) => `${visible(`${node} ${path}`)}: ${reason}`);
+  const help = skipped.map(({ node, path, reason }) => `${escapeControls(`${node} ${path}`)}: ${reason}`);
   if (help.length === 0) {
     help.push(
       from === "ssh"
@@ -109,9 +112,13 @@ function nothingFound({ cluster, skipped }: ImportResult, from: "files" | "ssh")
 }
 
 /** Writes the state file for `plan` and `compile`. Skipped after the first compile, when the playbook maintains the state. */
-function saveDeployedState(shell: Shell, { deployed: hosts }: ImportResult, file: string): WrittenFiles["stateFile"] {
+function saveDeployedState(
+  cli: CliContext,
+  { deployed: hosts }: ImportResult,
+  file: string,
+): WrittenFiles["stateFile"] {
   if (hosts === undefined) return undefined;
-  const { folder } = shell;
+  const { folder } = cli;
   const addresses = new Map(hosts.nodes.map(({ name, address }) => [name, address]));
   const isFree = (output: string): boolean => {
     const deployed = deployedRecord(readState({ root: resolve(folder, output), shown: output }));
@@ -126,10 +133,10 @@ function saveDeployedState(shell: Shell, { deployed: hosts }: ImportResult, file
   const ownOutput = join(dirname(file), basename(file, ".mesos"));
   const output = [defaultOutput, ownOutput].find(isFree);
   if (output === undefined || existsSync(resolve(folder, output, MANIFEST))) return undefined;
-  updateState(locationOf(shell, output, file), (_, digestOf) => serviceLines(hosts, digestOf), { keepsSeen: false });
+  updateState(locationOf(cli, output, file), (_, digestOf) => serviceLines(hosts, digestOf), { keepsSeen: false });
   return {
-    path: visible(output + STATE_SUFFIX),
-    plan: output === defaultOutput ? "plan" : `plan --from ${visible(output)}`,
+    path: escapeControls(output + STATE_SUFFIX),
+    plan: output === defaultOutput ? "plan" : `plan --from ${escapeControls(output)}`,
   };
 }
 

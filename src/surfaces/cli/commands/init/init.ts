@@ -2,10 +2,10 @@
 import { basename } from "node:path";
 import { attempt } from "../../../../compiler/emit/system.ts";
 import { createFile } from "../../../../compiler/emit/whole-file.ts";
-import { visible } from "../../../../compiler/diagnostics/visible.ts";
+import { escapeControls } from "../../../../compiler/diagnostics/escape-controls.ts";
 import { outputFile } from "../../project-bounds.ts";
 import { withExamples, type CliCommand } from "../../command.ts";
-import { UsageError, type ExitCode, type Shell } from "../../../../compiler/shell.ts";
+import { UsageError, type ExitCode, type CliContext } from "../../../../compiler/cli-context.ts";
 import { clientNamed, loadTargets, withClients } from "../../load-targets.ts";
 import { firewallObstacle, scraperClient, starterEnsemble, starterFile, type StarterClient } from "./starter-file.ts";
 import { repeatable, repeated, sharedFlag, single, type Flags } from "../../flags.ts";
@@ -34,13 +34,13 @@ export const init: CliCommand = {
     });
     withClients(command);
   },
-  async run(shell, { flags }): Promise<ExitCode> {
+  async run(cli, { flags }): Promise<ExitCode> {
     const nodes = flags["nodes"] === undefined ? undefined : repeated(flags, "nodes");
     const output = single(flags, "output");
     const file = output === "-" ? undefined : output;
     const name = file === undefined ? undefined : basename(file);
-    const clients = await requestedClients(flags, shell);
-    const os = await requestedOs(flags, shell);
+    const clients = await requestedClients(flags, cli);
+    const os = await requestedOs(flags, cli);
     const admitted = flags["clients"] === undefined ? undefined : repeated(flags, "clients");
     const production = flags["production"] === true ? { admitted } : undefined;
     if (admitted !== undefined && production === undefined && clients.length > 0)
@@ -50,48 +50,51 @@ export const init: CliCommand = {
         ? starterFile(nodes, name, os, admitted)
         : starterEnsemble(clients, nodes, name, os, production);
     if ((production ?? admitted) !== undefined && firewallObstacle(nodes, os, admitted).length > 0)
-      shell.messages.write(
+      cli.stderr.write(
         "warning: the firewall is not enabled; a comment in the cluster block explains how to restrict the ports\n",
       );
     if (file === undefined) {
-      shell.results.write(text);
+      cli.stdout.write(text);
       return 0;
     }
-    if (attempt(() => createFile(outputFile(file, shell.folder), text), "EEXIST") !== undefined) {
-      throw new UsageError(`${visible(file)} already exists`, "choose another name, or delete the file first");
+    if (attempt(() => createFile(outputFile(file, cli.folder), text), "EEXIST") !== undefined) {
+      throw new UsageError(`${escapeControls(file)} already exists`, "choose another name, or delete the file first");
     }
-    const shown = visible(file);
+    const shown = escapeControls(file);
     const next =
       production === undefined
         ? `enter your hosts, then run: mesosc compile ${shown} -o out/`
         : `review its hosts and clients, then run: mesosc certs ${shown} && mesosc apply ${shown}`;
-    shell.messages.write(`created ${shown}; ${next}\n`);
+    cli.stderr.write(`created ${shown}; ${next}\n`);
     return 0;
   },
 };
 
-async function requestedOs(flags: Flags, shell: Shell): Promise<string | undefined> {
+async function requestedOs(flags: Flags, cli: CliContext): Promise<string | undefined> {
   const os = single(flags, "os");
   if (os === undefined) return undefined;
-  const { platforms } = await loadTargets(flags, shell);
+  const { platforms } = await loadTargets(flags, cli);
   if (platforms.has(os)) return os;
-  throw new UsageError(`unknown operating system ${visible(os)}`, `supported: ${[...platforms.keys()].join(", ")}`);
+  throw new UsageError(
+    `unknown operating system ${escapeControls(os)}`,
+    `supported: ${[...platforms.keys()].join(", ")}`,
+  );
 }
 
 /** Each `--for` can also be a comma-separated list. */
-async function requestedClients(flags: Flags, shell: Shell): Promise<readonly StarterClient[]> {
+async function requestedClients(flags: Flags, cli: CliContext): Promise<readonly StarterClient[]> {
   const clients = new Map<string, StarterClient>();
   const names = repeated(flags, "for").flatMap((list) => list.split(/\s*,\s*/));
   if (flags["production"] === true) names.push(...(names.length === 0 ? ["zookeeper"] : []), scraperClient.name);
   for (const name of names) {
-    const client = name === scraperClient.name ? scraperClient : await productNamed(name, flags, shell);
+    const client = name === scraperClient.name ? scraperClient : await productNamed(name, flags, cli);
     clients.set(client.name, client);
   }
   return [...clients.values()];
 }
 
-function productNamed(name: string, flags: Flags, shell: Shell): Promise<StarterClient> {
+function productNamed(name: string, flags: Flags, cli: CliContext): Promise<StarterClient> {
   const example = /^[a-z][\w-]*$/i.test(name) ? name : "NAME";
   const advice = `for any other client, use --for zookeeper, and add to the file: client ${example} at ADDRESSES { zk = main/${example} }`;
-  return clientNamed(name, flags, shell, [scraperClient.name], advice);
+  return clientNamed(name, flags, cli, [scraperClient.name], advice);
 }

@@ -1,7 +1,7 @@
 // Generates the starter files of `mesosc init`. They contain no `allow` comments.
 // If a remedy requires an input that `init` lacks, the diagnostic remains, and a comment shows the remedy.
 import { commandText } from "../../../../compiler/workspace/builtin-targets.ts";
-import { visible } from "../../../../compiler/diagnostics/visible.ts";
+import { escapeControls } from "../../../../compiler/diagnostics/escape-controls.ts";
 import { quoteShell } from "../../../../compiler/generate/quote/shell.ts";
 import { render } from "../../../../compiler/targets/render.ts";
 import { collapseRanges } from "../../../../compiler/link/names/collapse-ranges.ts";
@@ -20,7 +20,7 @@ import { supportedJava } from "../../../../compiler/model/java/java-runtime.ts";
 import { numericValue } from "../../../../compiler/model/member-settings.ts";
 import { linkedBuiltinTargets } from "../../../../compiler/workspace/workspace.ts";
 import { groupBy } from "../../../../support/group-by.ts";
-import { UsageError } from "../../../../compiler/shell.ts";
+import { UsageError } from "../../../../compiler/cli-context.ts";
 import { readNetwork } from "../../../../compiler/link/nodes/networks.ts";
 import { addressKind } from "../../../../compiler/model/network/connection-sources.ts";
 
@@ -195,7 +195,7 @@ function addressKinds(words: readonly string[]): readonly string[] {
 
 /** The next commands to run, with their descriptions aligned. */
 function commandLines(clients: readonly StarterClient[], fileName: string, hasTls: boolean): readonly string[] {
-  const file = quoteShell(visible(fileName));
+  const file = quoteShell(escapeControls(fileName));
   const commands = new Map([
     hasTls ? [`certs ${file}`, "issue the certificates"] : [`check ${file}`, "check the file for problems"],
     [`compile ${file} -o out/`, "generate the files, so that you can read them"],
@@ -269,10 +269,10 @@ function hostsOf(nodes: readonly string[], nameOf: (index: number, all: number) 
   const seen = new Set<string>();
   for (const { name, address } of hosts) {
     if (nodeNameFault(name) !== undefined || /^(?:on|at|as|except)$/.test(name)) {
-      throw new UsageError(`${visible(name)} is not a valid node name`, "use the host's address instead");
+      throw new UsageError(`${escapeControls(name)} is not a valid node name`, "use the host's address instead");
     }
     if (seen.has(address) || seen.has(name))
-      throw new UsageError(`${visible(address)} is listed twice`, "list each host once");
+      throw new UsageError(`${escapeControls(address)} is listed twice`, "list each host once");
     seen.add(address).add(name);
   }
   return hosts;
@@ -290,7 +290,7 @@ function formatAddresses(words: readonly string[]): string {
 function addressLiteral(word: string): string {
   const reject = (): never => {
     throw new UsageError(
-      `invalid address ${visible(word)} in --clients`,
+      `invalid address ${escapeControls(word)} in --clients`,
       "use IP addresses, or networks such as 10.30.0.0/24",
     );
   };
@@ -306,10 +306,13 @@ function expand(pattern: string): readonly string[] {
     throw new UsageError(`invalid pattern ${pattern}`, `write it as ${network}[${first}..${last}]`);
   const expansion = expandPattern(pattern);
   if ("problem" in expansion)
-    throw new UsageError(`invalid pattern ${visible(pattern)}`, "use a pattern such as 10.0.0.[11..16] or node[1..6]");
+    throw new UsageError(
+      `invalid pattern ${escapeControls(pattern)}`,
+      "use a pattern such as 10.0.0.[11..16] or node[1..6]",
+    );
   for (const address of expansion.names) {
     if ("fault" in classifyAddress(address))
-      throw new UsageError(`${visible(address)} is not a valid host name or address`);
+      throw new UsageError(`${escapeControls(address)} is not a valid host name or address`);
   }
   return expansion.names;
 }

@@ -10,7 +10,7 @@ import { withFileDigests } from "../../../../compiler/emit/service-files.ts";
 import type { StateLine } from "../../../../compiler/record/state-file.ts";
 import { bundleRecord } from "../../../../compiler/generate/bundles.ts";
 import { bundlesOf } from "../../../../operations/plan/changes/bundle-changes.ts";
-import { visible } from "../../../../compiler/diagnostics/visible.ts";
+import { escapeControls } from "../../../../compiler/diagnostics/escape-controls.ts";
 import { locationOf } from "../../../../compiler/output/output-location.ts";
 import { outsideFiles } from "./outside-files.ts";
 import { atRevision, isRevision } from "./revision.ts";
@@ -24,14 +24,14 @@ import type { ClusterRecord } from "../../../../compiler/record/record.ts";
 import type { Targets } from "../../../../compiler/targets/target.ts";
 import { loadTargets } from "../../load-targets.ts";
 import { hostsIn } from "../../hosts/node-sources.ts";
-import { UsageError, type Shell } from "../../../../compiler/shell.ts";
+import { UsageError, type CliContext } from "../../../../compiler/cli-context.ts";
 import type { Flags } from "../../flags.ts";
 import { syntaxError } from "../../../../compiler/syntax/codes.ts";
 import { defaultOutputDirectory, defaultOutputOf } from "../../../../compiler/workspace/workspace.ts";
 import { fileDigestsOf } from "../../../../operations/output/node-trees.ts";
 
 export interface PlanCall {
-  readonly shell: Shell;
+  readonly cli: CliContext;
   readonly flags: Flags;
   readonly file: string;
   /** The directory from `--from` or `-o`. */
@@ -53,7 +53,7 @@ export interface Baseline {
 
 /** Collected files can only be read with a valid cluster file. If it has errors, prints them and returns undefined. */
 export async function findBaseline(call: PlanCall): Promise<Baseline | undefined> {
-  const { shell, flags, file, from, since } = call;
+  const { cli, flags, file, from, since } = call;
   if (since !== undefined) return readRevision(since, call);
 
   const directory = from?.replace(stateFileSuffix, "") ?? defaultOutputOf(file);
@@ -67,29 +67,32 @@ export async function findBaseline(call: PlanCall): Promise<Baseline | undefined
   }
 
   // `from` isn't an output directory, so it should have files collected from the hosts.
-  if (!existsSync(resolve(shell.folder, from)) && isRevision(resolve(shell.folder, file), from))
-    throw new UsageError(`${visible(from)} does not exist`, `did you mean \`--since ${visible(from)}\`?`);
-  const analysis = await analyzeFile(shell, file, flags);
-  const cluster = checkedOrReported(shell, analysis);
-  return cluster && readHostFiles(shell, from, cluster, analysis.targets);
+  if (!existsSync(resolve(cli.folder, from)) && isRevision(resolve(cli.folder, file), from))
+    throw new UsageError(`${escapeControls(from)} does not exist`, `did you mean \`--since ${escapeControls(from)}\`?`);
+  const analysis = await analyzeFile(cli, file, flags);
+  const cluster = checkedOrReported(cli, analysis);
+  return cluster && readHostFiles(cli, from, cluster, analysis.targets);
 }
 
 /** `--from out.deployed` means the same as `--from out`. */
 const stateFileSuffix = /\.deployed$/;
 
 /** Reads the directory's state file, or else its last compile. Undefined if it is not an output directory. */
-async function readOutputDirectory(directory: string, { shell, flags, file }: PlanCall): Promise<Baseline | undefined> {
-  const { root, keyFile } = locationOf(shell, directory, file);
+async function readOutputDirectory(directory: string, { cli, flags, file }: PlanCall): Promise<Baseline | undefined> {
+  const { root, keyFile } = locationOf(cli, directory, file);
   const compiled = openOutput(root, directory, keyFile);
   const lines = readState(compiled, compiled.digestOf);
-  const previous = await readDeployedCluster(compiled.root, await loadTargets(flags, shell), compiled, lines);
+  const previous = await readDeployedCluster(compiled.root, await loadTargets(flags, cli), compiled, lines);
   if (previous === undefined) {
     if (compiled.problem === undefined) return undefined;
-    throw new UsageError(visible(compiled.problem.message), "use --since to compare with a git revision instead");
+    throw new UsageError(
+      escapeControls(compiled.problem.message),
+      "use --since to compare with a git revision instead",
+    );
   }
   if ("gone" in previous) {
     throw new UsageError(
-      `${visible(directory)}: the files of ${visible(previous.gone)} were deleted after the last compile`,
+      `${escapeControls(directory)}: the files of ${escapeControls(previous.gone)} were deleted after the last compile`,
       "restore them, or compare with a git revision (--since)",
     );
   }
@@ -97,11 +100,18 @@ async function readOutputDirectory(directory: string, { shell, flags, file }: Pl
   return { record: previous, origin: originOf(directory, lines.length > 0), ...state, isRecorded: true };
 }
 
-async function readHostFiles(shell: Shell, from: string, checked: CheckedCluster, targets: Targets): Promise<Baseline> {
-  const { record: running, next: onDisk, hosts } = await hostsIn(from, shell, checked, targets);
+async function readHostFiles(
+  cli: CliContext,
+  from: string,
+  checked: CheckedCluster,
+  targets: Targets,
+): Promise<Baseline> {
+  const { record: running, next: onDisk, hosts } = await hostsIn(from, cli, checked, targets);
   const missing = checked.nodes.flatMap(({ name }) => (hosts.has(name) ? [] : [name]));
   if (missing.length > 0) {
-    shell.messages.write(`${visible(from)} has no files for ${joinNames(missing)}, so the plan adds their services\n`);
+    cli.stderr.write(
+      `${escapeControls(from)} has no files for ${joinNames(missing)}, so the plan adds their services\n`,
+    );
   }
 
   // A running service can be in sync although its files have drifted since it started. So if a node's running services
@@ -117,21 +127,21 @@ async function readHostFiles(shell: Shell, from: string, checked: CheckedCluster
 }
 
 /** Reads the cluster file at a git revision. It only has to parse; other errors are ignored. */
-async function readRevision(revision: string, { shell, flags, file }: PlanCall): Promise<Baseline> {
-  const original = resolve(shell.folder, file);
+async function readRevision(revision: string, { cli, flags, file }: PlanCall): Promise<Baseline> {
+  const original = resolve(cli.folder, file);
   const baseline = await atRevision(original, revision, async (copy, formerName): Promise<Baseline> => {
     // The revision's certificates may have expired, and their keys may be gone.
-    const [analysis] = await analyzeFiles(shell, [copy], flags, { original, disk: diskWithoutPem() });
+    const [analysis] = await analyzeFiles(cli, [copy], flags, { original, disk: diskWithoutPem() });
     const hasSyntaxErrors = analysis?.diagnostics.some(({ code }) => code.code === syntaxError.code);
     if (analysis?.cluster === undefined || hasSyntaxErrors === true) {
-      if (analysis !== undefined) printDiagnostics(shell, analysis);
+      if (analysis !== undefined) printDiagnostics(cli, analysis);
       throw new UsageError(
-        `${visible(file)} has syntax errors in revision ${visible(revision)}`,
+        `${escapeControls(file)} has syntax errors in revision ${escapeControls(revision)}`,
         "use a revision without syntax errors",
       );
     }
     const record = analysis.checked === undefined ? recordOf(analysis.cluster) : recordWithFiles(analysis.checked);
-    const outside = outsideFiles(analysis, file, shell.folder);
+    const outside = outsideFiles(analysis, file, cli.folder);
     return { record, outside, origin: { kind: "revision", path: formerName ?? file, revision } };
   });
   const origin: Origin = { kind: "empty revision", path: file, revision };
@@ -155,9 +165,9 @@ export function rejectOtherCluster({ record, state }: Baseline, cluster: string,
   if (state !== undefined) requireCluster(state.lines, state.output.shown, cluster);
   const found = record.cluster;
   if (found === undefined || found === cluster) return;
-  const subject = from === undefined ? `${defaultOutputDirectory}/` : `--from ${visible(from)}`;
+  const subject = from === undefined ? `${defaultOutputDirectory}/` : `--from ${escapeControls(from)}`;
   throw new UsageError(
-    `${subject} belongs to cluster ${visible(found)}, not ${visible(cluster)}`,
+    `${subject} belongs to cluster ${escapeControls(found)}, not ${escapeControls(cluster)}`,
     "if you renamed the cluster, compare with a git revision (--since); otherwise, use --from with this cluster's output directory",
   );
 }

@@ -9,7 +9,7 @@ import {
   printPlan,
   printPlanWithoutValues,
 } from "../../../../operations/plan/output/print-plan.ts";
-import { visible } from "../../../../compiler/diagnostics/visible.ts";
+import { escapeControls } from "../../../../compiler/diagnostics/escape-controls.ts";
 import {
   printUnknownVersions,
   readInstalled,
@@ -24,7 +24,7 @@ import { withExamples, type CliCommand, type Call } from "../../command.ts";
 import { without } from "../../../../support/group-by.ts";
 import { printUnreached } from "../../../../operations/plan/unreachable-hosts.ts";
 import { loadTargets } from "../../load-targets.ts";
-import { terminalWidth, UsageError, type Shell, type ExitCode } from "../../../../compiler/shell.ts";
+import { terminalWidth, UsageError, type CliContext, type ExitCode } from "../../../../compiler/cli-context.ts";
 import { formatFlag, repeatable, repeated, sharedFlag, single, withClusterFlags } from "../../flags.ts";
 import type { Analysis } from "../../../../compiler/analysis.ts";
 import { describeOrigin } from "../../../../compiler/checks/history.ts";
@@ -52,86 +52,86 @@ export const plan: CliCommand = {
   run,
 };
 
-async function run(shell: Shell, given: Call): Promise<ExitCode> {
-  const call = parseCall(shell, given);
+async function run(cli: CliContext, given: Call): Promise<ExitCode> {
+  const call = parseCall(cli, given);
   const { file, flags, from } = call;
 
   // 1. Read the baseline. This comes first, because some checks compare the cluster with its previous state.
   const baseline = await findBaseline(call);
   if (baseline === undefined) return 1;
-  const installed = readInstalled(repeated(flags, "installed"), await loadTargets(flags, shell));
+  const installed = readInstalled(repeated(flags, "installed"), await loadTargets(flags, cli));
   const previous = withInstalled(baseline.record, installed);
 
   // 2. Check the cluster file, and plan the change. The diagnostics are printed afterward, because the plan adds its own.
-  const analysis = await analyzeFile(shell, file, flags, { previous });
+  const analysis = await analyzeFile(cli, file, flags, { previous });
   const { cluster, checked, diagnostics } = analysis;
   const isCompared = checked !== undefined || diagnostics.some(comparesStates);
   if (cluster !== undefined && isCompared) rejectOtherCluster(baseline, cluster.name, call);
-  const heading = `comparing with ${visible(describeOrigin(baseline.origin))}\n`;
+  const heading = `comparing with ${escapeControls(describeOrigin(baseline.origin))}\n`;
   if (checked === undefined) {
-    printDiagnostics(shell, analysis);
-    if (isCompared) shell.messages.write(heading);
+    printDiagnostics(cli, analysis);
+    if (isCompared) cli.stderr.write(heading);
     return 1;
   }
   const change = planChange(previous, checked, analysis, fileDigestsOf);
-  printDiagnostics(shell, analysis, change.unsafe);
+  printDiagnostics(cli, analysis, change.unsafe);
 
   // 3. Describe the baseline. `--installed` is saved only now that the state file is known to belong to this cluster.
   const { state } = baseline;
-  shell.messages.write(heading);
+  cli.stderr.write(heading);
   const command = from === undefined ? "mesosc plan" : `mesosc plan --from ${from}`;
-  shell.messages.write(printUnknownVersions(previous, analysis.targets, command));
+  cli.stderr.write(printUnknownVersions(previous, analysis.targets, command));
   if (state !== undefined && installed.size > 0) {
     saveInstalled(state.output, installed);
-    shell.messages.write(`saved the installed versions in ${visible(state.output.shown)}${STATE_SUFFIX}\n`);
+    cli.stderr.write(`saved the installed versions in ${escapeControls(state.output.shown)}${STATE_SUFFIX}\n`);
   }
-  if (state !== undefined && countChanges(change) === 0) await warnAboutStalePlaybook(shell, state.output, analysis);
-  shell.messages.write(printUnreached(change.unreached, shell.messages.palette));
+  if (state !== undefined && countChanges(change) === 0) await warnAboutStalePlaybook(cli, state.output, analysis);
+  cli.stderr.write(printUnreached(change.unreached, cli.stderr.palette));
 
   // 4. Print the plan.
-  shell.results.write(formatPlan(change, baseline, analysis, call));
-  return flags["check"] === true ? checkForChanges(shell, change, baseline) : 0;
+  cli.stdout.write(formatPlan(change, baseline, analysis, call));
+  return flags["check"] === true ? checkForChanges(cli, change, baseline) : 0;
 }
 
-function parseCall(shell: Shell, { operands, flags }: Call): PlanCall {
-  const file = operands[0] ?? onlyClusterFile(shell.folder);
+function parseCall(cli: CliContext, { operands, flags }: Call): PlanCall {
+  const file = operands[0] ?? onlyClusterFile(cli.folder);
   const from = single(flags, "from") ?? single(flags, "output");
   const since = single(flags, "since");
   if (from !== undefined && since !== undefined)
     throw new UsageError("--from and --since can't be used together", "remove one of them");
-  return { shell, flags, file, from, since };
+  return { cli, flags, file, from, since };
 }
 
 /** The playbook itself detects edited files, but not a different `-D`, environment, or set of included files. */
-async function warnAboutStalePlaybook(shell: Shell, output: OpenedOutput, analysis: Analysis): Promise<void> {
+async function warnAboutStalePlaybook(cli: CliContext, output: OpenedOutput, analysis: Analysis): Promise<void> {
   if (!output.manifest?.common || analysis.checked === undefined) return;
   const compiled = await readDeployedCluster(output.root, analysis.targets, output, []);
   if (compiled === undefined || "gone" in compiled) return;
   if (countChanges(planChange(compiled, analysis.checked, analysis, fileDigestsOf)) === 0) return;
-  shell.messages.write(
-    `warning: the playbook in ${visible(output.shown)}/ is stale, and would make changes; compile again before you run it\n`,
+  cli.stderr.write(
+    `warning: the playbook in ${escapeControls(output.shown)}/ is stale, and would make changes; compile again before you run it\n`,
   );
 }
 
 function formatPlan(change: Plan, baseline: Baseline, analysis: Analysis, call: PlanCall): string {
-  const { shell, flags, file, since } = call;
+  const { cli, flags, file, since } = call;
   const format = planFormats.find((each) => each === flags["format"]) ?? "text";
   const isPullRequestComment = since !== undefined && format === "markdown";
   if (isPullRequestComment) {
     // A pull request could read a file of the CI runner into a setting, and the comment would publish its content.
-    const [newOutsideFile] = without(outsideFiles(analysis, file, shell.folder), baseline.outside ?? []);
+    const [newOutsideFile] = without(outsideFiles(analysis, file, cli.folder), baseline.outside ?? []);
     if (newOutsideFile !== undefined) return printPlanWithoutValues(change, newOutsideFile);
   }
   const isLastCompile = baseline.origin.kind === "last compile";
-  return printPlan(change, format, { isLastCompile, width: terminalWidth(shell.results) });
+  return printPlan(change, format, { isLastCompile, width: terminalWidth(cli.stdout) });
 }
 
 /** `--check` fails if anything changes, other than the scripts that an upgrade of mesosc updates. */
-function checkForChanges(shell: Shell, change: Plan, baseline: Baseline): ExitCode {
+function checkForChanges(cli: CliContext, change: Plan, baseline: Baseline): ExitCode {
   // In files collected from the hosts, a different script may also be drift, so it counts as a change.
   const scriptUpdates = baseline.isRecorded ? change.bundles.filter(({ isOwnCode }) => isOwnCode).length : 0;
   if (countChanges(change) > scriptUpdates || mayReplaceSecret(change)) return 1;
-  if (scriptUpdates > 0) shell.messages.write("--check passes, because only mesosc's own scripts change\n");
+  if (scriptUpdates > 0) cli.stderr.write("--check passes, because only mesosc's own scripts change\n");
   return 0;
 }
 

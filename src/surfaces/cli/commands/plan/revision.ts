@@ -2,8 +2,8 @@
 import { existsSync, mkdtempSync, realpathSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join, relative, resolve } from "node:path";
-import { visible } from "../../../../compiler/diagnostics/visible.ts";
-import { UsageError } from "../../../../compiler/shell.ts";
+import { escapeControls } from "../../../../compiler/diagnostics/escape-controls.ts";
+import { UsageError } from "../../../../compiler/cli-context.ts";
 import { runGit } from "../../../../support/git.ts";
 
 /**
@@ -22,9 +22,10 @@ export async function atRevision<Result>(
     const output = runGit(directory, words, { environment: { GIT_INDEX_FILE: join(copy, "index") } });
     if (typeof output === "string") return output.trim();
     if (output.isMissing === true) throw new UsageError("--since requires git", output.reason);
-    if (!words.includes("--verify")) throw new UsageError(`--since ${visible(revision)}: ${visible(output.reason)}`);
+    if (!words.includes("--verify"))
+      throw new UsageError(`--since ${escapeControls(revision)}: ${escapeControls(output.reason)}`);
     throw new UsageError(
-      `--since ${visible(revision)}: unknown git revision`,
+      `--since ${escapeControls(revision)}: unknown git revision`,
       "use a branch, a tag or a commit, such as HEAD~1",
     );
   };
@@ -49,7 +50,7 @@ function renamedFrom(root: string, tree: string, path: string): string | undefin
   const words = ["-C", root, "diff-index", "--find-renames", "--diff-filter=R", "--name-status", "-z", tree];
   const output = runGit(dirname(path), words);
   if (typeof output !== "string")
-    throw new UsageError("--since: can't search for renamed files", visible(output.reason));
+    throw new UsageError("--since: can't search for renamed files", escapeControls(output.reason));
   const renames = [...output.matchAll(/R\d+\0([^\0]+)\0([^\0]+)\0/g)];
   return renames.find(([, , name = ""]) => resolve(root, name) === path)?.[1];
 }

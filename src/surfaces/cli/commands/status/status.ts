@@ -5,7 +5,7 @@ import { dirname, join } from "node:path";
 import { Option } from "commander";
 import type { Analysis } from "../../../../compiler/analysis.ts";
 import { printText } from "../../../../compiler/diagnostics/formats/text.ts";
-import { visible } from "../../../../compiler/diagnostics/visible.ts";
+import { escapeControls } from "../../../../compiler/diagnostics/escape-controls.ts";
 import { requireCluster } from "../../../../compiler/emit/state-file.ts";
 import { STATE_SUFFIX, MANIFEST } from "../../../../compiler/emit/output.ts";
 import type { AnnotatedStatus } from "../../../../operations/status/problems/allow-problems.ts";
@@ -37,7 +37,13 @@ import { openSessions } from "../../../../operations/ssh/sessions.ts";
 import { readTlsIdentity } from "../../hosts/tls-identity.ts";
 import { hostsIn } from "../../hosts/node-sources.ts";
 import { selectedNodes } from "../../node-selection.ts";
-import { terminalWidth, UsageError, type ExitCode, type Shell, type Stream } from "../../../../compiler/shell.ts";
+import {
+  terminalWidth,
+  UsageError,
+  type ExitCode,
+  type CliContext,
+  type Stream,
+} from "../../../../compiler/cli-context.ts";
 import { formatFlag, repeated, single, withClusterFlags, type Flags } from "../../flags.ts";
 import { updateState } from "../../../../operations/state/update-state.ts";
 import { deployedState } from "../../../../operations/state/deployed-state.ts";
@@ -70,7 +76,7 @@ export const status: CliCommand = {
 
 /** A call of the command, once its cluster file has been checked. */
 interface StatusCall {
-  readonly shell: Shell;
+  readonly cli: CliContext;
   readonly flags: Flags;
   readonly file: string;
   readonly analysis: Analysis;
@@ -79,32 +85,32 @@ interface StatusCall {
   readonly nodes: ReadonlySet<string> | undefined;
 }
 
-async function run(shell: Shell, { operands, flags: given }: Call): Promise<ExitCode> {
-  const file = operands[0] ?? onlyClusterFile(shell.folder);
+async function run(cli: CliContext, { operands, flags: given }: Call): Promise<ExitCode> {
+  const file = operands[0] ?? onlyClusterFile(cli.folder);
   const flags = given["history"] === true ? { ...given, ssh: true } : given;
   const milliseconds = parseTimeout(flags);
   rejectConflicts(flags);
 
-  const analysis = await analyzeWithoutCertificates(shell, file, flags);
-  const cluster = checkedOrReported(shell, analysis);
+  const analysis = await analyzeWithoutCertificates(cli, file, flags);
+  const cluster = checkedOrReported(cli, analysis);
   if (cluster === undefined) return 2;
 
-  const hosts = openHostAccess(shell, flags, cluster, analysis);
+  const hosts = openHostAccess(cli, flags, cluster, analysis);
   const nodes = selectedNodes(repeated(flags, "node"), analysis);
-  const call = { shell, flags, file, analysis, cluster, nodes };
+  const call = { cli, flags, file, analysis, cluster, nodes };
   const source = hosts ?? chooseSourceWithoutSsh(call);
   const request = { cluster, files: analysis.files, nodes, milliseconds, now: Date.now };
   const check = (): Promise<AnnotatedStatus> => {
     // `report` raises the error of a corrupt state file, after it has printed the health of the cluster.
-    const state = source.kind === "ports" ? tryTo(() => deployedState(shell, outputOf(call), cluster.name)) : undefined;
+    const state = source.kind === "ports" ? tryTo(() => deployedState(cli, outputOf(call), cluster.name)) : undefined;
     return checkStatus({ ...request, identity: readTlsIdentity(cluster), state }, source);
   };
   try {
-    if (flags["watch"] === true) return await watchStatus(check, shell.results);
+    if (flags["watch"] === true) return await watchStatus(check, cli.stdout);
     return await report(await check(), call);
   } catch (error) {
     if (!(error instanceof TextUnknown)) throw error;
-    printNeededSecrets(error, analysis, shell.messages);
+    printNeededSecrets(error, analysis, cli.stderr);
     return 2;
   } finally {
     await hosts?.close();
@@ -140,38 +146,38 @@ function rejectConflicts(flags: Flags): void {
 
 /** Undefined without `--ssh`. Each connection is opened on first use. */
 function openHostAccess(
-  shell: Shell,
+  cli: CliContext,
   flags: Flags,
   cluster: CheckedCluster,
   { targets }: Analysis,
 ): (HostAccess & { close(): Promise<void> }) | undefined {
-  const ssh = optionalSshSettings(flags, shell, cluster);
+  const ssh = optionalSshSettings(flags, cli, cluster);
   if (ssh === undefined) return undefined;
-  const sessions = openSessions(ssh, shell);
+  const sessions = openSessions(ssh, cli);
   const hasHistory = flags["history"] === true;
   return {
     kind: "hosts",
     hasJumpHost: ssh.jump !== undefined,
-    collect: (selected) => collectNodes(selected, { cluster, targets }, sessions, ssh, shell),
+    collect: (selected) => collectNodes(selected, { cluster, targets }, sessions, ssh, cli),
     relayTo: (node) => relayTo(node, sessions, ssh),
     fetchReports: (probed, reached) => fetchReports(probed, { reached, hasHistory, seconds: ssh.deadline }, sessions),
     close: () => sessions.close(),
   };
 }
 
-function chooseSourceWithoutSsh({ shell, flags, cluster, analysis }: StatusCall): StatusSource {
+function chooseSourceWithoutSsh({ cli, flags, cluster, analysis }: StatusCall): StatusSource {
   const from = single(flags, "from");
   if (from === undefined) return { kind: "ports" };
-  return { kind: "files", collect: () => hostsIn(from, shell, cluster, analysis.targets) };
+  return { kind: "files", collect: () => hostsIn(from, cli, cluster, analysis.targets) };
 }
 
 async function report(
   { status: checked, unused: unusedAllowComments }: AnnotatedStatus,
   call: StatusCall,
 ): Promise<ExitCode> {
-  const { shell, flags, file, nodes } = call;
+  const { cli, flags, file, nodes } = call;
   if (single(flags, "format") === "prometheus") {
-    shell.results.write(statusMetrics(checked, Date.now()));
+    cli.stdout.write(statusMetrics(checked, Date.now()));
     // Problems are part of the metrics. With exit code 1, `status > new && mv new old` would discard them.
     return 0;
   }
@@ -179,13 +185,13 @@ async function report(
   // A stale checkout is reported first, because it is the likely cause of any problem that follows.
   const found = await reportStaleCheckout(checked, call);
   // With `--node`, a comment that seems unused may allow a problem of another node.
-  if (nodes === undefined) shell.messages.write(printText(unusedAllowComments, shell.messages.palette));
+  if (nodes === undefined) cli.stderr.write(printText(unusedAllowComments, cli.stderr.palette));
   printResults(found, call);
 
   // This comes last. If the state file is corrupt, that error must not hide the health of the cluster.
   const saveTo = single(flags, "save");
-  printPendingWork(found, outputOf(call), shell);
-  if (saveTo !== undefined) save(shell, saveTo, file, found);
+  printPendingWork(found, outputOf(call), cli);
+  if (saveTo !== undefined) save(cli, saveTo, file, found);
   return hasSeriousProblems(found) ? 1 : 0;
 }
 
@@ -200,39 +206,39 @@ function hasSeriousProblems(found: ClusterStatus): boolean {
 
 /** Warns if the hosts have a change that this checkout lacks, and returns the status with `isStale`. */
 async function reportStaleCheckout(found: ClusterStatus, call: StatusCall): Promise<ClusterStatus> {
-  const { shell, file, analysis, cluster, nodes } = call;
+  const { cli, file, analysis, cluster, nodes } = call;
   // A few selected hosts may have missed the last change.
   const isRepresentative = nodes === undefined || nodes.size > cluster.nodes.length / 2;
   const facts = found.membership;
   if (!isRepresentative || facts === undefined) return found;
 
-  const output = locationOf(shell, join(dirname(file), defaultOutputDirectory), file);
+  const output = locationOf(cli, join(dirname(file), defaultOutputDirectory), file);
   const hasProblems = hasSeriousProblems(found);
-  const { stale, warnings } = await judgeCheckout({ analysis, cluster, output, facts, hasProblems }, shell);
-  for (const line of [stale, ...warnings].filter(Boolean)) shell.messages.write(`${visible(line)}\n\n`);
+  const { stale, warnings } = await judgeCheckout({ analysis, cluster, output, facts, hasProblems }, cli);
+  for (const line of [stale, ...warnings].filter(Boolean)) cli.stderr.write(`${escapeControls(line)}\n\n`);
   return { ...found, isStale: stale !== "" };
 }
 
-function printResults(found: ClusterStatus, { shell, flags, nodes }: StatusCall): void {
-  const { results, messages } = shell;
+function printResults(found: ClusterStatus, { cli, flags, nodes }: StatusCall): void {
+  const { stdout, stderr } = cli;
   if (single(flags, "format") === "json") {
-    results.write(`${JSON.stringify(statusJson(found), undefined, 2)}\n`);
-    messages.write(printNotCompared(found));
+    stdout.write(`${JSON.stringify(statusJson(found), undefined, 2)}\n`);
+    stderr.write(printNotCompared(found));
     return;
   }
-  const details = nodes === undefined ? "" : printDetails(found, results.palette);
-  const history = found.history === undefined ? "" : printHistory(found.history, results.palette);
-  const width = terminalWidth(results, defaultWidth);
-  results.write(printStatus(found, results.palette, { width, details: history + details }));
+  const details = nodes === undefined ? "" : printDetails(found, stdout.palette);
+  const history = found.history === undefined ? "" : printHistory(found.history, stdout.palette);
+  const width = terminalWidth(stdout, defaultWidth);
+  stdout.write(printStatus(found, stdout.palette, { width, details: history + details }));
 }
 
 /** Lists the work that remains for a later rollout, according to the state file of the `output` directory. */
-function printPendingWork(found: ClusterStatus, output: string, shell: Shell): void {
-  const { messages } = shell;
-  const deployed = deployedState(shell, output, found.cluster.name);
-  messages.write(printUnreached(unreachableHosts(deployed), messages.palette));
-  if (found.from === "programs") messages.write(printPendingHandovers(deployed, messages.palette));
-  if (found.isStale !== true) messages.write(printPendingRemovals(deployed, found.cluster, messages.palette));
+function printPendingWork(found: ClusterStatus, output: string, cli: CliContext): void {
+  const { stderr } = cli;
+  const deployed = deployedState(cli, output, found.cluster.name);
+  stderr.write(printUnreached(unreachableHosts(deployed), stderr.palette));
+  if (found.source === "probes") stderr.write(printPendingHandovers(deployed, stderr.palette));
+  if (found.isStale !== true) stderr.write(printPendingRemovals(deployed, found.cluster, stderr.palette));
 }
 
 function printNeededSecrets({ missing }: TextUnknown, { missingSecrets }: Analysis, messages: Stream): void {
@@ -242,12 +248,12 @@ function printNeededSecrets({ missing }: TextUnknown, { missingSecrets }: Analys
 }
 
 /** Updates the state file next to the output directory. Secrets are hashed with the key of that directory. */
-function save(shell: Shell, output: string, file: string, found: ClusterStatus): void {
-  const location = locationOf(shell, output, file);
+function save(cli: CliContext, output: string, file: string, found: ClusterStatus): void {
+  const location = locationOf(cli, output, file);
   const directory = location.root;
   if (!existsSync(`${directory}/${MANIFEST}`) && !existsSync(directory + STATE_SUFFIX)) {
     throw new UsageError(
-      `--save ${visible(output)}: not an output directory`,
+      `--save ${escapeControls(output)}: not an output directory`,
       "use the directory that `mesosc compile -o` wrote",
     );
   }

@@ -1,7 +1,7 @@
 // `status --watch`: repeats the check. A terminal shows the latest status, and any other output gets a line for each change.
 import { setTimeout } from "node:timers/promises";
 import { describe } from "../../../../compiler/diagnostics/describe.ts";
-import { visible } from "../../../../compiler/diagnostics/visible.ts";
+import { escapeControls } from "../../../../compiler/diagnostics/escape-controls.ts";
 import type { AnnotatedStatus } from "../../../../operations/status/problems/allow-problems.ts";
 import { printStatus } from "../../../../operations/status/output/print-status.ts";
 import { headline } from "../../../../operations/status/output/print-verdict.ts";
@@ -9,7 +9,7 @@ import { summarySentence } from "../../../../operations/status/output/summarize.
 import { verdictOf } from "../../../../operations/status/problems/verdict.ts";
 import { defaultWidth } from "../../../../support/wrap.ts";
 import { unsuppressedProblems, readThresholdViolation, type Problem } from "../../../../operations/status/status.ts";
-import { terminalWidth, type Stream } from "../../../../compiler/shell.ts";
+import { terminalWidth, type Stream } from "../../../../compiler/cli-context.ts";
 
 const intervalMilliseconds = 5000;
 /** Moves the cursor to the top left and clears the screen. */
@@ -54,5 +54,8 @@ function listChanges(previous: Summary, current: Summary): string[] {
 function identifyProblem(problem: Problem): readonly [key: string, message: string] {
   const { code, message } = describe(problem.diagnostic);
   const violation = readThresholdViolation(problem);
-  return [violation ? [code, violation.node, violation.service, violation.isPast].join() : message, visible(message)];
+  return [
+    violation ? [code, violation.node, violation.service, violation.isPast].join() : message,
+    escapeControls(message),
+  ];
 }

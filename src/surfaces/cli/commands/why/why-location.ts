@@ -1,7 +1,7 @@
 // Resolves the operand of `mesosc why` to a node, a file and a line.
 import { posix } from "node:path";
 import { nearest } from "../../../../compiler/diagnostics/nearest.ts";
-import { visible } from "../../../../compiler/diagnostics/visible.ts";
+import { escapeControls } from "../../../../compiler/diagnostics/escape-controls.ts";
 import { didYouMean, formatList } from "../../../../compiler/diagnostics/wording.ts";
 import { describeOrigin } from "../../../../compiler/generate/describe-origin.ts";
 import { servicesOn } from "../../../../compiler/generate/node-drafts.ts";
@@ -10,7 +10,7 @@ import { pathsOf } from "../../../explain/why.ts";
 import { settingOf, type CheckedCluster, type Node } from "../../../../compiler/model/cluster.ts";
 import { optionOf } from "../../../../compiler/model/member-settings.ts";
 import { shownValue } from "../../../explain/option-details.ts";
-import { unknownName, UsageError } from "../../../../compiler/shell.ts";
+import { unknownName, UsageError } from "../../../../compiler/cli-context.ts";
 
 export interface FileLocation {
   readonly node: Node;
@@ -46,8 +46,8 @@ function splitOperand(operand: string, nodes: ReadonlyMap<string, Node>): { name
 
 function unknownNode(name: string, operand: string, cluster: CheckedCluster): UsageError {
   const example = `use NODE:PATH, such as ${exampleLocation(operand, cluster) ?? "master1:/etc/mesos/zk"}`;
-  if (name === "") return new UsageError(`invalid file ${visible(operand)}`, example);
-  const problem = `cluster ${cluster.name} has no node ${visible(name)}`;
+  if (name === "") return new UsageError(`invalid file ${escapeControls(operand)}`, example);
+  const problem = `cluster ${cluster.name} has no node ${escapeControls(name)}`;
   const names = cluster.nodes.map((node) => node.name);
   const nodes = `its nodes are ${formatList(names)}`;
   return unknownName(problem, name, names, operand.includes(":") ? nodes : `${nodes}; ${example}`);
@@ -74,14 +74,14 @@ function resolvePath(given: string, node: Node, cluster: CheckedCluster): string
   if (first === undefined) {
     const otherwise = didYouMean(nearest(given, paths), `\`mesosc why ${node.name}\` lists its files`);
     throw new UsageError(
-      `${node.name} has no file ${visible(given)}`,
+      `${node.name} has no file ${escapeControls(given)}`,
       explainOption(given, node, cluster) ?? otherwise,
     );
   }
   if (found.length === 1) return first;
   throw new UsageError(
-    `${node.name} has ${found.length} files that end with ${visible(given)}`,
-    found.map((path) => `${node.name}:${visible(path)}`).join("\n"),
+    `${node.name} has ${found.length} files that end with ${escapeControls(given)}`,
+    found.map((path) => `${node.name}:${escapeControls(path)}`).join("\n"),
   );
 }
 
@@ -94,7 +94,8 @@ function explainOption(path: string, node: Node, cluster: CheckedCluster): strin
     const isOptionPath = dir === "" || optionFolders(running).some((folder) => folder.path === dir);
     if (option === undefined || !isOptionPath) continue;
     const setting = settingOf(member, name);
-    if (setting !== undefined) return `\`${name}\` is set in another file (${visible(describeOrigin(setting.origin))})`;
+    if (setting !== undefined)
+      return `\`${name}\` is set in another file (${escapeControls(describeOrigin(setting.origin))})`;
     if (option.default === undefined) return `\`${name}\` is not set`;
     const unit = option.unit === "mesos" ? undefined : option.unit;
     return `\`${name}\` is not set, so ${member.role.target.title} uses its default: ${shownValue(option.default, unit)}`;

@@ -1,12 +1,12 @@
 // `mesosc why`: shows where each value in a generated file comes from.
-import { visible } from "../../../../compiler/diagnostics/visible.ts";
+import { escapeControls } from "../../../../compiler/diagnostics/escape-controls.ts";
 import { describeOrigin } from "../../../../compiler/generate/describe-origin.ts";
 import { originsOf, pathsOf, type FileOrigins, type Variables } from "../../../explain/why.ts";
 import type { CheckedCluster } from "../../../../compiler/model/cluster.ts";
 import { analyzeFile, checkedOrReported } from "../../analyze-files.ts";
 import { withExamples, type CliCommand } from "../../command.ts";
 import { onlyClusterFile } from "../../input-files.ts";
-import { UsageError, type ExitCode, type Shell } from "../../../../compiler/shell.ts";
+import { UsageError, type ExitCode, type CliContext } from "../../../../compiler/cli-context.ts";
 import { withClusterFlags } from "../../flags.ts";
 import { findLocation, type FileLocation } from "./why-location.ts";
 
@@ -26,18 +26,18 @@ export const why: CliCommand = {
       "mesosc why": "list the nodes",
     });
   },
-  async run(shell, { operands: [operand, file], flags }): Promise<ExitCode> {
-    const analysis = await analyzeFile(shell, file ?? onlyClusterFile(shell.folder), flags);
-    const cluster = checkedOrReported(shell, analysis);
+  async run(cli, { operands: [operand, file], flags }): Promise<ExitCode> {
+    const analysis = await analyzeFile(cli, file ?? onlyClusterFile(cli.folder), flags);
+    const cluster = checkedOrReported(cli, analysis);
     if (cluster === undefined) return 1;
-    if (operand === undefined) shell.results.write(cluster.nodes.map(({ name }) => `${name}\n`).join(""));
-    else answer(shell, cluster, findLocation(operand, cluster), analysis);
+    if (operand === undefined) cli.stdout.write(cluster.nodes.map(({ name }) => `${name}\n`).join(""));
+    else answer(cli, cluster, findLocation(operand, cluster), analysis);
     return 0;
   },
 };
 
 function answer(
-  { results, messages }: Shell,
+  { stdout, stderr }: CliContext,
   cluster: CheckedCluster,
   { node, path, line }: FileLocation,
   variables: Variables,
@@ -45,28 +45,28 @@ function answer(
   const origins = originsOf(cluster, node, path, variables);
   if (origins === undefined) {
     const inside = pathsOf(cluster, node).filter((each) => each.startsWith(`${path}/`));
-    results.write(inside.map((each) => `${node.name}:${each}\n`).join(""));
-    if (path !== "") messages.write(`${visible(path)} is a directory; run \`mesosc why\` on one of these files\n`);
+    stdout.write(inside.map((each) => `${node.name}:${each}\n`).join(""));
+    if (path !== "") stderr.write(`${escapeControls(path)} is a directory; run \`mesosc why\` on one of these files\n`);
     return;
   }
   if (line !== undefined && origins.lines[line - 1] === undefined) {
     throw new UsageError(
-      `${visible(path)} on ${node.name} has no line ${line}`,
+      `${escapeControls(path)} on ${node.name} has no line ${line}`,
       `its last line is ${origins.lines.length}`,
     );
   }
-  results.write(printOrigins(origins, line));
+  stdout.write(printOrigins(origins, line));
 }
 
 /** Prints all lines, or only the given one. Lines without an origin come from the template. */
 function printOrigins(file: FileOrigins, only: number | undefined): string {
   const gutter = " ".repeat(String(file.lines.length).length);
   const notesFor = (origins: FileOrigins["whole"]): string[] =>
-    [...new Set(origins.map(describeOrigin))].map((origin) => `${gutter}= ${visible(origin)}`);
+    [...new Set(origins.map(describeOrigin))].map((origin) => `${gutter}= ${escapeControls(origin)}`);
   const lines = file.lines
     .filter((each, index) => (only === undefined ? !continuesSecret(each, file.lines[index - 1]) : each.line === only))
     .flatMap(({ line, text, origins }) => {
-      const shown = visible(text);
+      const shown = escapeControls(text);
       const head =
         file.kind === "link" ? `${gutter}│ links to ${shown}` : `${String(line).padStart(gutter.length)}│ ${shown}`;
       return [head.trimEnd(), ...notesFor(origins)];

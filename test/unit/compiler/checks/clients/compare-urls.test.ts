@@ -2,7 +2,7 @@
 import { describe, expect, test } from "vitest";
 import { spanText } from "../../../../../src/compiler/text/source.ts";
 import { diagnosticsOf } from "../../../../helpers/analyze.ts";
-import { problemsIn, zooCfg, type Files } from "../../../../helpers/plain-files.ts";
+import { problemsIn, zooCfg, type Files } from "../../../../helpers/daemon-files.ts";
 
 /** The severity and the underlined source of each mismatch. */
 function found(roles: string): readonly string[] {

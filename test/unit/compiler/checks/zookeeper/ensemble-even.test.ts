@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { describe as inWords } from "../../../../../src/compiler/diagnostics/describe.ts";
 import { diagnosticsOf } from "../../../../helpers/analyze.ts";
-import { problemsIn, zooCfg } from "../../../../helpers/plain-files.ts";
+import { problemsIn, zooCfg } from "../../../../helpers/daemon-files.ts";
 
 function found(count: number, settings: string): readonly string[] {
   const source = `cluster c\nnode z[1..${count}] at 10.0.0.[1..${count}]\nensemble main on z* { ${settings} }\n`;

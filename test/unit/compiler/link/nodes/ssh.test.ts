@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { load } from "js-yaml";
 import { sshSettings } from "../../../../../src/surfaces/cli/ssh-flags.ts";
-import type { Shell } from "../../../../../src/compiler/shell.ts";
+import type { CliContext } from "../../../../../src/compiler/cli-context.ts";
 import { mesosc } from "../../../../helpers/cli.ts";
 import { temporaryFolder } from "../../../../helpers/folder.ts";
 import { labelsAt } from "../../../surfaces/lsp/accept.ts";
@@ -40,7 +40,7 @@ test("rejects other SSH options", () => {
 
 test("flags override the section", () => {
   const resolve = (flags: Parameters<typeof sshSettings>[0]) =>
-    sshSettings(flags, { folder: "/" } as Shell, clusterOf(complete));
+    sshSettings(flags, { folder: "/" } as CliContext, clusterOf(complete));
   expect(resolve({})).toMatchObject({ user: "admin", sudo: true, jump: "bastion", port: "2222" });
   const overridden = resolve({ sshUser: "a b", sudo: false, sshOption: ["port 22", "ProxyJump=none"] });
   expect(overridden).toMatchObject({ user: "a b", sudo: false, jump: "none", port: "22" });

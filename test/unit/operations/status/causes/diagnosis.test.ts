@@ -61,7 +61,7 @@ async function statusWith(
   const request = { reached: new Set(["z1", "z2", "z3"]), hasHistory: true, seconds: 1 };
   const own = services.flatMap((status) => ownProblems(status).map((diagnostic) => ({ status, diagnostic })));
   const { problems, agents } = roleProblems(cluster, services);
-  const probed = { cluster, from: "both", services, problems: [...own, ...problems], agents } as const;
+  const probed = { cluster, source: "both", services, problems: [...own, ...problems], agents } as const;
   const status = explainStatus(probed, await fetchReports(probed, request, { run } as Sessions), Date.now());
   expect(new Ajv({ strict: false }).validate(schema, statusJson(status))).toBe(true);
   return { status, text: unwrapped(printStatus(status, plain)) };

@@ -127,7 +127,7 @@ ensemble main on z* { dataDir = "/data"  ${given.settings ?? ""} }`);
   const relays = new Map(given.isPlain ? [] : cluster.nodes.map((node, index) => [node, relayTo(caseAt(index))]));
   const probed = {
     cluster,
-    from: given.isPlain ? "programs" : "both",
+    source: given.isPlain ? "probes" : "both",
     services,
     problems: [],
     agents: undefined,

@@ -22,7 +22,7 @@ test.each([
   const relay: Relay = () => Promise.resolve({ stdout, stderr: "status 0" });
   const inFiles = { probe: emptyProbeResult, notKnown: ["release"], changes: [], next: [] };
   const services = servicesOf(cluster).map((service) => ({ ...inFiles, service, record: service.desired }));
-  const inspected = { cluster, from: "files", services, problems: [], agents: undefined } as const;
+  const inspected = { cluster, source: "files", services, problems: [], agents: undefined } as const;
   const status = await probeHosts(inspected, new Map(cluster.nodes.map((node) => [node, relay])), 1000);
   expect(printStatus(status, plain)).toMatch(expected);
 });

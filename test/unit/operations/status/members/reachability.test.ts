@@ -63,7 +63,7 @@ masters on m* { ${settings} }`;
     };
   const reached = cluster.nodes.filter(({ name }) => name !== withoutSsh);
   const relays = new Map(reached.map((node) => [node, relayFrom(node.name)]));
-  const status: ClusterStatus = { cluster, from: "both", services, problems: [], agents: undefined };
+  const status: ClusterStatus = { cluster, source: "both", services, problems: [], agents: undefined };
   return withConnections(status, await testConnections(status, relays));
 }
 

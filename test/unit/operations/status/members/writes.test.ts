@@ -127,6 +127,6 @@ test.each<readonly [string, Buffer, string, boolean | null]>([
     notKnown: [],
     changes: [],
   }));
-  const writes = await probeWrites({ cluster, from: "both", services, problems: [], agents: undefined }, 2000);
+  const writes = await probeWrites({ cluster, source: "both", services, problems: [], agents: undefined }, 2000);
   expect(writes).toMatchObject([{ isCommitted }]);
 });

@@ -81,7 +81,7 @@ test("a refused connection doesn't show that a process with earlier files is dow
   const relay: Relay = () => Promise.resolve({ stdout: Buffer.alloc(0), stderr: "connection refused\nstatus 1" });
   const inFiles = { probe: emptyProbeResult, notKnown: [], changes: [], next: [], hasUnloadedFiles: true };
   const services = servicesOf(cluster).map((service) => ({ ...inFiles, service, record: service.desired }));
-  const inspected = { cluster, from: "files", services, problems: [], agents: undefined } as const;
+  const inspected = { cluster, source: "files", services, problems: [], agents: undefined } as const;
   const status = await probeHosts(inspected, new Map(cluster.nodes.map((node) => [node, relay])), 1000);
   expect(status.services[0]?.probe.state).toBe("unknown");
 });

@@ -30,8 +30,8 @@ const clusterOf = (source: string) => analysisOf(source).checked ?? expect.unrea
 type Found = (status: ServiceStatus) => Partial<ServiceStatus>;
 
 /** `states` has a key of `probes` for each service, or `-` if `--node` doesn't select it. */
-function statusOf(source: string, states: string, found: Found = () => ({})): ClusterStatus {
-  const cluster = clusterOf(source);
+function statusOf(text: string, states: string, found: Found = () => ({})): ClusterStatus {
+  const cluster = clusterOf(text);
   const services = servicesOf(cluster).flatMap((service, index) => {
     const probe = probes[states.replaceAll(" ", "").charAt(index)];
     const known = { service, record: service.desired, notKnown: [], changes: [] };
@@ -40,8 +40,8 @@ function statusOf(source: string, states: string, found: Found = () => ({})): Cl
   });
   const own = services.flatMap((status) => ownProblems(status).map((diagnostic) => ({ status, diagnostic })));
   const { problems, agents } = roleProblems(cluster, services);
-  const from = services.some(({ drifted }) => drifted !== undefined) ? "both" : "programs";
-  return { cluster, from, services, problems: [...own, ...problems], agents };
+  const source = services.some(({ drifted }) => drifted !== undefined) ? "both" : "probes";
+  return { cluster, source, services, problems: [...own, ...problems], agents };
 }
 
 const verdictOf = (source: string, states: string): string => statusJson(statusOf(source, states)).verdict.message;
@@ -241,7 +241,7 @@ test("a healthy server that logs errors is named in the verdict, the row of its 
   };
   const diagnosis = { ...quiet, hasLostData: false, log: "journalctl", logged };
   const services = status.services.map((each, index) => (index === 0 ? { ...each, diagnosis } : each));
-  const paragraphs = printStatus({ ...status, from: "both", services }, plain).split("\n\n");
+  const paragraphs = printStatus({ ...status, source: "both", services }, plain).split("\n\n");
   expect(paragraphs[0]).toBe("warning: ensemble main is serving, and tolerates 1 failure; z1 logs errors");
   expect(paragraphs[1]).toMatch(/in sync; errors are being logged on z1$/);
   expect(paragraphs.at(-1)).toBe("all 3 services are in sync; errors are being logged on z1\n");

@@ -9,10 +9,10 @@ import { isClusterSource } from "../../../../../src/compiler/workspace/cluster-s
 import { linkTargets } from "../../../../../src/compiler/targets/link.ts";
 import { noSettings } from "../../../../../src/compiler/settings/settings.ts";
 import { lint } from "../../../../../src/readers/lint/lint.ts";
-import { plainFiles } from "../../../../../src/surfaces/cli/hosts/plain-files.ts";
+import { openUserFiles } from "../../../../../src/surfaces/cli/hosts/open-user-files.ts";
 import { mesosc } from "../../../../helpers/cli.ts";
 import { temporaryFolder } from "../../../../helpers/folder.ts";
-import { basicSettings, composeFile, problemsIn, zooCfg } from "../../../../helpers/plain-files.ts";
+import { basicSettings, composeFile, problemsIn, zooCfg } from "../../../../helpers/daemon-files.ts";
 import { currentCluster } from "../cluster-files.ts";
 
 const even = zooCfg(["a", "b"]);
@@ -91,7 +91,7 @@ test("the search skips pipes, link loops and large files", async () => {
 test("unreadable files and directories get a warning", () => {
   const folder = temporaryFolder({ "zoo.cfg": even });
   mkdirSync(join(folder, "private"));
-  const { disk, ...operands } = plainFiles(["."], folder);
+  const { disk, ...operands } = openUserFiles(["."], folder);
   // Permissions don't apply to root.
   const entries: typeof disk.store.entries = (path) => (path === folder ? disk.store.entries(path) : undefined);
   const { diagnostics } = lint({

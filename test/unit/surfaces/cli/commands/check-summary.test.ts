@@ -6,7 +6,7 @@ import { describe, expect, test } from "vitest";
 import { mesosc } from "../../../../helpers/cli.ts";
 import { temporaryFolder } from "../../../../helpers/folder.ts";
 import { lacks } from "../../../../helpers/needs.ts";
-import { basicSettings, checkFiles, zooCfg, type Files } from "../../../../helpers/plain-files.ts";
+import { basicSettings, checkFiles, zooCfg, type Files } from "../../../../helpers/daemon-files.ts";
 
 const server = { "z1/zoo.cfg": zooCfg() };
 const manifest = "apiVersion: apps/v1\nkind: StatefulSet\nspec:\n  containers:\n    - image: zookeeper:3.9\n";

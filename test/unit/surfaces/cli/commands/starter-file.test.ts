@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { starterFile } from "../../../../../src/surfaces/cli/commands/init/starter-file.ts";
-import { UsageError } from "../../../../../src/compiler/shell.ts";
+import { UsageError } from "../../../../../src/compiler/cli-context.ts";
 
 const line = (text: string, start: string) => text.split("\n").find((each) => each.startsWith(start));
 

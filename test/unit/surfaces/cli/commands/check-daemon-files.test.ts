@@ -10,7 +10,7 @@ import {
   walkthroughByHand,
   zooCfg,
   type Files,
-} from "../../../../helpers/plain-files.ts";
+} from "../../../../helpers/daemon-files.ts";
 import { currentCluster, invalidCluster } from "../cluster-files.ts";
 
 const even = zooCfg(["a", "b"]);

@@ -22,11 +22,9 @@ export function terminalWidth(stream: Stream, otherwise = Infinity): number {
   return columns === 0 ? otherwise : Math.max(60, columns);
 }
 
-export interface Shell {
-  /** Standard output. */
-  readonly results: Stream;
-  /** Standard error. */
-  readonly messages: Stream;
+export interface CliContext {
+  readonly stdout: Stream;
+  readonly stderr: Stream;
   /** The absolute path of the working directory. */
   readonly folder: string;
   readonly environment: Readonly<Record<string, string | undefined>>;

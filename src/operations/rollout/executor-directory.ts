@@ -5,7 +5,7 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import type { Analysis } from "../../compiler/analysis.ts";
-import { visible } from "../../compiler/diagnostics/visible.ts";
+import { escapeControls } from "../../compiler/diagnostics/escape-controls.ts";
 import { ansibleOutput, type AnsibleParts } from "../deploy/ansible.ts";
 import {
   createKey,
@@ -33,35 +33,35 @@ import { recordSources } from "../output/sources.ts";
 import type { OutputDirectory } from "../../compiler/output/output-directory.ts";
 import { deployedBaseline, outputIn } from "../output/deployable-output.ts";
 import { writeOutput } from "../../compiler/output/write-output.ts";
-import type { Shell } from "../../compiler/shell.ts";
+import type { CliContext } from "../../compiler/cli-context.ts";
 import { serviceLines } from "../state/lines.ts";
 import { saveKey } from "../state/update-state.ts";
 import { treeOf } from "../output/node-trees.ts";
 
 /** A cluster, and its comparison with the deployed state. */
-export interface Planned {
+export interface PlannedCluster {
   readonly cluster: CheckedCluster;
   readonly analysis: Analysis;
   readonly previous: PreviousState | undefined;
 }
 
-const keptTrees = memoize((cluster: CheckedCluster) => memoize((node: Node) => treeOf(cluster, node)));
+const cachedTrees = memoize((cluster: CheckedCluster) => memoize((node: Node) => treeOf(cluster, node)));
 
 /** The plan, the hosts and the output directory need the same files. Nodes share most of them, so keeping them takes little memory. */
-export function keptTree(cluster: CheckedCluster, node: Node): NodeTree {
-  return keptTrees(cluster)(node);
+export function cachedTree(cluster: CheckedCluster, node: Node): NodeTree {
+  return cachedTrees(cluster)(node);
 }
 
 function treesOf(cluster: CheckedCluster): ClusterTrees {
-  return { ...generate(cluster), nodes: () => cluster.nodes.map((node) => keptTree(cluster, node)) };
+  return { ...generate(cluster), nodes: () => cluster.nodes.map((node) => cachedTree(cluster, node)) };
 }
 
-function shortened(file: Output): Output {
+function stripScriptComments(file: Output): Output {
   return /^tasks\/.*\.sh$/.test(file.path) ? { ...file, content: withoutComments(file.content.toString()) } : file;
 }
 
-export class Project {
-  readonly directory: string;
+export class ExecutorDirectory {
+  readonly path: string;
   readonly #output: OutputDirectory;
   readonly #key: string;
   readonly #digest: Digest;
@@ -72,7 +72,7 @@ export class Project {
   #savedTime = 0n;
 
   constructor(temporary: string, output: OutputDirectory) {
-    this.directory = join(temporary, "out");
+    this.path = join(temporary, "out");
     this.#output = output;
     // This is the key, undefined if there is none yet, or an error object if it belongs to another user. That user's key must
     // not be replaced, so a temporary one is used. Its digests match no record, so the hosts compare the secrets themselves.
@@ -87,15 +87,15 @@ export class Project {
     this.#savedText = output.state.map(({ text }) => `${text}\n`).join("");
     const baseline = deployedBaseline(output);
     const text = this.#savedText || (baseline === undefined ? "" : serviceLines(baseline, secretDigests(this.#digest)));
-    writeFileSync(this.directory + STATE_SUFFIX, text);
+    writeFileSync(this.path + STATE_SUFFIX, text);
   }
 
   stateText(): string {
-    return readFileSync(this.directory + STATE_SUFFIX, "utf8");
+    return readFileSync(this.path + STATE_SUFFIX, "utf8");
   }
 
   deployed(): ClusterRecord | undefined {
-    const location = { root: this.directory, shown: this.#output.compiled.shown };
+    const location = { root: this.path, shown: this.#output.compiled.shown };
     return deployedRecord(readState(location, secretDigests(this.#digest)));
   }
 
@@ -103,11 +103,11 @@ export class Project {
    * Writes plan.json, the shared scripts in tasks/, and for each node its scripts in .services/ and its backup scripts.
    * Omits the daemons' files, because the scripts contain them, and the executor, which runs in place.
    */
-  async write({ cluster, analysis }: Omit<Planned, "previous">, parts: AnsibleParts): Promise<void> {
-    rmSync(this.directory, { recursive: true, force: true });
-    this.#writeFiles(parts.playbook.filter(({ path }) => !/\.(py|yml)$/.test(path)).map(shortened));
+  async write({ cluster, analysis }: Omit<PlannedCluster, "previous">, parts: AnsibleParts): Promise<void> {
+    rmSync(this.path, { recursive: true, force: true });
+    this.#writeFiles(parts.playbook.filter(({ path }) => !/\.(py|yml)$/.test(path)).map(stripScriptComments));
     // This lists the cluster file and its other inputs, with their digests.
-    recordSources(this.directory, analysis, this.#aliases);
+    recordSources(this.path, analysis, this.#aliases);
     const output = ansibleOutput(treesOf(cluster), parts);
     for (const tree of output.trees.nodes()) {
       const { outputs } = await output.format(tree, this.#digest);
@@ -127,7 +127,8 @@ export class Project {
       return [];
     } catch (error) {
       const errno = errnoOf(error);
-      const reason = error instanceof OutputError ? visible(error.problem.message) : errno && systemReason(errno);
+      const reason =
+        error instanceof OutputError ? escapeControls(error.problem.message) : errno && systemReason(errno);
       if (reason === undefined) throw error;
       const file = shown + STATE_SUFFIX;
       return [`Warning: ${file} can't be written (${reason}), so \`mesosc plan\` won't see this run.`];
@@ -136,13 +137,13 @@ export class Project {
 
   /** Cheap enough to follow every action on thousands of hosts. */
   saveProgress(): void {
-    const { mtimeNs } = statSync(this.directory + STATE_SUFFIX, { bigint: true });
+    const { mtimeNs } = statSync(this.path + STATE_SUFFIX, { bigint: true });
     if (mtimeNs !== this.#savedTime) this.saveState();
     this.#savedTime = mtimeNs;
   }
 
   /** Compiles to the output directory in the format that it has, so that no stale playbook remains. Returns warnings. */
-  async saveOutput({ cluster, analysis, previous }: Planned, shell: Shell): Promise<readonly string[]> {
+  async saveOutput({ cluster, analysis, previous }: PlannedCluster, cli: CliContext): Promise<readonly string[]> {
     const { directory, compiled } = this.#output;
     const { manifest, root, shown } = compiled;
     // A directory with only the user's files, such as group_vars/, has nothing that could be stale.
@@ -154,19 +155,21 @@ export class Project {
     const files = outputIn(format, treesOf(cluster), cluster, previous, analysis);
     // Only "force" overwrites files that this cluster didn't create. If it was renamed, its own files count as those.
     const mode = manifest !== undefined && manifest.cluster !== cluster.name ? "force" : "careful";
-    const quiet = { ...shell, results: { ...shell.results, write: () => undefined } };
+    const quiet = { ...cli, stdout: { ...cli.stdout, write: () => undefined } };
     if (
       (await writeOutput(quiet, { cluster: files, directory, keyFile: compiled.keyFile, nodes: undefined }, mode)) === 0
     ) {
       if (format === "ansible") recordSources(root, analysis, this.#aliases);
       return [];
     }
-    return [`Warning: ${visible(shown)}/ couldn't be updated. Don't deploy from it until you have compiled again.`];
+    return [
+      `Warning: ${escapeControls(shown)}/ couldn't be updated. Don't deploy from it until you have compiled again.`,
+    ];
   }
 
   #writeFiles(files: readonly Output[]): void {
     for (const { path, content } of files) {
-      const file = join(this.directory, path);
+      const file = join(this.path, path);
       mkdirSync(dirname(file), { recursive: true });
       writeFileSync(file, content, { mode: 0o600 });
     }

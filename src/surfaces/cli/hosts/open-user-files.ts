@@ -1,17 +1,17 @@
 // Gives the importer access to the files that a user keeps, for `check` and `import`.
 import { accessSync, constants, statSync } from "node:fs";
 import { isAbsolute, relative, resolve } from "node:path";
-import { visible } from "../../../compiler/diagnostics/visible.ts";
-import { UsageError } from "../../../compiler/shell.ts";
+import { escapeControls } from "../../../compiler/diagnostics/escape-controls.ts";
+import { UsageError } from "../../../compiler/cli-context.ts";
 import { openText, realDisk } from "../../../compiler/workspace/real-disk.ts";
 import { directoryStore } from "../../../readers/hosts/stores/directory-store.ts";
 import type { InputPaths } from "../../../readers/import/loose-files/infer-clusters.ts";
 import { withOperands, type UserFiles } from "../../../readers/import/loose-files/user-files.ts";
-import { maxPlainFileSize, maxSearchedFiles } from "../../../support/limits.ts";
+import { maxDaemonFileSize, maxSearchedFiles } from "../../../support/limits.ts";
 import { tryTo } from "../../../support/try-to.ts";
 
 /** `texts` has the operands that were read already, because a pipe can be read only once. */
-export function plainFiles(
+export function openUserFiles(
   operands: readonly string[],
   folder: string,
   texts: ReadonlyMap<string, string> = new Map(),
@@ -39,7 +39,7 @@ function isReadable(path: string): boolean {
 /** Opening a pipe would wait for its writer. */
 function smallText(path: string): string | undefined {
   const status = statSync(path);
-  return status.isFile() && status.size <= maxPlainFileSize ? openText(path).text : undefined;
+  return status.isFile() && status.size <= maxDaemonFileSize ? openText(path).text : undefined;
 }
 
 export function searchLimit(operands: readonly string[]): UsageError {
@@ -48,5 +48,5 @@ export function searchLimit(operands: readonly string[]): UsageError {
 }
 
 export function placeOf(operands: readonly string[]): string {
-  return operands.join() === "." ? "the current directory" : visible(operands.join(", "));
+  return operands.join() === "." ? "the current directory" : escapeControls(operands.join(", "));
 }

@@ -1,16 +1,15 @@
 // The last lines of `mesosc check` for the files of daemons: what was checked, what was skipped, and what to try next.
 //
-// For a single zoo.cfg, `summarize` returns "checked 1 ZooKeeper server". A host's `spelling` is set if it is a container from a
-// Kubernetes manifest or from a script with `docker run`. An overlay is a Compose file that runs on top of another, its base.
+// For a single zoo.cfg, `summarize` returns "checked 1 ZooKeeper server".
 import type { Skipped, SkipReason } from "../../compiler/diagnostics/format.ts";
-import { visible } from "../../compiler/diagnostics/visible.ts";
+import { escapeControls } from "../../compiler/diagnostics/escape-controls.ts";
 import { formatList, pluralize } from "../../compiler/diagnostics/wording.ts";
 import { sharesHost } from "../../readers/import/loose-files/ensembles.ts";
 import type { UserFiles } from "../../readers/import/loose-files/user-files.ts";
 import type { InferredHost } from "../../readers/import/loose-files/read-host.ts";
 import type { CheckedFiles } from "../../readers/lint/lint.ts";
 import { firstOfEach, groupBy, type Group } from "../../support/group-by.ts";
-import { maxPlainFileSize } from "../../support/limits.ts";
+import { maxDaemonFileSize } from "../../support/limits.ts";
 
 /** One line, without a line ending. Empty if no file concerns a daemon. */
 export function summarize(clusters: readonly CheckedFiles[], skipped: readonly Skipped[]): string {
@@ -45,7 +44,7 @@ function describeChecked(clusters: readonly CheckedFiles[]): string {
   const several = count > 1 ? `, in ${count} separate clusters` : "";
   const overlays = new Set(clusters.flatMap((cluster) => cluster.hosts[0]?.composeVariant?.overlay ?? [])).size;
   const overlaid = overlays > 0 ? `, with ${pluralize(overlays, "Compose overlay")}` : "";
-  return `checked ${formatList([...byTitle].map(([title, own]) => pluralize(own.length, title)))}${several}${overlaid}`;
+  return `checked ${formatList([...byTitle].map(([title, withTitle]) => pluralize(withTitle.length, title)))}${several}${overlaid}`;
 }
 
 function isWhole({ isFragment }: InferredHost): boolean {
@@ -59,7 +58,7 @@ function withoutOverlays(clusters: readonly CheckedFiles[]): readonly CheckedFil
 /** In the order of the summary, which starts with the input that is most likely to be in use, and ends with partly checked input. */
 const reasons: Readonly<Record<SkipReason, { readonly part?: string; readonly why: string }>> = {
   unreadable: { why: "can't be read" },
-  "too-large": { why: `over ${maxPlainFileSize / 1e6} MB` },
+  "too-large": { why: `over ${maxDaemonFileSize / 1e6} MB` },
   kubernetes: { why: "template for Kubernetes; run `helm template CHART | mesosc check -`" },
   "unknown-image": { why: "unknown image or command" },
   "container-script": { why: "Dockerfile or script" },
@@ -87,7 +86,7 @@ export function describeSkipped(skipped: readonly Skipped[], containers: Readonl
     text = longer;
     remaining -= group.length;
   }
-  return visible(remaining === 0 ? text : `${text}, and ${remaining} more that --format json lists`);
+  return escapeControls(remaining === 0 ? text : `${text}, and ${remaining} more that --format json lists`);
 }
 
 function describeGroup(
@@ -116,7 +115,7 @@ export function suggestNextSteps(
   const largest = separate.find(({ hosts }) => hosts.every(({ fileKind }) => fileKind === undefined));
   if (largest === undefined)
     return suggestFacts(clusters)
-      .map((line) => `${visible(line)}\n`)
+      .map((line) => `${escapeControls(line)}\n`)
       .join("");
   const paths = separate.length === 1 ? operands : [...new Set(largest.hosts.map(({ path }) => displayPath(path)))];
   const which = separate.length === 1 ? "these files" : "the largest cluster";
@@ -125,7 +124,7 @@ export function suggestNextSteps(
     ...suggestFacts(clusters),
     `to turn ${which} into a cluster file${layout}: mesosc import ${paths.map(quote).join(" ")} -o cluster.mesos`,
   ];
-  return lines.map((line) => `${visible(line)}\n`).join("");
+  return lines.map((line) => `${escapeControls(line)}\n`).join("");
 }
 
 function suggestFacts(clusters: readonly CheckedFiles[]): readonly string[] {

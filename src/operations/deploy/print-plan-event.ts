@@ -1,6 +1,6 @@
 // Prints the plan that the operator confirms. Any of its texts can come from a host.
 import type { Palette } from "../../compiler/diagnostics/palette.ts";
-import { visible } from "../../compiler/diagnostics/visible.ts";
+import { escapeControls } from "../../compiler/diagnostics/escape-controls.ts";
 import { pluralize } from "../../compiler/diagnostics/wording.ts";
 import { listItems, section, textTable } from "../plan/output/print-plan.ts";
 import type { PlanEvent } from "./apply-json.ts";
@@ -10,20 +10,20 @@ import { paragraphs } from "../../support/wrap.ts";
 const consentLabels = { downtime: "Downtime", "data-loss": "Data loss", revert: "Revert" } as const;
 
 /** Without steps, the summary follows at once, and has the warnings. */
-export function printReview(plan: PlanEvent, palette: Palette, width: number): string {
+export function printPlanEvent(plan: PlanEvent, palette: Palette, width: number): string {
   const lastChange = plan.lastChange === "" ? "" : ` Last change: ${plan.lastChange}.`;
   const heading = [`Read ${pluralize(plan.hosts, "host")}.${lastChange}`, ...plan.connectionErrors, ...plan.health].map(
-    visible,
+    escapeControls,
   );
   if (plan.steps.length === 0) return paragraphs([heading]);
   const consents = plan.consents.map((consent) => consentLine(consent, plan.steps));
   return `${paragraphs([
     heading,
-    textTable(plan.changes).map(visible),
-    section([palette.strong("Steps")], stepLines(plan.steps).map(visible)),
+    textTable(plan.changes).map(escapeControls),
+    section([palette.strong("Steps")], stepLines(plan.steps).map(escapeControls)),
     section([palette.strong("Clients")], listItems(plan.clients, width)),
     section([palette.strong("Manual actions outside the cluster file")], listItems(plan.outside, width)),
-    [...new Set([...reviewNotes(plan), ...consents])].map((line) => palette.warning(visible(line))),
+    [...new Set([...warningLines(plan), ...consents])].map((line) => palette.warning(escapeControls(line))),
   ])}\n`;
 }
 
@@ -52,6 +52,6 @@ function stepLines(steps: readonly ReviewStep[]): readonly string[] {
   });
 }
 
-export function reviewNotes({ warnings }: PlanEvent): readonly string[] {
+export function warningLines({ warnings }: PlanEvent): readonly string[] {
   return warnings.map((warning) => `Warning: ${warning}`);
 }

@@ -1,14 +1,14 @@
 // The part of `mesosc check` for the files of daemons. It is loaded only if an operand isn't a cluster file.
 //
-// The code calls those files "plain". For a single zoo.cfg, the result has its diagnostics and the summary "checked 1 ZooKeeper
-// server". "Settings" are those of the closest mesosc.json, such as severities and `exclude`.
+// For a single zoo.cfg, the result has its diagnostics and the summary "checked 1 ZooKeeper server". The closest mesosc.json
+// applies to each file, with its severities and its `exclude`.
 import { dirname, relative, resolve } from "node:path";
 import { knownCodes } from "../../compiler/codes.generated.ts";
-import { visible } from "../../compiler/diagnostics/visible.ts";
+import { escapeControls } from "../../compiler/diagnostics/escape-controls.ts";
 import { matchesExclude } from "../../compiler/settings/exclude.ts";
 import { readSettings } from "../../compiler/settings/read-settings.ts";
 import { noSettings, type Settings } from "../../compiler/settings/settings.ts";
-import { UsageError, type Shell } from "../../compiler/shell.ts";
+import { UsageError, type CliContext } from "../../compiler/cli-context.ts";
 import { platformNamed } from "../../compiler/targets/newer-platform.ts";
 import type { Targets } from "../../compiler/targets/target.ts";
 import { settingsIn } from "../../compiler/workspace/cluster-files.ts";
@@ -22,27 +22,27 @@ import { keepVerifiedLintFixes } from "../../readers/lint/verify-fixes.ts";
 import { memoizeText } from "../../support/memoize.ts";
 import { analysisRequest, validateVersion } from "./analyze-files.ts";
 import type { Flags } from "./flags.ts";
-import { placeOf, plainFiles, searchLimit } from "./hosts/plain-files.ts";
-import { describeSkipped, suggestNextSteps, summarize } from "./plain-summary.ts";
-import type { PlainResult } from "./check-results.ts";
+import { placeOf, openUserFiles, searchLimit } from "./hosts/open-user-files.ts";
+import { describeSkipped, suggestNextSteps, summarize } from "./daemon-files-summary.ts";
+import type { DaemonFilesResult } from "./check-results.ts";
 
 /**
  * `texts` has the content of the operands that were already read, by operand, because a pipe can be read only once. `printsFixes`
  * is set if the report includes fixes, which then have to be verified.
  */
-export async function checkPlainFiles(
+export async function checkDaemonFiles(
   operands: readonly string[],
   texts: ReadonlyMap<string, string>,
-  shell: Shell,
+  cli: CliContext,
   flags: Flags,
   printsFixes = false,
-): Promise<PlainResult> {
-  const { folder } = shell;
-  const request = analysisRequest(shell, flags);
+): Promise<DaemonFilesResult> {
+  const { folder } = cli;
+  const request = analysisRequest(cli, flags);
   const { targets, diagnostics: inTargets } = await targetsOf(request);
   const stated = request.versions ?? new Map<string, string>();
-  validateStated(stated, targets, shell);
-  const { files, folders, disk } = plainFiles(operands, folder, texts);
+  validateStated(stated, targets, cli);
+  const { files, folders, disk } = openUserFiles(operands, folder, texts);
   const settingsAt = settingsFinder(folder);
   // A mesosc.json can have errors itself. Those are only reported if it applies to an operand, a checked file or a finding.
   const applied = new Set([...folders, ...files.map(dirname)].map(settingsAt));
@@ -59,17 +59,17 @@ export async function checkPlainFiles(
     if (matches) excluded.push(path);
     return matches;
   };
-  const isHook = shell.environment["PRE_COMMIT"] !== undefined;
-  const { input, found } = lintWithoutIgnored(
+  const isHook = cli.environment["PRE_COMMIT"] !== undefined;
+  const { input, result } = lintWithoutIgnored(
     { files, folders, disk: { ...disk, isExcluded }, targets, stated, settingsFor },
     isHook,
   );
-  for (const { path } of found.skipped) if (input.disk.isIgnored?.(path)) excluded.push(`${path}/`);
-  const { clusters } = found;
-  const diagnostics = printsFixes ? keepVerifiedLintFixes(input, found) : found.diagnostics;
+  for (const { path } of result.skipped) if (input.disk.isIgnored?.(path)) excluded.push(`${path}/`);
+  const { clusters } = result;
+  const diagnostics = printsFixes ? keepVerifiedLintFixes(input, result) : result.diagnostics;
   // The search has given up, because the directories have too many files.
-  if (found.stoppedAt !== undefined) throw searchLimit(operands);
-  const skipped = found.skipped.map((each) => showSkipped(each, disk.displayPath));
+  if (result.stoppedAt !== undefined) throw searchLimit(operands);
+  const skipped = result.skipped.map((each) => showSkipped(each, disk.displayPath));
   const place = placeOf(operands.map((operand) => (operand === "-" ? "standard input" : operand)));
   const isEmpty = clusters.length + diagnostics.length === 0 && !isHook;
   // Finding nothing to check is an error, except in a commit hook. If something was skipped, the report has to list it first, so
@@ -83,8 +83,8 @@ export async function checkPlainFiles(
 
   if (flags["fix"] === true) {
     // As a filter, `--fix` prints the source.
-    if (operands.includes("-")) shell.results.write(shell.readStandardInput());
-    shell.messages.write("--fix changes only cluster files\n");
+    if (operands.includes("-")) cli.stdout.write(cli.readStandardInput());
+    cli.stderr.write("--fix changes only cluster files\n");
   }
   const unused = new Set(files.filter((path) => !used.has(path)).map(disk.displayPath));
   const importable =
@@ -107,20 +107,20 @@ export async function checkPlainFiles(
  * Skips the directories that Git ignores, except in an operand that has no other daemon. A commit hook always skips them, because
  * they can't be committed.
  */
-function lintWithoutIgnored(all: LintInput, isHook: boolean): { input: LintInput; found: LintResult } {
-  const lintWithout = (isIgnored: (folder: string) => boolean): { input: LintInput; found: LintResult } => {
+function lintWithoutIgnored(all: LintInput, isHook: boolean): { input: LintInput; result: LintResult } {
+  const lintWithout = (isIgnored: (folder: string) => boolean): { input: LintInput; result: LintResult } => {
     const input = { ...all, disk: { ...all.disk, isIgnored } };
-    return { input, found: lint(input) };
+    return { input, result: lint(input) };
   };
   const isIgnored = ignoredByGit(all.folders);
   const first = lintWithout(isIgnored);
-  const used = first.found.clusters.flatMap(({ hosts }) => hosts.flatMap(({ paths }) => paths));
+  const used = first.result.clusters.flatMap(({ hosts }) => hosts.flatMap(({ paths }) => paths));
   const emptyFolders = all.folders.filter((folder) => !used.some((path) => path.startsWith(`${folder}/`)));
   const isNeeded = (path: string): boolean => emptyFolders.some((folder) => path.startsWith(`${folder}/`));
-  if (isHook || !first.found.skipped.some(({ path }) => isNeeded(path) && isIgnored(path))) return first;
+  if (isHook || !first.result.skipped.some(({ path }) => isNeeded(path) && isIgnored(path))) return first;
   const second = lintWithout((folder) => isIgnored(folder) && !isNeeded(folder));
   // If the ignored directories have too many files to search, they stay skipped.
-  return second.found.stoppedAt === undefined ? second : first;
+  return second.result.stoppedAt === undefined ? second : first;
 }
 
 /** Import reads everything that it is given, so its operands must not contain an excluded path. */
@@ -133,12 +133,12 @@ function pathsAvoiding(excluded: readonly string[], clusters: readonly CheckedFi
 }
 
 /** Throws `UsageError` for a value of `--as` that no target describes. */
-function validateStated(stated: ReadonlyMap<string, string>, targets: Targets, shell: Shell): void {
+function validateStated(stated: ReadonlyMap<string, string>, targets: Targets, cli: CliContext): void {
   for (const [name, value] of stated) {
-    if (name !== "os") validateVersion(name, value, targets, shell);
+    if (name !== "os") validateVersion(name, value, targets, cli);
     else if (platformNamed(targets.platforms, value) === undefined) {
       const help = `use one of ${[...targets.platforms.keys()].join(", ")}`;
-      throw new UsageError(`--as os=${visible(value)}: unknown operating system`, help);
+      throw new UsageError(`--as os=${escapeControls(value)}: unknown operating system`, help);
     }
   }
 }
@@ -150,8 +150,8 @@ function settingsFinder(workingFolder: string): (folder: string) => LocatedSetti
   const settingsAt = memoizeText((folder): LocatedSettings => {
     // The search reports a directory that can't be entered.
     const canEnter = realDisk.kind(`${folder}/.`) !== undefined;
-    const found = canEnter ? settingsIn(realDisk, folder, workingFolder) : undefined;
-    if (found !== undefined) return { ...readSettings(found.source, knownCodes), folder };
+    const result = canEnter ? settingsIn(realDisk, folder, workingFolder) : undefined;
+    if (result !== undefined) return { ...readSettings(result.source, knownCodes), folder };
     return dirname(folder) === folder ? { ...noSettings, folder } : settingsAt(dirname(folder));
   });
   return settingsAt;
