@@ -46,10 +46,13 @@ function escapeInvisible(text: string): string {
   return text.replaceAll(unwritable, (character) => `\\u{${character.charCodeAt(0).toString(16)}}`);
 }
 
+/** Between `"""`, a line of blanks becomes empty, and the indentation of the last line can be removed from all lines. */
+const losesBlanks = /\n[^\S\n]+\n|\n[ \t][^\n]*$/;
+
 /** JSON is easier to read between `"""`, without a backslash before each quote. */
 function writeString({ parts }: New<StringSyntax>): string {
   const text = parts.map((part) => (part.kind === "text" ? part.text : "")).join("");
-  const isLong = text.includes('"') && !/"""|\\|"$/.test(text);
+  const isLong = text.includes('"') && !/"""|\\|"$/.test(text) && !losesBlanks.test(text);
   const written = parts.map((part) => {
     if (part.kind === "interpolation") return `\${${part.path}}`;
     if (isLong) return escapeInvisible(part.text.replaceAll("$", "\\$"));
