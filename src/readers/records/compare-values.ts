@@ -86,7 +86,9 @@ export function normalizeMemoryFlags(words: readonly RecordText[]): readonly Rec
     if (memoryFlag === undefined) others.push(word);
     else memory.push(`${memoryFlag.name}${memoryFlag.megabytes}m`);
   }
-  return [...memory.sort(), ...others];
+  // Repeated flags keep their order, because the JVM uses the last one.
+  const nameOf = (flag: string): string => flag.slice(0, "-Xmx".length);
+  return [...memory.sort((left, right) => nameOf(left).localeCompare(nameOf(right))), ...others];
 }
 
 const memoryFlag = /^(-Xm[nsx])(\d+)([kmg])$/i;

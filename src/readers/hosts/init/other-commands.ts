@@ -12,20 +12,24 @@ const harmless = new Set(
   [
     ": true false exit return shift break continue trap wait sleep set unset shopt eval let command builtin hash type which",
     "echo printf cat head tail cut tr sort uniq wc grep egrep awk gawk ps pgrep pidof ls id whoami uname date basename",
-    "dirname readlink realpath find stat expr seq xargs [[ test tput stty read mktemp getopts getopt",
+    "dirname readlink realpath stat expr seq [[ test tput stty read mktemp getopts getopt",
     "mkdir chown chmod install touch cd pushd popd kill pkill killall killproc pidofproc checkproc status status_of_proc success",
     "failure passed warning action start-stop-daemon daemon start stop restart systemctl service initctl invoke-rc.d su sudo runuser",
     "lsb_release rpm dpkg java nohup setsid env sh bash docker podman supervisord function select emit start_daemon",
   ].flatMap((line) => line.split(" ")),
 );
 
-/** Matches PID, lock and other runtime files, and names that expanded to nothing. */
-const isRuntimeFile = (word: string): boolean => /pid|lock|^\W*$|^\/(?:var\/)?run\/|^\/proc\/\d*\/comm$/i.test(word);
+/** Matches PID, lock and other runtime files, and names that expanded to nothing, but not `/data/blocks` or `*`. */
+const isRuntimeFile = (word: string): boolean =>
+  /pid|(?<!b)lock|^[^\w*]*$|^\/(?:var\/)?run\/|^\/proc\/\d*\/comm$/i.test(word);
+const isRemoval = (word: string): boolean => nameOf(word) === "rm";
 const isFlag = (word: string): boolean => word.startsWith("-");
 
 /** Commands that are harmless with certain arguments. */
 const harmlessWith = new Map<string, (words: readonly string[]) => boolean>([
   ["rm", (words) => words.every((word) => isFlag(word) || isRuntimeFile(word) || word.startsWith("/tmp/"))],
+  ["find", (words) => !words.includes("-delete") && !words.some(isRemoval)],
+  ["xargs", (words) => !words.some(isRemoval)],
   [">", (words) => words.every(isRuntimeFile)],
   ["tee", (words) => words.every((word) => isFlag(word) || isRuntimeFile(word))],
   ["sed", (words) => !words.some((word) => /^(?:-[a-zA-Z]*i|--in-place)/.test(word))],

@@ -238,6 +238,11 @@ const cases: readonly (readonly [what: string, files: Files, output?: string | R
     },
     "without `rm -rf /srv/old`, `logger -t …`",
   ],
+  ...["rm -rf /data/blocks", "find /srv -delete", "xargs rm"].map((command): [string, Files, string] => [
+    `a start script with \`${command}\``,
+    { ...unit("ExecStart=/opt/start.sh"), "/opt/start.sh": `#!/bin/sh\n${command}\nexec ${zkServer}\n` },
+    `without \`${command.split(" ")[0]}`,
+  ]),
   [
     "the pre-start script of an upstart job",
     {

@@ -1,6 +1,7 @@
 // Comparing two records finds the changed services and their changed settings.
 import { describe, expect, test } from "vitest";
 import { compare, type Comparison } from "../../../../src/readers/records/compare.ts";
+import { normalizeMemoryFlags } from "../../../../src/readers/records/compare-values.ts";
 import { recordOf } from "../../../../src/compiler/record/record-of.ts";
 import type { ClusterRecord } from "../../../../src/compiler/record/record.ts";
 import { printRecordValue } from "../../../../src/compiler/record/value.ts";
@@ -101,4 +102,9 @@ test("a change of init system is reported, unless the earlier record doesn't hav
     { kind: "init", name: "init", before: "systemd", after: "sysv" },
   ]);
   expect(compare({ ...before, nodes }, after, targets).services).toEqual([]);
+});
+
+test("the order of memory flags matters only if one is repeated", () => {
+  expect(normalizeMemoryFlags(["-Xmx2g", "-Xms1g"])).toEqual(normalizeMemoryFlags(["-Xms1g", "-Xmx2g"]));
+  expect(normalizeMemoryFlags(["-Xmx2g", "-Xmx1g"])).not.toEqual(normalizeMemoryFlags(["-Xmx1g", "-Xmx2g"]));
 });
