@@ -169,7 +169,7 @@ function incrementalPhases(
     // Fewer voters join than remain, so that the remaining ones are a majority afterward.
     const room = count === 1 ? maxPerPhase : Math.min(mostJoins, remaining - 1, mostVoters - remaining);
     const joins = Math.min(toJoin.length, room);
-    // The last ones get the voters of the cluster file, which needs no phase.
+    // If this completes the change, the voters are those of the cluster file, so no interim phase is needed.
     if (joins === toJoin.length && leaves === toLeave.length) break;
     members.push(...toJoin.splice(0, joins));
     toLeave.splice(0, leaves);
@@ -190,8 +190,8 @@ export function affectedWeights(changes: readonly PlannedChange[]): readonly str
 }
 
 /**
- * With groups, how many of the voters are a quorum, whichever they are; otherwise 0. With the weights 2, 2, 1, 1 and 1, that takes four, although three are a
- * majority. A group that is a secret is unknown, so all voters are assumed to be needed.
+ * The smallest number of voters that is always a quorum, or 0 without groups. With the weights 2, 2, 1, 1 and 1, that is four,
+ * although three servers are a majority. A group that is a secret is unknown, so all voters are assumed to be needed.
  */
 export function sufficientVoters(changes: readonly PlannedChange[], voters: readonly string[]): number {
   const records = changes.flatMap(({ service, previous }) =>

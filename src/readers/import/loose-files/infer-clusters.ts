@@ -89,7 +89,7 @@ export function inferClusters(
   const samples = all.filter(({ path }) => untouched.has(path) && !operands.files.includes(path));
   const configured = read(without(all, samples));
   const needsSamples = configured.length === 0 && samples.length > 0;
-  const importIssues = needsSamples ? [] : samples;
+  const skippedSamples = needsSamples ? [] : samples;
   const hosts = needsSamples ? read(all) : configured;
   // A sample that a unit or a container really starts is in use, so it doesn't count among the `uneditedSamples`.
   const started = hosts.flatMap(({ node, paths }) =>
@@ -104,8 +104,8 @@ export function inferClusters(
   return {
     ...search,
     clusters: clusters.toSorted((left, right) => right.hosts.length - left.hosts.length),
-    inputs: without(recognizedInputs, importIssues),
-    skipped: [...search.skipped, ...importIssues.map(({ path }): SkippedInput => ({ path, reason: "sample" }))],
+    inputs: without(recognizedInputs, skippedSamples),
+    skipped: [...search.skipped, ...skippedSamples.map(({ path }): SkippedInput => ({ path, reason: "sample" }))],
     uneditedSamples: new Set(without([...untouched], started)),
   };
 }

@@ -133,12 +133,10 @@ function compareOwnLine(
     return undefined;
   // Behind NAT, each server has its private address in its own line. If only one does, the address is probably a mistake.
   const hasPrivateAddress = (other: Server): boolean => {
-    const [otherList, common] = [other.serverLines, context.majorityLines].map((lines) =>
+    const [ownLine, common] = [other.serverLines, context.majorityLines].map((lines) =>
       lines.find(({ id }) => id === context.expectedIds.get(other)),
     );
-    return (
-      otherList !== undefined && common !== undefined && isReachable(otherList.host) && otherList.host !== common.host
-    );
+    return ownLine !== undefined && common !== undefined && isReachable(ownLine.host) && ownLine.host !== common.host;
   };
   return context.servers.some((other) => other !== server && hasPrivateAddress(other)) ? undefined : "warning";
 }

@@ -26,7 +26,7 @@ export function* checkGroups(configuration: Configuration): Iterable<Diagnostic>
  */
 function* weightWithoutGroup(configuration: Configuration, key: string): Iterable<Diagnostic> {
   const { serverLines, lacks, findFailure } = configuration;
-  // With `oraclePath`, ZooKeeper ignores all weights. The trait marks 3.4 and earlier, which validate groups by a different rule.
+  // With `oraclePath`, ZooKeeper ignores all weights. `counts-group-members` marks 3.4 and earlier, which validate groups by a different rule.
   const failure =
     serverLines.length > 0 && lacks("oraclePath") && findFailure(({ has }) => !has("counts-group-members"));
   if (!failure) return;

@@ -30,7 +30,7 @@ class Restart:
     key: str = ""
     """A digest of the cluster and the command, which identifies a restart that can be resumed."""
     id: int = 0
-    """The time at which the restart began. It exceeds all earlier IDs, even if the controllers' clocks differ."""
+    """The time at which the restart began. It exceeds this command's earlier IDs, even if clocks differ."""
     is_resumed: bool = False
     superseded: int = 0
     """The ID of the latest restart, if that had other arguments, and has finished only some hosts."""
