@@ -1,6 +1,7 @@
 // Helpers for file system calls and their errors.
 import { constants, existsSync, lstatSync, openSync, realpathSync, type Stats } from "node:fs";
-import { basename, dirname, isAbsolute, join, relative, sep } from "node:path";
+import { basename, dirname, join, relative } from "node:path";
+import { isWithin } from "../../support/is-within.ts";
 
 /** The name of a system error, such as ENOSPC; undefined for any other error. */
 export function errnoOf(error: unknown): string | undefined {
@@ -38,12 +39,6 @@ export function pathExists(path: string): boolean {
 /** Resolves the symbolic links in a path that may not exist yet. */
 export function physicalPath(path: string): string {
   return existsSync(path) ? realpathSync(path) : join(physicalPath(dirname(path)), basename(path));
-}
-
-/** Whether a path is the directory, or is below it. Doesn't resolve links. */
-export function isWithin(folder: string, path: string): boolean {
-  const rest = relative(folder, path);
-  return rest.split(sep)[0] !== ".." && !isAbsolute(rest);
 }
 
 /** Like `isWithin`, but false for the directory itself. */
