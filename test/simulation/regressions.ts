@@ -992,6 +992,14 @@ export const regressions: readonly Regression[] = [
   },
   // The simulation blamed a run for the exit of a leader that an earlier run had given defective files.
   { scenarios: ["a data move: s1 s2 d1 n1 / plan with apply / leader 3 / files-fail-in-leader at the start / check"] },
+  // A master that became unreachable during its connection test still counted as healthy.
+  {
+    fix: "unreachable_in_connection_test",
+    scenarios: [
+      "another limit: 3 stay, 0 join, 0 leave / plan with apply / leader 1 / s1 reboots after the test_connections on s1 in the restart of mesos-master on s2 / repeat",
+      "masters with agents / check with apply / leader 11 / s3 hangs before the test_connections on s3 in the restart of mesos-master on s1 in the reaction / repeat",
+    ],
+  },
 ];
 
 export const restoreRegressions: readonly Regression[] = [

@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import NamedTuple
 
+from ..base.errors import UnreachableError
 from ..base.store import Table
 from ..base.wording import listed
 from ..cluster import reachability
@@ -52,11 +53,15 @@ def initial_calls(run: Run) -> list[Call]:
 def test_before_steps(task: Task) -> None:
     run, masters = task.run, task.run.plan.masters
     probe_results = {host: run.cluster.facts_of(host).probe_results.get(masters.service) for host in masters.voters}
-    _results(run, None).put(_test(task, {host: each for host, each in probe_results.items() if each}), task.host.name)
+    try:
+        results = _test(task, {host: each for host, each in probe_results.items() if each})
+    except UnreachableError:
+        results = Results([], [host for host in masters.voters if host != task.host.name])
+    _results(run, None).put(results, task.host.name)
 
 
 def test_for_gate(task: Task, probe_results: Mapping[str, ProbeResult]) -> None:
-    """`probe_results` must be fresh, and cover the masters that keep running."""
+    """`probe_results` must be fresh, and cover the masters that keep running. Raises UnreachableError."""
     results = _test(task, probe_results)
     _results(task.run, task.step).put(results, task.host.name)
     if results.unknown and task.host.name not in _untested(task.run):
