@@ -9,7 +9,7 @@ import { containsCertificates, interrupted, notDirectory } from "./output-codes.
 import { isLink, refusal, requireOutsideGit } from "./own-files.ts";
 import { outputProblem, type OutputProblem } from "./problem.ts";
 import { closeStaging, openStaging } from "./staging.ts";
-import { isWithin } from "../../support/is-within.ts";
+import { isWithin } from "../workspace/is-within.ts";
 import { attempt, pathExists, physicalPath, kindOf } from "./system.ts";
 import { locateVersion03Staging } from "../compat/emit/interrupted-compiles.ts";
 

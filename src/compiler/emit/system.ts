@@ -1,7 +1,7 @@
 // Helpers for file system calls and their errors.
 import { constants, existsSync, lstatSync, openSync, realpathSync, type Stats } from "node:fs";
 import { basename, dirname, join, relative } from "node:path";
-import { isWithin } from "../../support/is-within.ts";
+import { isWithin } from "../workspace/is-within.ts";
 
 /** The name of a system error, such as ENOSPC; undefined for any other error. */
 export function errnoOf(error: unknown): string | undefined {

@@ -2,7 +2,7 @@
 import { dirname, extname, join, relative, resolve } from "node:path";
 import { isInGit } from "../../compiler/emit/output.ts";
 import { isLink, refusal, requireOutsideGit } from "../../compiler/emit/own-files.ts";
-import { isWithin } from "../../support/is-within.ts";
+import { isWithin } from "../../compiler/workspace/is-within.ts";
 import { pathExists, physicalPath } from "../../compiler/emit/system.ts";
 import { foldersAbove } from "../../compiler/workspace/cluster-files.ts";
 import { realDisk } from "../../compiler/workspace/real-disk.ts";

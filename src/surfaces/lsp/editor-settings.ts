@@ -1,6 +1,6 @@
 // The editor's settings for each workspace folder: `let` overrides, custom target directories, and the output directory.
 import { dirname, resolve } from "node:path";
-import { isWithin } from "../../support/is-within.ts";
+import { isWithin } from "../../compiler/workspace/is-within.ts";
 import type { Connection, WorkspaceFolder } from "vscode-languageserver";
 import {
   definitionValues,

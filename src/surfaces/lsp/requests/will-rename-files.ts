@@ -5,7 +5,7 @@
 import { basename, dirname, extname, isAbsolute, join, relative, resolve, sep } from "node:path";
 import { WillRenameFilesRequest, type FileRename, type WorkspaceEdit } from "vscode-languageserver";
 import type { Edit } from "../../../compiler/diagnostics/code.ts";
-import { isWithin } from "../../../support/is-within.ts";
+import { isWithin } from "../../../compiler/workspace/is-within.ts";
 import { matchesExclude } from "../../../compiler/settings/exclude.ts";
 import type { Span } from "../../../compiler/text/source.ts";
 import { pathOf, uriOf } from "../documents.ts";
