@@ -584,6 +584,7 @@ messages:
   - text: Timeout while waiting for epoch from quorum
     cause: the new leader received no response from a majority of the voters in time
     codes: [ensemble-even, zk-timing]
+    help: Start the other servers. If they are running, raise `initLimit` so that they have time to sync
 
   - text: "Not sufficient followers synced, only synced with sids: …"
     since: 3.4.6
