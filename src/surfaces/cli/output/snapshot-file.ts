@@ -53,12 +53,12 @@ export async function compileSnapshot(cli: CliContext, file: string, flags: Flag
     return 0;
   }
   const [name, path] = [escapeControls(output), resolve(cli.folder, output)];
-  if (isSameSnapshot(text, existing ?? "")) {
+  if (existing !== undefined && isSameSnapshot(text, existing)) {
     printFindings(cli, analysis);
     cli.stderr.write(`${name} is up to date\n`);
     return 0;
   }
-  if (isCheck && isSameSnapshot(printSnapshot(trees, selected, maskAsVersion07), existing ?? "")) {
+  if (isCheck && existing !== undefined && isSameSnapshot(printSnapshot(trees, selected, maskAsVersion07), existing)) {
     printFindings(cli, analysis);
     const problem = "mesosc 0.6 or 0.7 wrote it, and the values that it masks as passwords weren't compared";
     cli.stderr.write(`${name} matches, but ${problem}; to update it, repeat the command without --check\n`);
