@@ -82,9 +82,9 @@ export function normalizeMemoryFlags(words: readonly RecordText[]): readonly Rec
   const memory: string[] = [];
   const others: RecordText[] = [];
   for (const word of words) {
-    const memoryFlag = parseMemoryFlag(String(word));
-    if (memoryFlag === undefined) others.push(word);
-    else memory.push(`${memoryFlag.name}${memoryFlag.megabytes}m`);
+    const parsed = parseMemoryFlag(String(word));
+    if (parsed === undefined) others.push(word);
+    else memory.push(`${parsed.name}${parsed.megabytes}m`);
   }
   // Repeated flags keep their order, because the JVM uses the last one.
   const nameOf = (flag: string): string => flag.slice(0, "-Xmx".length);

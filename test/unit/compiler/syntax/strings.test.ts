@@ -90,7 +90,7 @@ test.each(["\u200b", "a\ufeffb", 'say "\u00ad" twice', "a\rb", "\u001b[0m"])("%j
 test("every short string of quotes, blanks and line breaks is read as it was written", () => {
   const extend = (texts: readonly string[]): string[] =>
     texts.flatMap((text) => [...'" \t\n/'].map((next) => text + next));
-  // `\n "/` lost its blank, which counted as indentation.
+  // Between triple quotes, the blank in `\n "/` would count as indentation.
   for (let texts = extend([""]), length = 1; length <= 5; texts = extend(texts), length++)
     for (const text of texts) expect(decode(writeValue(toWordOrString(text))).parts.join(""), text).toBe(text);
 });
